@@ -7,11 +7,13 @@
 mod axe;
 mod cluster;
 mod driver;
+mod files;
 mod fingers;
 mod locator;
 mod page;
 
 pub use driver::{Browser, Driver};
+pub use files::Download;
 pub use fingers::Spot;
 pub use locator::{FINDER, Locator};
 pub use page::{PATIENCE, Page};

@@ -6,14 +6,14 @@
 //! that a test reads like what a person would be told to do:
 //!
 //! ```text
-//! page.group("Alice").number_field("Amount").fill("4").await;
-//! page.group("Alice").button("Send transfer").click().await;
+//! page.text_field("Amount").fill("4").await;
+//! page.button("Pay Bob 4").click().await;
 //! ```
 //!
 //! A test that fails prints what the page showed and what the console said, and keeps a picture
 //! in `target/e2e`. A test also fails when the page logged an error on the console.
 //!
-//! To add a test, write an `async fn` in a file of its own under `tests/`, and name it in
+//! To add a test, write an `async fn` in the file of its topic under `tests/`, and name it in
 //! `tests/mod.rs`.
 
 // Deadlines are measured on the clock; no run of the engine depends on it.

@@ -1,3 +1,5 @@
+//! The log of somebody else's Raft.
+
 use e2e::Page;
 use serde_json::json;
 

@@ -1,3 +1,5 @@
+//! The tests find things as the browser names them.
+
 use e2e::{FINDER, Page};
 use fantoccini::wd::WebDriverCompatibleCommand;
 use http::Method;

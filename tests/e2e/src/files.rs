@@ -1,0 +1,44 @@
+//! Files that go into the page and come out of it.
+
+use crate::{Locator, Page};
+
+/// A file that the page offered for download.
+pub struct Download {
+    pub name: String,
+    /// Its content, read as UTF-8.
+    pub text: String,
+}
+
+impl Page {
+    /// Clicks a button, and catches the file that it saves.
+    pub async fn download(&self, button: &Locator<'_>) -> Download {
+        self.run(CATCH, vec![]).await;
+        button.click().await;
+        let file = self.run("return window.downloaded", vec![]).await;
+        let (name, text) = serde_json::from_value(file).expect("a file has a name and a text");
+        Download { name, text }
+    }
+
+    /// Drops a file with this text on the page.
+    pub async fn drop_file(&self, text: &str) {
+        self.run(DROP, vec![text.into()]).await;
+    }
+}
+
+const CATCH: &str = "
+    const blobs = new Map(), create = URL.createObjectURL;
+    URL.createObjectURL = (blob) => {
+      const address = create(blob);
+      blobs.set(address, blob);
+      return address;
+    };
+    window.downloaded = new Promise((resolve) => {
+      HTMLAnchorElement.prototype.click = async function () {
+        resolve([this.download, await blobs.get(this.href).text()]);
+      };
+    });";
+
+const DROP: &str = "
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([arguments[0]], 'dropped.json'));
+    document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));";
