@@ -6,17 +6,16 @@ use fantoccini::key::Key;
 use serde_json::Value;
 
 impl Page {
-    /// `window.raftbank.state()`.
+    /// `window.raftbank.state()`, as soon as the engine runs.
     pub async fn state(&self) -> Value {
-        self.run("return window.raftbank.state()", vec![]).await
+        self.wait_for("the engine runs", async || {
+            Some(self.run("return window.raftbank?.state()", vec![]).await).filter(Value::is_object)
+        })
+        .await
     }
 
     /// Waits until the page runs, then lets time pass quickly.
     pub async fn at_full_speed(&self) {
-        self.wait_until("the engine runs", async || {
-            self.run("return Boolean(window.raftbank)", vec![]).await == true
-        })
-        .await;
         self.find("combobox", "Speed").choose("1× speed").await;
         // The driver chooses as a keyboard does, after which keys belong to the list.
         self.run("document.activeElement.blur()", vec![]).await;
@@ -24,8 +23,11 @@ impl Page {
 
     /// Waits until there is exactly one leader among the servers that are up, and gives its name.
     pub async fn leader(&self) -> String {
-        self.wait_until("a server leads", async || self.leaders().await.len() == 1).await;
-        self.leaders().await.pop().expect("there was just one")
+        self.wait_for("one server leads", async || {
+            let [leader] = self.leaders().await.try_into().ok()?;
+            Some(leader)
+        })
+        .await
     }
 
     /// Lets a client pay another, by its card in the picture, and waits until the payment is

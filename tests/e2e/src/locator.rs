@@ -146,12 +146,13 @@ impl<'a> Locator<'a> {
     /// Its accessible name.
     pub async fn name(&self) -> String {
         let find_name = format!("{FINDER}\nreturn names(arguments[0]);");
-        self.wait_for("one of it", async || {
-            let names = self.page.run(&find_name, vec![json!(self.steps)]).await;
-            let [name] = names.as_array()?.as_slice() else { return None };
-            name.as_str().map(str::to_owned)
-        })
-        .await
+        self.page
+            .wait_for(&format!("there is one {self}"), async || {
+                let names = self.page.run(&find_name, vec![json!(self.steps)]).await;
+                let [name] = names.as_array()?.as_slice() else { return None };
+                name.as_str().map(str::to_owned)
+            })
+            .await
     }
 
     /// The texts of all that this describes, in the page's order; none if there is none.
@@ -175,16 +176,13 @@ impl<'a> Locator<'a> {
 
     /// Waits until it is there.
     pub async fn appears(&self) {
-        self.wait_for("it", async || self.is_there().await.then_some(())).await;
+        self.page.wait_until(&format!("{self} appears"), async || self.is_there().await).await;
     }
 
     /// Waits until its text contains this.
     pub async fn shows(&self, text: &str) {
-        let what = format!("'{text}' in it");
-        self.wait_for(&what, async || {
-            self.texts().await.iter().any(|shown| shown.contains(text)).then_some(())
-        })
-        .await;
+        let shows = async || self.texts().await.iter().any(|shown| shown.contains(text));
+        self.page.wait_until(&format!("{self} shows '{text}'"), shows).await;
     }
 
     /// Looks it up and acts on it, until that works.
@@ -201,17 +199,6 @@ impl<'a> Locator<'a> {
                 several => format!("is not one but {}", several.len()),
             };
             assert!(start.elapsed() < PATIENCE, "{self} {obstacle}, for {PATIENCE:?}");
-            self.page.pause().await;
-        }
-    }
-
-    async fn wait_for<T>(&self, what: &str, look: impl AsyncFn() -> Option<T>) -> T {
-        let start = Instant::now();
-        loop {
-            if let Some(found) = look().await {
-                return found;
-            }
-            assert!(start.elapsed() < PATIENCE, "{self}: waited {PATIENCE:?} in vain for {what}");
             self.page.pause().await;
         }
     }

@@ -141,8 +141,16 @@ impl Page {
 
     /// Waits until this holds, and fails if it does not for [`PATIENCE`].
     pub async fn wait_until(&self, what: &str, holds: impl AsyncFn() -> bool) {
+        self.wait_for(what, async || holds().await.then_some(())).await;
+    }
+
+    /// Waits until `look` finds something, and returns that: a second look might come too late.
+    pub async fn wait_for<T>(&self, what: &str, look: impl AsyncFn() -> Option<T>) -> T {
         let start = Instant::now();
-        while !holds().await {
+        loop {
+            if let Some(found) = look().await {
+                return found;
+            }
             assert!(start.elapsed() < PATIENCE, "waited {PATIENCE:?} in vain until {what}");
             self.pause().await;
         }

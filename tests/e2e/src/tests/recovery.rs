@@ -35,9 +35,7 @@ pub async fn nothing_is_lost_by_a_slip(page: &Page) {
     let guest = page.state().await["seed"].clone();
     page.reload().await;
     page.wait_until("the lesson is back", async || {
-        page.run("return Boolean(window.raftbank)", vec![]).await == json!(true)
-            && page.state().await["seed"] == guest
-            && story.button("Leave").is_there().await
+        page.state().await["seed"] == guest && story.button("Leave").is_there().await
     })
     .await;
     story.button("Leave").click().await;
