@@ -203,6 +203,11 @@ pub fn focused() -> Option<HtmlElement> {
     document().active_element().map(|element| element.unchecked_into())
 }
 
+/// Takes the focus away, and returns what had it.
+pub fn blur() -> Option<HtmlElement> {
+    focused().filter(|element| element.blur().is_ok())
+}
+
 pub fn focus(id: &str) {
     document().get_element_by_id(id).iter().for_each(focus_on);
 }

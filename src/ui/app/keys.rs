@@ -5,13 +5,10 @@ use crate::ui::address::Display;
 use crate::ui::browser;
 use crate::ui::command::Command;
 use crate::ui::keys::{self, Deed, Focus, Press};
+use crate::ui::palette::component::Palette;
 use crate::ui::runtime::Runtime;
-use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
-
-/// How long, in milliseconds, the palette takes to open.
-const PALETTE_MS: f64 = 100.0;
 
 /// Tells the runtime of an event of the window. Ends when it is dropped.
 pub fn watch(event: &'static str, command: Command, runtime: &Runtime) -> Watching {
@@ -19,15 +16,17 @@ pub fn watch(event: &'static str, command: Command, runtime: &Runtime) -> Watchi
     listen(event, move |_| runtime.send(command.clone()))
 }
 
-/// Carries out what the table of keys says. The palette is the page's own.
-pub fn watch_keys(runtime: &Runtime, find: Callback<()>) -> Watching {
+/// Carries out what the table of keys says. An open palette takes all keys.
+pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Watching {
     let runtime = runtime.clone();
-    let asked_to_find = Cell::new(f64::NEG_INFINITY);
     listen("keydown", move |event| {
         let Ok(event) = event.dyn_into::<KeyboardEvent>() else { return };
         // What has the focus may have taken the key for itself.
         if event.default_prevented() {
             return;
+        }
+        if palette.is_open() {
+            return palette.press(&event);
         }
         let key = event.key();
         let (ctrl, alt, meta) = (event.ctrl_key(), event.alt_key(), event.meta_key());
@@ -36,15 +35,8 @@ pub fn watch_keys(runtime: &Runtime, find: Callback<()>) -> Watching {
         let found = keys::find(press, focus_of(&event), on_projector);
         let Some((deed, server)) = found.filter(|_| keys_are_on()) else { return };
         event.prevent_default();
-        // What is typed before the palette is there is meant for it.
-        if browser::clock_ms() - asked_to_find.get() < PALETTE_MS {
-            return;
-        }
         match deed {
-            Deed::Find => {
-                asked_to_find.set(browser::clock_ms());
-                find.emit(());
-            }
+            Deed::Find => find.emit(()),
             _ => runtime.send(Command::Press(deed, server)),
         }
     })

@@ -17,14 +17,13 @@ use super::inspect::facts_card;
 use super::learn::component::LearnPage;
 use super::look::Panel;
 use super::own_raft::component::OwnRaft;
-use super::palette::component::Palette;
+use super::palette::component::use_palette;
 use super::runtime::{Runtime, Shown};
 use super::stage::component::Stage;
 use super::{api, browser, journal};
-use crate::sim::World;
 use crate::ui::address::Display;
 use crate::ui::branches::component as pair;
-use crate::ui::kit::press::press;
+use crate::ui::kit::press::{on, press};
 use crate::ui::share::component as share;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -33,36 +32,6 @@ use yew::prelude::*;
 pub fn App() -> Html {
     let shown = use_state(|| None::<Rc<Shown>>);
     let runtime = use_mut_ref(|| None::<Runtime>);
-    // The world in which something is looked for, while the palette is open.
-    let palette = use_state(|| None::<Rc<World>>);
-    let find = use_callback((), {
-        let (runtime, palette) = (runtime.clone(), palette.setter());
-        move |(), ()| palette.set(runtime.borrow().as_ref().and_then(Runtime::world))
-    });
-    use_effect_with((), {
-        let (shown, runtime, find) = (shown.setter(), runtime.clone(), find.clone());
-        move |()| {
-            journal::catch_panics();
-            let opened = Runtime::open(move |now| shown.set(Some(now)));
-            let expose = api::expose(&opened);
-            let resized = keys::watch("resize", Command::Resized, &opened);
-            let newer = keys::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
-            let moved = keys::watch("hashchange", Command::AddressChanged, &opened);
-            let left = keys::watch("pagehide", Command::Leave, &opened);
-            let pressed = (keys::watch_keys(&opened, find), keys::let_go_after_clicks());
-            let dropped = keys::watch_drops(&opened);
-            let prints = [("beforeprint", true), ("afterprint", false)];
-            let printed =
-                prints.map(|(event, prints)| keys::watch(event, Command::Print(prints), &opened));
-            *runtime.borrow_mut() = Some(opened);
-            move || {
-                drop((expose, resized, newer, moved, left, pressed, dropped, printed));
-                if let Some(runtime) = runtime.take() {
-                    runtime.close();
-                }
-            }
-        }
-    });
     // Your own Raft has the bank's place until something is asked of the bank.
     let own_raft = use_state_eq(OwnRaft::was_open);
     let send = use_callback((), {
@@ -74,6 +43,36 @@ pub fn App() -> Html {
             }
             if let Some(runtime) = runtime.borrow().clone() {
                 runtime.send(command);
+            }
+        }
+    });
+    let palette = use_palette(send.clone());
+    let find = on((runtime.clone(), palette.clone()), |(runtime, palette), ()| {
+        if let Some(world) = runtime.borrow().as_ref().and_then(Runtime::world) {
+            palette.open(world);
+        }
+    });
+    use_effect_with((), {
+        let (shown, palette, find) = (shown.setter(), palette.clone(), find.clone());
+        move |()| {
+            journal::catch_panics();
+            let opened = Runtime::open(move |now| shown.set(Some(now)));
+            let expose = api::expose(&opened);
+            let resized = keys::watch("resize", Command::Resized, &opened);
+            let newer = keys::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
+            let moved = keys::watch("hashchange", Command::AddressChanged, &opened);
+            let left = keys::watch("pagehide", Command::Leave, &opened);
+            let pressed = (keys::watch_keys(&opened, palette, find), keys::let_go_after_clicks());
+            let dropped = keys::watch_drops(&opened);
+            let prints = [("beforeprint", true), ("afterprint", false)];
+            let printed =
+                prints.map(|(event, prints)| keys::watch(event, Command::Print(prints), &opened));
+            *runtime.borrow_mut() = Some(opened);
+            move || {
+                drop((expose, resized, newer, moved, left, pressed, dropped, printed));
+                if let Some(runtime) = runtime.take() {
+                    runtime.close();
+                }
             }
         }
     });
@@ -94,10 +93,6 @@ pub fn App() -> Html {
             }
             send.emit(command);
         })
-    };
-    let close_palette = {
-        let palette = palette.setter();
-        Callback::from(move |()| palette.set(None))
     };
     let top = html! {
         if now.display == Display::Page {
@@ -142,13 +137,11 @@ pub fn App() -> Html {
             if let Some(paper) = &now.paper {
                 { paper::view(paper) }
             }
-            if menu_is_open && !now.is_phone() && palette.is_none() {
+            if menu_is_open && !now.is_phone() && !palette.is_open() {
                 <div class="shade" onclick={close_menu}></div>
                 { menu::menu(&choose) }
             }
-            if let Some(world) = &*palette {
-                <Palette world={world.clone()} send={&send} on_close={close_palette} />
-            }
+            { palette.view() }
             <div class="sr" role="status" aria-live="polite" aria-label="Announcements">{ &*now.said }</div>
         </>
     }

@@ -1,80 +1,126 @@
 //! The palette: a field, and what is found, over the page.
 
-use super::{Found, Group, entries, search};
+use super::{Found, Group, Search};
 use crate::sim::World;
 use crate::ui::browser;
 use crate::ui::command::Command;
 use crate::ui::kit::Icon;
 use crate::ui::kit::press::{on, value_of};
+use std::cell::RefCell;
 use std::rc::Rc;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
-#[derive(Properties)]
-pub struct Props {
-    /// The world as it was when the palette was opened.
-    pub world: Rc<World>,
-    pub send: Callback<Command>,
-    pub on_close: Callback<()>,
+const FIELD: &str = "find-anything";
+
+/// The palette, open or closed.
+///
+/// After a slow render Yew puts the next one off, and keys can come first. So they act on this
+/// state, which changes at once, and never on what was drawn last.
+#[derive(Clone)]
+pub struct Palette {
+    open: Rc<RefCell<Option<Open>>>,
+    redraw: UseForceUpdateHandle,
+    send: Callback<Command>,
 }
 
-impl PartialEq for Props {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.world, &other.world)
+struct Open {
+    search: Search,
+    /// What had the focus before, and gets it back.
+    opener: Option<HtmlElement>,
+}
+
+#[hook]
+pub fn use_palette(send: Callback<Command>) -> Palette {
+    let palette = Palette { open: use_mut_ref(|| None), redraw: use_force_update(), send };
+    use_effect_with(palette.is_open(), |_| browser::focus(FIELD));
+    palette
+}
+
+impl Palette {
+    pub fn is_open(&self) -> bool {
+        self.open.borrow().is_some()
+    }
+
+    pub fn open(&self, world: World) {
+        let opener = browser::blur();
+        self.open.replace(Some(Open { search: Search::new(world), opener }));
+        // The field is still there if the palette was closed just now.
+        browser::focus(FIELD);
+        self.redraw.force_update();
+    }
+
+    /// Takes a key that was pressed anywhere while the palette is open.
+    pub fn press(&self, event: &KeyboardEvent) {
+        let is_chord = event.ctrl_key() || event.meta_key();
+        let misses_field = !is_chord && browser::hit(event, ".palette input").is_none();
+        match event.key().as_str() {
+            _ if event.is_composing() => return,
+            "ArrowDown" => self.change(&|search| search.move_by(1)),
+            "ArrowUp" => self.change(&|search| search.move_by(-1)),
+            "Enter" => self.carry_out(),
+            "Escape" => self.close(),
+            "k" if is_chord => self.close(),
+            "Tab" => browser::focus(FIELD),
+            key if misses_field && key.chars().count() == 1 => {
+                self.change(&|search| search.set_text(search.typed.clone() + key));
+            }
+            _ => return,
+        }
+        event.prevent_default();
+    }
+
+    /// Always one node: if their number changed, Yew would rebuild the rest of the page.
+    pub fn view(&self) -> Html {
+        self.open.borrow().as_ref().map(|open| dialog(&open.search, self)).unwrap_or_default()
+    }
+
+    fn change(&self, change: &dyn Fn(&mut Search)) {
+        if let Some(open) = &mut *self.open.borrow_mut() {
+            change(&mut open.search);
+        }
+        self.redraw.force_update();
+    }
+
+    fn carry_out(&self) {
+        let chosen = |Open { search, .. }: &Open| search.found.get(search.chosen).cloned();
+        let Some(found) = self.open.borrow().as_ref().and_then(chosen) else { return };
+        self.close();
+        self.send.emit(found.entry.command);
+    }
+
+    fn close(&self) {
+        browser::blur();
+        if let Some(opener) = self.open.take().and_then(|open| open.opener) {
+            browser::focus_on(&opener);
+        }
+        self.redraw.force_update();
     }
 }
 
-#[component]
-pub fn Palette(props: &Props) -> Html {
-    let typed = use_state(String::new);
-    let chosen = use_state(|| 0_usize);
-    use_effect_with((), |()| browser::focus("find-anything"));
-    let found = Rc::new(search(&entries(&props.world, &typed), &typed));
-    let chosen_now = (*chosen).min(found.len().saturating_sub(1));
-    let carry_out = on(
-        (found.clone(), props.send.clone(), props.on_close.clone()),
-        move |(found, send, on_close), place: usize| {
-            if let Some(found) = found.get(place) {
-                on_close.emit(());
-                send.emit(found.entry.command.clone());
-            }
-        },
-    );
-    let oninput =
-        on((typed.setter(), chosen.setter()), move |(typed, chosen), event: InputEvent| {
-            chosen.set(0);
-            typed.set(value_of(&event));
-        });
-    let onkeydown = {
-        let (chosen, on_close, carry_out) =
-            (chosen.setter(), props.on_close.clone(), carry_out.clone());
-        let count = found.len().max(1);
-        Callback::from(move |event: KeyboardEvent| {
-            match event.key().as_str() {
-                "ArrowDown" => chosen.set((chosen_now + 1) % count),
-                "ArrowUp" => chosen.set((chosen_now + count - 1) % count),
-                "Enter" => carry_out.emit(chosen_now),
-                "Escape" => on_close.emit(()),
-                _ => return,
-            }
-            event.prevent_default();
-            event.stop_propagation();
-        })
-    };
+fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Html {
+    let oninput = on(palette.clone(), |palette, event: InputEvent| {
+        palette.change(&|search| search.set_text(value_of(&event)));
+    });
+    let carry_out = on(palette.clone(), |palette, place| {
+        palette.change(&|search| search.chosen = place);
+        palette.carry_out();
+    });
     let groups =
         Group::ALL.into_iter().filter(|group| found.iter().any(|it| it.entry.group == *group));
     html! {
         <>
-            <div class="veil" onclick={props.on_close.reform(|_: MouseEvent| ())}></div>
-            <div class="palette" role="dialog" aria-modal="true" aria-label="Find anything" {onkeydown}>
+            <div class="veil" onclick={on(palette.clone(), |palette, _: MouseEvent| palette.close())}></div>
+            <div class="palette" role="dialog" aria-modal="true" aria-label="Find anything">
                 <label class="find">
                     { Icon::Search.view() }
-                    <input id="find-anything" value={(*typed).clone()} {oninput} role="combobox" aria-expanded="true" aria-controls="found"
-                        aria-label="Find anything" aria-activedescendant={format!("found-{chosen_now}")} autocomplete="off" spellcheck="false"
+                    <input id={FIELD} value={typed.clone()} {oninput} role="combobox" aria-expanded="true" aria-controls="found"
+                        aria-label="Find anything" aria-activedescendant={format!("found-{chosen}")} autocomplete="off" spellcheck="false"
                         placeholder="Crash S2, split brain, ledger …" />
                     <kbd aria-hidden="true">{ "Esc" }</kbd>
                 </label>
                 <div id="found" role="listbox" aria-label="Found">
-                    { for groups.map(|group| list(group, &found, chosen_now, &carry_out)) }
+                    { for groups.map(|group| list(group, found, *chosen, &carry_out)) }
                     if found.is_empty() {
                         <p class="nothing">{ "Nothing has these words. Try one of them." }</p>
                     }

@@ -9,12 +9,40 @@ mod make;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use make::entries;
-
 use crate::base::sort::sort_by_key;
+use crate::sim::World;
 use crate::ui::command::Command;
 use crate::ui::kit::Icon;
 use crate::ui::kit::find::{Wanted, Word};
+use make::entries;
+
+/// The open palette: what was typed, what that finds, and which of it is chosen.
+pub struct Search {
+    /// The world as it was when the palette was opened, so that the list holds still.
+    world: World,
+    pub typed: String,
+    pub found: Vec<Found>,
+    pub chosen: usize,
+}
+
+impl Search {
+    pub fn new(world: World) -> Self {
+        let found = search(&entries(&world, ""), "");
+        Self { world, typed: String::new(), found, chosen: 0 }
+    }
+
+    /// Replaces the text, and chooses the best match.
+    pub fn set_text(&mut self, typed: String) {
+        self.found = search(&entries(&self.world, &typed), &typed);
+        (self.typed, self.chosen) = (typed, 0);
+    }
+
+    /// Moves the choice down the list, or up; it wraps around at the ends.
+    pub fn move_by(&mut self, lines: isize) {
+        let count = self.found.len().max(1) as isize;
+        self.chosen = (self.chosen as isize + lines).rem_euclid(count) as usize;
+    }
+}
 
 /// What entries are about, in the order in which they are listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,7 +87,7 @@ pub struct Found {
 
 /// The entries in which every word of the text stands, in any order; those in whose names all of
 /// them stand come first. Without a text, all that fit.
-pub fn search(entries: &[Entry], text: &str) -> Vec<Found> {
+fn search(entries: &[Entry], text: &str) -> Vec<Found> {
     let wanted = Wanted::new(text);
     let mut found = Vec::new();
     for group in Group::ALL {

@@ -59,3 +59,14 @@ fn what_was_typed_is_marked() {
     let first = &found[0];
     assert_eq!(first.name, [("Cut".to_owned(), true), (" the network".to_owned(), false)]);
 }
+
+#[test]
+fn the_choice_wraps_around_and_returns_to_the_top_with_a_new_text() {
+    let mut search = Search::new(world());
+    search.move_by(-1);
+    assert_eq!(search.chosen, search.found.len() - 1);
+    search.move_by(2);
+    assert_eq!(search.chosen, 1);
+    search.set_text("kill s1".to_owned());
+    assert!(search.found[search.chosen].entry.name.starts_with("Crash S1"));
+}

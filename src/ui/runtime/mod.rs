@@ -150,8 +150,8 @@ impl Runtime {
     }
 
     /// The world that is looked at, as it is now.
-    pub fn world(&self) -> Option<Rc<World>> {
-        self.with(|inner| Rc::new(inner.simulation().world().clone()))
+    pub fn world(&self) -> Option<World> {
+        self.with(|inner| inner.simulation().world().clone())
     }
 
     pub fn send(&self, command: Command) {

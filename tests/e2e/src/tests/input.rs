@@ -113,6 +113,30 @@ pub async fn the_keyboard_is_enough(page: &Page) {
     page.is_safe().await;
 }
 
+/// Keys that come faster than the page is drawn are neither lost nor taken for shortcuts.
+pub async fn fast_typing_loses_no_key(page: &Page) {
+    page.at_full_speed().await;
+    page.leader().await;
+    // Nothing is drawn while a script runs.
+    let burst = "
+        for (const key of [...'/crash s3', 'Enter', '?']) {
+          const press = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true });
+          document.activeElement.dispatchEvent(press);
+        }
+        return raftbank.state().servers.filter((it) => !it.up).map((it) => it.id)";
+    assert_eq!(page.run(burst, vec![]).await, json!(["S3"]));
+    page.region("Story").shows("Use the keys").await;
+
+    // The palette keeps the focus while it is open, and then gives it back.
+    let focused = async || page.run("return document.activeElement.ariaLabel", vec![]).await;
+    page.button("More").press("/").await;
+    page.wait_until("the palette has the focus", async || focused().await == "Find anything").await;
+    page.type_keys(&Key::Tab).await;
+    assert_eq!(focused().await, "Find anything");
+    page.type_keys(&Key::Escape).await;
+    assert_eq!(focused().await, "More");
+}
+
 /// On a phone, with fingers alone: a server is dragged out of its group and back, a client pays, and
 /// the film is scrubbed.
 pub async fn fingers_are_enough(page: &Page) {

@@ -36,6 +36,7 @@ pub const FOR_EVERY_BROWSER: &[&str] = &[
     "the_bank_survives_a_reload",
     "a_lesson_is_read",
     "the_keyboard_is_enough",
+    "fast_typing_loses_no_key",
     "the_past_can_be_branched",
     "a_link_cut_one_way_is_seen",
 ];
@@ -49,6 +50,7 @@ pub const TESTS: &[Test] = tests![
     layout::the_theme_is_kept,
     input::money_moves_from_the_picture,
     input::the_keyboard_is_enough,
+    input::fast_typing_loses_no_key,
     input::fingers_are_enough,
     input::scripts_use_the_page,
     accessibility::nobody_is_kept_out,
