@@ -34,6 +34,8 @@ struct Open {
 pub fn use_palette(send: Callback<Command>) -> Palette {
     let palette = Palette { open: use_mut_ref(|| None), redraw: use_force_update(), send };
     use_effect_with(palette.is_open(), |_| browser::focus(FIELD));
+    let chosen = palette.open.borrow().as_ref().map_or(0, |open| open.search.chosen);
+    use_effect_with(chosen, |chosen| browser::reveal(&format!("found-{chosen}")));
     palette
 }
 
@@ -122,7 +124,7 @@ fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Ht
                 <div id="found" role="listbox" aria-label="Found">
                     { for groups.map(|group| list(group, found, *chosen, &carry_out)) }
                     if found.is_empty() {
-                        <p class="nothing">{ "Nothing has these words. Try one of them." }</p>
+                        <p class="nothing">{ "Nothing matches. Try fewer words." }</p>
                     }
                 </div>
             </div>

@@ -2,6 +2,7 @@
 
 use super::accessibility::VIEWS;
 use e2e::Page;
+use fantoccini::key::Key;
 use serde_json::json;
 
 /// What can be pressed at first sight, clients and servers aside.
@@ -71,10 +72,10 @@ const SMALL: &str = "
       .filter(([, box]) => box.height < 43.5 || box.width < 43.5)
       .map(([it, box]) => `${it.ariaLabel ?? it.innerText}: ${Math.round(box.width)} x ${Math.round(box.height)}`);";
 
-/// What can be done next and is not wholly in sight.
+/// Which of the elements that match a selector are not wholly in sight.
 const COVERED: &str = "
     const shows = (it, x, y) => it.contains(document.elementFromPoint(x, y));
-    return [...document.querySelectorAll('.verb')]
+    return [...document.querySelectorAll(arguments[0])]
       .map((it) => [it, it.getBoundingClientRect()])
       .filter(([it, box]) => !shows(it, box.x + 9, box.y + 9) || !shows(it, box.right - 9, box.bottom - 9))
       .map(([it]) => it.innerText);";
@@ -93,8 +94,15 @@ pub async fn the_page_fits_its_window(page: &Page) {
         let at = format!("{width} by {height}");
         let fits = async || page.run(SIDEWAYS, vec![]).await == json!([]);
         page.wait_until(&format!("the page fits, {at}"), fits).await;
-        let is_in_sight = async || page.run(COVERED, vec![]).await == json!([]);
-        page.wait_until(&format!("what can be done is in sight, {at}"), is_in_sight).await;
+        let is_in_sight = async |selector: &str| {
+            let is_so = async || page.run(COVERED, vec![json!(selector)]).await == json!([]);
+            page.wait_until(&format!("{selector} is in sight, {at}"), is_so).await;
+        };
+        is_in_sight(".verb").await;
+        page.type_keys(&format!("/{}", Key::Up)).await;
+        page.named("Found").appears().await;
+        is_in_sight(".palette input, .palette [aria-selected]").await;
+        page.type_keys(&Key::Escape).await;
         if width < 500 {
             assert_eq!(page.run(SMALL, vec![]).await, json!([]), "too small for a finger, {at}");
         }
