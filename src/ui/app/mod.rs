@@ -124,7 +124,7 @@ pub fn App() -> Html {
     };
     html! {
         <>
-            <a class="skip" href="#cluster">{ "Skip to the cluster" }</a>
+            <a class="skip" href="#cluster" onclick={skip}>{ "Skip to the cluster" }</a>
             if *own_raft {
                 <main class="app own-raft">{ top.clone() }<OwnRaft send={&send} /></main>
             } else if now.display == Display::Lecture {
@@ -156,6 +156,15 @@ fn hall(now: &Shown, send: &Callback<Command>) -> Html {
             <section aria-label="Timeline" inert=true><FilmView film={now.clock.film.clone()} send={send.reform(Command::from)} /></section>
         </main>
     }
+}
+
+/// Moves the focus past the top bar. Following the link would replace the part of the address that
+/// names the lesson or the run.
+fn skip(event: MouseEvent) {
+    event.prevent_default();
+    browser::focus_on_found(
+        "main > .top ~ * :is([tabindex='0'], button, input), #cluster [tabindex='0']",
+    );
 }
 
 /// The Cluster region.

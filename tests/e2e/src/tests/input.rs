@@ -113,6 +113,14 @@ pub async fn the_keyboard_is_enough(page: &Page) {
     page.is_safe().await;
 }
 
+/// The first link of the page leads into the picture, and leaves the address as it is.
+pub async fn the_top_bar_can_be_skipped(page: &Page) {
+    page.at_full_speed().await;
+    page.named("Skip to the cluster").press(&Key::Enter).await;
+    let place = "return [location.hash, document.activeElement.closest('section')?.ariaLabel]";
+    assert_eq!(page.run(place, vec![]).await, json!(["", "Cluster"]));
+}
+
 /// Keys that come faster than the page is drawn are neither lost nor taken for shortcuts.
 pub async fn fast_typing_loses_no_key(page: &Page) {
     page.at_full_speed().await;

@@ -50,6 +50,7 @@ pub const TESTS: &[Test] = tests![
     layout::the_theme_is_kept,
     input::money_moves_from_the_picture,
     input::the_keyboard_is_enough,
+    input::the_top_bar_can_be_skipped,
     input::fast_typing_loses_no_key,
     input::fingers_are_enough,
     input::scripts_use_the_page,
