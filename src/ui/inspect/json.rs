@@ -73,11 +73,12 @@ fn length(text: &str, first: char) -> usize {
     }
 }
 
-/// How much of a hash is shown, with its quote.
+/// How much of a hash or a signature is shown, with its quote.
 const HASH: usize = 13;
 
 fn wrap(out: &mut String, tag: char, token: &str) {
-    let is_hash = token.len() == 66 && token[1..65].bytes().all(|byte| byte.is_ascii_hexdigit());
+    let inside = token.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or_default();
+    let is_hash = inside.len() >= 64 && inside.bytes().all(|byte| byte.is_ascii_hexdigit());
     let (shown, end) = if is_hash { (&token[..HASH], "…\"") } else { (token, "") };
     *out += &format!("<{tag}>{}{end}</{tag}>", shown.replace('&', "&amp;").replace('<', "&lt;"));
 }
@@ -116,6 +117,8 @@ mod tests {
         assert!(!text.contains("<script>"), "{text}");
         assert!(text.contains("&lt;script"), "{text}");
         assert_eq!(html(""), "");
+        let as_long_as_a_hash = "é".repeat(33);
+        assert!(html(&as_long_as_a_hash).contains(&as_long_as_a_hash));
         assert_eq!(html("\"open"), "<i>\"open</i>");
     }
 }
