@@ -226,7 +226,7 @@ fn foot(scene: &Scene, claim: &Claim) -> Foot {
     }
     let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
     if waiting >= WAITING_MIN {
-        let says = format!("{} wait for their answer.", capital(&count(waiting, "payment")));
+        let says = format!("{} are waiting for an answer.", capital(&count(waiting, "request")));
         let show = Command::Dock(Ask::Open(Tab::History));
         return Foot::new(says, vec![Way::new("Show them", WayLook::Button, show)]);
     }

@@ -98,7 +98,11 @@ fn messages(links: &Links, send: &Callback<Command>) -> Html {
             _ => Command::Select(Some(Selection::Message(message))),
         }
     });
-    let more = (links.more > 0).then(|| format!("And {} more. ", links.more));
+    let more = match links.more {
+        0 if links.messages.is_empty() => "No messages. ".to_owned(),
+        0 => String::new(),
+        more => format!("And {more} more. "),
+    };
     html! {
         <div class="on-their-way">
             <h2>{ "On their way now" }</h2>
