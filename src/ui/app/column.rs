@@ -53,7 +53,14 @@ fn voice(now: &Shown, send: &Callback<Command>, choose: &Callback<Option<Command
 
 fn story(now: &Shown, send: &Callback<Command>) -> Html {
     if let Some(inspector) = now.inspector.as_ref().filter(|_| !now.voice.comes_first) {
-        return html! { <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} /> };
+        return html! {
+            <>
+                if now.voice.acts_in_picture() {
+                    <p class="aim"><b>{ "Your goal: " }</b>{ &now.voice.says }</p>
+                }
+                <><InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} /></>
+            </>
+        };
     }
     html! {
         <>

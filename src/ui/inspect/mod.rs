@@ -193,7 +193,11 @@ impl Inspector {
     pub fn allowed(mut self, allows: impl Fn(&Action) -> bool) -> Self {
         let may = |command: &Command| !matches!(command, Command::Act(it) if !allows(it));
         self.deeds.retain(|deed| deed.does.iter().all(may));
-        self.tricks.retain(|choice| choice.does.iter().all(may));
+        if let Some((server, _)) = self.disk
+            && !allows(&Action::Lie { server, trick: None })
+        {
+            self.tricks.clear();
+        }
         self.directions.retain(|Direction { from, to, is_cut, .. }| {
             let (from, to) = (*from, *to);
             allows(&if *is_cut { Action::Mend { from, to } } else { Action::Cut { from, to } })

@@ -21,11 +21,12 @@ const MEANS_MAX: usize = 4;
 pub(super) fn voice(reader: &Reader, trial: &Trial, simulation: &Simulation) -> Voice {
     let Some(challenge) = &reader.playback().challenge else { return Voice::default() };
     let goal = &challenge.goal;
+    let standing = trial.standing(simulation.world());
     let voice = Voice {
         who: "Challenge".to_owned(),
         tone: Tone::Name,
         says: typeset(&goal.sentence),
-        tries: trial.failures.iter().map(|why| typeset(why)).collect(),
+        tries: trial.failures.iter().chain(&standing).map(|why| typeset(why)).collect(),
         goal: who_should_lead(goal).map(|server| (server, trial.is_won())),
         ..Voice::default()
     };
@@ -34,7 +35,7 @@ pub(super) fn voice(reader: &Reader, trial: &Trial, simulation: &Simulation) -> 
     }
     match trial.attempt().map(|attempt| attempt.outcome()) {
         Some(Outcome::Met(_)) => won(voice, reader, trial, challenge),
-        Some(Outcome::Failed(why)) => failed(voice, why, trial),
+        Some(Outcome::Failed(_)) => failed(voice, trial),
         Some(Outcome::Open) | None => open(voice, goal, trial, simulation.world()),
     }
 }
@@ -57,8 +58,7 @@ fn open(voice: Voice, goal: &Goal, trial: &Trial, world: &World) -> Voice {
     }
 }
 
-fn failed(mut voice: Voice, why: &str, trial: &Trial) -> Voice {
-    voice.tries.push(typeset(why));
+fn failed(voice: Voice, trial: &Trial) -> Voice {
     let again = wish("Start again", WayLook::Main, Wish::Again);
     let help = ways(trial).swap_remove(0);
     Voice { comes_first: true, foot: Foot::new("", vec![help, again]), ..voice }

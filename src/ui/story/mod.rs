@@ -72,7 +72,7 @@ impl Voice {
     }
 
     /// True if its deeds are done in the picture: there is nothing to press here.
-    fn acts_in_picture(&self) -> bool {
+    pub fn acts_in_picture(&self) -> bool {
         self.deeds.first().is_some_and(|deed| deed.command.is_none())
     }
 }

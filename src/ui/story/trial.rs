@@ -1,7 +1,7 @@
 //! Somebody's attempts at a challenge.
 
 use crate::scenario::{Attempt, Challenge, Outcome, Past};
-use crate::sim::{Action, Simulation};
+use crate::sim::{Action, Simulation, World};
 
 /// The attempt that is under way, and what came of those before.
 #[derive(Clone, Debug, Default)]
@@ -27,18 +27,8 @@ impl Trial {
 
     /// Ends the attempt. If something was done in it, it leaves a sentence.
     pub(super) fn end(&mut self, simulation: &Simulation) {
-        if let Some(attempt) = self.attempt.take()
-            && !self.shows_solution
-        {
-            match attempt.outcome() {
-                Outcome::Failed(why) => self.failures.push(why.clone()),
-                Outcome::Open if self.deeds > 0 => {
-                    self.failures.push(attempt.obstacle(simulation.world(), &self.past));
-                }
-                Outcome::Open | Outcome::Met(_) => {}
-            }
-        }
-        (self.deeds, self.shows_solution) = (0, false);
+        self.failures.extend(self.standing(simulation.world()));
+        (self.attempt, self.deeds, self.shows_solution) = (None, 0, false);
     }
 
     /// Is shown the world after something has happened in it; true if that decides the attempt.
@@ -52,6 +42,16 @@ impl Trial {
         attempt.look(world, &self.past);
         self.deeds = world.actions().len().saturating_sub(self.actions_before);
         *attempt.outcome() != Outcome::Open
+    }
+
+    /// How the attempt stands, once something was done in it.
+    pub(super) fn standing(&self, world: &World) -> Option<String> {
+        let attempt = self.attempt.as_ref().filter(|_| !self.shows_solution)?;
+        match attempt.outcome() {
+            Outcome::Failed(why) => Some(why.clone()),
+            Outcome::Open if self.deeds > 0 => Some(attempt.obstacle(world, &self.past)),
+            Outcome::Open | Outcome::Met(_) => None,
+        }
     }
 
     pub fn attempt(&self) -> Option<&Attempt> {

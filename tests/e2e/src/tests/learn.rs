@@ -129,8 +129,11 @@ pub async fn a_challenge_is_won(page: &Page) {
     let cut = inspector.button("Cut off S1");
     cut.appears().await;
     assert!(!inspector.button("Crash S1").is_there().await, "that is forbidden");
+    assert!(!inspector.button("Let S1 lie").is_there().await, "no challenge is won by a lie");
+    story.shows("Your goal: Make S1 lose the lead").await;
     cut.click().await;
     inspector.button("Close").click().await;
+    story.shows("S1 still leads.").await;
     story.button("Start again").click().await;
     story.shows("S1 still leads.").await;
 
