@@ -78,8 +78,9 @@ const HASH: usize = 13;
 
 fn wrap(out: &mut String, tag: char, token: &str) {
     let inside = token.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or_default();
-    let is_hash = inside.len() >= 64 && inside.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let (shown, end) = if is_hash { (&token[..HASH], "…\"") } else { (token, "") };
+    let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+    let is_code = inside.len() >= 64 && inside.bytes().all(is_digit);
+    let (shown, end) = if is_code { (&token[..HASH], "…\"") } else { (token, "") };
     *out += &format!("<{tag}>{}{end}</{tag}>", shown.replace('&', "&amp;").replace('<', "&lt;"));
 }
 
@@ -106,7 +107,9 @@ mod tests {
     }
 
     #[test]
-    fn of_a_hash_the_beginning_is_enough() {
+    fn hashes_and_signatures_are_shortened() {
+        let signature = format!("\"{}\"", "x_".repeat(43));
+        assert_eq!(html(&signature), "<i>\"x_x_x_x_x_x_…\"</i>");
         let text = format!("\"{}\"", "0a".repeat(32));
         assert_eq!(html(&text), "<i>\"0a0a0a0a0a0a…\"</i>");
     }
