@@ -106,9 +106,9 @@ pub fn wants_rest() -> bool {
 }
 
 /// How much room the picture has. Where the page is shown to a room, or in a frame, it has the
-/// fewer but larger words of a telephone.
+/// fewer but larger words of a phone. The width is the one at which the stylesheets switch.
 pub fn form(display: Display) -> Form {
-    let is_narrow = display != Display::Page || is_true("(max-width: 40rem)");
+    let is_narrow = display != Display::Page || is_true("(max-width: 48rem)");
     if is_narrow { Form::Narrow } else { Form::Wide }
 }
 

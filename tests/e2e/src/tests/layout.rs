@@ -114,6 +114,14 @@ pub async fn the_page_fits_its_window(page: &Page) {
     }
 }
 
+/// Where the top bar has no room for the workspace, the menu offers it.
+pub async fn a_tablet_reaches_the_workspace(page: &Page) {
+    page.with_room(768, 1024).await;
+    page.button("More").click().await;
+    page.region("Story").named("Workspace").click().await;
+    page.region("Workspace").shows("Ledger").await;
+}
+
 /// Nine servers and eight clients, several of them asking for votes: in the browser's own fonts no
 /// word in the picture lies on another, nor outside of it.
 pub async fn a_crowd_has_room(page: &Page) {

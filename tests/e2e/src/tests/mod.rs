@@ -47,6 +47,7 @@ pub const TESTS: &[Test] = tests![
     layout::the_page_opens,
     layout::the_page_fits_its_window,
     layout::a_crowd_has_room,
+    layout::a_tablet_reaches_the_workspace,
     layout::the_theme_is_kept,
     input::money_moves_from_the_picture,
     input::the_keyboard_is_enough,
