@@ -80,7 +80,12 @@ impl Teller {
             return voice;
         }
         let told = if scene.is_projector { lesson::caption } else { lesson::voice };
-        if let Some(voice) = scene.lesson.and_then(|reader| told(reader, scene.simulation)) {
+        if let Some(mut voice) = scene.lesson.and_then(|reader| told(reader, scene.simulation)) {
+            let has_acted = scene.lesson.and_then(Reader::trial).is_some_and(|it| it.deeds > 0);
+            let waits = has_acted && voice.acts_in_picture() && scene.tempo.us_per_ms == 0;
+            if let Some(attempt) = voice.tries.last_mut().filter(|_| waits) {
+                attempt.push_str(" Press Play to go on.");
+            }
             // In a frame there is nothing to go back to.
             let leave = voice.leave.clone().filter(|_| !scene.is_frame);
             return Voice { leave, ..voice };

@@ -133,7 +133,7 @@ pub async fn a_challenge_is_won(page: &Page) {
     story.shows("Your goal: Make S1 lose the lead").await;
     cut.click().await;
     inspector.button("Close").click().await;
-    story.shows("S1 still leads.").await;
+    story.shows("S1 still leads. Press Play to go on.").await;
     story.button("Start again").click().await;
     story.shows("S1 still leads.").await;
 
