@@ -5,8 +5,9 @@ use crate::bank::{Outcome, Transaction};
 use crate::base::{Digest, Fields, Hash, Index, Membership, Term};
 use crate::sign::BlockId;
 use serde::{Deserialize, Serialize};
+use std::cell::RefCell;
 use std::fmt;
-use std::sync::{Arc, Mutex, Weak};
+use std::sync::Arc;
 
 /// The most transactions that a block may hold, whatever capacity the leader is set to.
 pub const MAX_TRANSACTIONS: usize = 256;
@@ -55,23 +56,32 @@ struct Sealed {
     body: Body,
     hash: Hash,
     proof: Option<BlockProof>,
-    /// As it is written down, while anybody keeps that.
-    text: Mutex<Option<Weak<str>>>,
 }
+
+/// How many blocks' texts a thread remembers.
+const TEXTS_KEPT: usize = 256;
+
+thread_local! {
+    /// The texts that were written lately, by height. A block does not point to its own text: the
+    /// judges keep blocks much longer than disks do, and even a weak pointer would keep the bytes.
+    static TEXTS: RefCell<Vec<Option<BlockText>>> = RefCell::new(vec![None; TEXTS_KEPT]);
+}
+
+type BlockText = (Block, Arc<str>);
 
 impl Block {
     /// Puts header and body together and computes the hash. It judges nothing: whether they fit
     /// each other, and the chain, is for [`verify`](super::verify()) to say.
     pub fn seal(header: Header, body: Body) -> Self {
-        let (hash, text) = (header.hash(), Mutex::default());
-        Self(Arc::new(Sealed { header, body, hash, proof: None, text }))
+        Self(Arc::new(Sealed { header, body, hash: header.hash(), proof: None }))
     }
 
     /// The same block with these signatures.
-    pub fn with_proof(&self, proof: BlockProof) -> Self {
+    pub fn with_proof(&self, mut proof: BlockProof) -> Self {
         let Sealed { header, body, hash, .. } = &*self.0;
-        let (body, text) = (body.clone(), Mutex::default());
-        Self(Arc::new(Sealed { header: *header, body, hash: *hash, proof: Some(proof), text }))
+        let body = body.clone();
+        proof.transfers.shrink_to_fit();
+        Self(Arc::new(Sealed { header: *header, body, hash: *hash, proof: Some(proof) }))
     }
 
     /// The signatures that came with it, where servers sign.
@@ -87,16 +97,15 @@ impl Block {
         &self.0.body
     }
 
-    /// As it is written down, in JSON. All disks that hold it share one text.
+    /// The block in JSON. Disks that write it at about the same time share one text.
     pub fn text(&self) -> Arc<str> {
-        let mut kept = self.0.text.lock().expect("nobody panics while he holds it");
-        if let Some(text) = kept.as_ref().and_then(Weak::upgrade) {
-            return text;
-        }
-        let text = serde_json::to_string(self).expect("a block can be written as JSON");
-        let text: Arc<str> = text.into();
-        *kept = Some(Arc::downgrade(&text));
-        text
+        let write = || serde_json::to_string(self).expect("a block can be written as JSON").into();
+        TEXTS.with_borrow_mut(|texts| {
+            let kept = &mut texts[self.height().0 as usize % TEXTS_KEPT];
+            // Equal hashes are not enough: a hash says nothing of signatures.
+            kept.take_if(|(block, _)| !Arc::ptr_eq(&block.0, &self.0));
+            kept.get_or_insert_with(|| (self.clone(), write())).1.clone()
+        })
     }
 
     /// The hash of its header.

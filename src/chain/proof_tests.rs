@@ -76,6 +76,15 @@ fn whoever_was_elected_makes_blocks_with_what_clients_want() {
 }
 
 #[test]
+fn a_text_is_shared_only_by_copies_with_the_same_signatures() {
+    let signed = scene().first;
+    assert!(Arc::ptr_eq(&signed.text(), &signed.clone().text()));
+    let unsigned = Block::seal(*signed.header(), signed.body().clone());
+    assert_eq!(unsigned.hash(), signed.hash());
+    assert_ne!(unsigned.text(), signed.text());
+}
+
+#[test]
 fn what_is_wrong_with_signatures_is_said() {
     let Scene { genesis, first, members, verifier } = scene();
     let says = |parent: &Block, block: &Block, expected: &str| {
