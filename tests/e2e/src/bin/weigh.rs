@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 /// The most that the page may weigh, compressed, in bytes: a little above what it weighs now, so
 /// that it can only become lighter.
-const LIMIT: usize = 806_000;
+const LIMIT: usize = 805_000;
 
 /// What it should weigh at most.
 const AIM: usize = 625_000;
