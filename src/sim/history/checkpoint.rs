@@ -12,7 +12,9 @@ use std::sync::Arc;
 /// hour.
 pub const TURNS_BETWEEN: u64 = 4_096;
 
-pub const CHECKPOINTS_MAX: usize = 128;
+/// The most checkpoints of a run. They take most of its memory: with five servers that sign, about
+/// 0.7 MB each.
+pub const CHECKPOINTS_MAX: usize = 96;
 
 /// The stretch before the end in which a seek is quick. Further back there are fewer checkpoints.
 pub const RECENT: Span = Span::secs(3600);

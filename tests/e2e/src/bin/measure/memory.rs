@@ -15,6 +15,9 @@ use std::time::{Duration, Instant};
 /// settle.
 const GROWTH_MB: f64 = 4.0;
 
+/// The most that the engine and JavaScript may hold together, in MB.
+const MOST_MB: f64 = 100.0;
+
 /// How long an hour may take to pass.
 const HOUR_PATIENCE: Duration = Duration::from_secs(600);
 
@@ -65,6 +68,7 @@ pub fn measure(bench: &mut Bench, hours: u32) {
         bench.note(format!("{what} after {half} h"), one, "MB", None);
         bench.note(format!("{what} after {hours} h"), other, "MB", Some(one + GROWTH_MB));
     }
+    bench.note("both together", last.1.engine + last.1.heap, "MB", Some(MOST_MB));
     bench.note("nodes after 1 h", first.1.nodes, "", None);
     bench.note(format!("nodes after {hours} h"), last.1.nodes, "", None);
 }
