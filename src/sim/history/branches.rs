@@ -238,7 +238,7 @@ impl Branches {
         if !self.viewed().looks_back() {
             return self.viewed_mut().history.act(action).map(|()| None).map_err(BranchError::Act);
         }
-        if self.all.len() == BRANCHES_MAX {
+        if self.all.len() >= BRANCHES_MAX {
             return Err(BranchError::TooMany);
         }
         let mut history = self.viewed().history.fork(self.shown().clone());
@@ -362,6 +362,9 @@ impl Branches {
         if id == self.live {
             return Err(RemoveError::Live);
         }
+        if self.viewed == id {
+            self.view(self.live).expect("the live branch exists");
+        }
         let removed = self.all.remove(place);
         let gone = removed.fork;
         for branch in &mut self.all {
@@ -375,14 +378,11 @@ impl Branches {
         if self.compared == Some(id) {
             self.compared = None;
         }
-        if self.viewed == id {
-            let live = self.live;
-            self.view(live).expect("the live branch exists");
-        }
         Ok(removed)
     }
 
-    /// Takes a branch back in that was removed, and looks at it.
+    /// Takes back the branch that was removed last, and views it. That works even if a new branch
+    /// has taken the last place since.
     pub fn restore(&mut self, branch: Branch) {
         self.viewed_mut().past = None;
         self.viewed = branch.id;

@@ -361,6 +361,17 @@ fn branches_of_a_removed_branch_pass_to_its_parent() {
 }
 
 #[test]
+fn the_viewed_branch_can_be_removed_and_restored() {
+    let (mut branches, mut mirror) = banks();
+    look_at(&mut branches, Moment::Time(Time(1_000_000)));
+    let second = branches.act(pay(1), &mut mirror).expect("she may").expect("a branch");
+    let removed = branches.remove(second).expect("it is not live");
+    assert!(branches.is_live_now());
+    branches.restore(removed);
+    assert_eq!(branches.viewed().id(), second);
+}
+
+#[test]
 fn two_branches_share_one_clock() {
     let (mut branches, mut mirror) = banks();
     let main = branches.live().id();

@@ -30,6 +30,11 @@ pub async fn the_past_can_be_branched(page: &Page) {
     timeline.named("S1 crashes at").appears().await;
     assert_eq!(page.run(all_kept, vec![]).await, kept, "a branch has changed what is kept");
 
+    timeline.button("Drop it").click().await;
+    story.shows("The branch is dropped.").await;
+    story.button("Undo").click().await;
+    timeline.named("S1 crashes at").appears().await;
+
     timeline.find("tab", "Your bank").click().await;
     page.wait_until("the own bank is shown", async || page.state().await["now_ms"] == now).await;
     page.is_safe().await;
