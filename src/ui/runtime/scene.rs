@@ -111,10 +111,11 @@ impl Inner {
         self.own.as_deref_mut().unwrap_or(&mut self.scene)
     }
 
-    /// Shows another scene, and gives back the one before.
+    /// Shows another scene, and gives back the one before. What was done there cannot be undone here.
     pub(super) fn enter(&mut self, scene: Scene) -> Scene {
         journal::begin(scene.branches.viewed().history().tip());
         self.stories.on_its_way = None;
+        self.undo = None;
         self.screen.look_anew();
         let mut before = std::mem::replace(&mut self.scene, scene);
         (before.seeking, before.forgery) = (None, None);

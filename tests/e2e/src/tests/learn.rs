@@ -145,3 +145,22 @@ pub async fn a_challenge_is_won(page: &Page) {
     story.shows("it stepped down").await;
     story.named("Next: ").appears().await;
 }
+
+/// An undo that is left over from one lesson does not put another in the place of the visitor's bank.
+pub async fn the_bank_waits_behind_two_lessons(page: &Page) {
+    page.at_full_speed().await;
+    page.leader().await;
+    page.pay("Alice", "Bob", 7).await;
+    let story = page.region("Story");
+    for _ in 0..2 {
+        page.type_keys(&format!("/unseat{}", Key::Enter)).await;
+        story.shows("Make S1 lose the lead").await;
+        page.button("More").click().await;
+        page.named("This run").click().await;
+        story.shows("Seed").await;
+        assert!(!story.button("Undo").is_there().await, "nothing was done in this lesson");
+        story.button("Close").click().await;
+        story.button("Leave").click().await;
+        page.wait_until("the bank is back", async || page.balance("Bob").await == Some(107)).await;
+    }
+}

@@ -75,6 +75,7 @@ pub const TESTS: &[Test] = tests![
     learn::a_clicker_leads_through_a_lesson,
     learn::the_tour_fits_a_phone,
     learn::a_challenge_is_won,
+    learn::the_bank_waits_behind_two_lessons,
     share::a_shared_link_shows_the_same_run,
     share::a_link_that_is_broken_changes_nothing,
     share::a_file_is_imported,
