@@ -14,6 +14,8 @@ pub fn typeset(text: &str) -> String {
     };
     let set = |(place, letter): (usize, &char)| match letter {
         '\'' => '’',
+        '`' if place == 0 || letters[place - 1] == ' ' => '“',
+        '`' => '”',
         ' ' if is_digit(Some(place + 1)) => NBSP,
         ' ' if is_digit(place.checked_sub(1)) && is_unit(place + 1) => NBSP,
         letter => *letter,
@@ -24,6 +26,11 @@ pub fn typeset(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::typeset;
+
+    #[test]
+    fn an_action_stands_in_quotes() {
+        assert_eq!(typeset("since `isolate S3`."), "since “isolate S3”.");
+    }
 
     #[test]
     fn numbers_stay_with_their_words() {
