@@ -59,7 +59,7 @@ fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
                         if !tab.is_live {
                             { Icon::Branch.view() }
                         }
-                        { &*tab.name }
+                        <span title={tab.name.to_string()}>{ &*tab.name }</span>
                     </button>
                 }) }
             </div>
