@@ -64,6 +64,9 @@ impl Chart {
 /// The least time that a point stands for: a rate over less would jump about.
 const STEP_LEAST: Span = Span::ms(400);
 
+/// The room, in pixels, that a chart's title leaves for its value.
+const VALUE: f64 = 36.0;
+
 const POINTS_MAX: u64 = 128;
 
 /// The shortest stretch that is shown, so that there are some points in it.
@@ -193,7 +196,10 @@ impl Picture for Charts {
             let title = Words::name(left, top + 14.0, chart.title).aligned(Align::Start);
             let about = left + title.width() + 6.0;
             drawing.write(title);
-            drawing.write(Words::new(about, top + 14.0, chart.about, Ink::FAINT));
+            let words = Words::new(about, top + 14.0, chart.about, Ink::FAINT);
+            if about + words.width() + VALUE <= left + width {
+                drawing.write(words);
+            }
             drawing.write(Words::name(left + width, top + 14.0, chart.words_at(time)));
             let plot = Plot {
                 window: self.axis.window,
