@@ -9,6 +9,7 @@ mod input;
 mod layout;
 mod learn;
 mod own_raft;
+mod random;
 mod recovery;
 mod share;
 mod storage;
@@ -55,6 +56,7 @@ pub const TESTS: &[Test] = tests![
     input::fast_typing_loses_no_key,
     input::fingers_are_enough,
     input::scripts_use_the_page,
+    random::no_press_stops_the_engine,
     accessibility::nobody_is_kept_out,
     accessibility::motion_can_be_reduced,
     accessibility::a_room_follows,

@@ -1,0 +1,51 @@
+//! Random use of the page, which finds the paths that no other test takes.
+
+use e2e::Page;
+use serde_json::json;
+
+/// How many controls or keys are pressed in each window.
+const PRESSES: u32 = 400;
+
+/// Presses the key or the visible control that a number picks, and returns its name after the next frame.
+/// Controls that were pressed least often come first.
+const PRESS: &str = r#"
+    const [number] = arguments;
+    const pick = (list) => list[(number >>> 3) % list.length];
+    const drawn = (name) => new Promise((done) => requestAnimationFrame(() => done(name)));
+    if (number % 4 == 0) {
+      const key = pick(['Escape', 'w', 'p', 'x', 'c', 'b', ',', '/', ' ']);
+      dispatchEvent(new KeyboardEvent('keydown', { key }));
+      return drawn(`key '${key}'`);
+    }
+    const name = (it) => it.ariaLabel ?? it.textContent;
+    const opensDialog = /^(Print|Save|Download|Copy|Projector)|file/i;
+    const controls = [...document.querySelectorAll('button, [role=button]')]
+      .filter((it) => it.checkVisibility() && !it.closest('[inert]') && !opensDialog.test(name(it)));
+    const counts = window.presses ??= new Map();
+    const kind = (it) => name(it).replace(/\d+|Alice|Bob|Carol/g, '').slice(0, 16);
+    const count = (it) => counts.get(kind(it)) ?? 0;
+    const least = Math.min(...controls.map(count));
+    const control = pick(controls.filter((it) => count(it) == least));
+    if (!control) return drawn('nothing');
+    counts.set(kind(control), least + 1);
+    if (control.click) control.click();
+    else control.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    return drawn(name(control));"#;
+
+/// Whatever is pressed, in whatever order, the engine does not stop.
+pub async fn no_press_stops_the_engine(page: &Page) {
+    page.at_full_speed().await;
+    page.leader().await;
+    let mut state: u64 = 1;
+    let mut pressed = Vec::new();
+    for (width, height) in [(1440, 900), (390, 844)] {
+        page.with_room(width, height).await;
+        for _ in 0..PRESSES {
+            // Park and Miller's generator.
+            state = state * 48_271 % 2_147_483_647;
+            pressed.push(page.run(PRESS, vec![json!(state)]).await);
+            let bug = page.run("return document.querySelector('.bug')?.innerText", vec![]).await;
+            assert!(bug.is_null(), "{bug}\nafter pressing {}", json!(pressed));
+        }
+    }
+}
