@@ -90,7 +90,7 @@ impl fmt::Display for ActError {
             Self::Transfer(refused) => refused.fmt(f),
             Self::NoMessage(id) => write!(f, "no message m{} was sent yet", id.0),
             Self::Gone(id) => {
-                write!(f, "message m{} is on its way no more: it has arrived or was lost", id.0)
+                write!(f, "message m{} is no longer on its way: it has arrived or was lost", id.0)
             }
             Self::Waits(id, server) => write!(
                 f,

@@ -297,7 +297,7 @@ fn conflicts(
          {leader_is}."
     );
     let holders = Reason::new(format!(
-        "As to the block of {holder}, {}",
+        "As for {holder}'s block, {}",
         on_disks(leader.raft().membership(), &have)
     ));
     let differs = Reason::new(format!("{id} {place}.")).because([holders]);

@@ -90,7 +90,8 @@ pub fn gone(scene: &Scene<'_>, id: ServerId, block: &Block) -> Answer {
         _ => false,
     });
     let had = appended.map(|event| {
-        Reason::new(format!("It put it into its log at {}.", moment(event.at))).at([event.id])
+        Reason::new(format!("It added the block to its log at {}.", moment(event.at)))
+            .at([event.id])
     });
     let Some(end) = end else {
         let headline = format!("{id} has block {height} with this hash no longer.");

@@ -99,16 +99,17 @@ pub fn now(scene: &Scene<'_>, members: &Membership) -> (String, Vec<Reason>) {
     let text = match timers.first() {
         Some((left, first)) => {
             format!(
-                "no election timer has run out yet. That of {first} is the first, in {}.",
+                "no election timer has run out yet. {first}'s will be the first, in {}.",
                 took(*left)
             )
         }
         None => "nobody who is up may stand for election.".to_owned(),
     };
     reasons.extend(
-        timers.iter().skip(1).map(|(left, id)| {
-            Reason::new(format!("The timer of {id} runs out in {}.", took(*left)))
-        }),
+        timers
+            .iter()
+            .skip(1)
+            .map(|(left, id)| Reason::new(format!("{id}'s timer runs out in {}.", took(*left)))),
     );
     (text, reasons)
 }
@@ -246,7 +247,7 @@ pub fn asks(scene: &Scene<'_>, asker: &Server) -> Reason {
     let granted = with(&ballots, &[State::Granted]);
     let whom = match granted.len() {
         0 | 1 => "nobody else has said yes".to_owned(),
-        _ => format!("for it are {}", list(&granted)),
+        _ => format!("{} would vote for it", list(&granted)),
     };
     let text = format!(
         "{id} asks in term {} whether it could win; {whom}: {}",

@@ -114,12 +114,12 @@ impl<'a> Scene<'a> {
             Fate::Arrived(_) => return None,
             Fate::Unknown => "is no longer in the trace.".to_owned(),
             Fate::OnItsWay(at, _) if at <= self.now() => {
-                format!("waits before {to}, which stands still.")
+                format!("waits at {to}, which is paused.")
             }
             Fate::OnItsWay(at, copy) => {
                 let left = took(at.since(self.now()));
                 let doomed = self.world.channel().passes(*from, *to).is_err();
-                let but = if doomed { ", but the link is cut and will take it" } else { "" };
+                let but = if doomed { ", but the link is cut, so it will be lost" } else { "" };
                 let delays = self.delays(copy);
                 let held = match delays.as_slice() {
                     [] => String::new(),

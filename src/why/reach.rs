@@ -149,7 +149,7 @@ impl<'a> Scene<'a> {
                 Some((at, event)) => (format!(" since {}", moment(at)), event),
                 None => (String::new(), None),
             };
-            Reason::new(format!("{id} stands still{since}: what reaches it waits.")).at(event)
+            Reason::new(format!("{id} has been paused{since}: what reaches it waits.")).at(event)
         })
     }
 

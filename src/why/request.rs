@@ -332,7 +332,7 @@ fn under_way(scene: &Scene<'_>, id: RequestId, what: &str) -> Option<Place> {
     let (message, flight) = flights.max_by_key(|(_, flight)| is_relay(flight))?;
     let (from, to) = (flight.from, flight.to);
     let text = if flight.arrives_at <= scene.now() {
-        format!("it waits before {to}, which stands still.")
+        format!("it waits at {to}, which is paused.")
     } else if is_relay(flight) {
         format!("{from} has passed it on to {to}.")
     } else {

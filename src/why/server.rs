@@ -29,7 +29,7 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
         None => answer,
         Some(paused) => {
             let Answer { headline, claim, reasons, remedies, .. } = answer;
-            Answer::new(format!("{headline} It stands still."), claim)
+            Answer::new(format!("{headline} It is paused."), claim)
                 .because([paused])
                 .because(reasons)
                 .try_this([Remedy::resume(id)])
@@ -199,7 +199,7 @@ fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
     });
     let why = began.and_then(|event| scene.cause(event)).and_then(|cause| match &cause.what {
         What::Timer(_) => Some(format!("Its election timer ran out at {}.", moment(cause.at))),
-        What::Acted(action) => Some(format!("Its timer was made to run out by `{action}`.")),
+        What::Acted(action) => Some(format!("Its timer was cut short by `{action}`.")),
         What::Arrived(Passage { from, packet, .. }) => match &**packet {
             Packet::Raft(Message::TimeoutNow(_), _) => {
                 Some(format!("{from} told it to stand, to hand its leadership over."))

@@ -205,7 +205,7 @@ fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
         Role::Leader => says("leads") && majority_is_true(world, say),
         Role::Candidate => {
             let votes = raft.votes().values().filter(|granted| **granted).count();
-            let votes = number(votes);
+            let votes = if votes == 0 { "none yet".into() } else { number(votes) };
             says("asks for votes") && say.contains(&format!("It has {votes},"))
         }
         Role::PreCandidate => say.contains("if it could win"),

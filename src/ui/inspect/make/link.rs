@@ -78,7 +78,7 @@ fn one_way(world: &World, from: Endpoint, to: Endpoint) -> String {
         return format!("Messages from {to} to {from} are lost, and {down} is down.");
     }
     let hears = format!("{to} hears {from}, but its answers are lost.");
-    if leads(from) {
+    if leads(from) && matches!(to, Endpoint::Server(_)) {
         format!("{hears} {from} cannot tell whether {to} has a block.")
     } else if leads(to) {
         format!("{from} no longer hears {to}, which leads. {to} still hears {from}.")
@@ -99,7 +99,9 @@ fn open(world: &World, [one, other]: [Endpoint; 2], [there, back]: [LinkSettings
         }
         if own.delay_max > usual.delay_max {
             let most = ms(own.delay_max);
-            return format!("The way from {from} to {to} is slow. It takes up to {most} ms.");
+            return format!(
+                "The link from {from} to {to} is slow. A message takes up to {most} ms."
+            );
         }
     }
     let (least, most) = (ms(there.delay_min), ms(there.delay_max));

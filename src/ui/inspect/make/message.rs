@@ -22,7 +22,7 @@ pub fn of(simulation: &Simulation, id: MessageId) -> Inspector {
     }
     let events: Vec<&Event> = trace.iter().rev().filter(is_about).collect();
     let Some(end) = events.first() else {
-        let say = "This message is over, and the log no longer has it.";
+        let say = "This message is too old to be in the log.";
         return Inspector::only("Message", format!("m{}", id.0), say);
     };
     let Some(passage) = end.what.passage() else { return Inspector::default() };
@@ -47,7 +47,7 @@ fn flies(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) ->
     let blocked = world.channel().passes(from, to).is_err();
     let arrives = match took(flight.arrives_at.since(now)) {
         _ if flight.arrives_at <= now => format!("once {to} goes on"),
-        left if blocked => format!("never: the link is cut. It gets there in {left}"),
+        left if blocked => format!("never: the link is cut. It will be lost in {left}"),
         left => format!("in {left}"),
     };
     facts.push(fact("Arrives", arrives));

@@ -66,7 +66,7 @@ pub fn say(
         Role::Leader => leads(world, server, elected),
         Role::Candidate => campaigns(world, trace, server),
         Role::PreCandidate => {
-            format!("The timer of {id} ran out. It asks the others if it could win a vote.")
+            format!("{id}'s timer ran out. It asks the others if it could win a vote.")
         }
         Role::Follower => follows(world, server),
     }
@@ -96,7 +96,7 @@ fn leads(world: &World, server: &Server, elected: Option<&Elected>) -> String {
     let (id, term) = (server.id(), server.raft().term());
     if let Some(newer) = leader(world).filter(|newer| newer.raft().term() > term) {
         let (newer, later) = (newer.id(), newer.raft().term());
-        return format!("{id} still thinks that it leads. {newer} leads term {later} already.");
+        return format!("{id} still thinks that it leads. {newer} already leads term {later}.");
     }
     let (reached, needed) = (voters_reached(world, id), votes_needed(world));
     if reached < needed {
@@ -147,7 +147,8 @@ fn campaigns(world: &World, trace: &Trace, server: &Server) -> String {
         Some(leader) => format!("{leader} hands over to it"),
         None => "its timer ran out".to_owned(),
     };
-    format!("{id} asks for votes because {why}. It has {}, and needs {needed}.", number(votes))
+    let has = if votes == 0 { "none yet".into() } else { number(votes) };
+    format!("{id} asks for votes because {why}. It has {has}, and needs {needed}.")
 }
 
 /// The leader that told a candidate to stand, if one did.
