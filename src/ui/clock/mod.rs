@@ -13,6 +13,7 @@ mod tests;
 
 pub use make::{gaps, in_rows};
 
+use crate::bank::Operation;
 use crate::base::{Span, Time};
 use crate::sim::Action;
 use crate::sim::history::BranchId;
@@ -153,9 +154,29 @@ pub fn deed_name(action: &Action) -> String {
         Action::Heal | Action::Unite => "The network heals".to_owned(),
         Action::Cut { from, to } => format!("{from} to {to} is cut"),
         Action::Mend { from, to } => format!("{from} to {to} is mended"),
-        Action::Submit { client, .. } => format!("{client} asks"),
+        Action::Submit { client, operation: Operation::Transfer { .. }, .. } => {
+            format!("{client} pays")
+        }
+        Action::Submit { client, .. } => format!("{client} checks the balance"),
         Action::Load { .. } => "The load changes".to_owned(),
         Action::Chaos { .. } => "Random faults change".to_owned(),
-        _ => "Another way".to_owned(),
+        Action::Network { .. } => "The network changes".to_owned(),
+        Action::Link { from, to, .. } => format!("{from} to {to} changes"),
+        Action::Tamper { .. } => "A block is altered".to_owned(),
+        Action::Pause { server } => format!("{server} pauses"),
+        Action::Resume { server } => format!("{server} resumes"),
+        Action::Clock { server, .. } => format!("{server}’s clock changes"),
+        Action::Members { .. } => "The members change".to_owned(),
+        Action::TransferLeadership { to } => format!("{to} is asked to lead"),
+        Action::Stop { server } => format!("{server} shuts down"),
+        Action::Snapshot { server } => format!("{server} takes a snapshot"),
+        Action::Drop { .. } => "A message is lost".to_owned(),
+        Action::Delay { .. } => "A message is late".to_owned(),
+        Action::Duplicate { .. } => "A message comes twice".to_owned(),
+        Action::Nudge { server } => format!("{server} asks for votes"),
+        Action::Edit { server, .. } => format!("{server}’s disk is edited"),
+        Action::FillDisk { server } => format!("{server}’s disk is full"),
+        Action::Lie { server, trick: Some(_) } => format!("{server} lies"),
+        Action::Lie { server, trick: None } => format!("{server} stops lying"),
     }
 }
