@@ -79,6 +79,7 @@ pub fn App() -> Html {
     let Some(now) = &*shown else { return Html::default() };
     let look = now.watch.look;
     let menu_is_open = look.panel == Some(Panel::Menu);
+    let menu_is_in_column = now.is_phone() && !*own_raft;
     let close_menu = press(&send, Command::Show(None));
     let choose = {
         let (send, find) = (send.clone(), find.clone());
@@ -137,7 +138,7 @@ pub fn App() -> Html {
             if let Some(paper) = &now.paper {
                 { paper::view(paper) }
             }
-            if menu_is_open && !now.is_phone() && !palette.is_open() {
+            if menu_is_open && !menu_is_in_column && !palette.is_open() {
                 <div class="shade" onclick={close_menu}></div>
                 { menu::menu(&choose) }
             }

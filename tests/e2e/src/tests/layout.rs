@@ -120,6 +120,13 @@ pub async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.button("More").click().await;
     page.region("Story").named("Workspace").click().await;
     page.region("Workspace").shows("Ledger").await;
+
+    // The menu also opens where there is no story for it to replace.
+    page.button("More").click().await;
+    page.named("Your own Raft").click().await;
+    page.region("Log").appears().await;
+    page.button("More").click().await;
+    page.named("Find anything").appears().await;
 }
 
 /// Nine servers and eight clients, several of them asking for votes: in the browser's own fonts no
