@@ -14,7 +14,6 @@ mod tests;
 
 pub use lines::{Row, SHOWN_MAX, Search};
 
-use crate::base::sort::sort_by_key;
 use crate::base::{Span, Time};
 use crate::foreign::{Finding, Report};
 use crate::ui::clock::{Film, Seek};
@@ -79,7 +78,7 @@ impl OwnLog {
     pub fn new(name: String, report: Report) -> Self {
         let events = &report.log.events;
         let mut by_line: Vec<u32> = (0..events.len() as u32).collect();
-        sort_by_key(&mut by_line, |place| events[*place as usize].line);
+        by_line.sort_by_key(|place| events[*place as usize].line);
         let mut log = Self {
             name,
             timing: make::Timing::of(&report.diagram),
