@@ -42,24 +42,22 @@ pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Wa
     })
 }
 
+/// Takes the focus away if it is on something that matches the selector.
+fn let_go_of(selector: &str) {
+    if browser::focused().is_some_and(|it| it.matches(selector).unwrap_or(false)) {
+        browser::blur();
+    }
+}
+
 /// Lets go of a button after it was pressed by a pointer, so that the space bar plays or pauses then,
 /// and never presses the button again. So with a choice from a list.
 pub fn let_go_after_clicks() -> [Watching; 2] {
-    let chosen = listen("change", |_| {
-        let by_pointer = "select:not(:focus-visible)";
-        if let Some(list) = browser::focused().filter(|it| it.matches(by_pointer).unwrap_or(false))
-        {
-            let _ = list.blur();
-        }
-    });
+    let chosen = listen("change", |_| let_go_of("select:not(:focus-visible)"));
     let pressed = listen("click", |event| {
         let Some(click) = event.dyn_ref::<MouseEvent>() else { return };
         // A click that the keyboard makes counts none.
-        let by_pointer = click.detail() > 0;
-        if let Some(focused) = browser::focused().filter(|_| by_pointer)
-            && focused.matches("button, a, summary, [role=button]").unwrap_or(false)
-        {
-            let _ = focused.blur();
+        if click.detail() > 0 {
+            let_go_of("button, a, summary, [role=button]");
         }
     });
     [chosen, pressed]
