@@ -58,7 +58,7 @@ fn story(now: &Shown, send: &Callback<Command>) -> Html {
                 if now.voice.acts_in_picture() {
                     <p class="aim"><b>{ "Your goal: " }</b>{ &now.voice.says }</p>
                 }
-                <><InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} /></>
+                <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} />
             </>
         };
     }
