@@ -6,6 +6,12 @@ use fantoccini::key::Key;
 use serde_json::Value;
 
 impl Page {
+    /// Presses Pause, and waits until the page has paused.
+    pub async fn stop_the_clock(&self) {
+        self.button("Pause").click().await;
+        self.button("Play").appears().await;
+    }
+
     /// `window.raftbank.state()`, as soon as the engine runs.
     pub async fn state(&self) -> Value {
         self.wait_for("the engine runs", async || {

@@ -18,8 +18,7 @@ pub async fn nobody_is_kept_out(page: &Page) {
     page.run("raftbank.act(`crash ${arguments[0]}`)", vec![leader.into()]).await;
     page.leader().await;
     page.run("raftbank.act('isolate S5'); raftbank.act('Bob: transfer Alice 5')", vec![]).await;
-    page.button("Pause").click().await;
-    page.button("Play").appears().await;
+    page.stop_the_clock().await;
     let escape = char::from(Key::Escape).to_string();
     for (scheme, width) in [("light", 1440), ("dark", 1440), ("light", 390), ("dark", 390)] {
         page.prefer(scheme).await;

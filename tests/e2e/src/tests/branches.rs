@@ -9,8 +9,7 @@ pub async fn the_past_can_be_branched(page: &Page) {
     page.at_full_speed().await;
     page.leader().await;
     page.run("return raftbank.run(2000).then(() => 0)", vec![]).await;
-    page.button("Pause").click().await;
-    page.button("Play").appears().await;
+    page.stop_the_clock().await;
     let all_kept = "return JSON.stringify({ ...localStorage })";
     let (kept, now) = (page.run(all_kept, vec![]).await, page.state().await["now_ms"].clone());
     let story = page.region("Story");
@@ -47,8 +46,7 @@ pub async fn two_branches_are_compared(page: &Page) {
     let leader = page.leader().await;
     page.pay("Alice", "Bob", 30).await;
     page.run("return raftbank.run(1000).then(() => 0)", vec![]).await;
-    page.button("Pause").click().await;
-    page.button("Play").appears().await;
+    page.stop_the_clock().await;
     page.type_keys("b").await;
     page.wait_until("the past is looked at", async || {
         page.state().await["looking_at_ms"].is_number()

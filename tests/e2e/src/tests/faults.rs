@@ -71,8 +71,7 @@ pub async fn a_stuck_payment_is_freed(page: &Page) {
 
 async fn get_stuck(page: &Page) {
     let leader = page.leader().await;
-    page.button("Pause").click().await;
-    page.button("Play").appears().await;
+    page.stop_the_clock().await;
     let others = (1..=5).map(|number| format!("S{number}")).filter(|id| *id != leader);
     let servers = [leader.clone()].into_iter().chain(others).map(Value::from).collect();
     page.run(STUCK, servers).await;

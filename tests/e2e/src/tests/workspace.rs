@@ -73,8 +73,7 @@ pub async fn the_diagram_leads_to_its_events(page: &Page) {
     page.at_full_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 5).await;
-    page.button("Pause").click().await;
-    page.button("Play").appears().await;
+    page.stop_the_clock().await;
     page.open_tab("Space-time").await;
     let workspace = page.region("Workspace");
     let diagram = workspace.find("application", "Space-time diagram");
@@ -132,8 +131,7 @@ pub async fn the_clients_history_shows_the_first_error(page: &Page) {
     page.at_full_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 5).await;
-    page.button("Pause").click().await;
-    page.button("Play").appears().await;
+    page.stop_the_clock().await;
     let workspace = page.region("Workspace");
     page.open_tab("History").await;
     workspace.shows("Linearizable").await;
@@ -166,8 +164,7 @@ pub async fn charts_are_read(page: &Page) {
     page.at_full_speed().await;
     page.leader().await;
     page.run("raftbank.act('load 20/s'); return raftbank.run(25000).then(() => 0)", vec![]).await;
-    page.button("Pause").click().await;
-    page.button("Play").appears().await;
+    page.stop_the_clock().await;
     page.open_tab("Charts").await;
     let charts = page.region("Workspace").find("application", "Charts of the run");
     let key = |key: Key| char::from(key).to_string();
