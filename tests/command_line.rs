@@ -264,7 +264,7 @@ fn the_first_broken_promise_of_a_log_is_named() {
 /// What 'run' prints, 'check' reads: from the standard input, and with the same result.
 #[test]
 fn our_own_trace_can_be_checked() {
-    const CRASH: &str = "tests/scenarios/leader_crashes_and_nothing_is_lost.txt";
+    const CRASH: &str = "leader_crashes_and_nothing_is_lost";
     const FORGETS: &str = "tests/rules/persistent_vote.txt";
     for (scenario, code) in [(CRASH, 0), (FORGETS, 1)] {
         for form in ["--trace", "--lines"] {
@@ -362,7 +362,7 @@ fn an_audit_says_what_proves_nothing() {
     let output = raftbank(&["audit", "Cargo.toml"]);
     assert_eq!(output.status.code(), Some(2));
     assert!(text(&output.stderr).contains("it is no receipt, chain or disk"), "{output:?}");
-    let unsigned = "tests/scenarios/leader_crashes_and_nothing_is_lost.txt";
+    let unsigned = "leader_crashes_and_nothing_is_lost";
     let output = raftbank(&["run", unsigned, "--evidence", folder]);
     assert!(text(&output.stderr).contains("nobody signs in this run"), "{output:?}");
 }

@@ -153,7 +153,14 @@ fn the_registry_says_what_the_files_say() {
         }
         Ok(())
     });
-    assert_eq!(texts_in(&library()).len(), LIBRARY.len(), "a file is not in the registry");
+    for file in texts_in(&library()) {
+        let entry = find(&file.file_stem().expect("it has a name").to_string_lossy());
+        assert_eq!(
+            entry.map(|it| library().join(it.file)),
+            Some(file),
+            "it is not in the registry"
+        );
+    }
     assert!(LIBRARY.is_sorted_by_key(|entry| entry.chapter), "chapters stand together");
     assert!(Chapter::ALL.into_iter().all(|chapter| chapter.lessons().next().is_some()));
 }

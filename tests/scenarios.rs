@@ -1,4 +1,4 @@
-//! Plays every scenario in `tests/scenarios`, those that are too dry for the library, and in
+//! Plays every scenario in `tests/scenarios`, in the library's archive and in
 //! `tests/why`, and compares what came of it with what its file says.
 //!
 //! `UPDATE=1 cargo test --test scenarios` writes what came of it into the files instead. Accept
@@ -86,8 +86,8 @@ fn difference(expected: &str, actual: &str) -> String {
 }
 
 fn scenario_files() -> Vec<PathBuf> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
-    let entries = ["scenarios", "why"].map(|folder| {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let entries = ["tests/scenarios", "tests/why", "src/scenario/library/archive"].map(|folder| {
         let entries = fs::read_dir(root.join(folder)).expect("the scenarios' folder can be read");
         entries.map(|entry| entry.expect("the scenarios' folder can be read").path())
     });

@@ -15,6 +15,7 @@ pub mod exact;
 mod fields;
 mod hash;
 mod id;
+mod identity;
 mod map;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod map_tests;
@@ -22,10 +23,15 @@ mod membership;
 mod quorum;
 mod quote;
 pub mod random;
+mod revision;
 mod rule;
 mod set;
 pub mod sort;
 mod time;
+pub mod verdict;
+
+pub(crate) use identity::Identity;
+pub(crate) use revision::{Change, Revision};
 
 pub use fields::Fields;
 pub use hash::{Digest, Hash};

@@ -6,6 +6,7 @@
 //!
 //! Signatures are more than Raft asks for: a bank without them is whole.
 
+use super::{Change, Identity, Revision};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -200,16 +201,35 @@ impl FromStr for Rule {
 ///
 /// It is written down as the list of those that are switched, so that an ordinary run has an empty
 /// list.
+///
+/// Because it reaches every part of the engine, it also carries the engine's revision and the bank's
+/// identity. A run's settings write those as fields of their own.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Vec<String>", into = "Vec<String>")]
 pub struct Rules {
     /// One bit a rule, set where it is not as by default.
     switched: u16,
+    pub(crate) revision: Revision,
+    pub(crate) identity: Option<Identity>,
 }
 
 impl Rules {
     /// Every rule is on that is on by default.
-    pub const ALL_ON: Self = Self { switched: 0 };
+    pub const ALL_ON: Self = Self { switched: 0, revision: Revision::CURRENT, identity: None };
+
+    /// True if the engine behaves as it has since this change.
+    pub(crate) fn has(self, change: Change) -> bool {
+        self.revision >= change.since()
+    }
+
+    /// The same rules for the oldest engine, if it can have written them. Data from before
+    /// revisions were stored does not always show which engine it is for.
+    pub(crate) fn for_oldest_engine(self) -> Option<Self> {
+        let is_possible = self.revision == Revision::UNSTATED
+            && self.identity.is_none()
+            && !self.is_on(Rule::Signatures);
+        is_possible.then_some(Self { revision: Revision::OLDEST, ..self })
+    }
 
     /// The same rules, with this one off.
     pub const fn without(self, rule: Rule) -> Self {
@@ -224,7 +244,7 @@ impl Rules {
     const fn set(self, rule: Rule, on: bool) -> Self {
         let bit = 1 << rule as u16;
         let switched = if on == rule.is_on_by_default() { 0 } else { bit };
-        Self { switched: self.switched & !bit | switched }
+        Self { switched: self.switched & !bit | switched, ..self }
     }
 
     /// True if this rule is on.

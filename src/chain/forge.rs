@@ -24,6 +24,11 @@ pub fn mend(block: &Block) -> Block {
     Block::seal(header, block.body().clone())
 }
 
+/// [`edit`], then [`mend`].
+pub fn edit_and_mend(block: &Block, position: usize, transaction: Transaction) -> Block {
+    mend(&edit(block, position, transaction))
+}
+
 fn edited(block: &Block, position: usize, transaction: Transaction) -> Body {
     let mut body = block.body().clone();
     if let Some(before) = body.transactions.get_mut(position) {

@@ -46,7 +46,7 @@ pub use state::{Event, Ignored, Output, RequestState, Status, SubmitError};
 
 use crate::bank::{MAX_OUTSTANDING, Operation, Reply, Request, RequestId, Verdict};
 use crate::base::random::{Rng, span_between};
-use crate::base::{ClientId, Map, ServerId, Set, Span, Time};
+use crate::base::{Change, ClientId, Map, Rules, ServerId, Set, Span, Time};
 use rand::RngExt;
 use std::collections::VecDeque;
 
@@ -66,6 +66,8 @@ pub struct Client {
     /// Who can be asked. Never empty.
     servers: Vec<ServerId>,
     config: Config,
+    /// Only their revision matters to a client.
+    pub(crate) rules: Rules,
     /// Draws servers and jitter.
     rng: Rng,
     /// The number of the next new request.
@@ -90,6 +92,8 @@ struct Pending {
     resend_at: Time,
     /// Whom it was sent to, since everybody was asked.
     asked: Set<ServerId>,
+    /// True if its latest attempt gave no reason to ask another server.
+    keeps_target: bool,
 }
 
 impl Client {
@@ -130,6 +134,7 @@ impl Client {
             state: RequestState::new(*request, None, now),
             resend_at: now + span_between(&mut rng, Span::ZERO, config.first_timeout),
             asked: Set::new(),
+            keeps_target: false,
         };
         let pending = saved.unanswered.iter().map(|request| (request.id.seq, recover(request)));
         let pending = pending.collect();
@@ -137,6 +142,7 @@ impl Client {
             id,
             servers: servers.into_iter().collect(),
             config,
+            rules: Rules::ALL_ON,
             rng,
             next_seq: saved.next_seq,
             pending,
@@ -161,7 +167,7 @@ impl Client {
         let request =
             Request { id, lowest_unanswered: self.lowest_unanswered(), operation, signature: None };
         let state = RequestState::new(request, via, now);
-        let pending = Pending { state, resend_at: now, asked: Set::new() };
+        let pending = Pending { state, resend_at: now, asked: Set::new(), keeps_target: false };
         self.next_seq += 1;
         self.pending.insert(seq, pending);
         self.unsaved = true;
@@ -314,6 +320,7 @@ impl Client {
         let pending = self.pending.get_mut(&id.seq).expect("only expected replies are waited on");
         let wait = self.config.wait(pending.state.attempts, &mut self.rng);
         pending.resend_at = now + wait;
+        pending.keeps_target = !self.rules.has(Change::RetryElsewhereWhenBusy);
         self.events.push(Event::Busy { id, from, resend_at: pending.resend_at });
     }
 
@@ -323,6 +330,7 @@ impl Client {
         let to = self.choose(seq);
         let everybody = self.servers.len();
         let pending = self.pending.get_mut(&seq).expect("only unanswered requests are sent");
+        pending.keeps_target = false;
         pending.asked.insert(to);
         if pending.asked.len() == everybody {
             pending.asked.clear();
@@ -338,12 +346,12 @@ impl Client {
     /// Whom to ask: the one that is thought to lead, but nobody again who has just kept silent or
     /// had no room. Else all others come before anybody comes again.
     fn choose(&mut self, seq: u64) -> ServerId {
-        let Pending { state, asked, .. } = &self.pending[&seq];
+        let Pending { state, asked, keeps_target, .. } = &self.pending[&seq];
         if let Some(pinned) = state.via.filter(|_| state.attempts == 0) {
             return pinned;
         }
         let last = state.last_target;
-        if self.leader_guess == last {
+        if !keeps_target && self.leader_guess == last {
             self.leader_guess = None;
         }
         if let Some(leader) = self.leader_guess {

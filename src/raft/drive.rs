@@ -4,7 +4,7 @@ use super::read::ReadId;
 use super::ready::{Held, Outbox, Ready};
 use super::snapshot::Snapshot;
 use super::{Entry, Raft};
-use crate::base::{Index, Time};
+use crate::base::{Change, Index, Time};
 use std::mem;
 
 impl<E: Entry> Raft<E> {
@@ -12,7 +12,9 @@ impl<E: Entry> Raft<E> {
     #[must_use = "what is taken must be done"]
     pub fn take_ready(&mut self) -> Option<Ready<E>> {
         self.lead();
-        self.note_commit();
+        if self.config.rules.has(Change::DurableCommit) {
+            self.note_commit();
+        }
         let is_unwritten = self.durability.has_unwritten(self.hard_state, self.last_index());
         let must_release = self.has_something_to_release() && !self.durability.is_waiting();
         if !is_unwritten && self.messages.is_empty() && !must_release {

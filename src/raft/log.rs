@@ -180,7 +180,7 @@ impl<E: Entry> Log<E> {
     /// The last place at which this log can match another one that has `other`. Terms never fall
     /// along a log, so both the index and the term there are no higher than the other's. That
     /// skips all terms that only one of the two logs has (paper §5.3, at the end).
-    fn last_match(&self, other: Position) -> Position {
+    pub(super) fn last_match(&self, other: Position) -> Position {
         let within = &self.entries[..self.count_up_to(other.index)];
         let count = within.partition_point(|entry| entry.term() <= other.term);
         let term = count.checked_sub(1).map_or(self.base.term, |last| within[last].term());

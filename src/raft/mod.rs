@@ -82,6 +82,7 @@
 
 mod check_quorum;
 mod config;
+mod conflict;
 mod drive;
 mod durability;
 mod election;
@@ -98,7 +99,9 @@ mod snapshot;
 mod stored;
 mod transfer;
 
+pub use crate::base::{majority, reached_by_quorum};
 pub use config::Config;
+pub use conflict::Conflict;
 pub use log::{Log, Position};
 pub use message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, InstallSnapshot, InstallSnapshotReply,

@@ -5,13 +5,14 @@
 //! together, and what a follower is sent is bounded by what it answers: one that is down gets an
 //! empty heartbeat now and then, and nothing else.
 
+use super::conflict::Conflict;
 use super::log::{Log, Position};
 use super::message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, InstallSnapshot, MAX_INDEX, Message, Round,
 };
 use super::progress::{Batch, Send};
 use super::{Entry, Raft, Role, Snapshot, State};
-use crate::base::{Index, Rule, ServerId, Term, Time, reached_by_quorum};
+use crate::base::{Change, Index, Rule, ServerId, Term, Time, reached_by_quorum};
 
 impl<E: Entry> Raft<E> {
     /// If this server leads: begins a round if one is due, and sends each follower what it may
@@ -31,6 +32,7 @@ impl<E: Entry> Raft<E> {
             term: self.hard_state.term,
             log: &self.log,
             commit: self.commit,
+            sends_whole_commit: self.config.rules.has(Change::CumulativeMatch),
             round: leader.round,
         };
         for (peer, progress) in leader.progress.iter_mut() {
@@ -74,6 +76,10 @@ impl<E: Entry> Raft<E> {
         let outcome = match conflict {
             Some(last_match) => {
                 let prev_index = message.prev_log.index;
+                let last_match = match self.config.rules.has(Change::LastMatchHint) {
+                    true => last_match,
+                    false => Conflict::find(&self.log, prev_index).to_hint(),
+                };
                 Some(AppendOutcome::Rejected { prev_index, last_match })
             }
             None => self.accept(message),
@@ -117,7 +123,10 @@ impl<E: Entry> Raft<E> {
             entries.into_iter().skip(known).for_each(|entry| _ = self.push(entry));
         }
         let State::Follower(follower) = &mut self.state else { return None };
-        follower.matched = follower.matched.max(verified);
+        follower.matched = match self.config.rules.has(Change::CumulativeMatch) {
+            true => follower.matched.max(verified),
+            false => verified,
+        };
         self.commit = self.commit.max(leader_commit.min(follower.matched));
         Some(AppendOutcome::Accepted { match_index: follower.matched })
     }
@@ -172,7 +181,10 @@ impl<E: Entry> Raft<E> {
             AppendOutcome::Rejected { prev_index, last_match }
                 if prev_index > Index::ZERO && prev_index <= last_index =>
             {
-                let agreement = self.log.last_agreement(prev_index, last_match);
+                let agreement = match self.config.rules.has(Change::LastMatchHint) {
+                    true => self.log.last_agreement(prev_index, last_match),
+                    false => Conflict::from_hint(last_match).retry_after(&self.log, prev_index),
+                };
                 progress.rejected(prev_index, agreement, reply.round);
             }
             _ => return,
@@ -275,6 +287,7 @@ struct Sender<'a, E> {
     term: Term,
     log: &'a Log<E>,
     commit: Index,
+    sends_whole_commit: bool,
     round: Round,
 }
 
@@ -291,7 +304,10 @@ impl<E: Entry> Sender<'_, E> {
     }
 
     fn message(&self, prev_log: Position, entries: Vec<E>) -> Message<E> {
-        let (term, leader_commit, round) = (self.term, self.commit, self.round);
+        let last = Index(prev_log.index.0 + entries.len() as u64);
+        let leader_commit =
+            if self.sends_whole_commit { self.commit } else { self.commit.min(last) };
+        let (term, round) = (self.term, self.round);
         Message::AppendEntries(AppendEntries { term, prev_log, entries, leader_commit, round })
     }
 

@@ -151,3 +151,7 @@ pub use script::{Block, Scenario};
 pub use seek::Seek;
 pub use statement::{LONGEST_RUN, PATIENCE, Statement};
 pub use text::to_text;
+
+// The names of release bef1916.
+pub use playback::{Playback as Told, prepare as tell, prepare_within as tell_within};
+pub use preparation::Preparation as Telling;

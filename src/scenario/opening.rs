@@ -4,7 +4,7 @@ use super::ScenarioError;
 use crate::action::cursor::Cursor;
 use crate::action::parse::network_setting;
 use crate::action::values::{A_RANGE, A_SPAN, Setting, number, span, span_range};
-use crate::base::{AccountId, ServerId, Set};
+use crate::base::{AccountId, Revision, ServerId, Set};
 use crate::sim::Config;
 
 /// The settings of a scenario's run, and its first leader.
@@ -20,7 +20,7 @@ pub struct Opening {
 const SETTINGS: &str = "servers=, clients=, seed=, leader=, an account's opening balance such as \
                         Alice=10, balance=, history=, difficulty=, attempts=, block=, mempool=, \
                         delay=, loss=, duplication=, corruption=, election=, heartbeat=, \
-                        timeout=, sync=, quota=, spares=, compact=, off= or on=";
+                        timeout=, sync=, quota=, spares=, compact=, revision=, identity=, off= or on=";
 const A_NUMBER: &str = "a whole number";
 
 /// Reads what follows the word `cluster`. Settings that are not named stay as in
@@ -28,7 +28,8 @@ const A_NUMBER: &str = "a whole number";
 /// of clients is given, there are enough for every account that is named.
 ///
 /// `history=Alice,Bob,4;Bob,Carol,2` stands for the lines of a history; `off=pre-vote,check-quorum`
-/// switches rules off, and `on=signatures` switches on what is off by default.
+/// switches rules off, and `on=signatures` switches on what is off by default. `revision=` and
+/// `identity=` give the engine's revision and the bank's identity, as in a run file.
 pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError> {
     let start = cursor.at();
     let mut opening = Opening { config: Config::default(), seed: 1, leader: None };
@@ -92,6 +93,14 @@ fn take_over(
         "quota" => config.disk_quota = Some(whole()?),
         "spares" => config.spares = small()?,
         "compact" => config.compact_after = whole()?,
+        "revision" => {
+            config.rules.revision =
+                Revision(setting.read(cursor, A_NUMBER, |text| text.parse().ok())?);
+        }
+        "identity" => {
+            let expected = "up to 16 hexadecimal digits";
+            config.rules.identity = Some(setting.read(cursor, expected, |text| text.parse().ok())?);
+        }
         "off" | "on" => {
             for name in setting.value.split(',') {
                 let rule = name.parse().map_err(|why: String| setting.error(cursor, why))?;

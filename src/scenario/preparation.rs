@@ -20,6 +20,9 @@ pub struct Preparation {
     /// The longest time that all statements can take, and those that were begun.
     whole: Span,
     gone: Span,
+    max_steps: u64,
+    /// How the first attempt ended, while the scenario is tried on the oldest engine.
+    first_failure: Option<Box<(ScenarioError, Option<Player>)>>,
 }
 
 impl Preparation {
@@ -33,6 +36,8 @@ impl Preparation {
             limit: Some(steps),
             whole: to_come.iter().map(|(_, it)| longest(it)).fold(Span::ZERO, |sum, it| sum + it),
             gone: Span::ZERO,
+            max_steps: steps,
+            first_failure: None,
             to_come,
             scenario,
         }
@@ -40,7 +45,38 @@ impl Preparation {
 
     /// Advances by about this many steps; true once everything is played. The result does not
     /// depend on the size of the portions.
-    pub fn advance(&mut self, mut steps: u64) -> Result<bool, ScenarioError> {
+    ///
+    /// Like [`play`](super::play), it tries a text that fails on the oldest engine too.
+    pub fn advance(&mut self, steps: u64) -> Result<bool, ScenarioError> {
+        self.advance_attempt(steps).or_else(|mut error| {
+            if let Some(first) = self.first_failure.take() {
+                (error, self.player) = *first;
+                return Err(error);
+            }
+            let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
+            let Some(older) = self.scenario.for_oldest_engine().filter(|_| !is_too_long) else {
+                return Err(error);
+            };
+            let first_failure = Some(Box::new((error, self.player.take())));
+            *self = Self { first_failure, ..Self::new(older, self.max_steps) };
+            self.advance(steps)
+        })
+    }
+
+    /// What to tell the user if the scenario plays only on an older engine. Call this at the end.
+    pub fn engine_note(&self) -> Option<String> {
+        let line = self.first_failure.as_ref()?.0.line;
+        Some(format!(
+            "This scenario plays on an older engine. On the current one, line {line} fails."
+        ))
+    }
+
+    /// The player as far as it has come, with its transcript. Nothing if no cluster was set up.
+    pub fn into_player(self) -> Option<Player> {
+        self.player
+    }
+
+    fn advance_attempt(&mut self, mut steps: u64) -> Result<bool, ScenarioError> {
         loop {
             if let Some(player) = &mut self.player {
                 if !player.go_on(&mut steps).map_err(at(self.line))? {
@@ -63,6 +99,11 @@ impl Preparation {
     pub fn progress(&self) -> f64 {
         let gone = self.gone - self.player.as_ref().map_or(Span::ZERO, Player::time_left);
         gone.as_ms() / self.whole.as_ms().max(1.0)
+    }
+
+    /// The earlier name of [`Self::into_playback`].
+    pub fn into_told(self) -> Playback {
+        self.into_playback()
     }
 
     /// The result, once everything is played.

@@ -37,7 +37,15 @@ pub struct Player {
 ///
 /// It fails if an action is not possible, a wait takes too long, an expectation is not met, or a
 /// judge finds a violation. The message then ends with the transcript of that block so far.
+///
+/// A text that fails, and that may have been written for the oldest engine, is tried on that one too.
 pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
+    play_once(scenario).or_else(|error| {
+        scenario.for_oldest_engine().and_then(|older| play_once(&older).ok()).ok_or(error)
+    })
+}
+
+fn play_once(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
     let mut player: Option<Player> = None;
     let mut outputs = Vec::new();
     for block in &scenario.blocks {

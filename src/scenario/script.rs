@@ -87,6 +87,31 @@ impl Scenario {
         opening.expect("a scenario that was read sets up a cluster")
     }
 
+    /// The same scenario on the oldest engine, if it may have been written for that one: it names no
+    /// revision, and uses only the statements that existed then. A text that depends on lucky timing
+    /// plays only on its own engine.
+    pub(super) fn for_oldest_engine(&self) -> Option<Self> {
+        use Statement::{Because, Caption, Cluster, Hint, Know, Later, Spotlight, Success};
+        let mut lines = self.blocks.iter().flat_map(|block| &block.source);
+        if lines.any(|line| line.trim_start().starts_with("cluster") && line.contains("revision="))
+        {
+            return None;
+        }
+        let mut older = self.clone();
+        for (_, statement) in older.blocks.iter_mut().flat_map(|block| &mut block.statements) {
+            match statement {
+                Cluster(opening) => {
+                    opening.config.rules = opening.config.rules.for_oldest_engine()?
+                }
+                Because(_) | Caption(_) | Hint(_) | Know(_) | Later | Spotlight(_) | Success(_) => {
+                    return None;
+                }
+                _ => {}
+            }
+        }
+        Some(older)
+    }
+
     /// Its name, if it has one.
     pub fn title(&self) -> Option<&str> {
         self.statements().find_map(|(_, statement)| match statement {

@@ -83,7 +83,7 @@ pub use setup::{Keys, Limits, Setup, Timing, Work};
 pub use signing::MessageProof;
 
 use crate::bank::{Ledger, RequestId};
-use crate::base::{Endpoint, Hash, Index, Map, Membership, ServerId, Term, Time};
+use crate::base::{Change, Endpoint, Hash, Index, Map, Membership, ServerId, Term, Time};
 use crate::chain::Block;
 use crate::disk::Write;
 use crate::raft::{ChangeRefused, Raft, ReadId, Role, TransferRefused};
@@ -227,7 +227,8 @@ impl Server {
         now: Time,
     ) -> Result<(), ChangeRefused> {
         self.raft.plan_change(&target)?;
-        if self.target.as_ref().is_some_and(|wanted| *wanted != target) {
+        let is_exclusive = self.setup.rules.has(Change::RetryMembershipChange);
+        if is_exclusive && self.target.as_ref().is_some_and(|wanted| *wanted != target) {
             return Err(ChangeRefused::UnderWay(self.raft.last_index().next()));
         }
         self.target = Some(target);
@@ -387,7 +388,9 @@ impl Server {
         }
         let leads_on = is.role == Role::Leader && is.term == was.term;
         let given_up = was.transferee.filter(|_| leads_on && is.transferee.is_none());
-        facts.extend(given_up.map(Fact::TransferGivenUp));
+        if self.setup.rules.has(Change::ReportFailedTransfer) {
+            facts.extend(given_up.map(Fact::TransferGivenUp));
+        }
         if is.commit != was.commit {
             facts.push(Fact::Committed(is.commit));
         }

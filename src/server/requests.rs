@@ -4,7 +4,7 @@ use super::mempool::Offer;
 use super::packet::MAX_HOPS;
 use super::{Fact, Packet, Server};
 use crate::bank::{Ledger, Operation, Refusal, Reply, Request, RequestId, Seen, Verdict};
-use crate::base::{Endpoint, Map, Rule, Time};
+use crate::base::{Change, Endpoint, Map, Rule, Time};
 use crate::chain::Block;
 use crate::raft::ReadId;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ pub(super) struct Reads {
 struct Waiting {
     request: RequestId,
     /// When it is given up. Its client has asked again by then.
-    deadline: Time,
+    deadline: Option<Time>,
 }
 
 impl Reads {
@@ -46,7 +46,7 @@ impl Reads {
         self.asked.values().any(|waiting| waiting.request == request)
     }
 
-    fn ask(&mut self, request: RequestId, deadline: Time) -> ReadId {
+    fn ask(&mut self, request: RequestId, deadline: Option<Time>) -> ReadId {
         let id = ReadId(self.next);
         self.next += 1;
         self.asked.insert(id, Waiting { request, deadline });
@@ -55,7 +55,7 @@ impl Reads {
 
     /// When the next one is given up.
     pub(super) fn next_deadline(&self) -> Option<Time> {
-        self.asked.values().next().map(|oldest| oldest.deadline)
+        self.asked.values().next().and_then(|oldest| oldest.deadline)
     }
 
     /// Takes out one that has waited too long.
@@ -215,7 +215,8 @@ impl Server {
             return self.reply(id, Verdict::Busy);
         }
         let patience = self.setup.timing.election_timeout_max.times(READ_TIMEOUTS);
-        let read = self.reads.ask(id, now + patience);
+        let deadline = self.setup.rules.has(Change::ReadTimeout).then(|| now + patience);
+        let read = self.reads.ask(id, deadline);
         if self.raft.read(read).is_err() {
             self.reads.end(read);
         }

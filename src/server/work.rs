@@ -2,7 +2,7 @@
 
 use super::{Fact, Mining, Server};
 use crate::bank::{Request, RequestId, Seen, Transaction};
-use crate::base::{Index, Map, Membership, Rule, Set, Time};
+use crate::base::{Change, Index, Map, Membership, Rule, Set, Time};
 use crate::chain::{Block, Candidate};
 
 impl Server {
@@ -100,7 +100,8 @@ impl Server {
         let work = &self.setup.work;
         let ledger = self.pending_ledger();
         // What came while nobody led may stand in a block by now. It must not take others' room.
-        let is_fresh = |request: &&Request| ledger.seen(request.id) == Seen::Fresh;
+        let takes_all = !self.setup.rules.has(Change::SkipMinedRequests);
+        let is_fresh = |request: &&Request| takes_all || ledger.seen(request.id) == Seen::Fresh;
         let waiting = self.mempool.iter().filter(is_fresh).filter_map(Transaction::from_request);
         let room = if with_transactions { work.block_capacity } else { 0 };
         let chosen = waiting.take(room);

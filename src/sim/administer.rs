@@ -15,7 +15,7 @@
 
 use super::node::Down;
 use super::{ActError, Action, World};
-use crate::base::{Membership, ServerId};
+use crate::base::{Change, Membership, ServerId};
 use crate::raft::{ChangeRefused, Role};
 use crate::server::Server;
 use crate::trace::{EventId, StopReason, What};
@@ -55,7 +55,8 @@ impl World {
         let now = self.local(leader);
         let changed = self.up(leader).change_membership(membership.clone(), now);
         changed.map_err(ActError::Change)?;
-        self.wanted_members = Some(membership);
+        self.wanted_members =
+            self.config().rules.has(Change::RetryMembershipChange).then_some(membership);
         self.after_server(leader, Some(cause));
         Ok(())
     }

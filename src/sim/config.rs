@@ -2,15 +2,16 @@
 
 use crate::bank::{Ledger, history};
 use crate::base::{
-    AccountId, ClientId, Fields, MAX_CLIENTS, MAX_SERVERS, Map, Membership, Rule, Rules, ServerId,
-    Span,
+    AccountId, ClientId, Fields, MAX_CLIENTS, MAX_SERVERS, Map, Membership, Revision, Rule, Rules,
+    ServerId, Span,
 };
 use crate::chain::{self, DEFAULT_DIFFICULTY, MAX_DIFFICULTY};
 use crate::channel;
 use crate::client;
 use crate::server::{Keys, Limits, Setup, Timing, Work};
 use crate::sign::Keyring;
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeMap;
+use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 use std::ops::RangeInclusive;
 
@@ -54,7 +55,7 @@ pub struct Config {
     pub compact_after: u64,
     /// The network at the beginning. It can be changed while the run goes on.
     pub network: channel::Settings,
-    #[serde(skip_serializing_if = "Rules::are_usual")]
+    #[serde(flatten, serialize_with = "serialize_rules")]
     pub rules: Rules,
 }
 
@@ -99,7 +100,7 @@ impl TryFrom<Fields<'_>> for Config {
 
     fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
         let usual = Self::default();
-        let read = Self {
+        let mut read = Self {
             servers: fields.or("servers", usual.servers)?,
             spares: fields.or("spares", usual.spares)?,
             clients: fields.or("clients", usual.clients)?,
@@ -120,8 +121,22 @@ impl TryFrom<Fields<'_>> for Config {
             network: fields.or("network", usual.network)?,
             rules: fields.or("rules", usual.rules)?,
         };
+        read.rules.revision = fields.or("revision", Revision::UNSTATED)?;
+        read.rules.identity = fields.or("identity", None)?;
         fields.end(read)
     }
+}
+
+fn serialize_rules<S: Serializer>(rules: &Rules, serializer: S) -> Result<S::Ok, S::Error> {
+    let mut fields = serializer.serialize_map(None)?;
+    if !rules.are_usual() {
+        fields.serialize_entry("rules", rules)?;
+    }
+    fields.serialize_entry("revision", &rules.revision)?;
+    if let Some(identity) = &rules.identity {
+        fields.serialize_entry("identity", identity)?;
+    }
+    fields.end()
 }
 
 impl Config {
@@ -228,6 +243,9 @@ impl Config {
 
     fn check_relations(&self, errors: &mut Vec<ConfigError>) {
         let mut complain = |field, why: String| errors.push(ConfigError { field, why });
+        if let Err(error) = self.rules.revision.check() {
+            complain("revision", error.to_string());
+        }
         if self.election_timeout_min > self.election_timeout_max {
             complain(
                 "election_timeout_max",
@@ -274,6 +292,7 @@ impl Config {
         let opening = self.opening().expect("a valid configuration opens a bank");
         let membership = Membership::of(ServerId::first(self.members()));
         let (genesis, keys) = if self.rules.is_on(Rule::Signatures) {
+            let seed = self.rules.identity.map_or(seed, |identity| identity.key_seed(seed));
             let keyring = Keyring::new(seed);
             let genesis = chain::genesis_with_keys(&opening, &keyring, &membership);
             let keys = Keys::new(seed, keyring, genesis.hash());

@@ -97,6 +97,10 @@ impl fmt::Display for WorldError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Config(errors) => {
+                // A newer engine may have other bounds, so nothing else is worth saying.
+                if let Some(newer) = errors.iter().find(|error| error.field == "revision") {
+                    return f.write_str(&newer.why);
+                }
                 f.write_str("the settings are out of bounds")?;
                 errors.iter().try_for_each(|error| write!(f, "; {error}"))
             }
@@ -171,8 +175,9 @@ impl World {
         let record = kept.unwrap_or_else(|| record::write(&saved).into());
         let rng = stream(self.origin.seed, &id.to_string());
         let (servers, timing) = (self.origin.config.server_ids(), self.origin.config.client());
-        let client = Client::recover(id, servers, timing, rng, saved, self.schedule.now)
+        let mut client = Client::recover(id, servers, timing, rng, saved, self.schedule.now)
             .map_err(unreadable)?;
+        client.rules = self.origin.config.rules;
         self.clients.insert(id, ClientNode { client, record, wake: None, receipts: Map::new() });
         self.after_client(id, None);
         Ok(())

@@ -4,8 +4,10 @@
 //! command line and the tests share them. The page's engine knows only their names: it fetches the
 //! texts once somebody wants one.
 
+mod archive;
 mod registry;
 
+pub use archive::Group;
 pub use registry::LIBRARY;
 
 /// The name of the tour, for the first visit.
@@ -98,7 +100,7 @@ impl Chapter {
     }
 }
 
-/// The entry with this name or title.
+/// The entry with this name or title, in the course or from an earlier release.
 pub fn find(name: &str) -> Option<&'static Entry> {
-    LIBRARY.iter().find(|entry| entry.name == name || entry.title == name)
+    LIBRARY.iter().chain(archive::ARCHIVE).find(|entry| entry.name == name || entry.title == name)
 }

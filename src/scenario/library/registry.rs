@@ -4,8 +4,7 @@ use super::{Chapter, Entry};
 
 macro_rules! lessons {
     ($($chapter:ident $folder:literal: $($name:literal: $title:literal, $summary:literal, $words:literal;)*)*) => {
-        /// All lessons, and the tour before them.
-        pub const LIBRARY: &[Entry] = &[$($(Entry {
+        &[$($(Entry {
             name: $name,
             chapter: Chapter::$chapter,
             title: $title,
@@ -14,11 +13,14 @@ macro_rules! lessons {
             file: concat!($folder, $name, ".txt"),
             #[cfg(not(target_arch = "wasm32"))]
             text: include_str!(concat!($folder, $name, ".txt")),
-        },)*)*];
+        },)*)*]
     };
 }
 
-lessons! {
+pub(super) use lessons;
+
+/// All lessons, and the tour before them.
+pub const LIBRARY: &[Entry] = lessons! {
     Tour "":
         "tour": "The two-minute tour",
             "An election, a payment, a crash, a cut, a reload: the bank survives them all.",
@@ -204,4 +206,4 @@ lessons! {
         "make_a_payment_vanish": "Make a payment vanish",
             "Figure 8 of the Raft paper: a block of an older term that a majority has can still be replaced.",
             "figure 8 lost";
-}
+};

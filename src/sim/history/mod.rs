@@ -38,6 +38,7 @@
 
 mod branches;
 mod checkpoint;
+mod comparison;
 mod dropped;
 mod mark;
 mod reigns;
@@ -53,6 +54,7 @@ pub use branches::{
 pub use checkpoint::{
     CHECKPOINTS_MAX, Checkpoint, Checkpoints, LEAD_IN, Pace, RECENT, TURNS_BETWEEN,
 };
+pub use comparison::{Comparison, ServerStanding, Standing};
 pub use dropped::{DROPPED_MAX, Dropped, DroppedBlocks, Loss};
 pub use mark::{MARKS_MAX, Mark, MarkKind, Marks};
 pub use reigns::{Reign, Reigns, STRETCHES_MAX, Stretch};

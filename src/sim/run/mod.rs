@@ -16,8 +16,9 @@
 //!
 //! # Versions
 //!
-//! This engine writes version 3. It also reads version 2, in which actions were JSON objects, and
-//! version 1, which had no name, look or seal either. Newer versions are refused.
+//! This engine writes version 4, whose settings name the engine's revision and the bank's identity.
+//! It also reads version 3, version 2, in which actions were JSON objects, and version 1, which had
+//! no name, look or seal either. Newer versions and revisions are refused.
 //!
 //! # Caveats
 //!
@@ -43,12 +44,12 @@ pub use seal::{Finding, Seal, Sealer};
 pub(super) use course::{Course, Turned};
 
 use super::{ActError, Config, Disks, Simulation, Stamped, WorldError};
-use crate::base::{Fields, Time, exact};
+use crate::base::{Fields, Revision, Time, exact};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// The version in which runs are written.
-pub const VERSION: u32 = 3;
+pub const VERSION: u32 = 4;
 
 /// The oldest version that is read.
 const VERSION_OLDEST: u32 = 1;
@@ -160,7 +161,7 @@ impl TryFrom<Fields<'_>> for Run {
     type Error = String;
 
     fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
+        let mut read = Self {
             version: fields.take("version")?,
             name: fields.or("name", None)?,
             config: fields.take("config")?,
@@ -172,6 +173,9 @@ impl TryFrom<Fields<'_>> for Run {
             look: fields.or("look", Look::default())?,
             seal: fields.or("seal", None)?,
         };
+        if read.version <= 2 {
+            read.config.rules.revision = Revision::OLDEST;
+        }
         fields.end(read)
     }
 }
@@ -254,6 +258,15 @@ impl Run {
     /// Begins a replay that computes the digest of all events on the way.
     pub fn replay_sealing(self) -> Result<Replay, RunError> {
         Replay::begin(self, true)
+    }
+
+    /// Like [`Run::replay_sealing`], for a run that came from elsewhere.
+    ///
+    /// Two engines wrote version 3 without naming their revision. If the run does not replay exactly
+    /// on the newer one, the replay starts again on the older one, and keeps that result if it is
+    /// exact.
+    pub fn open(self) -> Result<Replay, RunError> {
+        self.replay_sealing().map(Replay::with_retry)
     }
 }
 

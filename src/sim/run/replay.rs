@@ -2,7 +2,8 @@
 
 use super::budget::Budget;
 use super::{Course, Finding, Look, OPEN_END, Run, RunError, Seal, Sealer, Turned};
-use crate::base::Time;
+use crate::base::verdict::Verdict;
+use crate::base::{Revision, Rules, Time};
 use crate::sim::Simulation;
 
 /// How many extra steps a run may take when only its times are followed.
@@ -16,6 +17,16 @@ pub struct Replay {
     sealer: Option<Sealer>,
     by_times: Option<ByTimes>,
     budget: Budget,
+    retry: Option<Retry>,
+}
+
+/// The second attempt of [`Run::open`].
+#[derive(Clone, Debug)]
+enum Retry {
+    /// It would use these rules.
+    Possible(Rules),
+    /// It is running. If it is not exact either, the first attempt counts.
+    Running { first: Box<Replay>, result: Result<bool, RunError> },
 }
 
 /// The state of a replay that follows only the times of the actions.
@@ -32,10 +43,20 @@ impl Replay {
         run.check()?;
         let simulation = run.begin()?;
         let sealer = sealing.then(Sealer::default);
-        let mut replay =
-            Self { simulation, run, sealer, by_times: None, budget: Budget::default() };
+        let mut replay = Self {
+            simulation,
+            run,
+            sealer,
+            by_times: None,
+            budget: Budget::default(),
+            retry: None,
+        };
         replay.look();
         Ok(replay)
+    }
+
+    pub(super) fn with_retry(self) -> Self {
+        Self { retry: self.run.config.rules.for_oldest_engine().map(Retry::Possible), ..self }
     }
 
     /// Follows only the times of the actions: takes each after everything that is due by its time,
@@ -63,15 +84,52 @@ impl Replay {
 
     /// Makes one step, or takes one action; true once the end is reached.
     pub fn advance_once(&mut self) -> Result<bool, RunError> {
-        let ended = if self.by_times.is_some() {
-            self.follow_times()
-        } else {
-            let course = Course::of_run(&self.run);
-            course.turn(&mut self.simulation, Time(u64::MAX))? == Turned::End
-        };
+        let result = self.turn();
+        if result == Ok(false) {
+            return result;
+        }
+        let is_exact = result.is_ok() && !matches!(self.finding(), Finding::Differs { .. });
+        match self.retry.take().filter(|_| !is_exact) {
+            Some(Retry::Possible(rules)) if result != Err(RunError::TooCostly) => {
+                let mut run = self.run.clone();
+                run.config.rules = rules;
+                let first = Box::new(std::mem::replace(self, run.replay_sealing()?));
+                self.retry = Some(Retry::Running { first, result });
+                Ok(false)
+            }
+            Some(Retry::Running { first, result }) => {
+                *self = *first;
+                result
+            }
+            _ => result,
+        }
+    }
+
+    fn turn(&mut self) -> Result<bool, RunError> {
+        let ended =
+            if self.by_times.is_some() { self.follow_times() } else { self.follow_steps()? };
         self.look();
         self.budget.charge(self.simulation.world())?;
         Ok(ended)
+    }
+
+    /// Makes a turn exactly as it was recorded; true once the end is reached.
+    fn follow_steps(&mut self) -> Result<bool, RunError> {
+        let turned = Course::of_run(&self.run).turn(&mut self.simulation, Time(u64::MAX));
+        let ended = turned.map(|turned| turned == Turned::End);
+        let world = self.simulation.world();
+        let is_early = self.run.until != OPEN_END && world.now() < self.run.until;
+        let has_diverged = ended.as_ref().map_or(true, |ended| *ended && is_early);
+        if has_diverged && self.may_predate_revisions() {
+            self.by_times = Some(ByTimes { taken: world.actions().len(), skipped: 0 });
+            return Ok(false);
+        }
+        ended
+    }
+
+    /// Engines before the first release share its revision, but cannot be repeated exactly.
+    fn may_predate_revisions(&self) -> bool {
+        self.run.config.rules.revision == Revision::OLDEST
     }
 
     /// Makes a turn by the times alone; true once the end is reached.
@@ -111,6 +169,32 @@ impl Replay {
     pub fn finding(&self) -> Finding {
         let skipped = self.by_times.map(|by_times| by_times.skipped);
         self.seal().map_or(Finding::Unsealed, |seen| Finding::of(self.run.seal, seen, skipped))
+    }
+
+    /// Whether the run played as it was recorded. Call this at the end.
+    pub fn verdict(&self) -> Verdict {
+        match self.finding() {
+            Finding::Same(_) => Verdict::Holds,
+            Finding::Differs { .. } if !self.may_predate_revisions() => Verdict::Broken,
+            Finding::Differs { .. } | Finding::Unsealed => Verdict::CannotTell,
+        }
+    }
+
+    /// What to tell the user if an older engine wrote the run. Call this at the end.
+    pub fn engine_note(&self) -> Option<String> {
+        let how = match self.finding() {
+            _ if self.run.config.rules.revision == Revision::CURRENT => return None,
+            Finding::Same(_) | Finding::Unsealed => "It plays as it did on that engine.".to_owned(),
+            Finding::Differs { skipped, .. } => {
+                let all = self.run.actions.len() as u64;
+                format!(
+                    "It cannot be repeated exactly, so the result may differ. {} of {all} actions \
+                     were repeated at their times.",
+                    all - skipped
+                )
+            }
+        };
+        Some(format!("An older engine wrote this run. {how}"))
     }
 
     pub fn look_at(&self) -> &Look {

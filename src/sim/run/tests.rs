@@ -219,12 +219,14 @@ fn the_clock_of_an_idle_world_is_bounded() {
 #[test]
 fn versions_are_read_up_to_our_own() {
     let text = small().to_json();
-    let version = |number: &str| text.replacen("\"version\":3", number, 1);
-    assert_eq!(Run::from_json(&version("\"version\":1")), Ok(small()), "the oldest form");
-    let newer = Run::from_json(&version("\"version\":4"));
-    assert_eq!(newer, Err(RunError::Version(4)));
+    let version = |number: &str| text.replacen("\"version\":4", number, 1);
+    let mut oldest = small();
+    oldest.config.rules.revision = Revision::OLDEST;
+    assert_eq!(Run::from_json(&version("\"version\":1")), Ok(oldest), "the oldest form");
+    let newer = Run::from_json(&version("\"version\":5"));
+    assert_eq!(newer, Err(RunError::Version(5)));
     let says = newer.unwrap_err().to_string();
-    assert!(says.contains("version 4") && says.contains("up to 3"), "{says}");
+    assert!(says.contains("version 5") && says.contains("up to 4"), "{says}");
     assert_eq!(Run::from_json(&version("\"version\":0")), Err(RunError::Version(0)));
     for wrong in ["\"version\":-1", "\"version\":\"3\"", "\"version\":1e99", "\"versio\":3"] {
         assert!(matches!(Run::from_json(&version(wrong)), Err(RunError::Malformed(_))), "{wrong}");

@@ -50,6 +50,10 @@ use liars::Liars;
 use plan::Deed;
 use rand::RngExt;
 
+/// A generous timeout for a healed cluster to answer everything. The swarm itself derives a tighter
+/// one from each run's settings.
+pub const PATIENCE: crate::base::Span = crate::base::Span::secs(120);
+
 /// How seeds are run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {

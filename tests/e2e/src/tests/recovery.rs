@@ -144,7 +144,7 @@ pub async fn a_bug_loses_nothing(page: &Page) {
     // The tab is alive, and gives the run.
     let run = page.download(&page.alert().button("Save the run")).await;
     let run: Value = serde_json::from_str(&run.text).expect("a run is JSON");
-    assert_eq!(run["version"], json!(3));
+    assert_eq!(run["version"], json!(4));
     assert!(run["actions"].to_string().contains("transfer"), "{}", run["actions"]);
 
     page.alert().button("Go back to before it").click().await;

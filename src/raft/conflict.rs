@@ -1,0 +1,44 @@
+//! Backtracking by whole terms (paper §5.3, at the end), as the oldest engine revision does it.
+
+use super::{Entry, Log, Position};
+use crate::base::{Index, Term};
+use serde::{Deserialize, Serialize};
+
+/// Where a follower's log differs from what the leader expected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Conflict {
+    /// The term of the follower's entry at that place, or nothing if its log ends before.
+    pub term: Option<Term>,
+    /// The first index of that term in the follower's log, or the place after its end.
+    pub index: Index,
+}
+
+impl Conflict {
+    /// The conflict of a follower's log that does not match at `rejected`.
+    pub(super) fn find<E: Entry>(log: &Log<E>, rejected: Index) -> Self {
+        let term = log.term_at(rejected);
+        let base = log.base().index;
+        let entries = log.between(base, log.last_index());
+        let before = entries.partition_point(|entry| term.is_none_or(|term| entry.term() < term));
+        Self { term, index: Index(base.0 + before as u64).next() }
+    }
+
+    /// The index after which a leader with this log sends next.
+    pub(super) fn retry_after<E: Entry>(self, log: &Log<E>, rejected: Index) -> Index {
+        let shared = self.term.and_then(|term| {
+            let last = log.last_match(Position { term, index: rejected });
+            (last.term == term && last.index <= rejected).then_some(last.index)
+        });
+        let before = |index: Index| index.previous().unwrap_or_default();
+        shared.unwrap_or(before(self.index)).min(before(rejected))
+    }
+
+    /// As a rejection carries it. No entry has term 0, so that stands for a missing entry.
+    pub(super) fn to_hint(self) -> Position {
+        Position { term: self.term.unwrap_or_default(), index: self.index }
+    }
+
+    pub(super) fn from_hint(Position { term, index }: Position) -> Self {
+        Self { term: (term > Term(0)).then_some(term), index }
+    }
+}
