@@ -7,7 +7,7 @@
 //! there, [`check`] the judges who read it, [`why`] the answers to whoever asks what is behind it,
 //! [`scenario`] whole runs as text, and [`ui`] the page. What people can do to it is an [`action`].
 //! What they say to each other is signed with [`sign`], and an [`audit`] proves who lied. [`foreign`] reads the logs of other people's
-//! Rafts.
+//! Rafts. Every file and link comes in through [`input`].
 //!
 //! Imports point one way only; `tests/architecture.rs` says which, and fails on any other.
 
@@ -21,6 +21,7 @@ pub mod check;
 pub mod client;
 pub mod disk;
 pub mod foreign;
+pub mod input;
 pub mod raft;
 pub mod scenario;
 pub mod server;

@@ -1,11 +1,15 @@
 //! Reads one line of a scenario from left to right.
 
 use super::TextError;
-use crate::base::ServerId;
+use crate::base::{ServerId, quote};
 use std::str::FromStr;
 
 /// The character that divides groups; it is a word by itself, with or without blanks around it.
 const BAR: char = '|';
+
+/// The quotation marks that word processors put in the place of straight ones.
+const CURLY_DOUBLE: [char; 3] = ['“', '”', '„'];
+const CURLY_SINGLE: [char; 3] = ['‘', '’', '‚'];
 
 /// A place in a line.
 #[derive(Clone, Debug)]
@@ -86,10 +90,13 @@ impl<'a> Cursor<'a> {
     }
 
     /// Takes a text: in double quotes with escapes as in Rust, or in single quotes as it stands.
+    /// Curly quotes count as straight ones.
     pub(crate) fn quoted(&mut self, expected: &str) -> Result<String, TextError> {
         let rest = self.rest();
         let (text, length) = match rest.chars().next() {
-            Some('"') => self.unescape(rest)?,
+            Some(c) if is_double_quote(c) => self.unescape(rest)?,
+            Some(c) if CURLY_SINGLE.contains(&c) => curly_single(rest)
+                .ok_or_else(|| self.error(self.at, "this curly quote is never closed"))?,
             Some('\'') => match rest[1..].find('\'') {
                 Some(length) => (rest[1..=length].to_owned(), length + 2),
                 None => return Err(self.error(self.at, "this quote is never closed")),
@@ -102,7 +109,7 @@ impl<'a> Cursor<'a> {
 
     /// True if a quoted text comes next.
     pub(crate) fn at_quote(&self) -> bool {
-        self.rest().starts_with(['"', '\''])
+        self.rest().starts_with(|c| is_double_quote(c) || is_single_quote(c))
     }
 
     /// Makes sure that nothing is left.
@@ -113,7 +120,7 @@ impl<'a> Cursor<'a> {
     /// An error here: something else was expected.
     pub(crate) fn unexpected(&self, expected: &str) -> TextError {
         let found = match self.peek() {
-            Some(word) => format!("'{}'", word.text),
+            Some(word) => format!("'{}'", quote(word.text)),
             None => "the end of the line".to_owned(),
         };
         self.error(self.at, format!("expected {expected}, found {found}"))
@@ -144,9 +151,21 @@ impl<'a> Cursor<'a> {
     fn unescape(&self, quoted: &str) -> Result<(String, usize), TextError> {
         let mut text = String::new();
         let mut chars = quoted.char_indices().skip(1);
+        // Within straight quotes, curly ones are text. Within curly ones, they may be nested.
+        let is_curly = !quoted.starts_with('"') || !quoted[1..].contains('"');
+        let mut nested = 0;
         while let Some((at, c)) = chars.next() {
             match c {
                 '"' => return Ok((text, at + 1)),
+                c if is_curly && CURLY_DOUBLE.contains(&c) => {
+                    let opens =
+                        c != '”' && quoted[at + c.len_utf8()..].starts_with(char::is_alphanumeric);
+                    nested += if opens { 1 } else { -1 };
+                    if nested < 0 {
+                        return Ok((text, at + c.len_utf8()));
+                    }
+                    text.push(c);
+                }
                 '\\' => {
                     let escaped = chars.next().and_then(|(_, kind)| match kind {
                         'n' => Some('\n'),
@@ -154,6 +173,7 @@ impl<'a> Cursor<'a> {
                         't' => Some('\t'),
                         '0' => Some('\0'),
                         '\\' | '"' | '\'' => Some(kind),
+                        kind if CURLY_DOUBLE.contains(&kind) => Some('"'),
                         'u' => unicode(&mut chars),
                         _ => None,
                     });
@@ -166,6 +186,25 @@ impl<'a> Cursor<'a> {
         }
         Err(self.error(self.at, "this quote is never closed"))
     }
+}
+
+fn is_double_quote(c: char) -> bool {
+    c == '"' || CURLY_DOUBLE.contains(&c)
+}
+
+fn is_single_quote(c: char) -> bool {
+    c == '\'' || CURLY_SINGLE.contains(&c)
+}
+
+/// Reads a text in curly single quotes: what it says, and how many bytes it takes. Whatever curled
+/// those has curled the double quotes within them too.
+fn curly_single(quoted: &str) -> Option<(String, usize)> {
+    let inner = quoted.strip_prefix(CURLY_SINGLE)?;
+    let (end, mark) = inner.match_indices(is_single_quote).find(|(at, mark)| {
+        // Within a word it is an apostrophe.
+        !inner[at + mark.len()..].starts_with(char::is_alphanumeric)
+    })?;
+    Some((inner[..end].replace(CURLY_DOUBLE, "\""), quoted.len() - inner.len() + end + mark.len()))
 }
 
 /// Reads the rest of `\u{1f600}`.

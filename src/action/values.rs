@@ -2,8 +2,8 @@
 
 use super::TextError;
 use super::cursor::Cursor;
-use crate::base::Span;
 use crate::base::random::{CERTAIN, Ppm};
+use crate::base::{Span, quote};
 
 /// A word of the form `key=value`, and where each half begins in its line, in bytes.
 #[derive(Clone, Copy, Debug)]
@@ -32,7 +32,7 @@ impl<'a> Setting<'a> {
         expected: &str,
         reader: impl Fn(&str) -> Option<T>,
     ) -> Result<T, TextError> {
-        let message = || format!("expected {expected}, found '{}'", self.value);
+        let message = || format!("expected {expected}, found '{}'", quote(self.value));
         reader(self.value).ok_or_else(|| cursor.error(self.value_at, message()))
     }
 

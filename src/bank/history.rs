@@ -11,6 +11,7 @@
 
 use super::{AmountError, Ledger, Refusal, parse_amount};
 use crate::base::{AccountId, quote};
+use crate::input;
 use std::fmt;
 
 /// The most lines that a history may have.
@@ -79,8 +80,7 @@ pub fn parse(text: &str) -> Result<Vec<Payment>, HistoryError> {
     if text.len() > MAX_BYTES {
         return Err(HistoryError::TooLong);
     }
-    // Some editors begin a file with a byte order mark.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let text = input::normalize(text);
     if text.lines().nth(MAX_LINES).is_some() {
         return Err(HistoryError::TooManyLines);
     }

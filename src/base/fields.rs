@@ -35,6 +35,9 @@ use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 use std::fmt;
 
+/// Several times what any object of ours has. Each field is compared with all before it.
+const MAX_FIELDS: usize = 64;
+
 /// The fields that are not taken yet, in their original order.
 pub struct Fields<'de>(Vec<(String, &'de RawValue)>);
 
@@ -96,6 +99,11 @@ impl<'de> Deserialize<'de> for Fields<'de> {
                 while let Some((name, value)) = access.next_entry()? {
                     if fields.iter().any(|(written, _)| *written == name) {
                         return Err(A::Error::custom(format!("duplicate field `{name}`")));
+                    }
+                    if fields.len() == MAX_FIELDS {
+                        return Err(A::Error::custom(format!(
+                            "an object has at most {MAX_FIELDS} fields"
+                        )));
                     }
                     fields.push((name, value));
                 }

@@ -330,11 +330,12 @@ where
             }
 
             fn visit_map<A: MapAccess<'de>>(self, mut access: A) -> Result<Map<K, V>, A::Error> {
-                let mut map = Map::new();
+                // Inserting unsorted keys into a sorted list would take quadratic time.
+                let mut map = std::collections::BTreeMap::new();
                 while let Some((key, value)) = access.next_entry()? {
                     map.insert(key, value);
                 }
-                Ok(map)
+                Ok(Map(map.into_iter().collect()))
             }
         }
 

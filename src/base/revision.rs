@@ -44,7 +44,7 @@ pub(crate) enum Change {
     /// A client asks another server after a `Busy` answer.
     RetryElsewhereWhenBusy,
     /// A membership change is retried with the next leader, and excludes others meanwhile.
-    RetryMembershipChange,
+    RetryReconfiguration,
     /// A request that is already in a block takes no room in the next one.
     SkipMinedRequests,
     /// A failed leadership transfer is an event.
@@ -60,7 +60,7 @@ impl Change {
             | Self::LastMatchHint
             | Self::ReadTimeout
             | Self::RetryElsewhereWhenBusy
-            | Self::RetryMembershipChange
+            | Self::RetryReconfiguration
             | Self::SkipMinedRequests
             | Self::ReportFailedTransfer => Revision(1),
         }

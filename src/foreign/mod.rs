@@ -50,7 +50,6 @@ mod reader;
 #[cfg(test)]
 mod tests;
 mod time;
-mod utf16;
 
 pub use diagram::{Diagram, Message, Point, Reign, Stretch};
 pub use event::{Content, Event, Message as Said, Place, Server, Value, What};

@@ -4,14 +4,17 @@ use super::event::{Event, Server, What};
 use super::line::{Reading, Words};
 use super::log::{Fault, Log, UnknownWords, Unusable};
 use super::names::Names;
-use super::utf16::Utf16;
 use super::{guide, json, line, time};
+use crate::input::Decoder;
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// The most bytes that are read of a log.
 pub const MAX_BYTES: usize = 256 << 20;
+
+/// The most lines that are read of a log.
+const MAX_LINES: usize = 16_000_000;
 
 /// How many lines that almost say something are kept.
 pub const FAULTS_KEPT: usize = 100;
@@ -34,8 +37,9 @@ const UNTIMED_US: u64 = 1000;
 /// Reads a log. Give it pieces of any size as they come: each call takes as long as its piece is.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
-    /// Set if the log is in UTF-16.
-    utf16: Option<Utf16>,
+    decoder: Decoder,
+    /// How many bytes were pushed, before decoding.
+    pushed: usize,
     text: Vec<u8>,
     /// Where each line begins that was read.
     lines: Vec<u32>,
@@ -82,13 +86,14 @@ impl Reader {
     /// # Errors
     /// If this is no text.
     pub fn push(&mut self, piece: &[u8]) -> Result<(), Unusable> {
-        if self.text.is_empty() {
-            self.utf16 = self.utf16.take().or_else(|| Utf16::begin(piece));
+        if self.is_cut {
+            return Ok(());
         }
-        match self.utf16.as_mut().map(|utf16| utf16.decode(piece)) {
-            Some(text) => self.push_utf8(text.as_bytes()),
-            None => self.push_utf8(piece),
-        }
+        let taken = piece.len().min(MAX_BYTES - self.pushed);
+        self.pushed += taken;
+        self.is_cut = taken < piece.len();
+        let text = self.decoder.decode(&piece[..taken], false);
+        self.push_utf8(&text)
     }
 
     fn push_utf8(&mut self, piece: &[u8]) -> Result<(), Unusable> {
@@ -100,6 +105,10 @@ impl Reader {
             self.check_is_text()?;
         }
         while let Some(length) = self.text[searched..].iter().position(|byte| *byte == b'\n') {
+            if self.lines.len() == MAX_LINES {
+                self.is_cut = true;
+                break;
+            }
             searched += length + 1;
             self.read_line(searched);
         }
@@ -116,6 +125,8 @@ impl Reader {
     /// # Errors
     /// If nothing in it says what a server did.
     pub fn finish(mut self) -> Result<Log, Unusable> {
+        let rest = self.decoder.decode(&[], true);
+        self.push_utf8(&rest)?;
         if self.is_cut {
             // The last line is not whole.
             self.text.truncate(self.begun);

@@ -98,6 +98,12 @@ pub enum Standing {
     Convicted,
 }
 
+/// How many `not`s may be nested. Evaluating, printing and dropping a condition all recurse.
+const MAX_NESTING: usize = 100;
+
+/// How many conditions `and` may join, and `or` too.
+const MAX_JOINED: usize = 100;
+
 const A_CONDITION: &str = "a condition: 'S1 leads', 'a leader', 'no leader', 'Alice answered', \
                            'all answered', 'all agree', 'quiet', 'members S1-S2', 'broken \
                            \"Election Safety\"', 'total 20', 'Alice 6' or the like";
@@ -109,7 +115,7 @@ const A_FATE: &str = "what became of the request: pending, retries, answered, co
 
 /// Reads a condition from a line.
 pub(super) fn condition(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
-    several(cursor, "or", Condition::Any, |cursor| several(cursor, "and", Condition::All, single))
+    several(cursor, "or", Condition::Any, |cursor| several(cursor, "and", Condition::All, negated))
 }
 
 /// Reads one condition, or several with this word between them.
@@ -122,15 +128,27 @@ fn several(
     let first = each(cursor)?;
     let mut all = vec![first];
     while cursor.take(word) {
+        if all.len() == MAX_JOINED {
+            let message = format!("'{word}' joins at most {MAX_JOINED} conditions");
+            return Err(cursor.error(cursor.at(), message));
+        }
         all.push(each(cursor)?);
     }
     Ok(if all.len() == 1 { all.remove(0) } else { join(all) })
 }
 
+fn negated(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
+    let depth = (0..MAX_NESTING).take_while(|_| cursor.take("not")).count();
+    if cursor.peek().is_some_and(|word| word.text == "not") {
+        let message = format!("'not' is nested too deeply: the nesting limit is {MAX_NESTING}");
+        return Err(cursor.error(cursor.at(), message));
+    }
+    Ok((0..depth).fold(single(cursor)?, |inner, _| Condition::Not(Box::new(inner))))
+}
+
 fn single(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
     let start = cursor.clone();
     match cursor.word(A_CONDITION)?.text {
-        "not" => Ok(Condition::Not(Box::new(single(cursor)?))),
         "a" => cursor.require("leader").map(|()| Condition::Leader),
         "no" => cursor.require("leader").map(|()| Condition::NoLeader),
         "all" => {

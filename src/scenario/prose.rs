@@ -2,11 +2,25 @@
 
 /// The parts of a sentence; true for a term, which stands between asterisks.
 pub fn parts(sentence: &str) -> impl Iterator<Item = (&str, bool)> {
-    // An asterisk without another is only an asterisk.
-    let is_marked = sentence.matches('*').count().is_multiple_of(2);
-    let pieces = if is_marked { usize::MAX } else { 1 };
-    let pieces = sentence.splitn(pieces, '*').enumerate();
-    pieces.map(|(place, part)| (part, place % 2 == 1)).filter(|(part, _)| !part.is_empty())
+    let (mut parts, mut rest) = (Vec::new(), sentence);
+    while let Some((open, close)) = find_term(rest) {
+        parts.extend([(&rest[..open], false), (&rest[open + 1..close], true)]);
+        rest = &rest[close + 1..];
+    }
+    parts.push((rest, false));
+    parts.into_iter().filter(|(part, _)| !part.is_empty())
+}
+
+/// The first two asterisks that enclose whole words. Any other asterisk is text, as in `2*3*4`.
+fn find_term(text: &str) -> Option<(usize, usize)> {
+    let marks = || text.match_indices('*').map(|(at, _)| at);
+    marks().zip(marks().skip(1)).find(|&(open, close)| {
+        let term = &text[open + 1..close];
+        !text[..open].ends_with(|c: char| c.is_alphanumeric() || matches!(c, ')' | '*'))
+            && term.starts_with(char::is_alphabetic)
+            && !term.ends_with(char::is_whitespace)
+            && !text[close + 1..].starts_with(char::is_alphanumeric)
+    })
 }
 
 /// A sentence without its marks.
@@ -24,6 +38,8 @@ mod tests {
         let expected = [("Raft calls it ", false), ("committed", true), (".", false)];
         assert_eq!(parts(sentence).collect::<Vec<_>>(), expected);
         assert_eq!(plain(sentence), "Raft calls it committed.");
-        assert_eq!(plain("2 * 3"), "2 * 3");
+        for text in ["2 * 3", "2*3*4", "2 * 3 * 4", "a*b*c", "*.txt and *.json", "**", "*p = *q"] {
+            assert_eq!(plain(text), text);
+        }
     }
 }

@@ -21,6 +21,7 @@
 use super::opening::Opening;
 use super::statement::{Statement, statement};
 use super::{ScenarioError, order};
+use crate::input::{self, InputError};
 use std::fmt::Write;
 
 const DIVIDER: &str = "---";
@@ -51,15 +52,20 @@ impl Scenario {
     /// Reads a scenario.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
         let error = |line, message: String| ScenarioError { line, column: 1, message };
+        if text.len() > input::MAX_BYTES {
+            return Err(error(1, InputError::TooLong.to_string()));
+        }
+        let text = &input::normalize(text);
         if text.lines().count() > MAX_LINES {
             let message = format!("a scenario has at most {MAX_LINES} lines");
             return Err(error(MAX_LINES + 1, message));
         }
-        let first = text.lines().next().unwrap_or_default();
+        let mut lines = (1..).zip(text.lines().map(str::trim));
+        let (number, first) = lines.find(|(_, line)| !line.is_empty()).unwrap_or((1, ""));
         let claim = first.strip_prefix('#').map(str::trim).filter(|claim| !claim.is_empty());
         let Some(claim) = claim else {
             let message = "the first line is the claim: '# ' and what the scenario shows";
-            return Err(error(1, message.to_owned()));
+            return Err(error(number, message.to_owned()));
         };
         let blocks = blocks(text)?;
         let statements: Vec<_> = blocks.iter().flat_map(|block| &block.statements).collect();
@@ -144,7 +150,7 @@ fn blocks(text: &str) -> Result<Vec<Block>, ScenarioError> {
         let mut divided = false;
         for (number, line) in lines.by_ref() {
             let line = line.trim_end();
-            if line == DIVIDER {
+            if line.trim_start() == DIVIDER {
                 divided = true;
                 break;
             }

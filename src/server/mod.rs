@@ -227,7 +227,7 @@ impl Server {
         now: Time,
     ) -> Result<(), ChangeRefused> {
         self.raft.plan_change(&target)?;
-        let is_exclusive = self.setup.rules.has(Change::RetryMembershipChange);
+        let is_exclusive = self.setup.rules.has(Change::RetryReconfiguration);
         if is_exclusive && self.target.as_ref().is_some_and(|wanted| *wanted != target) {
             return Err(ChangeRefused::UnderWay(self.raft.last_index().next()));
         }

@@ -56,7 +56,7 @@ impl World {
         let changed = self.up(leader).change_membership(membership.clone(), now);
         changed.map_err(ActError::Change)?;
         self.wanted_members =
-            self.config().rules.has(Change::RetryMembershipChange).then_some(membership);
+            self.config().rules.has(Change::RetryReconfiguration).then_some(membership);
         self.after_server(leader, Some(cause));
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! Small things that only a browser can do: files, the clipboard, storage, the focus, the window.
 
-use crate::sim::run::MAX_TEXT;
+use crate::input;
 use crate::ui::address::Display;
 use crate::ui::kit::form::Form;
 use wasm_bindgen::prelude::*;
@@ -37,9 +37,9 @@ pub fn save_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
     Url::revoke_object_url(&address)
 }
 
-/// Lets somebody choose a file, and reads it as a text.
-pub fn choose_file(done: impl Fn(String) + 'static) {
-    pick_file(".json,.txt,.raftbank", move |file| read(&file, done));
+/// Lets somebody choose a file, and reads it.
+pub fn choose_file(done: impl Fn(Vec<u8>) + 'static) {
+    pick_file(".json,.txt,.raftbank,.link,.url", move |file| read(&file, done));
 }
 
 /// Lets somebody choose a file of these kinds.
@@ -58,14 +58,13 @@ pub fn pick_file(kinds: &str, done: impl FnOnce(File) + 'static) {
     input.click();
 }
 
-/// Reads a file as a text. Of a file that is too large for a run no more is read than it takes to see
-/// that.
-pub fn read(file: &File, done: impl FnOnce(String) + 'static) {
-    let Ok(start) = file.slice_with_f64_and_f64(0.0, MAX_TEXT as f64 + 1.0) else { return };
-    let text = start.text();
+/// Reads a file. Of one that is too large no more is read than it takes to see that.
+pub fn read(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
+    let Ok(start) = file.slice_with_f64_and_f64(0.0, input::MAX_BYTES as f64 + 1.0) else { return };
+    let bytes = start.array_buffer();
     spawn_local(async move {
-        if let Ok(text) = JsFuture::from(text).await {
-            done(text.as_string().unwrap_or_default());
+        if let Ok(bytes) = JsFuture::from(bytes).await {
+            done(js_sys::Uint8Array::new(&bytes).to_vec());
         }
     });
 }
@@ -236,8 +235,13 @@ pub fn hit_value(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector)?.get_attribute("value")
 }
 
+/// The page's address, with what mail did to its fragment undone.
 pub fn address() -> String {
-    window().location().href().unwrap_or_default()
+    let address = window().location().href().unwrap_or_default();
+    match address.split_once('#') {
+        Some((base, fragment)) => format!("{base}#{}", input::repair_fragment(fragment)),
+        None => address,
+    }
 }
 
 /// Shows another address for the page, without opening it.

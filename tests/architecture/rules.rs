@@ -3,13 +3,14 @@
 use super::scan::{Token, crate_paths, tokens};
 
 /// The modules, each with those that it may import besides itself. `ui` may import all.
-const LAYERS: [(&str, &[&str]); 18] = [
+const LAYERS: [(&str, &[&str]); 19] = [
     ("base", &[]),
-    ("foreign", &[]),
+    ("input", &[]),
+    ("foreign", &["input"]),
     ("sign", &["base"]),
-    ("bank", &["base", "sign"]),
+    ("bank", &["base", "sign", "input"]),
     ("chain", &["base", "sign", "bank"]),
-    ("audit", &["base", "sign", "bank", "chain"]),
+    ("audit", &["base", "sign", "bank", "chain", "input"]),
     ("raft", &["base"]),
     ("disk", &["base"]),
     ("channel", &["base"]),
@@ -31,7 +32,7 @@ const LAYERS: [(&str, &[&str]); 18] = [
         "sim",
         &[
             "base", "sign", "bank", "chain", "audit", "raft", "disk", "channel", "client",
-            "server", "action", "trace", "check",
+            "server", "action", "trace", "check", "input",
         ],
     ),
     (
@@ -45,14 +46,14 @@ const LAYERS: [(&str, &[&str]); 18] = [
         "scenario",
         &[
             "base", "sign", "bank", "chain", "audit", "raft", "disk", "channel", "client",
-            "server", "action", "trace", "check", "sim", "why",
+            "server", "action", "trace", "check", "sim", "why", "input",
         ],
     ),
     (
         "ui",
         &[
             "base", "foreign", "sign", "bank", "chain", "audit", "raft", "disk", "channel",
-            "client", "server", "action", "trace", "check", "sim", "why", "scenario",
+            "client", "server", "action", "trace", "check", "sim", "why", "scenario", "input",
         ],
     ),
 ];

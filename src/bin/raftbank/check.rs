@@ -1,12 +1,13 @@
 //! `raftbank check`: finds the first promise that a Raft broke, from its log.
 
+use crate::terminal::{self, errln};
 use clap::Args;
 use raftbank::foreign::{
-    Examination, FINDINGS_KEPT, Finding, KINDS, Promise, Reader, Report, Unusable,
+    Examination, FINDINGS_KEPT, Finding, KINDS, MAX_BYTES, Promise, Reader, Report, Unusable,
 };
 use serde_json::json;
 use std::fs::File;
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 use std::process::ExitCode;
 
 /// How much is read at once.
@@ -40,13 +41,12 @@ pub fn main(arguments: &Arguments) -> ExitCode {
     let report = match examine(&arguments.file, &arguments.word) {
         Ok(report) => report,
         Err(why) => {
-            eprintln!("{}: {why}", arguments.file);
+            errln!("{}: {why}", arguments.file);
             return ExitCode::from(UNUSABLE);
         }
     };
     let text = if arguments.json { as_json(&report) + "\n" } else { as_text(&report) };
-    // Who reads only the beginning, as 'head' does, wants no more.
-    let _ = io::stdout().write_all(text.as_bytes());
+    terminal::try_print(&text);
     ExitCode::from(u8::from(!report.findings.is_empty()))
 }
 
@@ -61,10 +61,12 @@ fn meaning(text: &str) -> Result<(String, String), String> {
 
 fn examine(file: &str, words: &[(String, String)]) -> Result<Report, String> {
     let words: Vec<(&str, &str)> = words.iter().map(|(word, kind)| (&**word, &**kind)).collect();
-    let mut input: Box<dyn Read> = match file {
+    let input: Box<dyn Read> = match file {
         "-" => Box::new(io::stdin()),
         file => Box::new(File::open(file).map_err(|error| error.to_string())?),
     };
+    // One byte more shows that the log goes on.
+    let mut input = input.take(MAX_BYTES as u64 + 1);
     let mut reader = Reader::with_words(&words);
     let mut piece = vec![0; PIECE];
     let log = loop {

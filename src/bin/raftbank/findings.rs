@@ -1,5 +1,6 @@
 //! What came of random runs, as lines for people and for machines, and failing runs as files.
 
+use crate::terminal::{errln, outln};
 use raftbank::base::Rule;
 use raftbank::scenario::to_text;
 use raftbank::sim::run::OPEN_END;
@@ -62,14 +63,14 @@ impl Sums {
     pub fn tell(&self, as_json: bool) {
         let Self { passed, failed, events, virtual_us } = self;
         if as_json {
-            println!(
+            outln!(
                 "{}",
                 json!({ "summary": true, "passed": passed, "failed": failed, "events": events,
                         "virtual_us": virtual_us })
             );
         } else {
-            println!("{events} events judged in {} s of virtual time", virtual_us / 1_000_000);
-            println!("{passed} passed, {failed} failed");
+            outln!("{events} events judged in {} s of virtual time", virtual_us / 1_000_000);
+            outln!("{passed} passed, {failed} failed");
         }
     }
 }
@@ -77,18 +78,18 @@ impl Sums {
 /// Tells of one seed. A run that failed is shrunk and written down first.
 pub fn tell(outcome: &Outcome, as_json: bool, out: &Path, executions: u32) {
     match outcome {
-        Outcome::Passed(report) if as_json => println!("{}", passed(report)),
+        Outcome::Passed(report) if as_json => outln!("{}", passed(report)),
         Outcome::Passed(_) => {}
         Outcome::Failed(failure) => {
             let shrunk = shrink(failure, executions);
             let files = save(out, failure, &shrunk);
             if as_json {
-                println!("{}", failed(failure, &shrunk, files.as_deref()));
+                outln!("{}", failed(failure, &shrunk, files.as_deref()));
             } else {
-                println!("seed {} failed: {}", failure.seed, failure.wrong);
+                outln!("seed {} failed: {}", failure.seed, failure.wrong);
                 let (from, to) = (failure.run.actions.len(), shrunk.run.actions.len());
-                println!("  shrunk from {from} actions to {to}, {} events", shrunk.events);
-                files.iter().for_each(|file| println!("  the run: {}", file.display()));
+                outln!("  shrunk from {from} actions to {to}, {} events", shrunk.events);
+                files.iter().for_each(|file| outln!("  the run: {}", file.display()));
                 again(failure);
             }
         }
@@ -100,7 +101,7 @@ fn again(failure: &Failure) {
     let (seed, rules) = (failure.seed, failure.run.config.rules);
     let signs = if rules.is_on(Rule::Signatures) { " --signatures" } else { "" };
     let off: String = rules.off().map(|rule| format!(" --rule-off {rule}")).collect();
-    println!("  again: raftbank swarm --seeds {seed}..{}{signs}{off}", seed.saturating_add(1));
+    outln!("  again: raftbank swarm --seeds {seed}..{}{signs}{off}", seed.saturating_add(1));
 }
 
 fn passed(report: &Report) -> serde_json::Value {
@@ -136,7 +137,7 @@ fn save(folder: &Path, failure: &Failure, shrunk: &Shrunk) -> Option<PathBuf> {
     match written {
         Ok(()) => Some(file),
         Err(error) => {
-            eprintln!("The run could not be written to {}: {error}", file.display());
+            errln!("The run could not be written to {}: {error}", file.display());
             None
         }
     }

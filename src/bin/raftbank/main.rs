@@ -12,7 +12,11 @@ mod findings;
 #[cfg(not(target_arch = "wasm32"))]
 mod replay;
 #[cfg(not(target_arch = "wasm32"))]
+mod source;
+#[cfg(not(target_arch = "wasm32"))]
 mod swarm;
+#[cfg(not(target_arch = "wasm32"))]
+mod terminal;
 #[cfg(not(target_arch = "wasm32"))]
 mod trace;
 

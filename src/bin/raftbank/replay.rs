@@ -1,17 +1,23 @@
 //! `raftbank run`: replays a run that the page or the swarm exported or shared, or plays a
 //! scenario; and makes a link of it.
 
-use crate::{evidence, trace};
+use crate::terminal::{self, Progress, errln, outln};
+use crate::{evidence, source, trace};
 use clap::Args;
-use raftbank::scenario::library::{self, Chapter};
-use raftbank::scenario::{Player, Scenario, Statement, to_text};
-use raftbank::sim::run::{Finding, MAX_TEXT, link};
+use raftbank::base::verdict::Verdict;
+use raftbank::input::{Kind, Link};
+use raftbank::scenario::library::Chapter;
+use raftbank::scenario::{Preparation, Scenario, ScenarioError, Statement, to_text};
+use raftbank::sim::run::{Finding, link};
 use raftbank::sim::{Replay, Run, RunError, Simulation};
 use raftbank::trace::{EventId, line};
 use raftbank::why::{self, Question};
-use std::fs;
+use std::error::Error;
 use std::path::PathBuf;
 use std::process::ExitCode;
+
+/// How many steps are made between two updates of the progress.
+const STEPS_PER_UPDATE: u64 = 1000;
 
 /// What is asked for.
 #[derive(Args)]
@@ -60,7 +66,7 @@ pub fn main(arguments: &Arguments) -> ExitCode {
         Err(why) => {
             // A link is too long to say again.
             let name = if is_link(file) { "the link" } else { file };
-            eprintln!("{name}: {why}");
+            errln!("{name}: {why}");
             ExitCode::FAILURE
         }
     }
@@ -68,120 +74,139 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 
 fn list() {
     for chapter in Chapter::ALL {
-        println!("{}", chapter.name());
+        outln!("{}", chapter.name());
         for entry in chapter.lessons() {
-            println!("  {}\n    {}", entry.name, entry.summary);
+            outln!("  {}\n    {}", entry.name, entry.summary);
         }
     }
 }
 
-/// The text in a link or a file; without either, that of the library.
-fn read(file: &str) -> Result<String, String> {
-    if let Some(code) = link::parameter(file, link::KEY) {
-        return link::read_text(code).map_err(|error| error.to_string());
-    }
-    if fs::metadata(file).is_ok_and(|file| file.len() > MAX_TEXT as u64) {
-        return Err(RunError::TooLong.to_string());
-    }
-    match (fs::read_to_string(file), library::find(file)) {
-        (Ok(text), _) => Ok(text),
-        (Err(_), Some(entry)) => Ok(entry.text().to_owned()),
-        (Err(error), None) => Err(format!("{error}; 'raftbank run --list' names the library")),
-    }
+fn is_link(argument: &str) -> bool {
+    Link::find(argument).is_some()
 }
 
-/// The text of a scenario that says something to a reader. Its link says it, too.
-fn lesson(file: &str) -> Option<String> {
-    let text = read(file).ok()?;
-    let scenario = Scenario::parse(&text).ok()?;
-    let is_told = |it: &Statement| matches!(it, Statement::Step(_) | Statement::Goal(_));
-    scenario.statements().any(|(_, it)| is_told(it)).then_some(text)
+/// A run, and what is known of the text that it came from.
+struct Opened {
+    run: Run,
+    claim: String,
+    /// True for a scenario that says something to a reader. Its link holds its text.
+    is_lesson: bool,
+    /// Why a scenario ended early.
+    failure: Option<ScenarioError>,
 }
 
-fn is_link(file: &str) -> bool {
-    link::parameter(file, link::KEY).is_some()
-}
-
-/// The run that is asked for, its claim, and why a scenario that gave it ended early, if it did.
-fn open(file: &str, aloud: bool) -> Result<(Run, String, Option<String>), String> {
-    let text = read(file)?;
-    if text.trim_start().starts_with('{') {
-        let run = Run::from_json(&text).map_err(|error| error.to_string())?;
-        let name = if is_link(file) { "a link" } else { file };
-        return Ok((run, format!("The run of {name}."), None));
-    }
-    play_scenario(&text, aloud)
-}
-
-fn play(file: &str, arguments: &Arguments) -> Result<bool, String> {
+fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
     let print = match arguments {
         Arguments { trace: true, .. } => Some(trace::print_after as Print),
         Arguments { lines: true, .. } => Some(print_lines_after as Print),
         _ => None,
     };
-    let quiet = print.is_some() || arguments.text;
-    let (run, claim, why) = open(file, !quiet && arguments.link.is_none())?;
-    if arguments.text {
-        print!("{}", to_text(&run, &claim).map_err(|error| error.to_string())?);
+    let quiet = print.is_some() || arguments.text || arguments.link.is_some();
+    let text = source::read_playable(file)?;
+    let is_run = Kind::of(&text) == Kind::Run;
+    let Opened { run, claim, is_lesson, failure } = if is_run {
+        let claim = format!("The run of {}.", if is_link(file) { "a link" } else { file });
+        Opened { run: Run::from_json(&text)?, claim, is_lesson: false, failure: None }
+    } else {
+        play_scenario(&text, quiet)?
+    };
+    let replay = replay(&run, print, is_run)?;
+    let simulation = replay.simulation();
+    if let Some(note) = replay.engine_note().filter(|_| is_run) {
+        say(note, quiet);
     }
-    let replay = replay(run.clone(), print)?;
+    // An older engine's run is passed on as it played here.
+    let run = Run { name: run.name, look: run.look, seal: replay.seal(), ..simulation.to_run() };
+    if arguments.text {
+        terminal::print(&to_text(&run, &claim)?);
+    }
+    let outcome = |clean| failure.map_or(Ok(clean), |error| Err(error.into()));
     if let Some(address) = &arguments.link {
-        let code = match lesson(file) {
-            Some(text) => link::write_text(&text),
-            None => link::write(&Run { seal: replay.seal(), ..run }),
-        };
-        println!("{address}#{}={code}", link::KEY);
-        return why.map_or(Ok(true), Err);
+        let code = if is_lesson { link::write_text(&text) } else { link::write(&run) };
+        outln!("{address}#{}={code}", link::KEY);
+        return outcome(true);
+    }
+    if is_run {
+        let balances = simulation.judges().committed().balances().iter();
+        let balances: Vec<_> =
+            balances.map(|(account, amount)| format!("{account} {amount}")).collect();
+        say(format!("balances: {}", balances.join(", ")), quiet);
     }
     let clean = tell(&replay, quiet);
     if let Some(folder) = &arguments.evidence {
-        let files = evidence::write(replay.simulation().world(), folder)?;
+        let files = evidence::write(simulation.world(), folder)?;
         say(format!("{files} files of evidence in {}", folder.display()), quiet);
     }
     for question in &arguments.why {
-        let simulation = replay.simulation();
         let answer = why::answer(simulation.world(), simulation.trace(), question);
         say(format!("\n{question}?\n{answer:#}"), quiet);
     }
-    why.map_or(Ok(clean), Err)
+    outcome(clean)
 }
 
-/// Plays a scenario, and tells of it as its file would: the run that came of it, its claim, and
-/// why it ended early, if it did.
-fn play_scenario(text: &str, aloud: bool) -> Result<(Run, String, Option<String>), String> {
-    let scenario = Scenario::parse(text).map_err(|error| error.to_string())?;
-    let mut player: Option<Player> = None;
-    let mut statements = scenario.statements();
-    let ended = statements.try_for_each(|(line, it)| Player::carry_out(&mut player, line, it));
-    let Some(mut player) = player else {
-        return Err(ended.map_or_else(|error| error.to_string(), |()| "it is empty".to_owned()));
+/// Plays a scenario, and prints its transcript unless `quiet`.
+fn play_scenario(text: &str, quiet: bool) -> Result<Opened, ScenarioError> {
+    let scenario = Scenario::parse(text)?;
+    let is_lesson =
+        scenario.statements().any(|(_, it)| matches!(it, Statement::Step(_) | Statement::Goal(_)));
+    let claim = scenario.claim.clone();
+    let mut preparation = Preparation::new(scenario, u64::MAX);
+    let mut progress = Progress::start("playing");
+    let failure = loop {
+        match preparation.advance(STEPS_PER_UPDATE) {
+            Ok(false) => progress.update(preparation.progress()),
+            ended => break ended.err(),
+        }
     };
-    let ended = ended.and_then(|()| player.finish());
-    if aloud {
-        player.take_output().iter().for_each(|line| println!("{line}"));
+    let note = preparation.engine_note();
+    let Some(mut player) = preparation.into_player() else {
+        return Err(failure.expect("a scenario that was read sets up a cluster, or fails to"));
+    };
+    if !quiet {
+        player.take_output().iter().for_each(|line| outln!("{line}"));
     }
-    let why = ended.err().map(|error| error.to_string());
-    Ok((player.simulation().to_run(), scenario.claim.clone(), why))
+    if let Some(note) = note {
+        say(note, quiet);
+    }
+    Ok(Opened { run: player.simulation().to_run(), claim, is_lesson, failure })
 }
 
 /// Prints the events after one, and returns the last.
 type Print = fn(EventId, &Simulation) -> EventId;
 
 fn print_lines_after(seen: EventId, simulation: &Simulation) -> EventId {
-    simulation.trace().after(seen).filter_map(line).for_each(|line| println!("{line}"));
+    simulation.trace().after(seen).filter_map(line).for_each(|line| outln!("{line}"));
     simulation.trace().last_id()
 }
 
-fn replay(run: Run, print: Option<Print>) -> Result<Replay, String> {
-    let mut replay = run.replay_sealing().map_err(|error| error.to_string())?;
+fn replay(run: &Run, print: Option<Print>, is_stored: bool) -> Result<Replay, RunError> {
+    let mut run = run.clone();
+    if is_stored {
+        // Opening may start over on another engine, so events are printed once that is settled.
+        let opened = finish(run.clone().open()?, None);
+        if print.is_none() {
+            return opened;
+        }
+        if let Ok(opened) = opened {
+            run.config = opened.simulation().world().config().clone();
+        }
+    }
+    finish(run.replay_sealing()?, print)
+}
+
+fn finish(mut replay: Replay, print: Option<Print>) -> Result<Replay, RunError> {
+    let mut progress = Progress::start("replaying");
     let mut seen = EventId(0);
     loop {
-        if let Some(print) = print {
-            seen = print(seen, replay.simulation());
+        for _ in 0..STEPS_PER_UPDATE {
+            if let Some(print) = print {
+                seen = print(seen, replay.simulation());
+            }
+            if replay.advance_once()? {
+                return Ok(replay);
+            }
         }
-        if replay.advance_once().map_err(|error| error.to_string())? {
-            return Ok(replay);
-        }
+        progress.update(replay.progress());
     }
 }
 
@@ -193,29 +218,22 @@ fn tell(replay: &Replay, quiet: bool) -> bool {
     for violation in simulation.judges().violations() {
         say(format!("violated: {violation}"), quiet);
     }
-    simulation.judges().is_clean() & tell_finding(replay.finding(), quiet)
-}
-
-/// Says whether the events are those that the run was sealed with; false if they are not.
-fn tell_finding(finding: Finding, quiet: bool) -> bool {
-    match finding {
-        Finding::Unsealed => true,
-        Finding::Same(_) => {
-            say("sealed: every event is as it was".to_owned(), quiet);
-            true
-        }
-        Finding::Differs { said, seen, .. } => {
+    let verdict = replay.verdict();
+    match (verdict, replay.finding()) {
+        (Verdict::Holds, _) => say("sealed: every event is as it was".to_owned(), quiet),
+        (Verdict::Broken, Finding::Differs { said, seen, .. }) => {
             let said = said.map_or("no seal".to_owned(), |said| said.to_string());
             let text = format!(
                 "not as it was: the run says {said}, and here it had {seen}; it was altered, or \
                  made by another version of Raftbank"
             );
             say(text, quiet);
-            false
         }
+        _ => {}
     }
+    simulation.judges().is_clean() && verdict != Verdict::Broken
 }
 
 fn say(line: String, traced: bool) {
-    if traced { eprintln!("{line}") } else { println!("{line}") }
+    if traced { errln!("{line}") } else { outln!("{line}") }
 }

@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_types, reason = "people wait for it, by their own clocks")]
 
 use crate::findings::{self, Outcome};
+use crate::terminal::{errln, outln};
 use clap::Args;
 use raftbank::base::{Rule, Rules};
 use raftbank::check::Defence;
@@ -117,8 +118,8 @@ fn look(arguments: &Arguments) -> bool {
 /// For each safety rule: the first seed in which what it defends breaks without it, and how short
 /// its run gets.
 fn prove(arguments: &Arguments) -> bool {
-    println!("| rule | seeds | broken | actions | events | servers |");
-    println!("|---|---|---|---|---|---|");
+    outln!("| rule | seeds | broken | actions | events | servers |");
+    outln!("|---|---|---|---|---|---|");
     let mut all = true;
     for rule in Rule::ALL {
         // The others only keep the bank going: no run without them says anything wrong.
@@ -134,7 +135,7 @@ fn prove(arguments: &Arguments) -> bool {
         });
         all &= first.is_some();
         let needed = arguments.seeds.end - arguments.seeds.first;
-        println!(
+        outln!(
             "{}",
             findings::row(rule, arguments.seeds.first, needed, first.as_ref(), arguments.shrink)
         );
@@ -181,7 +182,7 @@ fn search(
 fn progress(done: u64, of: u64, events: u64, elapsed: Duration) {
     let seconds = elapsed.as_secs_f64();
     let (seeds, events) = (done as f64 / seconds, events as f64 / seconds);
-    eprintln!("{done} of {of} seeds in {seconds:.0} s: {seeds:.1} seeds/s, {events:.0} events/s");
+    errln!("{done} of {of} seeds in {seconds:.0} s: {seeds:.1} seeds/s, {events:.0} events/s");
 }
 
 fn processors() -> usize {

@@ -20,6 +20,7 @@
 
 use super::RunError;
 use crate::base::base64url::{self, Base64Error};
+use crate::input::Kind;
 use std::fmt;
 
 /// The key of the run among the pairs of a fragment.
@@ -43,7 +44,7 @@ const MARK: &str = "2.";
 
 /// Whether what a code holds is a scenario, such as a lesson, and not a run's JSON.
 pub fn is_scenario(text: &str) -> bool {
-    text.starts_with('#')
+    Kind::of(text) == Kind::Scenario
 }
 
 /// What a link's code holds.

@@ -45,6 +45,7 @@ pub(super) use course::{Course, Turned};
 
 use super::{ActError, Config, Disks, Simulation, Stamped, WorldError};
 use crate::base::{Fields, Revision, Time, exact};
+use crate::input;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -55,7 +56,7 @@ pub const VERSION: u32 = 4;
 const VERSION_OLDEST: u32 = 1;
 
 /// The largest text that is read as a run, in bytes.
-pub const MAX_TEXT: usize = 16 << 20;
+pub const MAX_TEXT: usize = input::MAX_BYTES;
 
 /// The most steps that are replayed: days of a busy page.
 pub const MAX_STEPS: u64 = 200_000_000;
@@ -190,6 +191,7 @@ impl Run {
         if text.len() > MAX_TEXT {
             return Err(RunError::TooLong);
         }
+        let text = &input::json(text);
         let malformed = |error: serde_json::Error| RunError::Malformed(error.to_string());
         let Versioned { version } = serde_json::from_str(text).map_err(malformed)?;
         if !(VERSION_OLDEST..=VERSION).contains(&version) {

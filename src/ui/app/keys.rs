@@ -73,7 +73,7 @@ pub fn watch_drops(runtime: &Runtime) -> [Watching; 2] {
         let file = transfer.and_then(|it| it.files()).and_then(|files| files.get(0));
         if let Some(file) = file {
             let runtime = runtime.clone();
-            browser::read(&file, move |text| runtime.send(Command::Import(text)));
+            browser::read(&file, move |bytes| runtime.open_file(&bytes));
         }
     });
     [allow, take]

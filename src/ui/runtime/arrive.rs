@@ -4,9 +4,11 @@
 //! cannot be repeated exactly, it is still shown as well as it can be, and the page says so. A
 //! second run that arrives meanwhile takes the first one's place.
 
-use super::{Inner, Runtime, course, reload, script::Script};
+use super::{Inner, Runtime, reload, script::Script};
+use crate::base::verdict::Verdict;
+use crate::input::Link;
 use crate::sim::history::History;
-use crate::sim::run::{Finding, Look, link};
+use crate::sim::run::{Finding, Look};
 use crate::sim::{Replay, Run, RunError, Simulation, Stamped};
 use crate::ui::address::Wanted;
 use crate::ui::clock::{SPEEDS, nearest_speed};
@@ -14,7 +16,7 @@ use crate::ui::kit::words::sentence;
 use crate::ui::look::Selection;
 use crate::ui::story::banner::Banner;
 use crate::ui::story::guest::{Guest, Origin, warning};
-use crate::ui::{browser, deflate, journal};
+use crate::ui::{browser, journal};
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen_futures::spawn_local;
 
@@ -63,7 +65,10 @@ struct Arrived {
     to_come: Vec<Stamped>,
     name: Option<String>,
     look: Look,
-    finding: Finding,
+    /// Why it is not what it was where it was made.
+    warning: Option<String>,
+    /// That an older engine wrote it, if there is nothing to warn of.
+    note: Option<String>,
 }
 
 /// Opens what the page was loaded for: a run from before a bug, or the one in its address.
@@ -78,22 +83,9 @@ pub fn open_what_is_asked_for(runtime: &Runtime) {
 /// Opens the run or the lesson in the page's address, if there is one. Where the link is broken, the
 /// bank that is shown goes on.
 pub fn open_link(runtime: &Runtime) {
-    let address = browser::address();
-    let code = match Wanted::of(&address) {
-        Some(Wanted::Run(code)) => code.to_owned(),
-        Some(Wanted::Lesson(name)) => return course::begin_lesson(runtime, name, 0),
-        None => return,
-    };
-    let runtime = runtime.clone();
-    spawn_local(async move {
-        match deflate::read(&code).await {
-            Ok(text) if link::is_scenario(&text) => {
-                runtime.with(|inner| inner.begin_scenario(&text, 0));
-            }
-            Ok(text) => open_run(&runtime, &text, Keep::AsGuest(Origin::Link), |_| {}),
-            Err(why) => complain(&runtime, format!("The link cannot be read: {why}.")),
-        }
-    });
+    if let Some(link) = Link::find(&browser::address()) {
+        runtime.follow(link);
+    }
 }
 
 /// Replays a run in portions, then shows it, paused. It begins once whoever asks has let go of the
@@ -142,15 +134,9 @@ async fn arrive(runtime: &Runtime, run: Run, keep: Keep, ticket: u64) -> Result<
     if keep == Keep::WithOtherRules {
         let replayed = finish(run.replay()?.by_times(), noted).await?;
         let history = remember(&replayed.into_simulation(), noted).await?;
-        return Ok(Arrived {
-            history,
-            to_come: Vec::new(),
-            name,
-            look,
-            finding: Finding::Unsealed,
-        });
+        return Ok(Arrived { history, to_come: Vec::new(), name, look, warning: None, note: None });
     }
-    let replayed = match finish(run.clone().replay_sealing()?, noted).await {
+    let replayed = match finish(run.clone().open()?, noted).await {
         Err(Ended::Wrong(RunError::Stamps | RunError::Action(..))) if keep != Keep::InItsPlace => {
             finish(run.clone().replay_sealing()?.by_times(), noted).await?
         }
@@ -158,9 +144,14 @@ async fn arrive(runtime: &Runtime, run: Run, keep: Keep, ticket: u64) -> Result<
     };
     let finding = replayed.finding();
     let as_it_was = !matches!(finding, Finding::Differs { .. });
+    let (warning, note) = match replayed.verdict() {
+        Verdict::Broken => (warning(&finding), None),
+        _ if as_it_was => (None, replayed.engine_note()),
+        _ => (replayed.engine_note(), None),
+    };
     let (mut end, mut to_come) = (replayed.into_simulation(), Vec::new());
     if let Some(from) = look.from.filter(|_| as_it_was) {
-        let (before, rest) = run.split_at(from);
+        let (before, rest) = end.to_run().split_at(from);
         // A moment that contradicts the run is no moment of it: then the end is shown.
         match finish(before.replay()?, noted).await {
             Ok(begun) => (end, to_come) = (begun.into_simulation(), rest),
@@ -168,7 +159,7 @@ async fn arrive(runtime: &Runtime, run: Run, keep: Keep, ticket: u64) -> Result<
             Err(overtaken) => return Err(overtaken),
         }
     }
-    Ok(Arrived { history: remember(&end, noted).await?, to_come, name, look, finding })
+    Ok(Arrived { history: remember(&end, noted).await?, to_come, name, look, warning, note })
 }
 
 /// Lets a run that has come to its end happen once more, with its history.
@@ -239,11 +230,12 @@ impl Inner {
     }
 
     fn welcome(&mut self, arrived: Arrived, keep: Keep) {
-        let Arrived { history, to_come, name, look, finding } = arrived;
+        let Arrived { history, to_come, name, look, warning, note } = arrived;
+        self.screen.notice = note.map(Into::into);
         match keep {
             Keep::AsGuest(origin) => {
                 let caption = look.caption.map(Into::into);
-                let warning = warning(&finding).map(Into::into);
+                let warning = warning.map(Into::into);
                 let is_shared = matches!(origin, Origin::Link | Origin::File);
                 let cover_until = is_shared.then(|| history.tip().world().turn());
                 let name = name.map(Into::into);
@@ -257,7 +249,9 @@ impl Inner {
             }
             Keep::InItsPlace => {
                 self.begin_anew(history);
-                self.screen.notice = warning(&finding).map(Into::into);
+                if let Some(warning) = warning {
+                    self.screen.notice = Some(warning.into());
+                }
             }
         }
         self.scene.script = Script::of(to_come);
@@ -288,8 +282,9 @@ impl Inner {
     }
 }
 
-fn complain(runtime: &Runtime, why: String) {
+pub(super) fn complain(runtime: &Runtime, why: String) {
     runtime.with(|inner| {
+        inner.screen.teller.receipt = None;
         // What was tried before matters no longer; it may have been the same link.
         inner.scene.lasting.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
         inner.scene.lasting.push(Banner::NotOpened { why });

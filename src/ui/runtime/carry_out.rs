@@ -1,7 +1,6 @@
 //! Commands, carried out.
 
 use super::{Inner, Runtime, arrive, course};
-use crate::audit::Excerpt;
 use crate::base::{ServerId, Time};
 use crate::sim::history::Moment;
 use crate::sim::{Action, Config, Run};
@@ -14,18 +13,11 @@ use crate::ui::dock::{Ask, Tab};
 use crate::ui::inspect::rejoin;
 use crate::ui::kit::words::sentence;
 use crate::ui::look::{Panel, Selection};
-use crate::ui::story::banner::Banner;
-use crate::ui::story::guest::Origin;
 use crate::ui::story::reader::Course;
-use crate::ui::story::receipt;
 use crate::ui::{browser, journal};
 
 /// How many things that leave no event are passed over at most for one step to look at.
 const QUIET_STEPS_MAX: u32 = 100_000;
-
-/// Why a file is not opened that is nothing of Raftbank's.
-const FOREIGN_FILE: &str = "It is neither a run nor a lesson nor a receipt. If it is the log of your own \
-    Raft, choose “Your own Raft” in the menu and drop it there.";
 
 impl Inner {
     pub(super) fn carry_out(&mut self, command: Command, runtime: &Runtime) {
@@ -101,7 +93,7 @@ impl Inner {
             }
             Command::ChooseFile => {
                 let runtime = runtime.clone();
-                browser::choose_file(move |text| runtime.send(Command::Import(text)));
+                browser::choose_file(move |bytes| runtime.open_file(&bytes));
             }
             Command::Rules(rules) => {
                 let run = self.tip().to_run();
@@ -128,19 +120,8 @@ impl Inner {
             Command::SendLink => self.send_link(),
             Command::Abandon => self.abandon(),
             Command::Display(display) => self.show_as(display),
-            // A scenario begins with its claim; runs and receipts are JSON.
-            Command::Import(text) if text.starts_with('#') => self.begin_scenario(&text, 0),
-            Command::Import(text) if Excerpt::is_one(&text) => {
-                let says = receipt::voice(self.simulation().world(), &text);
-                self.screen.teller.receipt = Some(says);
-            }
-            Command::Import(text) if !text.trim_start().starts_with('{') => {
-                self.scene.lasting.push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() });
-            }
+            Command::Import(text) => self.import(&text, runtime),
             Command::CloseReceipt => self.screen.teller.receipt = None,
-            Command::Import(text) => {
-                arrive::open_run(runtime, &text, arrive::Keep::AsGuest(Origin::File), |_| {});
-            }
             Command::Learn => {
                 let panel = &mut self.screen.watch.look.panel;
                 *panel = (*panel != Some(Panel::Learn)).then_some(Panel::Learn);

@@ -21,6 +21,7 @@ mod course;
 mod display;
 mod dock;
 mod files;
+mod import;
 mod keys;
 mod open;
 mod pace;

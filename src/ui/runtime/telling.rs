@@ -96,6 +96,7 @@ impl Inner {
                     self.stories.on_its_way = Some(OnItsWay::Telling(telling, text, step));
                 }
                 Ok(true) => {
+                    self.screen.notice = telling.engine_note().map(Into::into);
                     let reader = Reader::new(Rc::new(telling.into_playback()), step);
                     self.stories.text = Some(text);
                     let from = reader.from();

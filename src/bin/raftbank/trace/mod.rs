@@ -9,6 +9,7 @@ mod client;
 mod message;
 mod server;
 
+use crate::terminal::outln;
 use raftbank::base::{Endpoint, ServerId};
 use raftbank::server::Fact;
 use raftbank::sim::Simulation;
@@ -47,7 +48,7 @@ struct Line {
 pub fn print_after(seen: EventId, simulation: &Simulation) -> EventId {
     for event in simulation.trace().after(seen) {
         let line = serde_json::to_string(&line(event, simulation));
-        println!("{}", line.expect("a line has nothing that JSON cannot say"));
+        outln!("{}", line.expect("a line has nothing that JSON cannot say"));
     }
     simulation.trace().last_id()
 }

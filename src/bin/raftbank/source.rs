@@ -1,0 +1,64 @@
+//! Reads what an argument names: a file, a link, or a lesson of the library.
+
+use raftbank::base::quote;
+use raftbank::input::{self, InputError, Kind, Link};
+use raftbank::scenario::library;
+use raftbank::sim::run::link::{self, LinkError};
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+const LIST: &str = "'raftbank run --list' names the library";
+
+#[derive(Debug, thiserror::Error)]
+pub enum SourceError {
+    #[error(transparent)]
+    Io(#[from] io::Error),
+    #[error(transparent)]
+    Input(#[from] InputError),
+    #[error(transparent)]
+    Link(#[from] LinkError),
+    #[error("{0}; {LIST}")]
+    NotFound(io::Error),
+    #[error("there is no lesson '{0}'; {LIST}")]
+    NoLesson(String),
+    #[error("it is a receipt, a chain or a disk: check it with 'raftbank audit'")]
+    Evidence,
+    #[error("this kind of link cannot be played in a terminal")]
+    UnsupportedLink,
+}
+
+/// The text of a file. Reading stops at the size limit, since a pipe has no size to ask for.
+pub fn read_file(path: impl AsRef<Path>) -> Result<String, SourceError> {
+    let mut bytes = Vec::new();
+    File::open(path)?.take(input::MAX_BYTES as u64 + 1).read_to_end(&mut bytes)?;
+    Ok(input::decode(&bytes)?)
+}
+
+/// The run or scenario that an argument stands for.
+pub fn read_playable(argument: &str) -> Result<String, SourceError> {
+    if let Some(link) = Link::find(argument) {
+        return follow(link);
+    }
+    let text = match read_file(argument) {
+        Err(SourceError::Io(error)) => return lesson(argument).ok_or(SourceError::NotFound(error)),
+        other => other?,
+    };
+    match Kind::of(&text) {
+        Kind::Link(link) => follow(link),
+        Kind::Excerpt | Kind::Disk => Err(SourceError::Evidence),
+        _ => Ok(text),
+    }
+}
+
+fn follow(link: Link) -> Result<String, SourceError> {
+    match link {
+        Link::Run(code) => Ok(link::read_text(&code)?),
+        Link::Lesson(name) => lesson(&name).ok_or_else(|| SourceError::NoLesson(quote(&name))),
+        _ => Err(SourceError::UnsupportedLink),
+    }
+}
+
+fn lesson(name: &str) -> Option<String> {
+    library::find(name).map(|entry| entry.text().to_owned())
+}

@@ -1,0 +1,65 @@
+use super::*;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+fn encodings(text: &str) -> Vec<Vec<u8>> {
+    let encode = |text: String| {
+        let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect();
+        [utf16(u16::to_le_bytes), utf16(u16::to_be_bytes), text.clone().into_bytes()]
+    };
+    [text.to_owned(), format!("\u{feff}{text}")].into_iter().flat_map(encode).collect()
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn every_way_to_save_a_text_gives_that_text(text in "# [a-z é“💛\n]{0,40}", size in 1..9_usize) {
+        for ending in ["\n", "\r\n", "\r", "\r\r\n"] {
+            for bytes in encodings(&text.replace('\n', ending)) {
+                prop_assert_eq!(&decode(&bytes).unwrap(), &text);
+                let mut decoder = Decoder::default();
+                let mut pieces: Vec<u8> =
+                    bytes.chunks(size).flat_map(|piece| decoder.decode(piece, false)).collect();
+                pieces.extend(decoder.decode(&[], true));
+                prop_assert_eq!(pieces, text.as_bytes());
+            }
+        }
+    }
+
+    #[test]
+    fn a_link_survives_mail(code in "2\\.[A-Za-z0-9_-]{1,200}", width in 21..80_usize) {
+        let link = format!("https://example.org/#run={code}&view=lecture");
+        let lines: Vec<_> = link.as_bytes().chunks(width).map(String::from_utf8_lossy).collect();
+        for ending in ["\n", "\r\n", "\n> > ", " ", "%20", "%0D%0A", "%20%3E%20"] {
+            let wrapped = lines.join(ending);
+            for frame in ["@", "@.", "(see @).", "<@>", "Hi,\n@\n\nBye", "Try @. It fails."] {
+                let text = frame.replace('@', &wrapped);
+                prop_assert_eq!(Kind::of(&text), Kind::Link(Link::Run(code.clone())), "{}", text);
+            }
+        }
+    }
+}
+
+#[test]
+fn what_is_no_text_is_refused_with_the_cause() {
+    assert_eq!(decode(b"# A\r\ncaf\xe9"), Err(InputError::Encoding { line: 2 }));
+    assert_eq!(decode(b"\x1f\x8b\x08\0"), Err(InputError::Binary));
+    assert_eq!(decode(&vec![b' '; MAX_BYTES + 1]), Err(InputError::TooLong));
+}
+
+#[test]
+fn a_text_is_known_by_its_content() {
+    for (text, kind) in [
+        ("\n\n  # See #lesson=terms", Kind::Scenario),
+        ("#lesson=terms).", Kind::Link(Link::Lesson("terms".into()))),
+        ("{\n \"blocks\": [], \"bank\": {}}", Kind::Excerpt),
+        ("{“bank”: {}}", Kind::Excerpt),
+        (r#"{"raftbank/cluster": {}}"#, Kind::Disk),
+        (r#"{"name": "bank"}"#, Kind::Run),
+        ("LEAD S1 term=1", Kind::Unknown),
+    ] {
+        assert_eq!(Kind::of(text), kind, "{text}");
+    }
+    assert_eq!(json(r#"{"name":"“A”"}"#), r#"{"name":"“A”"}"#);
+}
