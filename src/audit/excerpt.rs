@@ -3,15 +3,20 @@
 use crate::bank::{Outcome, RequestId, Transaction};
 use crate::base::{Fields, Index, Membership, ServerId};
 use crate::chain::{Block, founding};
+use crate::input::{self, Kind};
 use crate::sign::{
     Answer, CommitCertificate, ElectionCertificate, Keyring, Signature, Text, Verifier,
 };
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeMap;
+use serde::{Deserialize, Serialize, Serializer};
 use std::str::FromStr;
 use std::sync::Arc;
 
 /// Of how many terms a pruned chain keeps the votes: some 35 kB.
 pub const ELECTIONS_KEPT: usize = 64;
+
+/// The format of receipts and chains. A file that names none has this one.
+const VERSION: u32 = 1;
 
 /// What everybody knows of a bank. Its genesis block names the rest by hash.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,15 +30,13 @@ pub struct Bank {
 }
 
 /// A part of a chain, with its signatures.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "Fields<'de>")]
 pub struct Excerpt {
     pub bank: Arc<Bank>,
     /// The request that it is a receipt for, if it is one.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub request: Option<RequestId>,
     /// The members at the first block, if they had changed by then. Nothing here proves them.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub members: Option<Membership>,
     /// The votes for the leader of the first block's term and for those before, in order: all of them, or
     /// at least [`ELECTIONS_KEPT`]. The other blocks bring their own.
@@ -41,7 +44,6 @@ pub struct Excerpt {
     /// Consecutive blocks, each signed. The first is there for the next to follow, and no more.
     pub blocks: Vec<Block>,
     /// Proof of how much is committed.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub commit: Option<Arc<CommitCertificate>>,
 }
 
@@ -62,6 +64,7 @@ impl TryFrom<Fields<'_>> for Excerpt {
     type Error = String;
 
     fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
+        check_version(fields.or("version", VERSION)?).map_err(|error| error.to_string())?;
         let read = Self {
             bank: fields.take("bank")?,
             request: fields.or("request", None)?,
@@ -74,13 +77,41 @@ impl TryFrom<Fields<'_>> for Excerpt {
     }
 }
 
+impl Serialize for Excerpt {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Self { bank, request, members, elections, blocks, commit } = self;
+        let mut fields = serializer.serialize_map(None)?;
+        fields.serialize_entry("bank", bank)?;
+        fields.serialize_entry("version", &VERSION)?;
+        request.iter().try_for_each(|request| fields.serialize_entry("request", request))?;
+        members.iter().try_for_each(|members| fields.serialize_entry("members", members))?;
+        fields.serialize_entry("elections", elections)?;
+        fields.serialize_entry("blocks", blocks)?;
+        commit.iter().try_for_each(|commit| fields.serialize_entry("commit", commit))?;
+        fields.end()
+    }
+}
+
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum ParseError {
+    #[error(
+        "it has format version {0}, and this Raftbank reads up to {VERSION}. Open it with a newer Raftbank"
+    )]
+    Newer(u32),
+    #[error("it is neither receipt nor chain: {0}")]
+    Malformed(#[from] serde_json::Error),
+}
+
+fn check_version(version: u32) -> Result<(), ParseError> {
+    if version > VERSION { Err(ParseError::Newer(version)) } else { Ok(()) }
+}
+
 /// Reads it from its JSON.
 impl FromStr for Excerpt {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        serde_json::from_str(text)
-            .map_err(|error| format!("it is neither receipt nor chain: {error}"))
+        Self::parse(text).map_err(|error| error.to_string())
     }
 }
 
@@ -96,9 +127,20 @@ impl Bank {
 }
 
 impl Excerpt {
+    pub(crate) fn parse(text: &str) -> Result<Self, ParseError> {
+        #[derive(Deserialize)]
+        struct Versioned {
+            version: Option<u32>,
+        }
+        let text = input::json(text);
+        let Versioned { version } = serde_json::from_str(&text)?;
+        check_version(version.unwrap_or(VERSION))?;
+        Ok(serde_json::from_str(&text)?)
+    }
+
     /// Whether a text wants to be an excerpt, and not another file of this bank.
     pub fn is_one(text: &str) -> bool {
-        text.trim_start().starts_with(r#"{"bank":"#)
+        Kind::of(text) == Kind::Excerpt
     }
 
     /// The part of it that proves what became of a request. Whoever gets it checks it with
@@ -151,7 +193,7 @@ impl Excerpt {
     }
 
     /// The block that holds a request's transfer. The first block does not count: it is not proved.
-    pub(super) fn find(
+    pub(crate) fn find(
         &self,
         request: RequestId,
     ) -> Result<(&Block, &Transaction, Outcome), String> {

@@ -2,7 +2,9 @@
 
 use super::{Excerpt, Lie, Pair, Statements};
 use crate::base::{Endpoint, Map, ServerId};
-use crate::sign::{BlockId, Signature, Text, Verifier};
+use crate::chain::Block;
+use crate::sign::{BlockId, Signature, Verifier};
+use std::collections::BTreeSet;
 
 /// A lie, and the signatures that prove it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,27 +36,29 @@ pub struct Findings {
 
 /// Puts excerpts together. All should be of the bank of the first; others prove nothing here.
 ///
-/// What is signed counts, even in an excerpt that proves nothing.
+/// What is signed counts, even in an excerpt that proves nothing. An excerpt's word is taken for its
+/// [`members`](Excerpt::members); a [`Report`](super::Report) asks for proof of them.
 pub fn audit(excerpts: &[Excerpt]) -> Findings {
-    let mut findings = Findings::default();
-    let mut statements = Statements::default();
-    let Some(first) = excerpts.first() else { return findings };
-    let genesis = first.bank.genesis.hash();
-    for excerpt in excerpts {
-        let is_same = excerpt.bank.genesis.hash() == genesis;
-        let committed = match is_same {
-            true => excerpt.verify().map(|block| block.map(|block| block.id())),
+    let committed =
+        excerpts.iter().map(|excerpt| match excerpt.bank.genesis == excerpts[0].bank.genesis {
+            true => excerpt.verify().map(|block| block.map(Block::id)),
             false => Err("it is of another bank than the first".to_owned()),
-        };
-        findings.committed.push(committed);
-        for block in excerpt.blocks.iter().filter(|_| is_same) {
-            statements.learn(block.hash(), block.height(), block.header().parent);
-        }
+        });
+    examine(&excerpts.iter().collect::<Vec<_>>(), committed.collect())
+}
+
+/// Looks for lies and conflicts among excerpts of which it is known what each proves committed.
+pub(super) fn examine(
+    excerpts: &[&Excerpt],
+    committed: Vec<Result<Option<BlockId>, String>>,
+) -> Findings {
+    let mut findings = Findings { committed, ..Findings::default() };
+    let mut statements = Statements::default();
+    let of_bank = || excerpts.iter().filter(|it| it.bank.genesis == excerpts[0].bank.genesis);
+    for block in of_bank().flat_map(|excerpt| &excerpt.blocks) {
+        statements.learn(block.hash(), block.height(), block.header().parent);
     }
-    let verifier = excerpts.iter().find_map(|excerpt| {
-        excerpt.bank.verifier().ok().filter(|_| excerpt.bank.genesis.hash() == genesis)
-    });
-    if let Some(verifier) = verifier {
+    if let Some(verifier) = of_bank().find_map(|excerpt| excerpt.bank.verifier().ok()) {
         findings.convictions = convictions(excerpts, &verifier, &mut statements);
     }
     compare(&mut findings, &statements);
@@ -62,27 +66,21 @@ pub fn audit(excerpts: &[Excerpt]) -> Findings {
 }
 
 fn convictions(
-    excerpts: &[Excerpt],
+    excerpts: &[&Excerpt],
     verifier: &Verifier,
     statements: &mut Statements,
 ) -> Vec<Conviction> {
-    let mut signatures: Map<(ServerId, Text), Signature> = Map::new();
-    let mut lies: Map<(ServerId, Pair), Lie> = Map::new();
-    for (server, text, signature) in excerpts.iter().flat_map(Excerpt::signed) {
-        let is_known = signatures.contains_key(&(server, text));
-        if is_known || !verifier.verify(Endpoint::Server(server), &text, &signature) {
-            continue;
-        }
-        signatures.insert((server, text), signature);
-        if let Some(lie) = statements.add(server, text) {
-            lies.entry((server, lie.pair)).or_insert(lie);
+    // Sorted, so that the same lie is cited whatever the order of the excerpts.
+    let signed: BTreeSet<_> = excerpts.iter().flat_map(|excerpt| excerpt.signed()).collect();
+    let mut convictions: Map<(ServerId, Pair), Conviction> = Map::new();
+    for (server, text, signature) in signed {
+        if verifier.verify(Endpoint::Server(server), &text, &signature)
+            && let Some(conviction) = statements.add_signed(server, text, signature)
+        {
+            convictions.entry((server, conviction.lie.pair)).or_insert(conviction);
         }
     }
-    let convict = |lie: Lie| {
-        let signature = |text| *signatures.get(&(lie.liar, text)).expect("the liar has signed it");
-        Conviction { lie, signatures: lie.texts.map(signature) }
-    };
-    lies.into_values().map(convict).collect()
+    convictions.into_values().collect()
 }
 
 fn compare(findings: &mut Findings, statements: &Statements) {

@@ -60,6 +60,8 @@
 //!
 //! # Caveats
 //!
+//! - The argument is about one run. Keys are simulated, so a branch or a replay signs with the same keys,
+//!   and honest servers of two runs look like one liar. No file can prove which run it is from.
 //! - It proves lies, not silence: nobody can prove that a server kept a payment out.
 //! - A server that lost its disk, or whose disk was edited, is convicted as well. To forget is to lie.
 //! - *Two blocks* of different heights take the headers between them. Where these are missing, the audit
@@ -69,7 +71,9 @@
 //!   the votes of its last [`ELECTIONS_KEPT`] terms. If it contradicts an older receipt, perhaps nobody is
 //!   convicted.
 //! - If the members changed in a part of the chain that was pruned, nothing proves who they are now
-//!   ([`Excerpt::members`]). A liar can then make up members who agree with it, and be named by nobody.
+//!   ([`Excerpt::members`]). A [`Report`] then cannot tell, unless another file shows the change.
+//!   An excerpt that conceals such a change needs a majority of the first members
+//!   ([`Proof::assumes_first_members`]).
 //! - A receipt proves something about the bank that its genesis block names. Whether that is your bank, you
 //!   must know.
 
@@ -77,11 +81,15 @@ mod excerpt;
 mod findings;
 #[cfg(test)]
 mod history;
+mod members;
+mod report;
 mod statements;
 #[cfg(test)]
 mod tests;
 mod verify;
 
+pub(crate) use excerpt::ParseError;
 pub use excerpt::{Bank, ELECTIONS_KEPT, Excerpt};
 pub use findings::{Conflict, Conviction, Findings, audit};
+pub use report::{NoProof, Proof, Report};
 pub use statements::{Lie, Pair, Statements};

@@ -1,9 +1,11 @@
 //! What servers have signed, and the pairs in it that no honest server signs.
 
+use super::Conviction;
 use crate::base::sort::sort;
 use crate::base::{Hash, Index, Map, ServerId, Term};
-use crate::sign::{BlockId, Text};
+use crate::sign::{BlockId, Signature, Text};
 use std::fmt;
+use std::sync::Arc;
 
 /// What convicts: two texts that no honest server signs both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,12 +41,15 @@ pub struct Statements {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Said {
     /// Its first vote of each term: for whom, and for which last block.
-    votes: Map<Term, (ServerId, BlockId)>,
+    votes: Map<Term, Recorded<(ServerId, BlockId)>>,
     /// Of each term the highest block that it answered for.
-    answers: Map<Term, BlockId>,
+    answers: Map<Term, Recorded<BlockId>>,
     /// The blocks that it made, by term and height.
-    blocks: Map<(Term, Index), BlockId>,
+    blocks: Map<(Term, Index), Recorded<BlockId>>,
 }
+
+/// Something that was signed, with the signature if the caller gave it. Checkpoints share that.
+type Recorded<T> = (T, Option<Arc<Signature>>);
 
 impl Statements {
     /// Learns a block's place in its chain. Do that before adding the text in which its leader signs
@@ -66,26 +71,48 @@ impl Statements {
         self.since = height;
         self.blocks.retain(|_, (at, _)| *at >= height);
         for said in self.said.values_mut() {
-            said.votes.retain(|_, (_, last)| last.height >= height);
-            said.answers.retain(|_, block| block.height >= height);
+            said.votes.retain(|_, ((_, last), _)| last.height >= height);
+            said.answers.retain(|_, (block, _)| block.height >= height);
             said.blocks.retain(|(_, at), _| *at >= height);
         }
     }
 
     /// Adds a text that the server signed, and returns the lie that this proves, if it proves one.
     pub fn add(&mut self, server: ServerId, text: Text) -> Option<Lie> {
+        let (pair, (other, _)) = self.record(server, (text, None))?;
+        Some(Lie::new(server, pair, [other, text]))
+    }
+
+    /// Like [`Self::add`], and returns the lie with the two signatures as they were recorded.
+    pub(crate) fn add_signed(
+        &mut self,
+        server: ServerId,
+        text: Text,
+        signature: Signature,
+    ) -> Option<Conviction> {
+        let (pair, (other, earlier)) = self.record(server, (text, Some(Arc::new(signature))))?;
+        let (lie, earlier) = (Lie::new(server, pair, [other, text]), *earlier?);
+        let signatures = lie.texts.map(|it| if it == text { signature } else { earlier });
+        Some(Conviction { lie, signatures })
+    }
+
+    /// Records a text, and returns an earlier one that it contradicts.
+    fn record(
+        &mut self,
+        server: ServerId,
+        (text, signature): Recorded<Text>,
+    ) -> Option<(Pair, Recorded<Text>)> {
         let said = self.said.entry(server).or_default();
-        let found = match text {
-            Text::Vote { term, candidate, last } => said.vote(term, (candidate, last)),
-            Text::Answer(block) => said.answer(block),
+        match text {
+            Text::Vote { term, candidate, last } => said.vote(term, ((candidate, last), signature)),
+            Text::Answer(block) => said.answer((block, signature)),
             Text::Block(block) => {
                 let other = said.fork(&block, &self.blocks);
-                said.blocks.insert((block.term, block.height), block);
-                other.map(|other| (Pair::TwoBlocks, Text::Block(other)))
+                said.blocks.insert((block.term, block.height), (block, signature));
+                other.map(|(other, signature)| (Pair::TwoBlocks, (Text::Block(other), signature)))
             }
             Text::Transfer { .. } => None,
-        };
-        found.map(|(pair, other)| Lie::new(server, pair, [other, text]))
+        }
     }
 
     /// Whether one block is the other, or before it on its chain. None if blocks between them are
@@ -96,38 +123,41 @@ impl Statements {
 }
 
 impl Said {
-    fn vote(&mut self, term: Term, vote: (ServerId, BlockId)) -> Option<(Pair, Text)> {
-        let first = *self.votes.entry(term).or_insert(vote);
-        if first != vote {
-            return Some((Pair::TwoVotes, text(term, first)));
+    fn vote(
+        &mut self,
+        term: Term,
+        (vote, signature): Recorded<(ServerId, BlockId)>,
+    ) -> Option<(Pair, Recorded<Text>)> {
+        let first = self.votes.entry(term).or_insert((vote, signature));
+        if first.0 != vote {
+            return Some((Pair::TwoVotes, text(term, first.clone())));
         }
-        let (_, highest) = self.answers.range(..term).next_back()?;
+        let (_, (highest, signature)) = self.answers.range(..term).next_back()?;
         let is_less = vote.1.place() < highest.place();
-        is_less.then_some((Pair::VoteForLess, Text::Answer(*highest)))
+        is_less.then(|| (Pair::VoteForLess, (Text::Answer(*highest), signature.clone())))
     }
 
-    fn answer(&mut self, block: BlockId) -> Option<(Pair, Text)> {
-        let highest = self.answers.entry(block.term).or_insert(block);
-        if block.height > highest.height {
-            *highest = block;
+    fn answer(&mut self, (block, signature): Recorded<BlockId>) -> Option<(Pair, Recorded<Text>)> {
+        if self.answers.get(&block.term).is_none_or(|(highest, _)| block.height > highest.height) {
+            self.answers.insert(block.term, (block, signature));
         }
-        let mut later = self.votes.range(block.term.next()..);
-        let less = later.find(|(_, (_, last))| last.place() < block.place());
-        less.map(|(term, vote)| (Pair::VoteForLess, text(*term, *vote)))
+        let mut later = self.votes.range(block.term..).filter(|(term, _)| **term > block.term);
+        let less = later.find(|(_, ((_, last), _))| last.place() < block.place());
+        less.map(|(term, vote)| (Pair::VoteForLess, text(*term, vote.clone())))
     }
 
     /// Another block that the server made in the same term, if neither is before the other.
     ///
     /// The nearest blocks below and above it suffice of which that can be told: if they are on one chain
     /// with it, so are those that were on one chain with them.
-    fn fork(&self, block: &BlockId, known: &Map<Hash, (Index, Hash)>) -> Option<BlockId> {
+    fn fork(&self, block: &BlockId, known: &Map<Hash, (Index, Hash)>) -> Option<Recorded<BlockId>> {
         let relation = |other: &BlockId| match other.height <= block.height {
             true => is_before(known, other, block),
             false => is_before(known, block, other),
         };
-        let nearest = |others: &mut dyn Iterator<Item = (&(Term, Index), &BlockId)>| {
-            let mut known = others.filter_map(|(_, other)| Some((*other, relation(other)?)));
-            known.next().filter(|(_, is_one_chain)| !is_one_chain).map(|(other, _)| other)
+        let nearest = |others: &mut dyn Iterator<Item = (&(Term, Index), &Recorded<BlockId>)>| {
+            let mut known = others.filter_map(|(_, other)| Some((other, relation(&other.0)?)));
+            known.next().filter(|(_, is_one_chain)| !is_one_chain).map(|(other, _)| other.clone())
         };
         let at = (block.term, block.height);
         nearest(&mut self.blocks.range((block.term, Index::ZERO)..=at).rev())
@@ -135,8 +165,11 @@ impl Said {
     }
 }
 
-fn text(term: Term, (candidate, last): (ServerId, BlockId)) -> Text {
-    Text::Vote { term, candidate, last }
+fn text(
+    term: Term,
+    ((candidate, last), signature): Recorded<(ServerId, BlockId)>,
+) -> Recorded<Text> {
+    (Text::Vote { term, candidate, last }, signature)
 }
 
 fn is_before(known: &Map<Hash, (Index, Hash)>, one: &BlockId, other: &BlockId) -> Option<bool> {

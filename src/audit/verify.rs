@@ -1,5 +1,6 @@
 //! Whether an excerpt proves what it says. It takes nobody's word, and no running bank.
 
+use super::members::KnownMembers;
 use super::{ELECTIONS_KEPT, Excerpt};
 use crate::bank::{Outcome, Refusal, Transaction};
 use crate::base::{Endpoint, Index, Membership};
@@ -18,7 +19,7 @@ impl Excerpt {
     pub fn verify(&self) -> Result<Option<&Block>, String> {
         let verifier = self.bank.verifier()?;
         let first = self.verify_beginning(&verifier)?;
-        let are = self.members.as_ref().unwrap_or(&self.bank.members);
+        let are = self.first_members();
         let mut members = vec![Members { since: first.height(), are }];
         for (parent, block) in self.blocks.iter().zip(&self.blocks[1..]) {
             let after = self.verify_next(parent, block, members[members.len() - 1], &verifier);
@@ -31,10 +32,22 @@ impl Excerpt {
         Ok(self.blocks.iter().find(|block| Some(block.id()) == committed))
     }
 
-    /// The transfer that a receipt is for, what became of it, and the block that holds it.
+    /// The transfer that a receipt is for, what became of it, and the block that holds it. It fails if
+    /// the receipt only claims who the members were.
     pub fn verify_receipt(&self) -> Result<(Transaction, Outcome, &Block), String> {
+        let payment = self.payment(self.verify()?)?;
+        KnownMembers::default().check(self).map_err(|error| error.to_string())?;
+        Ok(payment)
+    }
+
+    /// The members at its first block, by its own word.
+    pub(super) fn first_members(&self) -> &Membership {
+        self.members.as_ref().unwrap_or(&self.bank.members)
+    }
+
+    fn payment(&self, committed: Option<&Block>) -> Result<(Transaction, Outcome, &Block), String> {
         let request = self.request.ok_or("it is no receipt")?;
-        let committed = self.verify()?.map(Block::height);
+        let committed = committed.map(Block::height);
         let (block, transaction, outcome) = self.find(request)?;
         match Some(block.height()) <= committed {
             true => Ok((*transaction, outcome, block)),
@@ -44,9 +57,18 @@ impl Excerpt {
 
     /// What it proves, in a sentence without its end.
     pub fn say(&self) -> Result<String, String> {
-        let proved = match self.request {
+        let proved = self.summary(self.verify()?)?;
+        Ok(match &self.members {
+            Some(members) => format!("{proved}, if {members} were the members by then"),
+            None => proved,
+        })
+    }
+
+    /// What it shows if its chain is committed up to this block.
+    pub(super) fn summary(&self, committed: Option<&Block>) -> Result<String, String> {
+        Ok(match self.request {
             Some(_) => {
-                let (transaction, outcome, block) = self.verify_receipt()?;
+                let (transaction, outcome, block) = self.payment(committed)?;
                 let (from, to, amount) = (transaction.from(), transaction.to, transaction.amount);
                 match outcome {
                     Outcome::Applied => format!("{from} paid {to} {amount}, in {block}"),
@@ -55,14 +77,10 @@ impl Excerpt {
                     }
                 }
             }
-            None => match self.verify()? {
+            None => match committed {
                 Some(block) => format!("its chain is committed up to {block}"),
                 None => "nothing in it is proved to be committed".to_owned(),
             },
-        };
-        Ok(match &self.members {
-            Some(members) => format!("{proved}, if {members} were the members by then"),
-            None => proved,
         })
     }
 

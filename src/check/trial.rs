@@ -15,7 +15,7 @@
 
 use super::BLOCKS_KEPT;
 use crate::action::Action;
-use crate::audit::{Lie, Pair, Statements};
+use crate::audit::{Conviction, Lie, Pair, Statements};
 use crate::base::{Endpoint, Hash, Index, Map, ServerId, Set};
 use crate::chain::Block;
 use crate::raft::Message;
@@ -36,7 +36,7 @@ pub struct Trial {
     liars: Set<ServerId>,
     statements: Statements,
     /// Of each liar, the first lie of each kind, and the event that proved it.
-    lies: Map<(ServerId, Pair), (EventId, Lie)>,
+    lies: Map<(ServerId, Pair), (EventId, Conviction)>,
     /// The event that is being looked at.
     event: EventId,
     /// What honest servers have committed: at each height the first block, and whose it was.
@@ -69,7 +69,12 @@ impl Trial {
 
     /// The proved lies, each with the event that proved it: of each liar, the first of each kind.
     pub fn lies(&self) -> impl Iterator<Item = (EventId, &Lie)> {
-        self.lies.values().map(|(event, lie)| (*event, lie))
+        self.convictions().map(|(event, conviction)| (event, &conviction.lie))
+    }
+
+    /// The same, with the signatures as they were sent.
+    pub(crate) fn convictions(&self) -> impl Iterator<Item = (EventId, &Conviction)> {
+        self.lies.values().map(|(event, conviction)| (*event, conviction))
     }
 
     /// The first promise that was broken, and when.
@@ -181,8 +186,9 @@ impl Trial {
         if !self.verifier.verify(Endpoint::Server(server), &text, signature) {
             return None;
         }
-        let lie = self.statements.add(server, text)?;
-        self.lies.entry((server, lie.pair)).or_insert((self.event, lie));
+        let conviction = self.statements.add_signed(server, text, *signature)?;
+        let lie = conviction.lie;
+        self.lies.entry((server, lie.pair)).or_insert((self.event, conviction));
         (!self.liars.contains(&server)).then(|| format!("{server} is honest, yet {lie}"))
     }
 

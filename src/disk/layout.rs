@@ -2,6 +2,7 @@
 //!
 //! | key | holds |
 //! |---|---|
+//! | `raftbank/format` | the version of this layout and of its records |
 //! | `raftbank/cluster` | the cluster's configuration |
 //! | `raftbank/S1/state` | the server's term and vote, and the last block that it knows as committed |
 //! | `raftbank/S1/snapshot` | the server's ledger, and the last block that is in it |

@@ -27,6 +27,7 @@
 //!   every prefix is a state that can be recovered from.
 //! - A checksum finds damage and careless edits. It does not stop somebody who means to forge.
 
+pub(crate) mod format;
 pub mod journal;
 pub mod layout;
 #[cfg(target_arch = "wasm32")]

@@ -4,11 +4,11 @@ use super::{Chaos, Config, Disks, LoadRate, World};
 use crate::audit::Excerpt;
 use crate::base::Map;
 use crate::disk::layout::Key;
-use crate::disk::{Disk, MemoryDisk, record};
+use crate::disk::{Disk, MemoryDisk, format, record};
+use crate::input;
 use crate::server::excerpt_of_disk;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use std::iter;
 
 /// What determines a cluster, and what was switched on in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,19 +45,23 @@ pub fn disk_file(world: &World, disk: impl IntoIterator<Item = (String, String)>
         let is_json = serde_json::from_str::<&RawValue>(&text).is_ok();
         format!("  {}: {}", as_json(&key), if is_json { text } else { as_json(&text) })
     };
-    let lines: Vec<String> = iter::once(cluster).chain(disk).map(line).collect();
+    let version = (format::KEY.to_owned(), format::VERSION.to_string());
+    let lines: Vec<String> = [cluster, version].into_iter().chain(disk).map(line).collect();
     format!("{{\n{}\n}}\n", lines.join(",\n"))
 }
 
 /// The chain in a file that [`disk_file`] made, with all that its server has signed.
 pub fn chain_of_file(text: &str) -> Result<Excerpt, String> {
-    let lines: Map<String, Box<RawValue>> = serde_json::from_str(text)
+    let lines: Map<String, Box<RawValue>> = serde_json::from_str(&input::json(text))
         .map_err(|error| format!("it is no receipt, chain or disk: {error}"))?;
     let pairs = lines.iter().map(|(key, value)| {
         let text = serde_json::from_str(value.get());
-        (key.as_str().into(), text.unwrap_or_else(|_| value.get().to_owned()).into())
+        (key.as_str().into(), text.unwrap_or_else(|_| restore_record(value)).into())
     });
     let storage = MemoryDisk::from_image(pairs.collect());
+    if format::is_newer(storage.read(format::KEY).ok().flatten().as_deref()) {
+        return Err("it has a newer format version. Open it with a newer Raftbank".to_owned());
+    }
     let disks = Disks::load(&storage).map_err(|error| error.to_string())?;
     let key = Key::Cluster.to_string();
     let cluster = storage.read(&key).ok().flatten().ok_or("it does not say whose disk it is")?;
@@ -68,4 +72,17 @@ pub fn chain_of_file(text: &str) -> Result<Excerpt, String> {
     let disk = disks.find(|disk| !disk.image().is_empty()).ok_or("it is empty")?;
     let chain = excerpt_of_disk(world.setup(), disk).map_err(|error| error.to_string())?;
     chain.ok_or_else(|| "nobody signs in this bank: the rule 'signatures' is off".to_owned())
+}
+
+/// A record with a checksum that fits its text as it is now. Indenting or sorting the file changes
+/// that text, and an audit rests on hashes and signatures, not on checksums.
+fn restore_record(text: &RawValue) -> String {
+    #[derive(Deserialize)]
+    struct Record {
+        value: Box<RawValue>,
+    }
+    match serde_json::from_str(text.get()) {
+        Ok(Record { value }) => record::write(&value),
+        Err(_) => text.get().to_owned(),
+    }
 }

@@ -25,6 +25,16 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
         Role::Candidate | Role::PreCandidate => campaigns(scene, server),
         Role::Follower => follows(scene, server),
     };
+    let answer = match removal(scene, server) {
+        Some(removal) => {
+            let Answer { headline, reasons, .. } = &answer;
+            let headline =
+                format!("{id} was removed from the members, and does not know it. {headline}");
+            let reasons = [removal].into_iter().chain(reasons.iter().cloned()).collect();
+            Answer { headline, reasons, ..answer }
+        }
+        None => answer,
+    };
     match scene.halted(id) {
         None => answer,
         Some(paused) => {
@@ -36,6 +46,20 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
                 .try_this(remedies)
         }
     }
+}
+
+/// A committed change has removed the server, which still takes itself for a member.
+fn removal(scene: &Scene<'_>, server: &Server) -> Option<Reason> {
+    let (id, own) = (server.id(), server.raft());
+    let farthest = scene.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
+    let (since, members) = farthest.membership_at(farthest.commit());
+    // A server that is being added is not among the committed members either.
+    let is_out = !members.contains(id) && !farthest.membership().contains(id);
+    let is_outdated =
+        own.membership().contains(id) && own.membership_at(own.last_index()).0 < since;
+    (is_out && is_outdated).then(|| {
+        Reason::new(format!("The members are {members} now. Nobody sends blocks to {id} any more."))
+    })
 }
 
 fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {

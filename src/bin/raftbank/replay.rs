@@ -134,8 +134,7 @@ fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
     }
     let clean = tell(&replay, quiet);
     if let Some(folder) = &arguments.evidence {
-        let files = evidence::write(simulation.world(), folder)?;
-        say(format!("{files} files of evidence in {}", folder.display()), quiet);
+        say(evidence::write(simulation.world(), folder)?.join("\n"), quiet);
     }
     for question in &arguments.why {
         let answer = why::answer(simulation.world(), simulation.trace(), question);

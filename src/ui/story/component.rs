@@ -104,6 +104,8 @@ fn proof(texts: &[Signed]) -> Html {
                 }) }</dl>
                 if text.check == Check::Waits {
                     <p class="signer waits">{ "not checked yet" }</p>
+                } else if text.check == Check::Failed {
+                    <p class="signer waits">{ format!("not signed by {}", text.signer) }</p>
                 } else {
                     <p class="signer">{ Icon::Tick.view() }{ format!("signed by {}", text.signer) }</p>
                 }

@@ -3,9 +3,9 @@
 
 use super::words::{block as block_name, moment, number};
 use super::{Check, Deed, Foot, Signed, Tone, Voice, Way, WayLook};
-use crate::audit::Lie;
+use crate::audit::{Conviction, Lie};
 use crate::base::Endpoint;
-use crate::sign::{BlockId, Text};
+use crate::sign::{BlockId, Signature, Text};
 use crate::sim::{Simulation, World};
 use crate::trace::EventId;
 use crate::ui::command::Command;
@@ -23,8 +23,8 @@ const LETTERS_SHOWN: usize = 8;
 /// The steps of a check: the key, the two signatures, and what they prove together.
 const STEPS: usize = 4;
 
-pub fn voice(simulation: &Simulation, proved: EventId, lie: &Lie) -> Voice {
-    let world = simulation.world();
+pub fn voice(simulation: &Simulation, proved: EventId, found: &Conviction) -> Voice {
+    let (world, lie) = (simulation.world(), &found.lie);
     let liar = lie.liar;
     let take_out = take_out(world, liar).map(|action| {
         let others = number(members(world).all().count() - 1);
@@ -38,14 +38,14 @@ pub fn voice(simulation: &Simulation, proved: EventId, lie: &Lie) -> Voice {
     });
     let check = Command::CheckLie(Some(0));
     let check = Deed::new(Icon::Find, "Check the signatures", "step by step", check);
-    let only = format!("No honest server can be accused: only {liar} can sign as {liar}.");
+    let only = format!("The keys are simulated. Within this run, only {liar} signs as {liar}.");
     Voice {
         comes_first: true,
         who: "A lie is proved".to_owned(),
         tone: Tone::Alarm,
         leave: Some(("Close", Command::HearPromise(proved))),
         says: typeset(&says(lie)),
-        signed: cards(world, lie),
+        signed: cards(world, found),
         deeds: take_out.into_iter().chain(go).chain([check]).collect(),
         foot: Foot::new(only, Vec::new()),
         ..Voice::default()
@@ -72,14 +72,14 @@ pub fn says(lie: &Lie) -> String {
 }
 
 /// What the column says at a step of the check. Nothing where nobody signs.
-pub fn checked(world: &World, lie: &Lie, step: usize) -> Option<Voice> {
-    let (says, because) = findings(world, lie, step)?;
-    let mut signed = cards(world, lie);
+pub fn checked(world: &World, found: &Conviction, step: usize) -> Option<Voice> {
+    let (says, because) = findings(world, found, step)?;
+    let mut signed = cards(world, found);
     for (place, card) in signed.iter_mut().enumerate() {
         card.check = match (place + 1).cmp(&step) {
-            Ordering::Less => Check::Done,
-            Ordering::Equal => Check::Now,
             Ordering::Greater => Check::Waits,
+            Ordering::Equal if card.check == Check::Done => Check::Now,
+            Ordering::Equal | Ordering::Less => card.check,
         };
     }
     let next = match step + 1 < STEPS {
@@ -99,29 +99,38 @@ pub fn checked(world: &World, lie: &Lie, step: usize) -> Option<Voice> {
     })
 }
 
-fn findings(world: &World, lie: &Lie, step: usize) -> Option<(String, String)> {
+fn findings(world: &World, found: &Conviction, step: usize) -> Option<(String, String)> {
+    let Conviction { lie, signatures } = found;
+    let fits = |place: usize| is_genuine(world, lie, &lie.texts[place], &signatures[place]);
     let (liar, owner) = (lie.liar, Endpoint::Server(lie.liar));
     let keys = world.setup().keys.as_ref()?;
     let key = shown(&keys.verifier.keys().get(owner)?.to_string()).replace('-', "\u{2011}");
     Some(match step {
         0 => (
-            format!("Only {liar} can sign as {liar}."),
+            format!("In this run, only {liar} signs as {liar}."),
             format!(
                 "It signs with a secret key. Its public key, {key}, checks what it signed. That key is \
-                 in the bank's first block, so everybody has it."
+                 in the bank's first block, so everybody has it. The keys are simulated: whoever has \
+                 this run can compute them."
             ),
         ),
         1 | 2 => {
-            let text = &lie.texts[step - 1];
-            let fits = keys.verifier.verify(owner, text, &keys.signer(owner).sign(text));
             let which = if step == 1 { "first" } else { "second" };
-            let verdict = if fits { "is genuine" } else { "is forged" };
-            let because = format!(
-                "Your browser has just checked it with {liar}'s public key. It fits this text alone: \
-                 change one letter, and it fits no more."
-            );
+            let (verdict, why) = match fits(step - 1) {
+                true => (
+                    "is genuine",
+                    "It fits this text alone: change one letter, and it fits no more.",
+                ),
+                false => ("is not genuine", "It does not fit this text."),
+            };
+            let because =
+                format!("Your browser has just checked it with {liar}'s public key. {why}");
             (format!("The {which} signature {verdict}."), because)
         }
+        _ if !fits(0) || !fits(1) => (
+            format!("So nothing is proved against {liar}."),
+            "A proof takes two genuine signatures.".to_owned(),
+        ),
         _ => (
             format!("So {liar} has signed both, and it lied."),
             format!("{} Anybody can check that, without trusting anybody.", lie.pair.reason()),
@@ -129,21 +138,24 @@ fn findings(world: &World, lie: &Lie, step: usize) -> Option<(String, String)> {
     })
 }
 
-pub fn cards(world: &World, lie: &Lie) -> Vec<Signed> {
-    lie.texts.iter().filter_map(|text| signed(world, lie, text)).collect()
+fn is_genuine(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> bool {
+    let keys = world.setup().keys.as_ref();
+    keys.is_some_and(|keys| keys.verifier.verify(Endpoint::Server(lie.liar), text, signature))
 }
 
-fn signed(world: &World, lie: &Lie, text: &Text) -> Option<Signed> {
-    let keys = world.setup().keys.as_ref()?;
-    // The liar's key makes the same signature whenever it signs the same text.
-    let signature = keys.signer(Endpoint::Server(lie.liar)).sign(text).to_string();
+pub fn cards(world: &World, Conviction { lie, signatures }: &Conviction) -> Vec<Signed> {
+    let texts = lie.texts.iter().zip(signatures);
+    texts.filter_map(|(text, signature)| signed(world, lie, text, signature)).collect()
+}
+
+fn signed(world: &World, lie: &Lie, text: &Text, signature: &Signature) -> Option<Signed> {
     let (to, says, place, id) = match text {
         Text::Block(id) => {
             let block = find(world, id);
             let mut holders = block.map_or(Vec::new(), |block| copies(world, block));
             holders.retain(|server| *server != lie.liar);
             let to = match holders.is_empty() {
-                true => "On its way".to_owned(),
+                true => "On no other server".to_owned(),
                 false => format!("To {}", list(&holders)),
             };
             let says = block.map_or_else(|| block_name(id.height), payments);
@@ -162,9 +174,10 @@ fn signed(world: &World, lie: &Lie, text: &Text) -> Option<Signed> {
     let rows = vec![
         (place, format!("{height}, term {term}")),
         ("Hash", hash.short()),
-        ("Signature", shown(&signature)),
+        ("Signature", shown(&signature.to_string())),
     ];
-    Some(Signed { to, says: typeset(&says), rows, signer: lie.liar, check: Check::Done })
+    let check = if is_genuine(world, lie, text, signature) { Check::Done } else { Check::Failed };
+    Some(Signed { to, says: typeset(&says), rows, signer: lie.liar, check })
 }
 
 /// The beginning of what is too long to be read.

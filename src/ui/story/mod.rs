@@ -110,6 +110,8 @@ pub enum Check {
     /// This is the one that the column speaks of.
     Now,
     Done,
+    /// The signature does not fit.
+    Failed,
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -103,9 +103,9 @@ impl Teller {
         if scene.lesson.is_some() && !all_well {
             return None;
         }
-        let lies = trial.into_iter().flat_map(Trial::lies);
-        let lies = lies.filter(|(event, lie)| {
-            !self.heard.contains(event) && is_accused(simulation.world(), lie.liar)
+        let lies = trial.into_iter().flat_map(Trial::convictions);
+        let lies = lies.filter(|(event, found)| {
+            !self.heard.contains(event) && is_accused(simulation.world(), found.lie.liar)
         });
         if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
             let checked = self.checked;

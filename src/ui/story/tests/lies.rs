@@ -4,6 +4,7 @@ use super::super::teller::Teller;
 use super::super::{Check, Scene, Tempo, Voice, lie, receipt};
 use super::promises::broken;
 use crate::base::ClientId;
+use crate::scenario::{Scenario, play};
 use crate::sim::Simulation;
 use expect_test::{Expect, expect};
 
@@ -31,7 +32,7 @@ fn check(voice: &Voice, expected: &Expect) {
 fn a_proved_lie_is_shown_with_what_its_liar_signed() {
     let simulation = two_chains();
     let trial = simulation.judges().trial().expect("servers sign");
-    let (event, found) = trial.lies().next().expect("S3 is convicted");
+    let (event, found) = trial.convictions().next().expect("S3 is convicted");
     let voice = lie::voice(&simulation, event, found);
     assert_eq!(voice.signed.len(), 2);
     check(
@@ -52,7 +53,7 @@ fn a_proved_lie_is_shown_with_what_its_liar_signed() {
 fn each_signature_is_checked_in_its_turn() {
     let simulation = two_chains();
     let trial = simulation.judges().trial().expect("servers sign");
-    let (_, found) = trial.lies().next().expect("S3 is convicted");
+    let (_, found) = trial.convictions().next().expect("S3 is convicted");
     let mut says = Vec::new();
     let mut checks = Vec::new();
     for step in 0..4 {
@@ -67,6 +68,54 @@ fn each_signature_is_checked_in_its_turn() {
         The first signature is genuine. Your browser has just checked it with S3’s public key. It fits this text alone: change one letter, and it fits no more.
         The second signature is genuine. Your browser has just checked it with S3’s public key. It fits this text alone: change one letter, and it fits no more.
         So S3 has signed both, and it lied. An honest leader makes one chain in its term. Anybody can check that, without trusting anybody."#]].assert_eq(&says.join("\n").replace('\u{a0}', " "));
+}
+
+#[test]
+fn a_bad_signature_fails_its_check() {
+    let simulation = two_chains();
+    let trial = simulation.judges().trial().expect("servers sign");
+    let mut found = *trial.convictions().next().expect("S3 is convicted").1;
+    found.signatures[1].0[9] ^= 1;
+    let step = |step| lie::checked(simulation.world(), &found, step).expect("servers sign");
+    assert_eq!(step(1).says, "The first signature is genuine.");
+    assert_eq!(step(2).says, "The second signature is not genuine.");
+    assert_eq!(step(3).says, "So nothing is proved against S3.");
+    assert_eq!(step(3).signed[1].check, Check::Failed);
+}
+
+fn signed_bank(settings: &str, then: &str) -> Simulation {
+    let text = format!("# A bank.\ncluster servers=3 leader=S1 on=signatures {settings}\n{then}");
+    play(&Scenario::parse(&text).unwrap()).unwrap().1
+}
+
+#[test]
+fn a_bank_agrees_only_with_what_it_has_committed() {
+    let paid = "Alice: transfer Bob 4\nrun 1s\n";
+    let other = "Alice: transfer Carol 9\nrun 1s\n";
+    let receipt = receipt_of(&signed_bank("", paid), 1);
+    let pruned = other.repeat(4) + "snapshot S1\nsnapshot S2\nsnapshot S3";
+    for (settings, then, label, reason) in [
+        ("", paid, "", "This bank agrees."),
+        ("", &format!("{paid}crash S1\ncrash S2\ncrash S3"), "", "This bank agrees."),
+        ("", other, "", "Two runs of one seed look the same"),
+        ("", "run 1s", "Cannot tell.", "has not committed that block"),
+        ("", &pruned, "Cannot tell.", "by a snapshot"),
+        ("identity=1", other, "Cannot tell.", "another bank"),
+    ] {
+        let because =
+            receipt::voice(signed_bank(settings, then).world(), &receipt).because.unwrap();
+        assert!(because.0 == label && because.1.contains(reason), "{then}: {because:?}");
+    }
+}
+
+#[test]
+fn changed_members_count_only_where_the_bank_confirms_them() {
+    let bank =
+        signed_bank("", "members S1\nrun 1s\nsnapshot S1\nAlice: transfer Bob 4 via S1\nrun 1s");
+    let receipt = receipt_of(&bank, 1);
+    assert_eq!(receipt::voice(bank.world(), &receipt).because.unwrap().1, "This bank agrees.");
+    let elsewhere = receipt::voice(signed_bank("", "run 1s").world(), &receipt);
+    assert_eq!(elsewhere.says, "This receipt proves nothing.");
 }
 
 fn receipt_of(simulation: &Simulation, number: u8) -> String {

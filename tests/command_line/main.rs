@@ -4,6 +4,10 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod audit;
+mod files;
+mod parsers;
+
 use raftbank::bank::Operation;
 use raftbank::base::{ClientId, Rule, Rules, ServerId, Span, Time};
 use raftbank::disk::layout::server_prefix;
@@ -336,7 +340,10 @@ fn an_audit_names_who_lied() {
     assert_eq!(both.status.code(), Some(1), "{both:?}");
     let said = text(&both.stdout);
     assert!(said.contains("contradict each other"), "{said}");
-    assert!(said.contains("\nS3 lied: it made two different blocks 2 in term 1.\n"), "{said}");
+    assert!(
+        said.contains("one run, S3 lied: it made two different blocks 2 in term 1.\n"),
+        "{said}"
+    );
 
     let output = raftbank(&["audit", &bob, &alice, "--json"]);
     assert_eq!(output.status.code(), Some(1));

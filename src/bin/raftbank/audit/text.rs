@@ -1,0 +1,102 @@
+//! An audit's report for people: the verdict first, and no more than a screen.
+
+use super::accusation;
+use raftbank::audit::{Conflict, Conviction, Report};
+use raftbank::base::verdict::Verdict;
+use std::collections::BTreeSet;
+
+/// How many lines the report should have. The files that are proved get what room is left.
+const SCREEN_LINES: usize = 20;
+
+/// How many files that prove nothing are listed.
+const FAILURES_SHOWN: usize = 3;
+
+pub fn headline(report: &Report) -> String {
+    let all = report.files.len();
+    let failed = report.files.iter().filter(|file| file.is_err()).count();
+    let why = match report.verdict() {
+        Verdict::Holds if all == 1 => return "Holds: the file is proved.".to_owned(),
+        Verdict::Holds => return format!("Holds: all {all} files are proved, and they agree."),
+        Verdict::Broken => {
+            return "Broken: signed statements in these files contradict each other.".to_owned();
+        }
+        _ if failed == 1 && all == 1 => "the file proves nothing".to_owned(),
+        _ if failed > 0 => format!("nothing is proved by {failed} of the {all} files"),
+        _ if report.banks > 1 => format!("the files are of {} different banks", report.banks),
+        _ if !report.apart.is_empty() => {
+            "each file is proved, but not all can be compared".to_owned()
+        }
+        _ => "no file has a committed block".to_owned(),
+    };
+    format!("Cannot tell: {why}.")
+}
+
+pub fn render(names: &[String], report: &Report, shows_all: bool) -> String {
+    let mut text = Text { lines: vec![headline(report)], shows_all };
+    if report.verdict() == Verdict::Broken {
+        text.lines.push(Report::SHARED_KEYS.to_owned());
+    }
+    let signers: BTreeSet<_> =
+        report.convictions.iter().map(|it| it.lie.liar.to_string()).collect();
+    if signers.len() > 1 {
+        text.lines.push(format!(
+            "Keys that signed a contradiction: {}.",
+            Vec::from_iter(signers).join(", ")
+        ));
+    }
+    text.list(report.convictions.iter().map(conviction), 1);
+    let conflict = |Conflict { excerpts, blocks: [first, second] }: &Conflict| {
+        let [one, other] = excerpts.map(|place| &names[place]);
+        format!(
+            "{one} and {other} contradict each other: {first}, and {second}, are both committed, but not in one chain."
+        )
+    };
+    text.list(report.conflicts.iter().map(conflict), 1);
+    let apart = |places: &[usize; 2]| {
+        let [one, other] = places.map(|place| &names[place]);
+        format!(
+            "Nobody can tell whether {one} and {other} agree: add a chain that has the blocks between them."
+        )
+    };
+    text.list(report.apart.iter().map(apart), 1);
+    let files = || names.iter().zip(&report.files);
+    let failed = files().filter_map(|(name, file)| {
+        Some(format!("{name} proves nothing: {}", file.as_ref().err()?))
+    });
+    text.list(failed, FAILURES_SHOWN);
+    let proved =
+        files().filter_map(|(name, file)| Some(format!("{name}: {}", file.as_ref().ok()?.summary)));
+    text.list(proved, SCREEN_LINES.saturating_sub(text.lines.len()));
+    if report.files.iter().flatten().any(|proof| proof.assumes_first_members) {
+        text.lines.push("Earlier blocks are missing, so signatures were counted against the bank's first members.".to_owned());
+    }
+    if report.convictions.is_empty() && report.banks > 0 {
+        text.lines.push("No lie is proved.".to_owned());
+    }
+    text.lines.join("\n")
+}
+
+fn conviction(Conviction { lie, signatures }: &Conviction) -> String {
+    let mut text = format!("{}.\n", accusation(lie));
+    for (said, signature) in lie.texts.iter().zip(signatures) {
+        text += &format!("  signed: {} {said}\n          {signature}\n", lie.liar);
+    }
+    text + "  " + lie.pair.reason()
+}
+
+struct Text {
+    lines: Vec<String>,
+    shows_all: bool,
+}
+
+impl Text {
+    /// Adds the first items, and counts the others.
+    fn list(&mut self, mut items: impl Iterator<Item = String>, limit: usize) {
+        for item in items.by_ref().take(if self.shows_all { usize::MAX } else { limit }) {
+            self.lines.extend(item.lines().map(str::to_owned));
+        }
+        if let more @ 1.. = items.count() {
+            self.lines.push(format!("  and {more} more (--all lists them)"));
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! The audit says only what it proved.
+
+use super::{lines, raftbank, text};
+use serde_json::{Value, json};
+use std::fs;
+use std::process::Output;
+use tempfile::TempDir;
+
+const PAYS: &str = "Alice: transfer Bob 4\nrun until quiet\n";
+const PAYS_OTHER: &str = "Alice: transfer Carol 9\nrun until quiet\n";
+
+struct Evidence(TempDir);
+
+impl Evidence {
+    fn of(settings: &str, actions: &str) -> (Self, String) {
+        let evidence = Self(TempDir::new().unwrap());
+        let output = evidence.run(settings, actions);
+        assert!(output.status.success(), "{output:?}");
+        (evidence, text(&output.stdout))
+    }
+
+    fn run(&self, settings: &str, actions: &str) -> Output {
+        let folder = self.0.path().to_str().unwrap();
+        let scenario = format!("{folder}/run.txt");
+        let cluster = "cluster leader=S1 difficulty=0 on=signatures";
+        fs::write(&scenario, format!("# A run.\n{cluster} {settings}\n{actions}")).unwrap();
+        raftbank(&["run", &scenario, "--evidence", folder])
+    }
+
+    fn file(&self, name: &str) -> String {
+        format!("{}/{name}.json", self.0.path().display())
+    }
+
+    fn edited(&self, name: &str, edit: impl Fn(&mut Value)) -> String {
+        let mut json = serde_json::from_slice(&fs::read(self.file(name)).unwrap()).unwrap();
+        edit(&mut json);
+        fs::write(self.file("edited"), format!("{json:#}")).unwrap();
+        self.file("edited")
+    }
+}
+
+fn json_files(folder: impl AsRef<std::path::Path>) -> Vec<String> {
+    let paths = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path().display().to_string());
+    paths.filter(|path| path.ends_with(".json")).collect()
+}
+
+/// Checks that text, JSON and exit code give one verdict, in either order of the files.
+fn audit(files: &[String], code: usize) -> String {
+    let (start, name) =
+        [("Holds:", "holds"), ("Broken:", "broken"), ("Cannot tell:", "cannot_tell")][code];
+    let forwards: Vec<&str> = files.iter().map(String::as_str).collect();
+    let backwards = forwards.iter().rev().copied().collect();
+    let [one, other] = [forwards, backwards].map(|files| {
+        let output = raftbank(&[&["audit"], &files[..]].concat());
+        let report = text(&output.stdout);
+        assert_eq!(output.status.code(), Some(code as i32), "{report}");
+        assert!(report.starts_with(start) && report.lines().count() <= 24, "{report}");
+        let json = lines(&raftbank(&[&["audit", "--json"], &files[..]].concat())).remove(0);
+        assert_eq!((&json["ok"], &json["verdict"]), (&json!(code == 0), &json!(name)));
+        (report, json["lies"].clone())
+    });
+    assert_eq!(one, other);
+    one.0
+}
+
+#[test]
+fn released_evidence_holds_and_proves_its_own_change_of_members() {
+    let folder = "tests/released/fa2ac1b";
+    assert!(audit(&[format!("{folder}/receipt.json")], 0).contains("Alice paid Bob 2"));
+    assert!(audit(&json_files(format!("{folder}/evidence")), 0).contains("all 11 files"));
+    assert!(audit(&[format!("{folder}/evidence/S3.json")], 2).contains("nothing proves that"));
+}
+
+#[test]
+fn two_honest_runs_convict_nobody_flatly() {
+    let runs = [("", PAYS), ("", PAYS_OTHER), ("identity=a1", PAYS_OTHER)];
+    let runs = runs.map(|(settings, actions)| Evidence::of(settings, actions).0);
+    let [one, same_keys, other_keys] = runs.each_ref().map(|run| run.file("Alice-1"));
+    assert!(audit(&[one.clone(), other_keys.clone()], 2).contains("2 different banks"));
+    // Neither another bank nor a bad file hides the contradiction.
+    let report = audit(&[other_keys, "Cargo.toml".into(), one, same_keys], 1);
+    assert!(report.contains("Two runs of one seed look the same"), "{report}");
+    assert!(report.contains("If these files come from one run, S1 lied"), "{report}");
+}
+
+#[test]
+fn a_receipt_cannot_choose_its_voters() {
+    let (run, _) = Evidence::of("", &PAYS.repeat(3));
+    for name in ["Alice-1", "Alice-3"] {
+        let solo = run.edited(name, |json| {
+            json["commit"]["answers"] = json!({ "S1": json["commit"]["answers"]["S1"] });
+            json["members"] = json!({ "voters": ["S1"] });
+        });
+        assert!(!audit(std::slice::from_ref(&solo), 2).contains("paid"));
+        assert!(audit(&[solo, run.file("S1")], 2).contains("the chain shows S1-S2-S3-S4-S5"));
+    }
+    audit(&[run.edited("Alice-1", |_| ())], 0);
+    for name in ["Alice-1", "S1"] {
+        audit(&[run.edited(name, |json| json["commit"] = Value::Null)], 2);
+    }
+    let newer = run.edited("Alice-1", |json| {
+        assert_eq!(json["version"], 1);
+        json["version"] = 2.into();
+    });
+    assert!(audit(&[newer], 2).contains("newer Raftbank"));
+}
+
+#[test]
+fn a_pruned_chain_cannot_tell_and_the_report_stays_short() {
+    let (other, _) = Evidence::of("", PAYS_OTHER);
+    let (run, _) = Evidence::of("compact=4", &PAYS.repeat(30));
+    assert!(audit(&[run.file("S1"), other.file("Alice-1")], 2).contains("Nobody can tell"));
+    assert!(audit(&json_files(run.0.path()), 0).contains("--all lists them"));
+}
+
+#[test]
+fn evidence_says_what_is_missing_and_writes_the_rest() {
+    let (run, said) = Evidence::of("", &format!("{PAYS}crash S3\nedit S3 block/2 \"x\""));
+    assert!(said.contains("no chain for S3"), "{said}");
+    assert!(audit(&json_files(run.0.path()), 0).contains("all 5 files"));
+    let pruned = "cut S1 -> Alice\nAlice: transfer Bob 4\nrun 300ms\nsnapshot S1\nheal\nrun 3s";
+    assert!(Evidence::of("servers=1", pruned).1.contains("no receipt for Alice #1"));
+}
+
+#[test]
+fn a_folder_holds_the_evidence_of_one_run() {
+    let (run, _) = Evidence::of("", PAYS);
+    assert!(run.run("", PAYS).status.success());
+    let refused = run.run("", PAYS_OTHER);
+    assert_eq!(refused.status.code(), Some(1));
+    assert!(text(&refused.stderr).contains("is not from this run"));
+    assert!(audit(&json_files(run.0.path()), 0).contains("Alice paid Bob 4"));
+}
+
+#[test]
+fn why_names_a_removal_that_the_server_missed() {
+    let (_, said) =
+        Evidence::of("", "isolate S4\nmembers S1-S2-S3\nrun 2s\nheal\nrun 2s\nwhy S4\nwhy S2");
+    assert!(said.contains("S4 was removed") && !said.contains("S2 was removed"), "{said}");
+}

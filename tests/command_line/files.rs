@@ -1,0 +1,138 @@
+//! Files as people save them, files that are too large, and terminals.
+
+use super::{check_input, raftbank, text};
+use serde_json::Value;
+use std::fs;
+use std::process::{Command, Stdio};
+use tempfile::NamedTempFile;
+
+const SCENARIO: &str = "# A claim.\ntitle \"One less\"\ncluster servers=3 leader=S1\ncrash S2\n\
+                        change S2 state '\"term\":1' to '\"term\":2'\nrestart S2\nrun 500ms\n";
+
+fn released(name: &str) -> String {
+    fs::read_to_string(format!("tests/released/{name}")).unwrap()
+}
+
+/// The exit code and the output. On Linux the program gets 512 MB of address space.
+fn result(command: &str, content: impl AsRef<[u8]>) -> (Option<i32>, String) {
+    let file = NamedTempFile::new().unwrap();
+    fs::write(&file, content).unwrap();
+    let path = file.path().to_str().unwrap();
+    let output = if cfg!(target_os = "linux") {
+        let capped = r#"ulimit -v 524288 && exec "$0" "$@""#;
+        Command::new("sh")
+            .args(["-c", capped, env!("CARGO_BIN_EXE_raftbank"), command, path])
+            .output()
+            .unwrap()
+    } else {
+        raftbank(&[command, path])
+    };
+    (output.status.code(), (text(&output.stdout) + &text(&output.stderr)).replace(path, "FILE"))
+}
+
+/// Replaces the quotes as a word processor does.
+fn curl(text: &str) -> String {
+    let (mut double, mut single) = ("“”".chars().cycle(), "‘’".chars().cycle());
+    text.chars()
+        .filter_map(|c| match c {
+            '"' => double.next(),
+            '\'' => single.next(),
+            c => Some(c),
+        })
+        .collect()
+}
+
+/// A server's disk as the page saves it.
+fn disk() -> String {
+    let storage: Value = serde_json::from_str(&released("fa2ac1b/localStorage.json")).unwrap();
+    let records = storage.as_object().unwrap().iter();
+    let records = records.filter(|(key, _)| key.contains("/S1/") || key.ends_with("/cluster"));
+    let lines: Vec<_> =
+        records.map(|(key, it)| format!("{key:?}: {}", it.as_str().unwrap())).collect();
+    format!("{{{}}}", lines.join(",\n"))
+}
+
+#[test]
+fn each_variant_gives_the_result_of_the_clean_file() {
+    for (command, clean, code, says) in [
+        ("run", SCENARIO.to_owned(), 0, "S2 crashes"),
+        ("run", released("bef1916/payments.run.json"), 0, "An older engine wrote this run"),
+        ("run", released("fa2ac1b/from_disks.run.json"), 0, "Alice 82, Bob 89, Carol 129"),
+        ("run", released("bef1916/payments.link"), 0, "Alice 90, Bob 85, Carol 125"),
+        ("audit", released("fa2ac1b/receipt.json"), 0, "Alice paid Bob 2"),
+        ("audit", disk(), 0, "committed up to block 11"),
+        ("check", "1 LEAD S1 term=1\n2 LEAD S2 term=1\n".to_owned(), 1, "both led"),
+    ] {
+        let expected = result(command, &clean);
+        assert!(expected.0 == Some(code) && expected.1.contains(says), "{expected:?}");
+        let marked = format!("\u{feff}{}", clean.replace('\n', "\r\n"));
+        let mut variants: Vec<Vec<u8>> = vec![
+            marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            marked.into(),
+            clean.replace('\n', "\r").into(),
+            curl(&clean).into(),
+        ];
+        // A log's result cites line numbers.
+        variants.extend((command != "check").then(|| format!("\n \n{clean}").into()));
+        variants.extend(serde_json::from_str::<Value>(&clean).map(|it| format!("{it:#}").into()));
+        for (number, variant) in variants.into_iter().enumerate() {
+            assert_eq!(result(command, variant), expected, "variant {number}");
+        }
+    }
+}
+
+#[test]
+fn what_is_too_large_or_ambiguous_is_refused_with_its_cause() {
+    let scenario = |last: String| format!("{SCENARIO}{last}");
+    let keys: String = (0..500_000).rev().map(|key| format!(r#""k{key:06}":"","#)).collect();
+    let deep = format!("{}{}", "[".repeat(1 << 20), "]".repeat(1 << 20));
+    for (command, content, says) in [
+        ("run", scenario(format!("expect {}quiet", "not ".repeat(30_000))), "line 8, column 408"),
+        ("run", scenario(format!("expect {}quiet", "quiet or ".repeat(1 << 20))), "at most 100"),
+        ("run", scenario("check\n".repeat(10_000)), "at most 10000 lines"),
+        ("run", scenario("x".repeat(8 << 20)), "found 'xxx"),
+        ("run", scenario("Alice: transfer Bob 1,000".into()), "plain digits, found '1,000'"),
+        ("run", " ".repeat(17 << 20), "longer than 16 MB"),
+        ("run", format!(r#"{{{keys}"version":3}}"#), "at most 64 fields"),
+        ("run", format!(r#"{{"version":3,"config":{deep}}}"#), "expected an object"),
+        ("run", format!("#run=2.{}", "A".repeat(8 << 20)), "at most 200000 letters"),
+        ("audit", " ".repeat(17 << 20), "longer than 16 MB"),
+        ("audit", format!(r#"{{"bank":{deep}}}"#), "expected an object"),
+        ("audit", format!(r#"{{{keys}"a":1}}"#), "does not say whose disk"),
+        ("check", format!(r#"{{"a":{}"#, "[".repeat(500_000)), "says what a server did"),
+        ("check", "\n".repeat(17_000_000), "empty"),
+    ] {
+        let (code, said) = result(command, content);
+        assert!(said.len() < 2000 && said.contains(says), "{says}: {said:.2000}");
+        assert_eq!(code, Some(if command == "run" { 1 } else { 2 }), "{said}");
+    }
+}
+
+#[test]
+fn a_link_to_a_lesson_plays_it() {
+    let linked = raftbank(&["run", "(https://example.org/#lesson=terms&view=lecture)."]);
+    assert!(linked.status.success());
+    assert_eq!(linked.stdout, raftbank(&["run", "terms"]).stdout);
+    assert!(text(&raftbank(&["run", "#lesson=none"]).stderr).contains("no lesson 'none'"));
+}
+
+#[test]
+fn a_closed_pipe_ends_the_program_quietly() {
+    for arguments in [&["run", "terms", "--trace"][..], &["run", "--list"], &["swarm", "--json"]] {
+        let (_, writer) = std::io::pipe().unwrap();
+        let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
+        let output = command.args(arguments).stdout(Stdio::from(writer)).output().unwrap();
+        assert_eq!(output.status.code(), Some(141));
+        assert!(!text(&output.stderr).contains("panicked"));
+    }
+}
+
+#[test]
+fn control_characters_do_not_reach_the_terminal() {
+    let log = "1 LEAD S1 term=1 \x1b]0;title\x07\n2 LEAD S2 term=1 \x1b[2J\u{9b}\n";
+    let checked = text(&check_input(log.as_bytes()).stdout);
+    for said in [checked, result("run", "# A.\n\x1b[2J").1] {
+        assert!(said.contains(r"\u001b[2J"), "{said:?}");
+        assert!(!said.contains(|c: char| c.is_control() && c != '\n'), "{said:?}");
+    }
+}
