@@ -62,7 +62,7 @@ impl fmt::Display for AmountError {
             }
             Self::Negative => f.write_str("the amount is negative: it must be at least 1"),
             Self::Fractional => f.write_str(
-                "the amount has a point or a comma: write whole coins in plain digits, as in 1000",
+                "the amount has a fraction or a separator: write whole coins, as in 1000",
             ),
             Self::Zero => f.write_str("the amount is zero: it must be at least 1"),
             Self::TooLarge => write!(f, "the amount is too large: at most {}", u64::MAX),

@@ -31,6 +31,8 @@ pub const MAX_BYTES: usize = 16 << 20;
 pub enum InputError {
     #[error("it is longer than {} MB", MAX_BYTES >> 20)]
     TooLong,
+    #[error("it is empty")]
+    Empty,
     #[error("it is not text in UTF-8 or UTF-16. If it is compressed, unpack it first")]
     Binary,
     #[error("line {line} is not valid UTF-8. Save the file as UTF-8")]
@@ -43,13 +45,26 @@ pub fn decode(bytes: &[u8]) -> Result<String, InputError> {
         return Err(InputError::TooLong);
     }
     let text = Decoder::default().decode(bytes, true);
+    if text.trim_ascii().is_empty() {
+        return Err(InputError::Empty);
+    }
     if text.contains(&0) {
         return Err(InputError::Binary);
     }
-    String::from_utf8(text).map_err(|error| {
+    String::from_utf8(text).map(without_code_fence).map_err(|error| {
         let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
         InputError::Encoding { line: valid.split(|byte| *byte == b'\n').count() }
     })
+}
+
+/// Blanks the fence around a block of code that was copied from a chat.
+fn without_code_fence(text: String) -> String {
+    let inner = || {
+        let (before, rest) = text.trim_end().strip_suffix("```")?.split_once("```")?;
+        let (_language, code) = rest.split_once('\n')?;
+        before.trim().is_empty().then(|| format!("{before}\n{code}"))
+    };
+    inner().unwrap_or(text)
 }
 
 /// Like [`decode`], for text that a program or a text field has decoded already.

@@ -43,6 +43,7 @@ proptest! {
 
 #[test]
 fn what_is_no_text_is_refused_with_the_cause() {
+    assert_eq!(decode(b" \r\n"), Err(InputError::Empty));
     assert_eq!(decode(b"# A\r\ncaf\xe9"), Err(InputError::Encoding { line: 2 }));
     assert_eq!(decode(b"\x1f\x8b\x08\0"), Err(InputError::Binary));
     assert_eq!(decode(&vec![b' '; MAX_BYTES + 1]), Err(InputError::TooLong));

@@ -67,7 +67,7 @@ fn audit(files: &[String], code: usize) -> String {
 fn released_evidence_holds_and_proves_its_own_change_of_members() {
     let folder = "tests/released/fa2ac1b";
     assert!(audit(&[format!("{folder}/receipt.json")], 0).contains("Alice paid Bob 2"));
-    assert!(audit(&json_files(format!("{folder}/evidence")), 0).contains("all 11 files"));
+    assert!(audit(&json_files(format!("{folder}/evidence")), 0).contains("the 11 files"));
     assert!(audit(&[format!("{folder}/evidence/S3.json")], 2).contains("nothing proves that"));
 }
 
@@ -117,7 +117,7 @@ fn a_pruned_chain_cannot_tell_and_the_report_stays_short() {
 fn evidence_says_what_is_missing_and_writes_the_rest() {
     let (run, said) = Evidence::of("", &format!("{PAYS}crash S3\nedit S3 block/2 \"x\""));
     assert!(said.contains("no chain for S3"), "{said}");
-    assert!(audit(&json_files(run.0.path()), 0).contains("all 5 files"));
+    assert!(audit(&json_files(run.0.path()), 0).contains("the 5 files"));
     let pruned = "cut S1 -> Alice\nAlice: transfer Bob 4\nrun 300ms\nsnapshot S1\nheal\nrun 3s";
     assert!(Evidence::of("servers=1", pruned).1.contains("no receipt for Alice #1"));
 }

@@ -73,7 +73,12 @@ fn each_variant_gives_the_result_of_the_clean_file() {
             curl(&clean).into(),
         ];
         // A log's result cites line numbers.
-        variants.extend((command != "check").then(|| format!("\n \n{clean}").into()));
+        if command != "check" {
+            variants.extend([
+                format!("\n \n{clean}").into(),
+                format!("```json\n{clean}\n```\n").into(),
+            ]);
+        }
         variants.extend(serde_json::from_str::<Value>(&clean).map(|it| format!("{it:#}").into()));
         for (number, variant) in variants.into_iter().enumerate() {
             assert_eq!(result(command, variant), expected, "variant {number}");
@@ -92,6 +97,7 @@ fn what_is_too_large_or_ambiguous_is_refused_with_its_cause() {
         ("run", scenario("check\n".repeat(10_000)), "at most 10000 lines"),
         ("run", scenario("x".repeat(8 << 20)), "found 'xxx"),
         ("run", scenario("Alice: transfer Bob 1,000".into()), "plain digits, found '1,000'"),
+        ("run", "// A run.\n{}".into(), "begins with '// A run.'"),
         ("run", " ".repeat(17 << 20), "longer than 16 MB"),
         ("run", format!(r#"{{{keys}"version":3}}"#), "at most 64 fields"),
         ("run", format!(r#"{{"version":3,"config":{deep}}}"#), "expected an object"),

@@ -24,6 +24,11 @@ pub enum SourceError {
     NoLesson(String),
     #[error("it is a receipt, a chain or a disk: check it with 'raftbank audit'")]
     Evidence,
+    #[error(
+        "it begins with '{0}'. A run begins with '{{', and in a scenario the first line is the claim: \
+         '# ' and what it shows"
+    )]
+    Unknown(String),
     #[error("this kind of link cannot be played in a terminal")]
     UnsupportedLink,
 }
@@ -47,6 +52,9 @@ pub fn read_playable(argument: &str) -> Result<String, SourceError> {
     match Kind::of(&text) {
         Kind::Link(link) => follow(link),
         Kind::Excerpt | Kind::Disk => Err(SourceError::Evidence),
+        Kind::Unknown => {
+            Err(SourceError::Unknown(quote(text.trim().lines().next().unwrap_or_default())))
+        }
         _ => Ok(text),
     }
 }

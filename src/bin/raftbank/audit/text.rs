@@ -16,7 +16,7 @@ pub fn headline(report: &Report) -> String {
     let failed = report.files.iter().filter(|file| file.is_err()).count();
     let why = match report.verdict() {
         Verdict::Holds if all == 1 => return "Holds: the file is proved.".to_owned(),
-        Verdict::Holds => return format!("Holds: all {all} files are proved, and they agree."),
+        Verdict::Holds => return format!("Holds: the {all} files are proved, and they agree."),
         Verdict::Broken => {
             return "Broken: signed statements in these files contradict each other.".to_owned();
         }
