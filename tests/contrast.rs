@@ -94,3 +94,13 @@ fn black_on_white_is_21_to_1() {
     let ratio = color("#000000").relative_contrast(color("#ffffff"));
     assert!((ratio - 21.0).abs() < 0.01, "{ratio}");
 }
+
+#[test]
+fn browsers_without_light_dark_get_the_same_colours() {
+    let fallback = include_str!("../www/fallback.css");
+    for (name, pair) in colors() {
+        let [light, dark] = pair.map(|color| color.into_format::<u8>());
+        let line = format!("--{name}: var(--if-light, #{light:x}) var(--if-dark, #{dark:x});");
+        assert!(fallback.contains(&line), "www/fallback.css lacks {line}");
+    }
+}

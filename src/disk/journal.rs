@@ -18,7 +18,8 @@
 //!
 //! # Caveats
 //!
-//! - What changed within the last batch that was under way is lost: some hundredths of a second.
+//! - What changed within the last batch that was under way is lost, even if the page showed it as
+//!   committed: see `docs/limits.md`.
 //! - Who deletes everything while no page is open, within a minute of the bank's beginning, looks like
 //!   a browser that was killed before it had written anything. The bank then comes back.
 

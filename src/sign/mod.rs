@@ -15,12 +15,12 @@
 //! Signatures of a majority are a certificate: an [`ElectionCertificate`] proves that somebody was
 //! elected, and on which block; a [`CommitCertificate`] that a block is committed.
 //!
-//! The signatures are Ed25519 (RFC 8032). All keys come from the run's seed, so the same run has the
-//! same signatures everywhere.
+//! The signatures are Ed25519 (RFC 8032). All keys come from the run's seed and the bank's identity, so
+//! the same run has the same signatures everywhere.
 //!
 //! # Caveats
 //!
-//! - Whoever knows a run's seed knows all its keys. That suits a simulated bank, and no real one.
+//! - Whoever has a run knows all its keys. That suits a simulated bank, and no real one.
 //! - A signature takes some 50 µs to make or to check, in a browser several times that. So what was
 //!   signed or checked once is remembered: all servers live in one process, and would otherwise each
 //!   do the same work again. Only correct signatures are, and nothing depends on how many.

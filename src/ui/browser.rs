@@ -69,11 +69,41 @@ pub fn read(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
     });
 }
 
+/// Whether the browser offers this. Over plain HTTP it has no `clipboard`, `locks` or `storage`.
+pub fn navigator_has(name: &str) -> bool {
+    js_sys::Reflect::get(&window().navigator(), &name.into()).is_ok_and(|it| it.is_object())
+}
+
+pub fn random() -> u64 {
+    getrandom::u64().expect("every browser with WebAssembly has crypto.getRandomValues")
+}
+
+/// Listens to an event of the window for as long as the page lives.
+pub fn listen_forever(event: &str, listener: impl Fn() + 'static) {
+    let listener = Closure::<dyn Fn()>::new(listener).into_js_value();
+    let _ = window().add_event_listener_with_callback(event, listener.unchecked_ref());
+}
+
 pub fn copy(text: String, done: impl FnOnce(bool) + 'static) {
     spawn_local(async move {
-        let clipboard = window().navigator().clipboard();
-        done(JsFuture::from(clipboard.write_text(&text)).await.is_ok());
+        let is_copied = navigator_has("clipboard")
+            && JsFuture::from(window().navigator().clipboard().write_text(&text)).await.is_ok();
+        done(is_copied || copy_by_selection(&text) == Ok(true));
     });
+}
+
+/// The older way to copy, which also works over plain HTTP.
+fn copy_by_selection(text: &str) -> Result<bool, JsValue> {
+    let had_focus = focused();
+    let field: web_sys::HtmlTextAreaElement = document().create_element("textarea")?.dyn_into()?;
+    field.set_value(text);
+    field.style().set_css_text("position: fixed; top: 0; opacity: 0");
+    document().body().ok_or("no body")?.append_child(&field)?;
+    field.select();
+    let is_copied = document().unchecked_into::<web_sys::HtmlDocument>().exec_command("copy");
+    field.remove();
+    had_focus.iter().for_each(|element| focus_on(element));
+    is_copied
 }
 
 /// Lets somebody send an address with another app. A browser that cannot do that does nothing.
@@ -144,7 +174,23 @@ pub fn kept(key: &str) -> Option<String> {
 
 /// Keeps a text in the browser's storage, if it lets us.
 pub fn keep(key: &str, text: &str) {
-    let _ = storage().map(|storage| storage.set_item(key, text));
+    if !is_there(":root[data-read-only]") {
+        let _ = storage().map(|storage| storage.set_item(key, text));
+    }
+}
+
+/// From now on neither [`keep`] nor the scripts of `index.html` write to the storage.
+pub fn make_storage_read_only() {
+    set_root("data-read-only", "true");
+}
+
+/// Asks the browser not to evict this site's data. It may refuse, and the data is kept as before.
+pub fn request_persistence() {
+    if navigator_has("storage")
+        && let Ok(answer) = window().navigator().storage().persist()
+    {
+        spawn_local(async move { drop(JsFuture::from(answer).await) });
+    }
 }
 
 pub fn forget(key: &str) {

@@ -96,6 +96,8 @@ pub enum Command {
     StartAnew,
     /// Keeps the bank in the browser again, where somebody deleted it.
     KeepAgain,
+    /// Loads the page again, with the bank as it is saved.
+    Reload,
     /// Says that the server has a newer version of the page.
     OfferNewVersion,
     /// The tab is closed or loaded again.

@@ -184,7 +184,8 @@ impl Replay {
     pub fn engine_note(&self) -> Option<String> {
         let how = match self.finding() {
             _ if self.run.config.rules.revision == Revision::CURRENT => return None,
-            Finding::Same(_) | Finding::Unsealed => "It plays as it did on that engine.".to_owned(),
+            Finding::Unsealed => "It has no seal to check the replay against.".to_owned(),
+            Finding::Same(_) => "It plays as it did on that engine.".to_owned(),
             Finding::Differs { skipped, .. } => {
                 let all = self.run.actions.len() as u64;
                 format!(

@@ -58,6 +58,7 @@ pub fn signs(send: &Callback<Command>) -> Html {
             { head("Help", "Press anything in the picture, and this column explains it.", send) }
             <p class="note">{ "A disc is a server. The black hexagon is the leader. The squares beside a server are its newest blocks." }</p>
             { key::all() }
+            <p class="note">{ "Your bank is saved in this browser. If the browser crashes, the payments of its last instant can be lost." }</p>
         </>
     }
 }

@@ -133,6 +133,7 @@ impl Inner {
             Command::Story(wish) => self.wish(wish),
             Command::ShowText => self.show_text(),
             Command::StartAnew => self.start_anew(),
+            Command::Reload => browser::reload(),
             Command::KeepAgain => self.keep_again(),
             Command::OfferNewVersion => self.offer_new_version(),
             Command::Leave => return self.leave(),
@@ -193,6 +194,12 @@ impl Inner {
     }
 
     pub(super) fn try_act(&mut self, action: Action) -> Result<(), String> {
+        if self.shows_stale_bank() {
+            return Err("Nothing was done: your bank is open in another tab.".to_owned());
+        }
+        if matches!(action, Action::Submit { .. } | Action::Load { .. }) {
+            self.scene.mirror.storage().request_persistence();
+        }
         if !self.allows(&action) {
             return Err("That is switched off in this challenge.".to_owned());
         }

@@ -21,6 +21,7 @@ mod course;
 mod display;
 mod dock;
 mod files;
+mod handover;
 mod import;
 mod keys;
 mod open;
@@ -89,6 +90,8 @@ pub(super) struct Inner {
     sharing: Option<share::Sharing>,
     /// Counts the links that were made.
     tickets: u64,
+    /// True once another tab has taken the bank over.
+    is_superseded: bool,
 }
 
 /// Stories that are on their way, and what the editor needs to know.
@@ -133,6 +136,7 @@ impl Runtime {
             opening: arrive::Opening::default(),
             sharing: None,
             tickets: 0,
+            is_superseded: false,
         };
         let runtime = Self(Rc::new(RefCell::new(inner)));
         runtime.with(|inner| {
@@ -143,9 +147,10 @@ impl Runtime {
             inner.refresh();
         });
         let own = runtime.clone();
-        storage::listen(move || {
-            own.with(Inner::hear_that_it_is_deleted);
+        storage::listen(move |banner| {
+            own.with(|inner| inner.report_storage_problem(banner));
         });
+        handover::watch(&runtime);
         arrive::open_what_is_asked_for(&runtime);
         runtime
     }
@@ -180,6 +185,7 @@ impl Runtime {
         if journal::is_broken() {
             return None;
         }
+        inner.stop_if_superseded();
         let done = what(&mut inner);
         self.ask_for_frame(&mut inner);
         Some(done)
@@ -283,6 +289,7 @@ impl Inner {
     /// What must be said first: what the storage said, and what stopped servers.
     fn banners(&self) -> Vec<Banner> {
         let mut banners = self.scene.lasting.clone();
+        banners.extend(self.shows_stale_bank().then_some(Banner::Superseded));
         let banner = |(server, node): (ServerId, &Node)| match Condition::stopped(node) {
             Condition::DiskFull => Some(Banner::Full),
             Condition::Unreadable => Some(Banner::Damaged { server }),

@@ -2,20 +2,28 @@
 
 use super::storage::{self, Storage};
 use super::{Inner, WORK_MS};
-use crate::base::{Rule, Time};
+use crate::base::{Identity, Revision, Rule, Time};
 use crate::disk::DiskError;
 use crate::sim::history::History;
 use crate::sim::{Action, Chaos, Cluster, Config, Disks, LoadRate, Mirror, Simulation, WorldError};
 use crate::ui::address::Display;
+use crate::ui::browser;
 use crate::ui::story::banner::Banner;
 
-/// The seed of a first visit. Everybody's first run is the same, so that it can be talked about.
+/// The seed of a first visit. Everybody's first election is the same, so that it can be talked about.
 const FIRST_SEED: u64 = 42;
 
 /// The settings of a new bank: its servers sign what they say.
 fn new_bank() -> Config {
     let usual = Config::default();
     Config { rules: usual.rules.with(Rule::Signatures), ..usual }
+}
+
+/// Starts a bank with keys of its own, on the current engine.
+fn create_bank(mut config: Config, seed: u64) -> Result<Simulation, WorldError> {
+    config.rules.identity = Some(Identity(browser::random()));
+    config.rules.revision = Revision::CURRENT;
+    Simulation::new(config, seed, Disks::default())
 }
 
 pub struct Opened {
@@ -39,9 +47,10 @@ pub fn open(display: Display) -> Opened {
     if let Some(error) = refusal {
         return in_memory(vec![no_place(&error)]);
     }
-    if storage::is_elsewhere() {
+    if !storage::is_writer() {
         let copy = storage.copy().unwrap_or_else(|_| Storage::memory());
-        return Opened { banners: vec![Banner::Elsewhere], ..open_from(copy) };
+        let banners = Vec::from_iter(storage::is_elsewhere().then_some(Banner::Elsewhere));
+        return Opened { banners, ..open_from(copy) };
     }
     let mut opened = open_from(storage);
     opened.banners.extend(said);
@@ -49,7 +58,7 @@ pub fn open(display: Display) -> Opened {
 }
 
 fn open_from(mut storage: Storage) -> Opened {
-    let (cluster, disks, lost) = match storage::look(&storage) {
+    let (mut cluster, disks, lost) = match storage::look(&storage) {
         Ok(Some(kept)) => kept,
         Ok(None) => match storage.has_room() {
             Ok(()) => return Opened { storage, ..in_memory(Vec::new()) },
@@ -57,6 +66,8 @@ fn open_from(mut storage: Storage) -> Opened {
         },
         Err(banner) => return in_memory(vec![banner]),
     };
+    // A reload begins a new run, which has no reason to use an older engine.
+    cluster.config.rules.revision = cluster.config.rules.revision.max(Revision::CURRENT);
     match Simulation::new(cluster.config, cluster.seed, disks) {
         Ok(simulation) => {
             let banners = lost.into_iter().map(|lost| storage.put_aside(lost)).collect();
@@ -67,7 +78,7 @@ fn open_from(mut storage: Storage) -> Opened {
 }
 
 fn in_memory(banners: Vec<Banner>) -> Opened {
-    let simulation = Simulation::new(new_bank(), FIRST_SEED, Disks::default());
+    let simulation = create_bank(new_bank(), FIRST_SEED);
     let simulation = simulation.expect("the default settings begin a world");
     Opened { simulation, on: (LoadRate::OFF, Chaos::Off), storage: Storage::memory(), banners }
 }
@@ -112,20 +123,24 @@ impl Inner {
         self.settle_in();
     }
 
-    /// Somebody has deleted what the storage held, while the page runs.
-    pub(super) fn hear_that_it_is_deleted(&mut self) {
-        self.own_scene().leave_storage();
-        if let Some(own) = &mut self.own {
-            own.lasting.push(Banner::Emptied);
+    /// While the page runs, somebody has deleted what the storage held, or its journal has failed.
+    pub(super) fn report_storage_problem(&mut self, banner: Banner) {
+        if banner == Banner::Emptied {
+            // Some of it may have been written since.
+            let _ = self.own_scene().mirror.storage_mut().clear();
+            self.own_scene().move_to_memory();
         }
-        self.scene.lasting.push(Banner::Emptied);
+        if let Some(own) = &mut self.own {
+            own.lasting.push(banner.clone());
+        }
+        self.scene.lasting.push(banner);
         self.refresh();
     }
 
     /// Saves in the browser again what was deleted there.
     pub(super) fn keep_again(&mut self) {
         self.go_home();
-        let (storage, refusal) = Storage::open();
+        let (storage, refusal) = Storage::open_for_writing();
         self.scene.mirror = Mirror::new(storage);
         self.scene.lasting.retain(|banner| *banner != Banner::Emptied);
         self.scene.lasting.extend(refusal.as_ref().map(no_place));
@@ -162,7 +177,7 @@ impl Inner {
 
     /// Starts a new bank. The one before can be brought back.
     pub(super) fn reset(&mut self, seed: u64) {
-        match Simulation::new(self.scene.config.clone(), seed, Disks::default()) {
+        match create_bank(self.scene.config.clone(), seed) {
             Ok(simulation) => {
                 self.begin_anew(History::new(simulation));
                 self.skip_quiet();
@@ -174,10 +189,7 @@ impl Inner {
 
     /// Forgets all that the browser keeps for the page, and starts a new bank there.
     pub(super) fn start_anew(&mut self) {
-        let (storage, refusal) = match storage::is_elsewhere() {
-            true => (Storage::memory(), None),
-            false => Storage::open(),
-        };
+        let (storage, refusal) = Storage::open_for_writing();
         self.scene.mirror = Mirror::new(storage);
         (self.own, self.scene.guest, self.undo) = (None, None, None);
         self.scene.lasting.clear();

@@ -64,9 +64,7 @@ impl Scene {
     }
 
     /// Lives in memory from now on.
-    pub(super) fn leave_storage(&mut self) {
-        // Some of it may have been written since.
-        let _ = self.mirror.storage_mut().clear();
+    pub(super) fn move_to_memory(&mut self) {
         self.mirror = Mirror::new(Storage::memory());
         // Memory takes everything.
         let _ = self.branches.drive_live(|tip| self.mirror.copy_all(tip));

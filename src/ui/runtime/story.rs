@@ -208,7 +208,10 @@ impl Inner {
         };
         let steps = reader.playback().steps.len();
         if self.stories.progress.note(lesson, reader.place(), steps, reader.is_done()) {
-            browser::keep(PROGRESS, &self.stories.progress.to_text());
+            // Another tab may have saved progress since this one read it.
+            let mut saved = kept_progress();
+            saved.note(lesson, reader.place(), steps, reader.is_done());
+            browser::keep(PROGRESS, &saved.to_text());
         }
     }
 }

@@ -104,7 +104,7 @@ fn overview(
                     <input class="field" aria-label="Seed" inputmode="numeric" autocomplete="off" value={text}
                         aria-invalid={seed.is_err().to_string()} aria-describedby="seed-says" {oninput} />
                     <span id="seed-says" role={seed.is_err().then_some("alert")}>
-                        { seed.err().unwrap_or_else(|| "The same seed gives the same run.".to_owned()) }
+                        { seed.err().unwrap_or_else(|| "The seed sets the timers. Each bank gets its own keys.".to_owned()) }
                     </span>
                 </div>
             </form>

@@ -67,6 +67,9 @@ pub async fn photograph(drawing: String) -> Result<Blob, JsValue> {
 
 /// Copies a photograph of a drawing.
 pub async fn copy(drawing: String) -> Result<(), JsValue> {
+    if !crate::ui::browser::navigator_has("clipboard") {
+        return Err("there is no clipboard".into());
+    }
     let blob = photograph(drawing).await?;
     let forms = Object::new();
     Reflect::set(&forms, &"image/png".into(), &blob)?;

@@ -38,6 +38,12 @@ pub enum Banner {
     NoLesson { lesson: Option<&'static Entry> },
     /// A link or a file could not be opened.
     NotOpened { why: String },
+    /// Another tab has taken the bank over from this one.
+    Superseded,
+    /// IndexedDB is blocked or has failed.
+    NoJournal,
+    /// A newer Raftbank wrote the saved bank.
+    NewerFormat,
 }
 
 /// The first thing that cannot wait.
@@ -84,6 +90,8 @@ impl Banner {
             self,
             Self::Blocked
                 | Self::Elsewhere
+                | Self::NoJournal
+                | Self::NewerFormat
                 | Self::NoRoom
                 | Self::Emptied
                 | Self::NotRestored { .. }
@@ -106,9 +114,11 @@ impl Banner {
                 let go_on = Way::new("Go on", WayLook::Button, dismiss);
                 vec![go_on, Way::new(other.0, WayLook::Main, other.1)]
             }
+            Self::Superseded => vec![Way::new("Continue here", WayLook::Main, Command::Reload)],
             _ => vec![Way::new("Go on", WayLook::Main, dismiss)],
         };
         Some(Voice {
+            comes_first: *self == Self::Superseded,
             who: who.to_owned(),
             tone: Tone::Name,
             says: says.to_owned(),
@@ -133,6 +143,22 @@ impl Banner {
                 "Open twice",
                 "Your bank is open in another tab. This is a copy, and it won’t be saved.",
                 "To go on here, close the other tab and reload.".into(),
+            ),
+            Self::Superseded => (
+                "Open twice",
+                "Your bank is now open in another tab, so this tab has stopped.",
+                "Your payments are saved. Continue here, and the other tab stops instead.".into(),
+            ),
+            Self::NoJournal => (
+                KEPT,
+                "Your bank is saved, but a browser crash can lose the last few minutes.",
+                "This browser blocks IndexedDB, or has no room in it. Reloading or closing the tab \
+                 loses nothing.".into(),
+            ),
+            Self::NewerFormat => (
+                KEPT,
+                "A newer Raftbank saved your bank. Nothing was changed.",
+                "Reload to get the newer version. Until then you see another bank, which is not saved.".into(),
             ),
             Self::NoRoom => (
                 KEPT,

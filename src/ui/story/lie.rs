@@ -52,7 +52,7 @@ pub fn voice(simulation: &Simulation, proved: EventId, found: &Conviction) -> Vo
     }
 }
 
-pub fn says(lie: &Lie) -> String {
+fn says(lie: &Lie) -> String {
     let liar = lie.liar;
     match &lie.texts {
         [Text::Block(one), Text::Block(other)] if one.height == other.height => {

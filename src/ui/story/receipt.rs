@@ -145,10 +145,13 @@ impl Comparison {
         match self {
             Self::Agrees => "This bank agrees.".to_owned(),
             Self::Contradicted { by, conviction } => {
-                let lie = conviction.as_ref().map_or(String::new(), |found| {
-                    format!(" If it comes from this very run, {}", lie::says(&found.lie))
-                });
-                format!("The chain of {} contradicts it.{lie} {}", list(by), Report::SHARED_KEYS)
+                let liar =
+                    conviction.as_ref().map_or("a server".to_owned(), |it| it.lie.liar.to_string());
+                format!(
+                    "The chain of {} contradicts it. Either it is from another run, or {liar} lied. \
+                     Two runs of one seed look the same.",
+                    list(by)
+                )
             }
             Self::NoProof(why) => sentence(&why.to_string()),
             Self::OtherBank => {

@@ -2,7 +2,8 @@
 //!
 //! All tabs of a site share one localStorage, and two banks that write to it would destroy each
 //! other. So one tab at a time claims the bank, with the browser's lock of that name: `index.html`
-//! asks for it while the engine is still on its way. Another tab shows a copy, in memory.
+//! asks for it while the engine is still on its way. Another tab shows a copy, in memory. Where
+//! there is no lock, the newest tab takes the bank over: see `fence`.
 
 use crate::ui::browser;
 use js_sys::{Promise, Reflect};

@@ -3,6 +3,7 @@
 //! Nothing waits for it. What changed gathers for a moment, after the frame that changed it, and goes
 //! out as one batch; while that is under way the next one gathers.
 
+use super::fence::is_writer;
 use crate::disk::journal::{Batch, Gathering, Journal, Mark, Next, Standing, missing, recover};
 use crate::disk::layout::Key;
 use crate::disk::{LocalStorageDisk, Write};
@@ -40,9 +41,11 @@ extern "C" {
 
 thread_local! {
     static WRITER: RefCell<Option<Writer>> = const { RefCell::new(None) };
-    /// Who hears that somebody has deleted the bank.
-    static LISTENER: RefCell<Option<Box<dyn Fn()>>> = const { RefCell::new(None) };
+    static LISTENER: RefCell<Option<Listener>> = const { RefCell::new(None) };
 }
+
+/// Hears that somebody has deleted the bank, or that the journal has failed.
+type Listener = Box<dyn Fn(Banner)>;
 
 struct Writer {
     gathering: Gathering,
@@ -66,7 +69,7 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
         }
         Err(_) => {
             give_up();
-            return Ok(None);
+            return Ok(Some(Banner::NoJournal));
         }
     };
     let mark: Option<Mark> = browser::kept(MARK).and_then(|text| text.parse().ok());
@@ -83,17 +86,13 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
     let newest = mark.map_or(newest, |mark| newest.max(mark.batch));
     let (gathering, has_bank) = (Gathering::after(newest), is_there());
     WRITER.set(Some(Writer { gathering, since, is_busy: false, has_bank }));
-    let hide = Closure::<dyn Fn()>::new(write_at_once);
-    let _ = browser::window()
-        .add_event_listener_with_callback("pagehide", hide.as_ref().unchecked_ref());
-    // It is there for as long as the page.
-    hide.forget();
+    browser::listen_forever("pagehide", write_at_once);
     spawn_local(watch());
     Ok(said)
 }
 
-/// Hears from now on if somebody deletes the bank.
-pub fn listen(listener: impl Fn() + 'static) {
+/// Hears from now on if somebody deletes the bank, or if the journal fails.
+pub fn listen(listener: impl Fn(Banner) + 'static) {
     LISTENER.set(Some(Box::new(listener)));
 }
 
@@ -205,14 +204,21 @@ fn notice_deletion() -> bool {
         is_deleted
     });
     if deleted == Some(true) {
-        LISTENER.with_borrow(|listener| listener.iter().for_each(|listener| listener()));
+        notify(Banner::Emptied);
     }
     deleted == Some(true)
 }
 
 fn give_up() {
     WRITER.set(None);
-    browser::forget(MARK);
+    if is_writer() {
+        browser::forget(MARK);
+        notify(Banner::NoJournal);
+    }
+}
+
+fn notify(banner: Banner) {
+    LISTENER.with_borrow(|listener| listener.as_ref().map(|listener| listener(banner)));
 }
 
 /// Puts into `localStorage` what the journal has beyond a batch.
@@ -223,6 +229,9 @@ async fn catch_up(after: u64) -> Result<Option<Banner>, Banner> {
         Ok(batches) => batches,
         Err(error) => return Ok(Some(Banner::Older { why: in_words(&error) })),
     };
+    if !is_writer() {
+        return Ok(None);
+    }
     recover(batches, &mut disk)
         .map(|()| None)
         .map_err(|error| Banner::NotRestored { why: error.to_string() })
@@ -259,8 +268,9 @@ fn batch(record: &Array) -> Batch {
     Batch { whole: record.get(0).is_truthy(), writes: pairs.collect() }
 }
 
+/// Every write to the journal and to its mark goes through here, so a superseded tab makes none.
 fn with<T>(what: impl FnOnce(&mut Writer) -> T) -> Option<T> {
-    WRITER.with_borrow_mut(|writer| writer.as_mut().map(what))
+    WRITER.with_borrow_mut(|writer| writer.as_mut().filter(|_| is_writer()).map(what))
 }
 
 fn is_there() -> bool {

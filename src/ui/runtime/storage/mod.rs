@@ -1,23 +1,25 @@
 //! What outlives the page: the browser's `localStorage`, or memory where it gives none.
 //!
 //! [`prepare`] is done before the page is drawn: it finds out whether another tab keeps the bank
-//! (`claim`), and puts back what a browser that ended suddenly had not written (`journal`). From then
-//! on whoever writes to a [`Storage`] need not know of either.
+//! (`claim`), shuts out earlier writers (`fence`), and puts back what a browser that ended suddenly had
+//! not written (`journal`). From then on whoever writes to a [`Storage`] need not know of these.
 
 mod claim;
+mod fence;
 mod journal;
 
 pub use claim::is_elsewhere;
+pub use fence::{is_superseded, is_writer};
 pub use journal::listen;
 
 use crate::disk::layout::{Key, PREFIX};
-use crate::disk::{Disk, DiskError, LocalStorageDisk, MemoryDisk, record};
+use crate::disk::{Disk, DiskError, LocalStorageDisk, MemoryDisk, format, record};
 use crate::sim::{Cluster, Disks, LostSession};
 use crate::ui::address::Display;
 use crate::ui::browser;
 use crate::ui::story::banner::Banner;
 use std::cell::RefCell;
-use std::sync::Arc;
+use std::sync::{Arc, Once};
 
 /// The room that a new bank needs to begin with, in UTF-16 units.
 const ROOM: usize = 1 << 18;
@@ -31,9 +33,20 @@ thread_local! {
 /// nothing.
 pub async fn prepare() {
     claim::settle().await;
-    if !is_elsewhere() && Display::of(&browser::address()) != Display::Embed {
+    if !is_elsewhere() && !is_newer() && Display::of(&browser::address()) != Display::Embed {
+        fence::acquire().await;
         PREPARED.set(journal::open().await);
     }
+    // The journal may just have brought the version back.
+    if is_newer() {
+        browser::make_storage_read_only();
+        PREPARED.set(Err(Banner::NewerFormat));
+    }
+}
+
+/// Whether a newer Raftbank has written what is stored.
+fn is_newer() -> bool {
+    format::is_newer(browser::kept(format::KEY).as_deref())
 }
 
 /// What came of [`prepare`], once.
@@ -56,6 +69,11 @@ impl Storage {
         }
     }
 
+    /// The same for a bank that is to be written. A tab that may not write gets memory.
+    pub fn open_for_writing() -> (Self, Option<DiskError>) {
+        if is_writer() && !is_newer() { Self::open() } else { (Self::memory(), None) }
+    }
+
     pub fn memory() -> Self {
         Self { disk: Box::new(MemoryDisk::new()), is_kept: false }
     }
@@ -66,14 +84,33 @@ impl Storage {
         Ok(Self { disk, is_kept: false })
     }
 
-    fn note(&self, key: &str, value: &str) {
+    /// Fails if this tab must not change the browser's storage.
+    fn check_writer(&self) -> Result<(), DiskError> {
+        match self.is_kept && !is_writer() {
+            true => Err(DiskError::Blocked { why: "another tab has the bank".to_owned() }),
+            false => Ok(()),
+        }
+    }
+
+    fn begin_write(&self, key: &str, value: &str) -> Result<(), DiskError> {
+        self.check_writer()?;
         if self.is_kept {
             journal::note(key, key.len() + value.len());
+        }
+        Ok(())
+    }
+
+    /// Asks the browser, once, not to evict the bank when it runs short of space.
+    pub fn request_persistence(&self) {
+        static REQUESTED: Once = Once::new();
+        if self.is_kept {
+            REQUESTED.call_once(browser::request_persistence);
         }
     }
 
     /// Removes everything of ours.
     pub fn clear(&mut self) -> Result<(), DiskError> {
+        self.check_writer()?;
         if self.is_kept {
             journal::begin_anew();
         }
@@ -82,6 +119,7 @@ impl Storage {
 
     /// Fails if a new bank would not have the room to begin.
     pub fn has_room(&mut self) -> Result<(), DiskError> {
+        self.check_writer()?;
         let probe = format!("{PREFIX}room");
         self.disk.write(&probe, &"x".repeat(ROOM))?;
         self.disk.remove(&probe)
@@ -100,7 +138,8 @@ impl Storage {
 
     /// Keeps the settings of the cluster, to begin again with them after a reload.
     pub fn keep_cluster(&mut self, cluster: &Cluster) -> Result<(), DiskError> {
-        self.write(&Key::Cluster.to_string(), &record::write(cluster))
+        self.write(&Key::Cluster.to_string(), &record::write(cluster))?;
+        self.write(format::KEY, &format::VERSION.to_string())
     }
 }
 
@@ -114,12 +153,12 @@ impl Disk for Storage {
     }
 
     fn write(&mut self, key: &str, value: &str) -> Result<(), DiskError> {
-        self.note(key, value);
+        self.begin_write(key, value)?;
         self.disk.write(key, value)
     }
 
     fn remove(&mut self, key: &str) -> Result<(), DiskError> {
-        self.note(key, "");
+        self.begin_write(key, "")?;
         self.disk.remove(key)
     }
 }
