@@ -64,6 +64,15 @@ pub fn provide_firefox(workshop: &Workshop) -> Result<(), String> {
     })
 }
 
+/// Finds WebKitGTK's driver and Xvfb, or installs them where Debian's apt-get can.
+pub fn provide_webkit(workshop: &Workshop) -> Result<(), String> {
+    if ["WebKitWebDriver", "Xvfb"].iter().all(|program| find_on_path(program).is_some()) {
+        return Ok(());
+    }
+    install_packages(workshop, &["webkit2gtk-driver", "xvfb"])
+        .map_err(|reason| format!("{reason}. Have WebKitWebDriver and Xvfb on PATH"))
+}
+
 fn find() -> Result<Option<Browser>, String> {
     let chrome = match named("CHROME")? {
         Some(chrome) => Some(chrome),

@@ -70,6 +70,14 @@ pub const STEPS: &[Step] = &[
         needs: &[Need::Browser, Need::Axe, Need::Firefox],
         run: |workshop, tally| e2e(workshop, &workshop.dist(), &["--firefox"], tally),
     },
+    // WebKitGTK exists for Linux alone.
+    #[cfg(target_os = "linux")]
+    Step {
+        name: "webkit",
+        about: "and in WebKit",
+        needs: &[Need::Browser, Need::Axe, Need::WebKit],
+        run: |workshop, tally| e2e(workshop, &workshop.dist(), &["--webkit"], tally),
+    },
     Step {
         name: "trunk",
         about: "trunk builds a page that opens, too",

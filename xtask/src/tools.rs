@@ -31,6 +31,9 @@ pub enum Need {
     Browser,
     /// Firefox, and geckodriver.
     Firefox,
+    /// WebKitGTK, its driver, and a virtual display for it.
+    #[cfg_attr(not(target_os = "linux"), expect(dead_code))]
+    WebKit,
     /// The judge of accessibility.
     Axe,
 }
@@ -50,6 +53,7 @@ pub fn provide(workshop: &mut Workshop, need: Need) -> Result<(), String> {
             crate::browser::provide_firefox(workshop)?;
             provide_tool(workshop, &geckodriver())
         }
+        Need::WebKit => crate::browser::provide_webkit(workshop),
         Need::Axe => crate::axe::provide(workshop),
     }
 }

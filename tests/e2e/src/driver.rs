@@ -2,20 +2,24 @@
 
 use std::env;
 use std::io::{BufRead, BufReader};
+use std::net::{TcpListener, TcpStream};
 use std::process::{Child, Command, Stdio};
 use std::thread;
+use std::time::Duration;
 
 /// A browser that the tests know how to drive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Browser {
     Chromium,
     Firefox,
+    WebKit,
 }
 
 /// A running driver.
 pub struct Driver {
     browser: Browser,
-    child: Child,
+    /// The driver, and the display that it needs.
+    children: Vec<Child>,
     address: String,
 }
 
@@ -25,15 +29,19 @@ impl Browser {
         match self {
             Self::Chromium => ("chromedriver", "CHROMEDRIVER"),
             Self::Firefox => ("geckodriver", "GECKODRIVER"),
+            Self::WebKit => ("WebKitWebDriver", "WEBKITDRIVER"),
         }
     }
 }
 
 impl Driver {
-    /// Starts the driver that CHROMEDRIVER or GECKODRIVER names, or the one on PATH, on a free port.
+    /// Starts the driver that its variable names, or the one on PATH, on a free port.
     pub fn start(browser: Browser) -> Self {
         let (usual, variable) = browser.driver();
         let program = env::var(variable).unwrap_or_else(|_| usual.to_owned());
+        if browser == Browser::WebKit {
+            return Self::start_webkit(&program);
+        }
         let spawned = Command::new(&program)
             .arg("--port=0")
             .stdin(Stdio::null())
@@ -51,7 +59,50 @@ impl Driver {
         };
         // A full pipe would stop the driver.
         thread::spawn(move || lines.map_while(Result::ok).for_each(drop));
-        Self { browser, child, address: format!("http://127.0.0.1:{port}") }
+        Self { browser, children: vec![child], address: format!("http://127.0.0.1:{port}") }
+    }
+
+    /// WebKitGTK has no headless mode, and its driver does not announce a port.
+    fn start_webkit(program: &str) -> Self {
+        let mut xvfb = Command::new("Xvfb");
+        xvfb.args([
+            "-displayfd",
+            "1",
+            "-screen",
+            "0",
+            "1920x1200x24",
+            "-nolisten",
+            "tcp",
+            "-noreset",
+        ]);
+        let mut xvfb =
+            xvfb.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("Xvfb starts");
+        let display = BufReader::new(xvfb.stdout.take().expect("it is piped")).lines().next();
+        let socket = TcpListener::bind("127.0.0.1:0").and_then(|free| free.local_addr());
+        let socket = socket.expect("some port is free");
+        let mut driver = Self {
+            browser: Browser::WebKit,
+            children: vec![xvfb],
+            address: format!("http://{socket}"),
+        };
+        let display = display.and_then(Result::ok).expect("Xvfb names its display");
+        let spawned = Command::new(program)
+            .arg(format!("--port={}", socket.port()))
+            .env("DISPLAY", format!(":{display}"))
+            // Without a graphics card, compositing takes a whole core.
+            .env("WEBKIT_DISABLE_COMPOSITING_MODE", "1")
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn();
+        driver
+            .children
+            .push(spawned.unwrap_or_else(|error| panic!("could not start '{program}': {error}")));
+        let listens = (0..200).any(|_| {
+            thread::sleep(Duration::from_millis(100));
+            TcpStream::connect(socket).is_ok()
+        });
+        assert!(listens, "'{program}' does not listen on {socket}");
+        driver
     }
 
     /// What it drives.
@@ -68,8 +119,10 @@ impl Driver {
 impl Drop for Driver {
     fn drop(&mut self) {
         // One that has ended by itself needs no ending.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        for child in self.children.iter_mut().rev() {
+            let _ = child.kill();
+            let _ = child.wait();
+        }
     }
 }
 

@@ -19,9 +19,9 @@ impl Page {
         Download { name, text }
     }
 
-    /// Drops a file with this text on the page.
-    pub async fn drop_file(&self, text: &str) {
-        self.run(DROP, vec![text.into()]).await;
+    /// Drops a file with this content on the page.
+    pub async fn drop_file(&self, content: impl AsRef<[u8]>) {
+        self.run(DROP, vec![content.as_ref().into()]).await;
     }
 }
 
@@ -40,5 +40,5 @@ const CATCH: &str = "
 
 const DROP: &str = "
     const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([arguments[0]], 'dropped.json'));
+    dataTransfer.items.add(new File([new Uint8Array(arguments[0])], 'dropped.json'));
     document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));";

@@ -87,7 +87,7 @@ impl<'a> Locator<'a> {
     /// Clicks it.
     pub async fn click(&self) {
         self.act(async |element| match element.click().await {
-            // Firefox's driver wants to scroll to parts of a picture first, and cannot.
+            // The drivers of Firefox and WebKit cannot scroll to parts of a picture, or locate them.
             Err(error) if error.is_element_not_interactable() => self.press_middle(element).await,
             clicked => clicked,
         })
@@ -96,12 +96,11 @@ impl<'a> Locator<'a> {
 
     /// Presses the middle of an element with the mouse.
     async fn press_middle(&self, element: &Element) -> Result<(), CmdError> {
-        let to = PointerAction::MoveToElement {
-            element: element.clone(),
-            duration: None,
-            x: 0.0,
-            y: 0.0,
-        };
+        let middle = "const { x, y, width, height } = arguments[0].getBoundingClientRect();
+                      return [x + width / 2, y + height / 2].map(Math.round)";
+        let middle = self.page.client().execute(middle, vec![json!(element)]).await?;
+        let (x, y) = serde_json::from_value(middle)?;
+        let to = PointerAction::MoveTo { duration: None, x, y };
         let (down, up) = (
             PointerAction::Down { button: MOUSE_BUTTON_LEFT },
             PointerAction::Up { button: MOUSE_BUTTON_LEFT },

@@ -1,8 +1,8 @@
 //! End-to-end tests: the built page in a real browser, used as a person would use it.
 //!
-//! `cargo run --package e2e -- DIST [--firefox] [FILTER]` serves the built page in DIST on a free port, and
+//! `cargo run --package e2e -- DIST [--firefox | --webkit] [FILTER]` serves the built page in DIST on a free port, and
 //! runs the tests whose names contain FILTER, one after the other, each in a browser with a fresh
-//! profile: Chromium, or Firefox with the few tests that every browser must pass. Things are found by role and accessible name, as assistive technology finds them, so
+//! profile: Chromium, or Firefox or WebKit with the few tests that every browser must pass. Things are found by role and accessible name, as assistive technology finds them, so
 //! that a test reads like what a person would be told to do:
 //!
 //! ```text
@@ -45,7 +45,8 @@ fn main() -> ExitCode {
     // Where a test failed and why; the frames below it are the runtime's.
     std::panic::set_hook(Box::new(|panic| eprintln!("{panic}")));
     let mut args = args.peekable();
-    let browser = match args.next_if(|arg| arg == "--firefox") {
+    let browser = match args.next_if(|arg| arg == "--firefox" || arg == "--webkit").as_deref() {
+        Some("--webkit") => Browser::WebKit,
         Some(_) => Browser::Firefox,
         None => Browser::Chromium,
     };
@@ -57,7 +58,9 @@ fn main() -> ExitCode {
 
     let (mut passed, mut failed) = (0, 0);
     let is_for = |test: &&Test| {
-        browser == Browser::Chromium || tests::FOR_EVERY_BROWSER.contains(&test.name)
+        browser == Browser::Chromium
+            || tests::FOR_EVERY_BROWSER.contains(&test.name)
+            || (browser == Browser::Firefox && tests::OVER_PLAIN_HTTP.contains(&test.name))
     };
     let tests = tests::TESTS.iter().filter(is_for).filter(|test| test.name.contains(&filter));
     for test in tests {

@@ -26,6 +26,10 @@ const WINDOW: (u32, u32) = (1280, 900);
 /// How much of a failed page's text to print, in characters.
 const REPORTED_TEXT_MAX: usize = 6000;
 
+/// A name that Chromium and Firefox are told to resolve to loopback. Unlike `localhost`, it is no
+/// secure context.
+const PLAIN_HOST: &str = "classroom.test";
+
 /// A browser of its own with the page in it.
 pub struct Page {
     client: Client,
@@ -39,6 +43,7 @@ impl Page {
         let capabilities = match driver.browser() {
             Browser::Chromium => capabilities(),
             Browser::Firefox => capabilities_of_firefox(),
+            Browser::WebKit => Capabilities::new(),
         };
         Self::open_with(driver.address(), address, capabilities).await
     }
@@ -67,6 +72,11 @@ impl Page {
     /// The address that the page was opened at.
     pub fn address(&self) -> &str {
         &self.address
+    }
+
+    /// The same page as a classroom's network would serve it: without locks or a clipboard.
+    pub fn plain_http_address(&self) -> String {
+        self.address.replace("127.0.0.1", PLAIN_HOST)
     }
 
     /// Goes to an address, and waits until it has loaded.
@@ -172,7 +182,9 @@ impl Page {
         let entries = self.client.issue_cmd(ConsoleLog).await.unwrap_or_default();
         let entries = entries.as_array().cloned().unwrap_or_default();
         let errors = entries.iter().filter(|entry| entry["level"] == "SEVERE");
-        errors.map(|entry| entry["message"].as_str().unwrap_or_default().to_owned()).collect()
+        let errors = errors.map(|entry| entry["message"].as_str().unwrap_or_default().to_owned());
+        // The browser asks for this by itself when a test visits a document that is not the page.
+        errors.filter(|error| !error.contains("/favicon.ico ")).collect()
     }
 
     /// Prints what the page shows, and keeps a picture of it. Nothing in here may panic: the
@@ -250,6 +262,10 @@ fn capabilities() -> Capabilities {
     let mut capabilities: Capabilities =
         serde_json::from_str(shared).expect("webdriver.json is an object");
     capabilities.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
+    let arguments = capabilities["goog:chromeOptions"]["args"].as_array_mut();
+    arguments
+        .expect("webdriver.json has arguments")
+        .push(format!("--host-resolver-rules=MAP {PLAIN_HOST} 127.0.0.1").into());
     if let Ok(chrome) = env::var("CHROME") {
         capabilities["goog:chromeOptions"]["binary"] = chrome.into();
     }
@@ -257,7 +273,8 @@ fn capabilities() -> Capabilities {
 }
 
 fn capabilities_of_firefox() -> Capabilities {
-    let mut options = json!({ "args": ["-headless"] });
+    let prefs = json!({ "network.dns.localDomains": PLAIN_HOST });
+    let mut options = json!({ "args": ["-headless"], "prefs": prefs });
     if let Ok(firefox) = env::var("FIREFOX") {
         options["binary"] = firefox.into();
     }

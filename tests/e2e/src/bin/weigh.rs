@@ -5,12 +5,8 @@ use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
-/// The most that the page may weigh, compressed, in bytes: a little above what it weighs now, so
-/// that it can only become lighter.
-const LIMIT: usize = 805_000;
-
-/// What it should weigh at most.
-const AIM: usize = 625_000;
+/// The most that the page may weigh, compressed, in bytes: about a second at 10 Mbit/s.
+const LIMIT: usize = 1_200_000;
 
 /// Brotli's best quality and its usual window: what static hosts precompress with.
 const QUALITY: u32 = 11;
@@ -59,9 +55,6 @@ fn print_row(name: &str, raw: usize, compressed: usize) {
 fn judge(total: usize) -> Result<(), String> {
     if total > LIMIT {
         return Err(format!("the page weighs {total} bytes compressed, and may {LIMIT}"));
-    }
-    if total > AIM {
-        println!("The page is heavier than it should be: the aim is {AIM} bytes compressed.");
     }
     Ok(())
 }

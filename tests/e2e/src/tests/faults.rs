@@ -125,12 +125,7 @@ pub async fn load_and_chaos_are_part_of_the_run(page: &Page) {
 pub async fn a_liar_is_convicted(page: &Page) {
     page.at_full_speed().await;
     let (story, inspector) = (page.region("Story"), page.region("Inspector"));
-    page.leader().await;
-    page.pay("Alice", "Bob", 4).await;
-    page.card("Alice").await;
-    page.button("Payments").click().await;
-    inspector.named("Pay Bob 4").click().await;
-    let receipt = page.download(&inspector.button("Save Alice’s receipt")).await.text;
+    let receipt = pay_for_receipt(page).await;
     page.drop_file(&receipt).await;
     story.shows("Alice paid Bob 4").await;
     story.shows("This bank agrees").await;
@@ -159,4 +154,32 @@ pub async fn a_liar_is_convicted(page: &Page) {
         servers.iter().any(|it| it["role"] == "leader" && it["id"] != liar.as_str())
     };
     page.wait_until("another server leads", is_led).await;
+}
+
+async fn pay_for_receipt(page: &Page) -> String {
+    let inspector = page.region("Inspector");
+    page.leader().await;
+    page.pay("Alice", "Bob", 4).await;
+    page.card("Alice").await;
+    page.button("Payments").click().await;
+    inspector.named("Pay Bob 4").click().await;
+    page.download(&inspector.button("Save Alice’s receipt")).await.text
+}
+
+/// Two first visits have one seed, and neither takes the other's receipt for its own.
+pub async fn each_new_bank_has_its_own_keys(page: &Page) {
+    page.at_full_speed().await;
+    let receipt = pay_for_receipt(page).await;
+    page.reload().await;
+    page.at_full_speed().await;
+    page.drop_file(&receipt).await;
+    page.region("Story").shows("This bank agrees").await;
+
+    // Another origin has another storage.
+    page.go(&page.plain_http_address()).await;
+    page.at_full_speed().await;
+    page.pay("Alice", "Carol", 9).await;
+    assert_eq!(page.state().await["seed"], 42);
+    page.drop_file(&receipt).await;
+    page.region("Story").shows("It is from another bank").await;
 }

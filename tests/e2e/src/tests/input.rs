@@ -132,7 +132,10 @@ pub async fn fast_typing_loses_no_key(page: &Page) {
           document.activeElement.dispatchEvent(press);
         }
         return raftbank.state().servers.filter((it) => !it.up).map((it) => it.id)";
-    assert_eq!(page.run(burst, vec![]).await, json!(["S3"]));
+    // WebKit runs microtasks between the events of a driver's script, but not of the page's own.
+    let burst =
+        format!("return new Promise((done) => setTimeout(() => done((() => {{ {burst} }})())))");
+    assert_eq!(page.run(&burst, vec![]).await, json!(["S3"]));
     page.region("Story").shows("Use the keys").await;
 
     // The palette keeps the focus while it is open, and then gives it back.

@@ -206,3 +206,24 @@ pub async fn the_theme_is_kept(page: &Page) {
     assert_eq!(ground().await, dark);
     page.forget_before_each_load(began).await;
 }
+
+/// Under another name, `light-dark()` is as unknown to this browser as it is to an older one.
+pub async fn colours_do_without_light_dark(page: &Page) {
+    page.stop_the_clock().await;
+    let colours = "return ['light', 'dark'].map((theme) => {
+        document.documentElement.dataset.theme = theme;
+        document.getAnimations().forEach((it) => it.cancel());
+        return [...document.querySelectorAll('#picture *')].map((it) => getComputedStyle(it).fill);
+      })";
+    let usual = page.run(colours, vec![]).await;
+    assert_ne!(usual[0], usual[1]);
+    let forget =
+        "document.adoptedStyleSheets = [...document.querySelectorAll('style')].map((style) => {
+        const sheet = new CSSStyleSheet();
+        sheet.replaceSync(style.textContent.replaceAll('light-dark(', 'unknown('));
+        style.remove();
+        return sheet;
+      })";
+    page.run(forget, vec![]).await;
+    assert_eq!(page.run(colours, vec![]).await, usual);
+}

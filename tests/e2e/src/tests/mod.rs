@@ -11,9 +11,11 @@ mod learn;
 mod own_raft;
 mod random;
 mod recovery;
+mod released;
 mod share;
 mod storage;
 mod workspace;
+mod writers;
 
 use e2e::Page;
 use std::pin::Pin;
@@ -35,12 +37,17 @@ macro_rules! tests {
 pub const FOR_EVERY_BROWSER: &[&str] = &[
     "money_moves_from_the_picture",
     "the_bank_survives_a_reload",
+    "a_cached_page_loses_no_payment",
     "a_lesson_is_read",
     "the_keyboard_is_enough",
     "fast_typing_loses_no_key",
     "the_past_can_be_branched",
     "a_link_cut_one_way_is_seen",
 ];
+
+/// These run in Firefox too. WebKit cannot be told to resolve a name to loopback.
+pub const OVER_PLAIN_HTTP: &[&str] =
+    &["two_tabs_without_locks_lose_no_payment", "a_link_is_copied_over_plain_http"];
 
 /// All tests.
 pub const TESTS: &[Test] = tests![
@@ -92,6 +99,17 @@ pub const TESTS: &[Test] = tests![
     storage::what_is_deleted_is_missed,
     storage::a_storage_that_fails_is_told_of,
     storage::one_tab_keeps_the_bank,
+    storage::a_missing_journal_is_reported,
+    storage::persistence_is_requested_with_the_first_payment,
+    writers::a_cached_page_loses_no_payment,
+    writers::two_tabs_without_locks_lose_no_payment,
+    writers::a_superseded_tab_writes_nothing,
+    released::released_runs_open_through_every_entrance,
+    released::files_open_as_people_save_them,
+    released::a_newer_bank_is_left_untouched,
+    faults::each_new_bank_has_its_own_keys,
+    share::a_link_is_copied_over_plain_http,
+    layout::colours_do_without_light_dark,
     hosting::the_page_opens_without_a_network,
     hosting::a_half_published_version_is_not_shown,
     hosting::a_foreign_script_does_not_run,

@@ -180,3 +180,15 @@ pub async fn the_picture_is_saved(page: &Page) {
     let image = page.download(&page.button("Save as PNG")).await;
     assert!(image.text.starts_with("\u{fffd}PNG"), "{} is no PNG", image.name);
 }
+
+pub async fn a_link_is_copied_over_plain_http(page: &Page) {
+    page.go(&page.plain_http_address()).await;
+    page.button("Share").click().await;
+    page.text_field("Link").appears().await;
+    let link = page.text_field("Link").value().await;
+    page.run("addEventListener('copy', (event) => (window.copied = event.target.value))", vec![])
+        .await;
+    page.named("Copy").click().await;
+    page.button("Copied").appears().await;
+    assert_eq!(page.run("return window.copied", vec![]).await, link);
+}

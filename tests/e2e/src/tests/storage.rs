@@ -212,3 +212,29 @@ pub async fn one_tab_keeps_the_bank(page: &Page) {
     let told = story.texts().await.concat();
     assert!(!told.contains("another tab"), "nobody else has the bank: {told}");
 }
+
+pub async fn a_missing_journal_is_reported(page: &Page) {
+    page.before_each_load(
+        "indexedDB.open = () => { throw new DOMException('denied', 'SecurityError'); }",
+    )
+    .await;
+    page.reload().await;
+    page.region("Story").shows("blocks IndexedDB").await;
+    page.at_full_speed().await;
+    page.pay("Alice", "Bob", 10).await;
+    page.reload().await;
+    page.at_full_speed().await;
+    super::released::alice_has(page, 90).await;
+}
+
+pub async fn persistence_is_requested_with_the_first_payment(page: &Page) {
+    page.before_each_load("window.asked = 0; navigator.storage.persist = async () => ++asked")
+        .await;
+    page.reload().await;
+    page.at_full_speed().await;
+    page.leader().await;
+    for asked in [0, 1, 1] {
+        assert_eq!(page.run("return asked", vec![]).await, asked);
+        page.pay("Alice", "Bob", 1).await;
+    }
+}

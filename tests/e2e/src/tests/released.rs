@@ -1,0 +1,108 @@
+//! What other versions wrote, on today's page.
+
+use e2e::Page;
+use serde_json::Value;
+
+pub const RELEASES: [&str; 2] = ["bef1916", "fa2ac1b"];
+
+fn read(path: &str) -> String {
+    let path = format!("{}/../released/{path}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+/// Goes to a document of the same origin in which no bank runs.
+pub async fn leave(page: &Page, address: &str) {
+    page.go(&format!("{address}icon.svg")).await;
+}
+
+/// Replaces what is stored by a release's bank, in which Alice has 82 and Bob 89.
+pub async fn install_bank(page: &Page, address: &str, release: &str) {
+    leave(page, address).await;
+    // Without its mark, the bank is not compared with the journal of the bank before it.
+    let install = "localStorage.clear();
+        for (const pair of Object.entries(JSON.parse(arguments[0]))) localStorage.setItem(...pair);
+        localStorage.removeItem('raftbank-journal')";
+    page.run(install, vec![read(&format!("{release}/localStorage.json")).into()]).await;
+}
+
+pub async fn alice_has(page: &Page, balance: u64) {
+    let what = format!("Alice has {balance}");
+    page.wait_until(&what, async || page.balance("Alice").await == Some(balance)).await;
+}
+
+pub async fn released_runs_open_through_every_entrance(page: &Page) {
+    page.state().await;
+    for release in RELEASES {
+        let opens = async |balance| {
+            alice_has(page, balance).await;
+            page.wait_until("only an older engine is noted", async || {
+                let says = page.region("Story").texts().await.concat();
+                says.contains("An older engine") == (release == "bef1916")
+                    && !says.contains("Careful")
+            })
+            .await;
+        };
+        page.run(
+            "return raftbank.load(arguments[0])",
+            vec![read(&format!("{release}/payments.run.json")).into()],
+        )
+        .await;
+        opens(90).await;
+        page.drop_file(read(&format!("{release}/faults.run.json"))).await;
+        opens(83).await;
+        page.go(&format!(
+            "{}{}",
+            page.address(),
+            read(&format!("{release}/from_disks.link")).trim()
+        ))
+        .await;
+        opens(82).await;
+    }
+    page.go(&format!("{}#lesson=figure_8", page.address())).await;
+    page.region("Story").shows("Figure 8").await;
+    page.drop_file(read("bef1916/figure_7.txt")).await;
+    page.region("Story").shows("Figure 7").await;
+    page.region("Story").shows("plays on an older engine").await;
+}
+
+pub async fn files_open_as_people_save_them(page: &Page) {
+    page.state().await;
+    let story = page.region("Story");
+    let run = read("fa2ac1b/payments.run.json").replace(r#""speed":20"#, r#""caption":"2*3*4""#);
+    let utf16: Vec<u8> =
+        format!("\u{feff}{run}").encode_utf16().flat_map(u16::to_be_bytes).collect();
+    page.drop_file(utf16).await;
+    story.shows("2*3*4").await;
+
+    let link = read("fa2ac1b/faults.link");
+    let (first, second) = link.trim().split_at(70);
+    page.go(&format!("{}{first}%20{second}).", page.address())).await;
+    alice_has(page, 83).await;
+
+    let receipt: Value = serde_json::from_str(&read("fa2ac1b/receipt.json")).expect("it is JSON");
+    page.drop_file(format!("\u{feff}{receipt:#}")).await;
+    story.shows("Alice paid Bob 2").await;
+    story.shows("Cannot tell").await;
+
+    let lesson = "\r\r# A claim.\rtitle “From Word”\rcluster servers=3\rrun 1s\r";
+    page.drop_file(format!("{lesson}expect {}quiet", "not ".repeat(30_000))).await;
+    story.shows("nesting limit").await;
+    page.drop_file(lesson).await;
+    story.shows("From Word").await;
+}
+
+pub async fn a_newer_bank_is_left_untouched(page: &Page) {
+    install_bank(page, page.address(), "fa2ac1b").await;
+    page.run("localStorage.setItem('raftbank/format', '99')", vec![]).await;
+    let stored = async || page.run("return { ...localStorage }", vec![]).await;
+    let before = stored().await;
+    page.go(page.address()).await;
+    page.region("Story").shows("A newer Raftbank saved your bank").await;
+    page.at_full_speed().await;
+    page.pay("Alice", "Bob", 1).await;
+    page.go(&format!("{}#lesson=tour", page.address())).await;
+    page.button("Leave").appears().await;
+    page.reload().await;
+    page.state().await;
+    assert!(stored().await == before, "the storage was changed");
+}
