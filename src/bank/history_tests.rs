@@ -60,8 +60,8 @@ fn messages_say_where_what_and_what_to_do() {
     let message = |text| parse(text).expect_err("a bad history").to_string();
     assert_eq!(
         message("\nAlice Bob 1.5"),
-        "line 2 of the history, 'Alice Bob 1.5': the amount has a fraction: \
-         money here comes in whole coins"
+        "line 2 of the history, 'Alice Bob 1.5': the amount has a fraction or a separator: \
+         write whole coins, as in 1000"
     );
     assert_eq!(
         message("Mallory Bob 1"),

@@ -64,7 +64,7 @@ fn each_signature_is_checked_in_its_turn() {
     let [waits, now, done] = [Check::Waits, Check::Now, Check::Done];
     assert_eq!(checks, [[waits, waits], [now, waits], [done, now], [done, done]]);
     expect![[r#"
-        Only S3 can sign as S3. It signs with a secret key. Its public key, z6TzK1lb…, checks what it signed. That key is in the bank’s first block, so everybody has it.
+        In this run, only S3 signs as S3. It signs with a secret key. Its public key, z6TzK1lb…, checks what it signed. That key is in the bank’s first block, so everybody has it. The keys are simulated: whoever has this run can compute them.
         The first signature is genuine. Your browser has just checked it with S3’s public key. It fits this text alone: change one letter, and it fits no more.
         The second signature is genuine. Your browser has just checked it with S3’s public key. It fits this text alone: change one letter, and it fits no more.
         So S3 has signed both, and it lied. An honest leader makes one chain in its term. Anybody can check that, without trusting anybody."#]].assert_eq(&says.join("\n").replace('\u{a0}', " "));
@@ -133,7 +133,7 @@ fn a_receipt_is_held_against_the_chains_of_this_bank() {
         &expect![[r#"
         A receipt
         Alice paid Bob 4. A majority has signed for block 3.
-        The chain of S2 contradicts it. S3 lied: it signed two different versions of block 2.
+        The chain of S2 contradicts it. Either it is from another run, or S3 lied. Two runs of one seed look the same.
         [To S2] Bob pays Alice 9; Block: 2, term 1; Hash: 00022706; Signature: Dr6tdDx6…
         [To S1] Nobody pays; Block: 2, term 1; Hash: 00094b4d; Signature: mLFa_MTt…"#]],
     );
