@@ -71,7 +71,7 @@ fn clock(word: &str) -> Option<u64> {
     let minutes: u64 = parts.next()?.parse().ok()?;
     let seconds = nanoseconds(&parts.next()?.replace(',', "."), SECOND)?;
     let is_time = hours < 24 && minutes < 60 && seconds < 61 * SECOND;
-    let minutes = u128::from(hours * 60 + minutes);
+    let minutes = u128::from(hours) * 60 + u128::from(minutes);
     is_time.then(|| microseconds(minutes * 60 * SECOND + seconds))
 }
 
@@ -103,6 +103,8 @@ mod tests {
             ("2024-06-13T00:00:01.5Z", Some(1_500_000)),
             ("99999999999999999999999", None),
             ("25:00:00", None),
+            ("18446744073709551615:59:58.100", None),
+            ("1:18446744073709551615:00", None),
             ("term=4", None),
             ("4x", None),
             ("", None),

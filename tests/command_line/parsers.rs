@@ -1,4 +1,4 @@
-//! Every parser, with mutations of a valid input and with what fuzzing has found.
+//! Every parser, with mutations of a valid input.
 
 #[path = "../../fuzz/targets.rs"]
 mod targets;
