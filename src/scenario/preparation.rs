@@ -21,6 +21,8 @@ pub struct Preparation {
     whole: Span,
     gone: Span,
     max_steps: u64,
+    /// How far the first attempt came. Progress never goes back.
+    min_progress: f64,
     /// How the first attempt ended, while the scenario is tried on the oldest engine.
     first_failure: Option<Box<(ScenarioError, Option<Player>)>>,
 }
@@ -37,6 +39,7 @@ impl Preparation {
             whole: to_come.iter().map(|(_, it)| longest(it)).fold(Span::ZERO, |sum, it| sum + it),
             gone: Span::ZERO,
             max_steps: steps,
+            min_progress: 0.0,
             first_failure: None,
             to_come,
             scenario,
@@ -54,11 +57,13 @@ impl Preparation {
                 return Err(error);
             }
             let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
-            let Some(older) = self.scenario.for_oldest_engine().filter(|_| !is_too_long) else {
+            let Some(older) = self.scenario.for_oldest_engine(&error).filter(|_| !is_too_long)
+            else {
                 return Err(error);
             };
+            let min_progress = self.progress();
             let first_failure = Some(Box::new((error, self.player.take())));
-            *self = Self { first_failure, ..Self::new(older, self.max_steps) };
+            *self = Self { first_failure, min_progress, ..Self::new(older, self.max_steps) };
             self.advance(steps)
         })
     }
@@ -98,7 +103,7 @@ impl Preparation {
     /// An estimate of how much has been played, from 0 to 1.
     pub fn progress(&self) -> f64 {
         let gone = self.gone - self.player.as_ref().map_or(Span::ZERO, Player::time_left);
-        gone.as_ms() / self.whole.as_ms().max(1.0)
+        (gone.as_ms() / self.whole.as_ms().max(1.0)).max(self.min_progress)
     }
 
     /// The earlier name of [`Self::into_playback`].

@@ -41,7 +41,7 @@ pub struct Player {
 /// A text that fails, and that may have been written for the oldest engine, is tried on that one too.
 pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
     play_once(scenario).or_else(|error| {
-        scenario.for_oldest_engine().and_then(|older| play_once(&older).ok()).ok_or(error)
+        scenario.for_oldest_engine(&error).and_then(|older| play_once(&older).ok()).ok_or(error)
     })
 }
 

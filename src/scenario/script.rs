@@ -95,20 +95,21 @@ impl Scenario {
 
     /// The same scenario on the oldest engine, if it may have been written for that one: it names no
     /// revision, and uses only the statements that existed then. A text that depends on lucky timing
-    /// plays only on its own engine.
-    pub(super) fn for_oldest_engine(&self) -> Option<Self> {
-        use Statement::{Because, Caption, Cluster, Hint, Know, Later, Spotlight, Success};
+    /// plays only on its own engine. A refused action stays an error, since the older engine refused less.
+    pub(super) fn for_oldest_engine(&self, failure: &ScenarioError) -> Option<Self> {
+        use Statement::{Act, Because, Caption, Cluster, Hint, Know, Later, Spotlight, Success};
         let mut lines = self.blocks.iter().flat_map(|block| &block.source);
         if lines.any(|line| line.trim_start().starts_with("cluster") && line.contains("revision="))
         {
             return None;
         }
         let mut older = self.clone();
-        for (_, statement) in older.blocks.iter_mut().flat_map(|block| &mut block.statements) {
+        for (line, statement) in older.blocks.iter_mut().flat_map(|block| &mut block.statements) {
             match statement {
                 Cluster(opening) => {
                     opening.config.rules = opening.config.rules.for_oldest_engine()?
                 }
+                Act(_) if *line == failure.line => return None,
                 Because(_) | Caption(_) | Hint(_) | Know(_) | Later | Spotlight(_) | Success(_) => {
                     return None;
                 }

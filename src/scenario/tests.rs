@@ -100,7 +100,7 @@ fn errors_point_to_the_place_in_a_line() {
     check(
         "cluster Mallory=3",
         expect![
-            "line 2, column 9: expected servers=, clients=, seed=, leader=, an account's opening balance such as Alice=10, balance=, history=, difficulty=, attempts=, block=, mempool=, delay=, loss=, duplication=, corruption=, election=, heartbeat=, timeout=, sync=, quota=, spares=, compact=, off= or on=, found 'Mallory='"
+            "line 2, column 9: expected servers=, clients=, seed=, leader=, an account's opening balance such as Alice=10, balance=, history=, difficulty=, attempts=, block=, mempool=, delay=, loss=, duplication=, corruption=, election=, heartbeat=, timeout=, sync=, quota=, spares=, compact=, revision=, identity=, off= or on=, found 'Mallory='"
         ],
     );
 }
@@ -111,7 +111,7 @@ fn text_that_is_no_scenario_is_refused() {
         "line 1, column 1: the first line is the claim: '# ' and what the scenario shows";
     for (text, expected) in [
         ("", no_claim),
-        ("\n# A claim.\ncluster", no_claim),
+        ("\ncluster", &no_claim.replace("line 1", "line 2")),
         ("#\ncluster", no_claim),
         ("cluster servers=3", no_claim),
         ("# A claim.\n\n", "line 2, column 1: there is no statement, such as 'cluster servers=3'"),
