@@ -17,6 +17,8 @@ pub async fn leave(page: &Page, address: &str) {
 
 /// Replaces what is stored by a release's bank, in which Alice has 82 and Bob 89.
 pub async fn install_bank(page: &Page, address: &str, release: &str) {
+    // WebKit may cache a page that is left while it starts, and the next one then waits for it.
+    page.state().await;
     leave(page, address).await;
     // Without its mark, the bank is not compared with the journal of the bank before it.
     let install = "localStorage.clear();
