@@ -16,7 +16,7 @@ const FIRST_PORT: u16 = 8080;
 const PORTS: u16 = 20;
 
 /// What the page is made of.
-const SOURCES: [&str; 5] = ["src", "www", "index.html", "Cargo.toml", "Cargo.lock"];
+const SOURCES: [&str; 6] = ["src", "crates", "www", "index.html", "Cargo.toml", "Cargo.lock"];
 
 /// How often to look whether a source has changed.
 const LOOK_INTERVAL: Duration = Duration::from_millis(500);

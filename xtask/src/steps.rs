@@ -108,8 +108,8 @@ fn clippy_wasm(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
 
 fn native(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
     let mut command = workshop.cargo();
-    command.args(["test", "--quiet", "--no-fail-fast", "--package", "raftbank"]);
-    run_counting(command.args(["--package", "xtask"]), tally)
+    command.args(["test", "--quiet", "--no-fail-fast", "--workspace"]);
+    run_counting(&mut command, tally)
 }
 
 fn docs(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {

@@ -1,9 +1,9 @@
 //! Raftbank's core at the job.
 
 use super::{Cluster, fold};
-use raftbank::base::random::stream;
-use raftbank::base::{Index, Membership, ServerId, Span, Term, Time};
-use raftbank::raft::{Config, Entry, HardState, Message, Raft, Role};
+use raftbank_raft::base::random::stream;
+use raftbank_raft::base::{Index, Membership, ServerId, Span, Term, Time};
+use raftbank_raft::{Config, Entry, HardState, Message, Raft, Role};
 use std::sync::Arc;
 
 /// An entry of some bytes.

@@ -29,6 +29,7 @@ impl Runtime {
         let code = match link {
             Link::Run(code) => code,
             Link::Lesson(name) => return course::begin_lesson(self, &name, 0),
+            _ => return complain(self, FOREIGN_FILE.to_owned()),
         };
         let runtime = self.clone();
         spawn_local(async move {
@@ -53,9 +54,7 @@ impl Inner {
                 self.screen.teller.receipt = Some(receipt::voice(self.simulation().world(), text));
             }
             Kind::Link(link) => runtime.follow(link),
-            Kind::Unknown => {
-                self.scene.lasting.push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() })
-            }
+            _ => self.scene.lasting.push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() }),
         }
     }
 }

@@ -36,7 +36,7 @@ pub fn voice(world: &World, text: &str) -> Voice {
     let (tone, label) = match comparison.verdict() {
         Verdict::Holds => (Tone::Name, ""),
         Verdict::Broken => (Tone::Alarm, ""),
-        Verdict::CannotTell => (Tone::Name, "Cannot tell."),
+        _ => (Tone::Name, "Cannot tell."),
     };
     let signed = match &comparison {
         Comparison::Contradicted { conviction: Some(found), .. } => lie::cards(world, found),

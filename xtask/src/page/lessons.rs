@@ -10,7 +10,7 @@ use std::{env, fs};
 pub const FILE: &str = "lessons.json";
 
 /// Where each lesson has a file of its own.
-const LIBRARY: &str = "src/scenario/library";
+const LIBRARY: &str = "crates/engine/src/scenario/library";
 
 /// Puts the file beside the page that trunk is about to finish.
 pub fn for_trunk(workshop: &Workshop) -> Result<(), String> {

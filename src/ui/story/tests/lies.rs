@@ -168,7 +168,9 @@ fn says(simulation: &Simulation) -> Voice {
 
 #[test]
 fn a_server_without_a_rule_is_not_called_a_liar() {
-    let forgets = include_str!("../../../scenario/library/chain/to_forget_is_to_lie.txt");
+    let forgets = include_str!(
+        "../../../../crates/engine/src/scenario/library/chain/to_forget_is_to_lie.txt"
+    );
     for (text, who) in [(forgets, "A promise is broken"), (TWO_CHAINS, "A lie is proved")] {
         let simulation = broken(text);
         let trial = simulation.judges().trial().expect("servers sign");

@@ -1,0 +1,138 @@
+//! The verdict on a set of files, whatever their order and whichever banks they are of.
+
+use super::findings::examine;
+use super::members::{Basis, KnownMembers};
+use super::{Conflict, Conviction, Excerpt};
+use crate::base::verdict::Verdict;
+use crate::base::{Hash, Map};
+use crate::chain::Block;
+use crate::sign::BlockId;
+
+/// What one file proves.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Proof {
+    /// In a sentence without its full stop.
+    pub summary: String,
+    /// The highest block that is proved committed. Nothing for the chain of a server without blocks.
+    pub committed: Option<BlockId>,
+    /// True if a majority of the bank's first members has signed, and no file has the earlier blocks
+    /// that would show whether they were still the members.
+    pub assumes_first_members: bool,
+}
+
+/// Why a file proves nothing.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum NoProof {
+    #[error("{0}")]
+    Unreadable(String),
+    /// A hash or a signature is wrong or missing.
+    #[error("{0}")]
+    Invalid(String),
+    /// It is not known whether those who signed were a majority.
+    #[error("{0}")]
+    Members(String),
+    #[error("nothing in it is proved to be committed")]
+    NotCommitted,
+}
+
+/// What an audit found. Files are named by their place in the input.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Report {
+    pub files: Vec<Result<Proof, NoProof>>,
+    /// How many banks they are of. Files of different banks say nothing about each other.
+    pub banks: usize,
+    /// These show a liar only if the files come from one run, which no file can prove: see
+    /// [`Report::SHARED_KEYS`].
+    pub convictions: Vec<Conviction>,
+    pub conflicts: Vec<Conflict>,
+    /// Files of one bank that cannot be compared, because the blocks between them are missing.
+    pub apart: Vec<[usize; 2]>,
+}
+
+impl Report {
+    /// What must be said with every conviction that rests on files.
+    pub const SHARED_KEYS: &str = "Two runs of one seed look the same: the keys are simulated, and \
+        branches, replays, lessons and older banks share them.";
+
+    pub fn of(files: &[Result<Excerpt, NoProof>]) -> Self {
+        Self::trusting(files, 0)
+    }
+
+    /// Takes the word of the first `trusted` files for their members: they are the caller's own chains.
+    #[doc(hidden)]
+    pub fn trusting(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Self {
+        let mut banks: Map<Hash, Vec<(usize, &Excerpt)>> = Map::new();
+        for (place, file) in files.iter().enumerate() {
+            if let Ok(excerpt) = file {
+                banks.entry(excerpt.bank.genesis.hash()).or_default().push((place, excerpt));
+            }
+        }
+        let mut report = Self {
+            files: prove_all(files, trusted),
+            banks: banks.len(),
+            convictions: Vec::new(),
+            conflicts: Vec::new(),
+            apart: Vec::new(),
+        };
+        banks.into_values().for_each(|bank| report.compare(bank));
+        report
+    }
+
+    /// It holds only if every file is proved, and all are shown to lie on one chain.
+    pub fn verdict(&self) -> Verdict {
+        if !self.convictions.is_empty() || !self.conflicts.is_empty() {
+            return Verdict::Broken;
+        }
+        let is_proved = self.files.iter().all(Result::is_ok)
+            && self.files.iter().flatten().any(|proof| proof.committed.is_some());
+        match is_proved && self.banks == 1 && self.apart.is_empty() {
+            true => Verdict::Holds,
+            false => Verdict::CannotTell,
+        }
+    }
+
+    fn compare(&mut self, bank: Vec<(usize, &Excerpt)>) {
+        let (places, excerpts): (Vec<usize>, Vec<&Excerpt>) = bank.into_iter().unzip();
+        let committed =
+            |place: &usize| Ok(self.files[*place].as_ref().ok().and_then(|it| it.committed));
+        let findings = examine(&excerpts, places.iter().map(committed).collect());
+        let in_input = |pair: [usize; 2]| pair.map(|number| places[number]);
+        let conflicts = findings.conflicts.into_iter();
+        self.conflicts
+            .extend(conflicts.map(|it| Conflict { excerpts: in_input(it.excerpts), ..it }));
+        self.apart.extend(findings.apart.into_iter().map(in_input));
+        self.convictions.extend(findings.convictions);
+    }
+}
+
+/// Files that begin earlier are checked first, since they may prove the members of the others.
+fn prove_all(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Vec<Result<Proof, NoProof>> {
+    let mut members = KnownMembers::default();
+    files[..trusted].iter().flatten().for_each(|chain| members.learn(chain, Basis::Chain));
+    let mut order: Vec<_> = files.iter().enumerate().collect();
+    order.sort_by_key(|(_, file)| {
+        file.as_ref().ok().map(|it| (it.blocks.first().map(Block::height), it.members.is_some()))
+    });
+    let proofs = order.into_iter().map(|(place, file)| {
+        (place, file.as_ref().map_err(Clone::clone).and_then(|it| prove(it, &mut members)))
+    });
+    proofs.collect::<Map<_, _>>().into_values().collect()
+}
+
+fn prove<'a>(excerpt: &'a Excerpt, members: &mut KnownMembers<'a>) -> Result<Proof, NoProof> {
+    let committed = excerpt.verify().map_err(NoProof::Invalid)?;
+    let basis = members.check(excerpt).map_err(|error| NoProof::Members(error.to_string()))?;
+    members.learn(excerpt, basis);
+    let summary = excerpt.summary(committed).map_err(NoProof::Invalid)?;
+    if committed.is_none() && excerpt.blocks.last() != Some(&excerpt.bank.genesis) {
+        return Err(NoProof::NotCommitted);
+    }
+    Ok(Proof {
+        summary,
+        committed: committed.map(Block::id),
+        assumes_first_members: basis == Basis::Genesis,
+    })
+}

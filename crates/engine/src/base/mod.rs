@@ -1,0 +1,15 @@
+//! What all modules share: the core's ids, time, randomness and memberships, and the bank's own ids
+//! and encodings.
+
+pub mod base64url;
+pub mod exact;
+mod fields;
+mod id;
+mod quote;
+pub mod sort;
+pub mod verdict;
+
+pub use fields::Fields;
+pub use id::{AccountId, ClientId, Endpoint, MAX_CLIENTS, MessageId};
+pub use quote::quote;
+pub use raftbank_raft::base::*;

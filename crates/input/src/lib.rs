@@ -1,0 +1,131 @@
+//! The one way in for scenarios, runs, receipts, links and logs, on the page and in the terminal.
+//!
+//! Editors, shells and mail programs change files without changing what they mean. [`decode`] undoes
+//! the encoding and the line endings, [`Kind::of`] says which parser a text is for, and [`Link`] finds
+//! a link in what mail made of it. Line numbers stay those that the user's editor shows.
+//!
+//! # Caveats
+//!
+//! - Legacy code pages cannot be told apart, so they are refused and not guessed.
+
+mod decoder;
+mod link;
+#[cfg(test)]
+mod tests;
+
+#[doc(hidden)]
+pub use decoder::Decoder;
+pub use link::Link;
+#[doc(hidden)]
+pub use link::repair_fragment;
+
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use std::borrow::Cow;
+
+/// The size limit of every file but a log, in bytes.
+pub const MAX_BYTES: usize = 16 << 20;
+
+/// Why a file is not usable as text.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum InputError {
+    #[error("it is longer than {} MB", MAX_BYTES >> 20)]
+    TooLong,
+    #[error("it is empty")]
+    Empty,
+    #[error("it is not text in UTF-8 or UTF-16. If it is compressed, unpack it first")]
+    Binary,
+    #[error("line {line} is not valid UTF-8. Save the file as UTF-8")]
+    Encoding { line: usize },
+}
+
+/// The text of a file in UTF-8 or UTF-16, without a byte order mark and with `\n` as line ending.
+pub fn decode(bytes: &[u8]) -> Result<String, InputError> {
+    if bytes.len() > MAX_BYTES {
+        return Err(InputError::TooLong);
+    }
+    let text = Decoder::default().decode(bytes, true);
+    if text.trim_ascii().is_empty() {
+        return Err(InputError::Empty);
+    }
+    if text.contains(&0) {
+        return Err(InputError::Binary);
+    }
+    String::from_utf8(text).map(without_code_fence).map_err(|error| {
+        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
+        InputError::Encoding { line: valid.split(|byte| *byte == b'\n').count() }
+    })
+}
+
+/// Blanks the fence around a block of code that was copied from a chat.
+fn without_code_fence(text: String) -> String {
+    let inner = || {
+        let (before, rest) = text.trim_end().strip_suffix("```")?.split_once("```")?;
+        let (_language, code) = rest.split_once('\n')?;
+        before.trim().is_empty().then(|| format!("{before}\n{code}"))
+    };
+    inner().unwrap_or(text)
+}
+
+/// Like [`decode`], for text that a program or a text field has decoded already.
+#[doc(hidden)]
+pub fn normalize(text: &str) -> String {
+    String::from_utf8_lossy(&Decoder::default().decode(text.as_bytes(), true)).into_owned()
+}
+
+/// JSON with what a word processor did to it undone. Valid JSON stays as it is, so curly quotes in
+/// its strings survive.
+#[doc(hidden)]
+pub fn json(text: &str) -> Cow<'_, str> {
+    const QUOTES: [char; 3] = ['“', '”', '„'];
+    let text = text.trim_start_matches('\u{feff}');
+    if text.is_ascii() || serde_json::from_str::<IgnoredAny>(text).is_ok() {
+        return text.into();
+    }
+    text.replace(QUOTES, "\"").replace('\u{a0}', " ").into()
+}
+
+/// Which parser a text is for. It may still be malformed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Kind {
+    Scenario,
+    /// A run, or other JSON for the parser of runs to explain.
+    Run,
+    /// A receipt or a server's chain.
+    Excerpt,
+    /// A server's disk, as the page saves it.
+    Disk,
+    Link(Link),
+    Unknown,
+}
+
+impl Kind {
+    pub fn of(text: &str) -> Self {
+        let text = text.trim_start_matches('\u{feff}').trim_start();
+        if text.starts_with('{') {
+            Self::of_json(&json(text))
+        } else if text.strip_prefix('#').is_some_and(|rest| !link::is_fragment(rest)) {
+            Self::Scenario
+        } else {
+            Link::find(text).map_or(Self::Unknown, Self::Link)
+        }
+    }
+
+    fn of_json(text: &str) -> Self {
+        #[derive(Deserialize)]
+        struct Keys {
+            bank: Option<IgnoredAny>,
+            #[serde(rename = "raftbank/cluster")]
+            cluster: Option<IgnoredAny>,
+        }
+        match serde_json::from_str(text) {
+            Ok(Keys { bank: Some(_), .. }) => Self::Excerpt,
+            Ok(Keys { cluster: Some(_), .. }) => Self::Disk,
+            // A receipt that was cut off should be reported as one.
+            Err(_) if text.contains("\"genesis\"") => Self::Excerpt,
+            _ => Self::Run,
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! What tells apart two banks with the same seed.
+
+use super::random::stream;
+use rand::Rng as _;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::num::ParseIntError;
+use std::str::FromStr;
+
+/// A random number that the page draws for each new bank. It goes into the keys, and so into the
+/// genesis block. Branches and replays of a bank share it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct Identity(pub u64);
+
+impl Identity {
+    /// The number from which the keys of this bank are derived.
+    pub fn key_seed(self, seed: u64) -> u64 {
+        stream(seed, &format!("keys of bank {self}")).next_u64()
+    }
+}
+
+impl fmt::Display for Identity {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:016x}", self.0)
+    }
+}
+
+impl FromStr for Identity {
+    type Err = ParseIntError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        u64::from_str_radix(text, 16).map(Self)
+    }
+}
+
+impl From<Identity> for String {
+    fn from(identity: Identity) -> Self {
+        identity.to_string()
+    }
+}
+
+impl TryFrom<String> for Identity {
+    type Error = ParseIntError;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        text.parse()
+    }
+}

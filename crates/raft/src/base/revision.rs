@@ -1,0 +1,89 @@
+//! The revisions of the engine, and what each of them changed.
+//!
+//! A run is a seed and its actions, so any change of behaviour would change every shared link. Each
+//! run therefore names its revision, and the engine behaves as that revision did. A seal hashes the
+//! text of the events, so that text is behaviour too.
+//!
+//! To change behaviour: raise [`Revision::CURRENT`] if it has been released, add a [`Change`], and
+//! ask `Rules::has` where the behaviour differs. `tests/released` replays the runs of every release.
+
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// A version of the engine's behaviour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Revision(pub u32);
+
+impl Revision {
+    /// Release bef1916. Run files of versions 1 and 2 have this revision.
+    pub const OLDEST: Self = Self(0);
+
+    /// Release fa2ac1b. Other data that names no revision has this one.
+    pub const UNSTATED: Self = Self(1);
+
+    /// The revision of new runs.
+    pub const CURRENT: Self = Self(1);
+
+    /// Fails if this engine is too old for the revision.
+    pub fn check(self) -> Result<Self, NewerRevision> {
+        if self <= Self::CURRENT { Ok(self) } else { Err(NewerRevision(self)) }
+    }
+}
+
+/// A difference between a revision and the one before it.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Change {
+    /// The commit index is written to disk.
+    DurableCommit,
+    /// A follower remembers how far its log matches, so the leader sends its whole commit index.
+    CumulativeMatch,
+    /// A rejected append names the last entry that can match, and not the start of a term.
+    LastMatchHint,
+    /// A server gives up a balance check that it cannot confirm.
+    ReadTimeout,
+    /// A client asks another server after a `Busy` answer.
+    RetryElsewhereWhenBusy,
+    /// A membership change is retried with the next leader, and excludes others meanwhile.
+    RetryReconfiguration,
+    /// A request that is already in a block takes no room in the next one.
+    SkipMinedRequests,
+    /// A failed leadership transfer is an event.
+    ReportFailedTransfer,
+}
+
+impl Change {
+    /// The first revision that has it.
+    pub fn since(self) -> Revision {
+        match self {
+            Self::DurableCommit
+            | Self::CumulativeMatch
+            | Self::LastMatchHint
+            | Self::ReadTimeout
+            | Self::RetryElsewhereWhenBusy
+            | Self::RetryReconfiguration
+            | Self::SkipMinedRequests
+            | Self::ReportFailedTransfer => Revision(1),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, thiserror::Error)]
+#[error(
+    "it needs engine revision {0}, and this Raftbank has revisions up to {current}. Open it with a \
+     newer Raftbank",
+    current = Revision::CURRENT
+)]
+pub struct NewerRevision(Revision);
+
+impl Default for Revision {
+    fn default() -> Self {
+        Self::CURRENT
+    }
+}
+
+impl fmt::Display for Revision {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}

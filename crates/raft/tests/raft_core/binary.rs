@@ -1,0 +1,82 @@
+//! What the core sends and keeps goes through binary formats and through JSON.
+
+use crate::disk::Proposal;
+use raftbank_raft::base::{Index, Membership, ServerId, Term};
+use raftbank_raft::{
+    AppendEntries, AppendEntriesReply, AppendOutcome, HardState, Incarnation, InstallSnapshot,
+    InstallSnapshotReply, Message, Position, ReadId, ReadIndex, ReadIndexReply, RequestVote,
+    RequestVoteReply, Round, Snapshot, Stored, TimeoutNow,
+};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use std::fmt::Debug;
+
+fn comes_back<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
+    let bytes = postcard::to_stdvec(value).expect("it can be written");
+    assert_eq!(&postcard::from_bytes::<T>(&bytes).expect("it can be read"), value);
+    let text = serde_json::to_string(value).expect("it can be written");
+    assert_eq!(&serde_json::from_str::<T>(&text).expect("it can be read"), value, "{text}");
+}
+
+/// Members of all kinds, and more than a bank has.
+fn memberships() -> [Membership; 2] {
+    let servers = |numbers: &[u8]| numbers.iter().filter_map(|it| ServerId::member(*it)).collect();
+    let old = Membership::new(servers(&[1, 2, 3]), servers(&[])).expect("it is possible");
+    let new = Membership::new(servers(&[2, 12, 25]), servers(&[4])).expect("it is possible");
+    [old.joint_with(&new), old]
+}
+
+#[test]
+fn messages_and_disks_come_back_as_they_were() {
+    let (term, round) = (Term(3), Round(9));
+    let last = Position { term: Term(2), index: Index(5) };
+    for membership in memberships() {
+        comes_back(&membership);
+        let entry = Proposal::change(term, membership.clone());
+        let data = [1, 2, 3].into();
+        let snapshot = Snapshot { last, membership: membership.clone(), data };
+        let hard_state = HardState { term, vote: ServerId::member(25), commit: Index(5) };
+        let log = vec![entry.clone(), Proposal::new(term, "x")];
+        comes_back(&Stored { hard_state, snapshot: Some(snapshot.clone()), log });
+        let Snapshot { data, .. } = snapshot;
+        let outcome = AppendOutcome::Rejected { prev_index: Index(4), last_match: last };
+        let (id, incarnation) = (ReadId(7), Incarnation(u64::MAX));
+        let messages: [Message<Proposal>; 9] = [
+            Message::RequestVote(RequestVote {
+                term,
+                last_log: last,
+                pre_vote: true,
+                transfer: false,
+            }),
+            Message::RequestVoteReply(RequestVoteReply { term, granted: true, pre_vote: false }),
+            Message::AppendEntries(AppendEntries {
+                term,
+                prev_log: last,
+                entries: vec![entry],
+                leader_commit: Index(5),
+                round,
+            }),
+            Message::AppendEntriesReply(AppendEntriesReply { term, outcome, round }),
+            Message::InstallSnapshot(InstallSnapshot {
+                term,
+                last,
+                membership,
+                total: 3,
+                offset: 0,
+                data,
+                round,
+            }),
+            Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received: 3, round }),
+            Message::TimeoutNow(TimeoutNow { term }),
+            Message::ReadIndex(ReadIndex { term, id, incarnation }),
+            Message::ReadIndexReply(ReadIndexReply { term, id, incarnation, index: Index(5) }),
+        ];
+        messages.iter().for_each(comes_back);
+    }
+}
+
+#[test]
+fn a_number_beyond_the_last_server_is_refused() {
+    assert!(postcard::from_bytes::<ServerId>(&[26]).is_err());
+    assert!(postcard::from_bytes::<ServerId>(&[0]).is_err());
+}

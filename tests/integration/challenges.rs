@@ -1,0 +1,233 @@
+//! Looks for solutions of the challenges that take fewer deeds than the one in the file.
+//!
+//! The page tells who succeeds with how few deeds it can be done. That is the length of the solution in
+//! the challenge's file, and these tests keep it short: none of its deeds can be left out, and a search
+//! finds none that is shorter. What it finds belongs into the file.
+//!
+//! The search tries every deed that has a button on the page, at each moment at which a player would
+//! notice something: at once, whenever a server's role, term or log changes or a client has an answer
+//! ([`Beat`]), and after [`TICK`] if nothing does. After the last deed it waits for [`PATIENCE`]. So what it
+//! proves is that no shorter solution acts at such moments. One that needs a moment in between, or more
+//! patience, is not found.
+//!
+//! Here it looks for single deeds. `DEEDS=2 cargo test --release --test challenges` looks for two as well,
+//! `MOMENTS=1` only for deeds that are all done at once, and `CHALLENGE=two_cables` at one challenge alone.
+
+use raftbank::base::{ServerId, Span};
+use raftbank::raft::Role;
+use raftbank::scenario::library::{Chapter, Entry};
+use raftbank::scenario::{
+    Attempt, Outcome, Past, Player, Scenario, Statement, parse_action, prepare,
+};
+use raftbank::sim::{Action, Simulation, World};
+use std::fs;
+use std::path::Path;
+
+/// At how many moments after a deed the search tries the next one.
+const MOMENTS: usize = 8;
+
+/// How long it waits for the next moment while nothing changes.
+const TICK: Span = Span::ms(300);
+
+/// How long a solution waits for what a deed that is left out would have brought about.
+const SHORT_WAIT: Span = Span::ms(700);
+
+/// How long the search waits after the last deed.
+const PATIENCE: Span = Span::secs(6);
+
+fn scenario(entry: &Entry) -> Scenario {
+    let library = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/scenario/library");
+    let text = fs::read_to_string(library.join(entry.file)).expect("the file is there");
+    Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", entry.name))
+}
+
+fn each(check: impl Fn(&'static Entry) -> Result<(), String> + Sync) {
+    let failures: Vec<String> = std::thread::scope(|scope| {
+        let wanted = std::env::var("CHALLENGE");
+        let is_wanted =
+            |entry: &&Entry| wanted.as_ref().is_ok_and(|it| it == entry.name) || wanted.is_err();
+        let checks = Chapter::Challenges.lessons().filter(is_wanted).map(|entry| {
+            let check = &check;
+            scope.spawn(move || check(entry).err().map(|why| format!("{}: {why}", entry.name)))
+        });
+        let checks: Vec<_> = checks.collect();
+        checks.into_iter().filter_map(|check| check.join().expect("it ends")).collect()
+    });
+    assert!(failures.is_empty(), "{} failed:\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn no_deed_of_a_solution_can_be_left_out() {
+    each(|entry| {
+        let scenario = scenario(entry);
+        let statements: Vec<_> = scenario.statements().collect();
+        let is_deed = |at: &usize| matches!(statements[*at].1, Statement::Act(_));
+        let solution = statements.iter().position(|(_, it)| matches!(it, Statement::Solution));
+        let solution = solution.ok_or("it has no solution")?;
+        for left_out in (solution..statements.len()).filter(is_deed) {
+            let mut player: Option<Player> = None;
+            for (at, (line, statement)) in statements.iter().enumerate() {
+                let statement = match statement {
+                    _ if at == left_out => continue,
+                    // What the solution waits for may not come about now.
+                    Statement::RunUntil { condition, within } if at > solution => {
+                        let (condition, within) = (condition.clone(), SHORT_WAIT.min(*within));
+                        &Statement::RunUntil { condition, within }
+                    }
+                    statement => *statement,
+                };
+                let _ = Player::carry_out(&mut player, *line, statement);
+            }
+            let mut player = player.ok_or("it sets up no cluster")?;
+            let _ = player.execute(0, &Statement::Run(PATIENCE));
+            if player.finish().is_ok() {
+                return Err(format!("line {} is not needed", statements[left_out].0));
+            }
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn no_shorter_solution_is_found() {
+    let number = |name, otherwise| {
+        let text = std::env::var(name).ok();
+        text.map_or(otherwise, |text| text.parse().unwrap_or_else(|_| panic!("{name} is a number")))
+    };
+    let (most, moments) = (number("DEEDS", 1), number("MOMENTS", MOMENTS));
+    each(|entry| {
+        let told = prepare(&scenario(entry)).map_err(|error| error.to_string())?;
+        let challenge = told.challenge.ok_or("it sets no task")?;
+        let mut replay = challenge.from.part_of(&told.run).replay().expect("it can begin");
+        while !replay.advance(1_000).expect("it is exact") {}
+        let simulation = replay.into_simulation();
+        let attempt = Attempt::begin(challenge.goal, simulation.world());
+        let begun = Trial { simulation, past: challenge.past, attempt };
+        // Without any deed, the goal stays out of reach for all the time that there is.
+        if begun.clone().succeeds_within(begun.attempt.goal().within) {
+            return Err("nothing has to be done".to_owned());
+        }
+        let shorter =
+            (1..challenge.deeds.min(most + 1)).find_map(|deeds| begun.search(deeds, moments, ""));
+        shorter.map_or(Ok(()), |deeds| Err(format!("this is enough:\n{}", deeds.join("\n"))))
+    });
+}
+
+/// A world in which somebody tries to reach the goal.
+#[derive(Clone)]
+struct Trial {
+    simulation: Simulation,
+    past: Past,
+    attempt: Attempt,
+}
+
+impl Trial {
+    /// Deeds that reach the goal, with the moments at which they are done. What is done at the same moment
+    /// as the deed before is tried in one order only.
+    fn search(&self, deeds: usize, moments: usize, before: &str) -> Option<Vec<String>> {
+        let mut trial = self.clone();
+        for moment in 0..moments {
+            let at = trial.simulation.world().now();
+            for action in possible(trial.simulation.world()) {
+                let words = action.to_string();
+                let mut next = trial.clone();
+                if (moment == 0 && *words <= *before)
+                    || !trial.attempt.allows(&action)
+                    || next.simulation.act(action).is_err()
+                {
+                    continue;
+                }
+                next.look();
+                let rest = match deeds {
+                    1 => next.succeeds_within(PATIENCE).then(Vec::new),
+                    _ => next.search(deeds - 1, moments, &words),
+                };
+                if let Some(rest) = rest {
+                    return Some([vec![format!("at {at}: {words}")], rest].concat());
+                }
+            }
+            trial.go_to_next_moment();
+        }
+        None
+    }
+
+    /// Lets time pass until a player would notice something, or for a while.
+    fn go_to_next_moment(&mut self) {
+        let before = Beat::of(self.simulation.world());
+        let until = self.simulation.world().now() + TICK;
+        while self.simulation.step_by(until) {
+            self.look();
+            if Beat::of(self.simulation.world()) != before {
+                return;
+            }
+        }
+        self.simulation.set_clock(until);
+        self.look();
+    }
+
+    /// Lets time pass; true once the goal is reached.
+    fn succeeds_within(&mut self, span: Span) -> bool {
+        let limit = self.simulation.world().now() + span;
+        while *self.attempt.outcome() == Outcome::Open && self.simulation.step_by(limit) {
+            self.look();
+        }
+        if *self.attempt.outcome() == Outcome::Open {
+            self.simulation.set_clock(limit);
+            self.look();
+        }
+        matches!(self.attempt.outcome(), Outcome::Met(_))
+    }
+
+    fn look(&mut self) {
+        self.past.look(&self.simulation);
+        self.attempt.look(self.simulation.world(), &self.past);
+    }
+}
+
+/// What a player notices: each server's role, term, last block and last final block, and how many answers
+/// each client waits for.
+#[derive(PartialEq)]
+struct Beat(Vec<Option<(Role, u64, u64, u64)>>, Vec<usize>);
+
+impl Beat {
+    fn of(world: &World) -> Self {
+        let servers = world.nodes().map(|(_, node)| {
+            let raft = node.server()?.raft();
+            Some((raft.role(), raft.term().0, raft.last_index().0, raft.commit().0))
+        });
+        Self(servers.collect(), world.clients().map(|client| client.unanswered()).collect())
+    }
+}
+
+/// What the page has a button for, without what would change nothing.
+fn possible(world: &World) -> Vec<Action> {
+    let cuts: Vec<String> =
+        world.channel().cuts().map(|(from, to)| format!("{from} -> {to}")).collect();
+    let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
+    let mut texts = vec!["heal".to_owned()];
+    for one in &servers {
+        let deeds =
+            ["crash", "restart", "stop", "pause", "resume", "isolate", "fill disk", "nudge"];
+        texts.extend(deeds.map(|deed| format!("{deed} {one}")));
+        texts.push(format!("transfer leadership {one}"));
+        texts.push(format!("Alice: transfer Bob 10 via {one}"));
+        texts.push(format!("Bob: balance via {one}"));
+        let others = servers.iter().filter(|other| *other != one);
+        for other in others {
+            let link = format!("{one} -> {other}");
+            let change = if cuts.contains(&link) { "mend" } else { "cut" };
+            texts.push(format!("{change} {link}"));
+            texts.push(format!("link {link} delay=150ms-150ms"));
+        }
+    }
+    // Each way to cut the network in two; S1 stands in the first part.
+    for part in 1..1_usize << (servers.len() - 1) {
+        let is_there = |place: usize| place > 0 && part >> (place - 1) & 1 == 1;
+        let side = |there: bool| {
+            let side = (0..servers.len()).filter(|place| is_there(*place) == there);
+            side.map(|place| servers[place].to_string()).collect::<Vec<_>>().join(" ")
+        };
+        texts.push(format!("partition {} | {}", side(false), side(true)));
+    }
+    texts.iter().map(|text| parse_action(text).expect("it is an action")).collect()
+}

@@ -1,0 +1,189 @@
+//! Plays every lesson, challenge and the tour as somebody reads them, and checks what they say.
+
+use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
+use raftbank::scenario::{Playback, Scenario, Statement, play, prepare};
+use raftbank::sim::run::link;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The most words of a sentence, and of a caption, which is read from ten metres.
+const SENTENCE_WORDS: usize = 20;
+const CAPTION_WORDS: usize = 9;
+
+/// Room for the page's own address in a link.
+const ADDRESS: usize = 200;
+
+/// Where the library's files are.
+fn library() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/scenario/library")
+}
+
+fn scenario(entry: &Entry) -> Scenario {
+    let text = fs::read_to_string(library().join(entry.file)).expect("the file is there");
+    Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", entry.name))
+}
+
+/// Checks each entry, and names all that fail.
+fn each(check: impl Fn(&'static Entry, &Scenario) -> Result<(), String>) {
+    let failures: Vec<String> = LIBRARY
+        .iter()
+        .filter_map(|entry| {
+            let failed = check(entry, &scenario(entry)).err();
+            failed.map(|why| format!("{}: {why}", entry.name))
+        })
+        .collect();
+    assert!(failures.is_empty(), "{} failed:\n{}", failures.len(), failures.join("\n"));
+}
+
+fn told(scenario: &Scenario) -> Result<Playback, String> {
+    prepare(scenario).map_err(|error| error.to_string())
+}
+
+/// What a sentence claims stands below it as `expect`, and playing it checks that: also that each
+/// wait ends, that one answer is right, and that a solution reaches its goal.
+#[test]
+fn every_lesson_is_true_and_complete() {
+    each(|entry, scenario| {
+        let told = told(scenario)?;
+        let is_challenge = entry.chapter == Chapter::Challenges;
+        if is_challenge != told.challenge.is_some() || is_challenge == told.know.is_some() {
+            return Err("a challenge has a goal; all others end with 'know'".to_owned());
+        }
+        if let Some(challenge) = &told.challenge
+            && (challenge.goal.hint.is_none() || challenge.goal.success.is_none())
+        {
+            return Err("it lacks 'hint' or 'success'".to_owned());
+        }
+        if !is_challenge && !(2..=8).contains(&told.steps.len()) {
+            return Err(format!("it has {} steps", told.steps.len()));
+        }
+        for step in told.steps.iter().filter(|_| !is_challenge) {
+            let question = step.question.as_ref();
+            let mut answers = question.into_iter().flat_map(|question| &question.answers);
+            if step.spotlight.is_empty() || step.caption.is_none() {
+                return Err(format!("'{}' lacks 'spotlight' or 'caption'", step.sentence));
+            }
+            if let Some(answer) = answers.find(|answer| answer.because.is_none()) {
+                return Err(format!("'{}' lacks its 'because'", answer.text));
+            }
+        }
+        if !is_challenge && told.steps.iter().all(|step| step.question.is_none()) {
+            return Err("it asks nothing".to_owned());
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn no_sentence_is_long() {
+    each(|entry, scenario| {
+        let mut said = vec![(entry.summary, SENTENCE_WORDS)];
+        for (_, statement) in scenario.statements() {
+            match statement {
+                // What stands large above the picture is short as a whole.
+                Statement::Step(words) | Statement::Know(words) => {
+                    said.push((words, SENTENCE_WORDS));
+                }
+                Statement::Goal(goal) => said.push((&goal.sentence, SENTENCE_WORDS)),
+                Statement::Caption(words) => said.push((words, CAPTION_WORDS)),
+                Statement::Because(words) | Statement::Hint(words) | Statement::Success(words) => {
+                    said.extend(
+                        words.split_inclusive(['.', '?', '!']).map(|it| (it, SENTENCE_WORDS)),
+                    );
+                }
+                _ => {}
+            }
+        }
+        let long = said.iter().find(|(words, most)| words.split_whitespace().count() > *most);
+        long.map_or(Ok(()), |(words, most)| Err(format!("more than {most} words: {words}")))
+    });
+}
+
+#[test]
+fn promises_are_broken_where_a_rule_is_off_and_nowhere_else() {
+    each(|entry, scenario| {
+        let (_, simulation) = play(scenario).map_err(|error| error.to_string())?;
+        let may_break = matches!(entry.chapter, Chapter::Rules | Chapter::Challenges)
+            || ["one_vote_each_on_paper", "to_forget_is_to_lie"].contains(&entry.name);
+        let keeps_rules = scenario.opening().config.rules.all_on();
+        let trial = simulation.judges().trial();
+        let is_clean =
+            simulation.judges().is_clean() || trial.is_some_and(|trial| !trial.liars().is_empty());
+        if keeps_rules && !is_clean || !(keeps_rules || may_break) {
+            return Err("a rule is off, or a promise is broken, where none should be".to_owned());
+        }
+        Ok(())
+    });
+}
+
+/// Seeds, steps and all: the run is an ordinary one, and has its text.
+#[test]
+fn the_text_of_every_run_plays_to_the_same_run() {
+    each(|entry, scenario| {
+        let run = told(scenario)?.run;
+        let text = raftbank::scenario::to_text(&run, entry.summary).map_err(|it| it.to_string())?;
+        let again = Scenario::parse(&text).map_err(|error| error.to_string())?;
+        let (_, simulation) = play(&again).map_err(|error| error.to_string())?;
+        (simulation.to_run() == run).then_some(()).ok_or_else(|| "it goes otherwise".to_owned())
+    });
+}
+
+#[test]
+fn the_link_of_a_lesson_is_the_lesson() {
+    each(|entry, scenario| {
+        let link = link::write_text(entry.text());
+        let opened = link::read_text(&link).map_err(|error| error.to_string())?;
+        if Scenario::parse(&opened).as_ref() != Ok(scenario) || !link::is_scenario(&opened) {
+            return Err("another scenario is opened".to_owned());
+        }
+        let is_short = link.len() + ADDRESS < link::SHORT;
+        is_short.then_some(()).ok_or_else(|| format!("its link has {} letters", link.len()))
+    });
+}
+
+#[test]
+fn the_registry_says_what_the_files_say() {
+    each(|entry, scenario| {
+        let twins = LIBRARY.iter().filter(|it| it.name == entry.name || it.title == entry.title);
+        if twins.count() != 1 {
+            return Err("another has this name or title".to_owned());
+        }
+        if (scenario.title(), scenario.claim.as_str()) != (Some(entry.title), entry.summary) {
+            return Err("its title or its first line differs".to_owned());
+        }
+        Ok(())
+    });
+    for file in texts_in(&library()) {
+        let entry = find(&file.file_stem().expect("it has a name").to_string_lossy());
+        assert_eq!(
+            entry.map(|it| library().join(it.file)),
+            Some(file),
+            "it is not in the registry"
+        );
+    }
+    assert!(LIBRARY.is_sorted_by_key(|entry| entry.chapter), "chapters stand together");
+    assert!(Chapter::ALL.into_iter().all(|chapter| chapter.lessons().next().is_some()));
+}
+
+#[test]
+fn the_documents_link_to_lessons_that_are_there() {
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
+    let mut links = 0;
+    for name in ["lecture.md", "teacher.md"] {
+        let text = fs::read_to_string(docs.join(name)).expect("the document is there");
+        for link in text.split("/#lesson=").skip(1) {
+            let lesson = link.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').next();
+            assert!(lesson.and_then(find).is_some(), "{name}: there is no lesson {lesson:?}");
+            links += 1;
+        }
+    }
+    assert!(links > 10, "the plan for a lecture has its links");
+}
+
+fn texts_in(folder: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).expect("the folder can be read");
+    let paths = entries.map(|entry| entry.expect("the folder can be read").path());
+    let (folders, files): (Vec<_>, Vec<_>) = paths.partition(|path| path.is_dir());
+    let texts = files.into_iter().filter(|path| path.extension().is_some_and(|it| it == "txt"));
+    texts.chain(folders.iter().flat_map(|folder| texts_in(folder))).collect()
+}

@@ -1,0 +1,18 @@
+//! The native tests of the public API and of the command line, linked as one program.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod architecture;
+mod challenges;
+mod command_line;
+mod contrast;
+mod histories;
+mod judges;
+mod lessons;
+mod log_helpers;
+mod own_raft;
+mod released;
+mod rules;
+mod same_everywhere;
+mod scenarios;
+mod why;

@@ -1,0 +1,169 @@
+//! What released versions wrote still opens, and programs written for them still work.
+
+#[path = "../released/bef1916/api.rs"]
+mod api_bef1916;
+#[path = "../released/fa2ac1b/api.rs"]
+mod api_fa2ac1b;
+
+use raftbank::base::verdict::Verdict;
+use raftbank::base::{Span, Time};
+use raftbank::disk::{Disk, MemoryDisk, record};
+use raftbank::scenario::{Scenario, library, play, prepare, to_text};
+use raftbank::sim::run::link;
+use raftbank::sim::{Cluster, Disks, Replay, Run, RunError, Simulation};
+use serde_json::{Value, json};
+
+const RELEASES: [&str; 2] = ["bef1916", "fa2ac1b"];
+
+fn read(path: &str) -> String {
+    let path = format!("{}/tests/released/{path}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+fn expected(release: &str) -> Value {
+    serde_json::from_str(&read(&format!("{release}/expected.json"))).unwrap()
+}
+
+fn unpack(link: &str) -> String {
+    link::read_text(link.trim().trim_start_matches("#run=")).unwrap()
+}
+
+fn links(path: &str) -> Vec<(String, String)> {
+    let text = read(path);
+    let lines = text.lines().map(|line| line.split_once(' ').unwrap());
+    lines.map(|(name, link)| (name.to_owned(), unpack(link))).collect()
+}
+
+fn open(json: &str) -> Result<Replay, RunError> {
+    let mut replay = Run::from_json(json)?.open()?;
+    while !replay.advance(10_000)? {}
+    Ok(replay)
+}
+
+fn balances(simulation: &Simulation) -> Value {
+    let balances = simulation.judges().committed().balances().iter();
+    balances.map(|(account, balance)| (account.to_string(), *balance)).collect()
+}
+
+#[test]
+fn every_released_run_replays_to_its_seal() {
+    for (release, count) in RELEASES.into_iter().zip([59, 92]) {
+        let runs = links(&format!("{release}/runs.links"));
+        assert_eq!(runs.len(), count);
+        for (name, json) in runs {
+            assert_eq!(open(&json).map(|it| it.verdict()), Ok(Verdict::Holds), "{release} {name}");
+        }
+    }
+    for golden in ["../golden/link.txt", "../golden/link_v2.txt"] {
+        assert_eq!(open(&unpack(&read(golden))).unwrap().verdict(), Verdict::Holds, "{golden}");
+    }
+}
+
+/// The parser's message is part of the event in which a server stops, and so of the seal.
+#[test]
+fn runs_with_damaged_disks_replay_to_their_seals() {
+    for (release, count) in RELEASES.into_iter().zip([2, 3]) {
+        let runs = links(&format!("{release}/damaged.links"));
+        assert_eq!(runs.len(), count);
+        for (name, json) in runs {
+            assert_eq!(open(&json).map(|it| it.verdict()), Ok(Verdict::Holds), "{release} {name}");
+        }
+    }
+}
+
+#[test]
+fn exported_runs_end_with_their_balances() {
+    for release in RELEASES {
+        for name in ["payments", "faults", "from_disks"] {
+            let file = |ending| read(&format!("{release}/{name}.{ending}"));
+            for json in [file("run.json"), unpack(&file("link"))] {
+                let replay = open(&json).unwrap();
+                assert_eq!(replay.verdict(), Verdict::Holds, "{release} {name}");
+                assert_eq!(
+                    balances(replay.simulation()),
+                    expected(release)["runs"][name]["balances"]
+                );
+                assert_eq!(replay.engine_note().is_some(), release == "bef1916");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_run_from_before_the_first_release_plays_to_its_end() {
+    let text = read("../golden/run_v1.json");
+    let run = Run::from_json(&text).unwrap();
+    assert_eq!((run.config.servers, run.seed, run.actions.len()), (3, 2, 5));
+    assert_eq!((run.seal, run.name.as_deref(), run.look.is_plain()), (None, None, true));
+    let replay = open(&text).unwrap();
+    let world = replay.simulation().world();
+    assert_eq!((world.now(), world.actions().len()), (run.until, 5));
+    assert_eq!(replay.verdict(), Verdict::CannotTell);
+}
+
+#[test]
+fn an_old_run_whose_steps_differ_follows_its_times() {
+    for (from, to) in [(":568,", ":560,"), (":568,", ":580,"), (":1294,", ":1100,")] {
+        let replay = open(&read("bef1916/payments.run.json").replace(from, to)).unwrap();
+        assert_eq!(replay.simulation().world().now(), Time(6_595_430));
+        assert_eq!(balances(replay.simulation()), json!({ "Alice": 90, "Bob": 85, "Carol": 125 }));
+        assert_eq!(replay.verdict(), Verdict::CannotTell);
+        assert!(replay.engine_note().unwrap().contains("4 of 4 actions"));
+    }
+}
+
+#[test]
+fn version_3_opens_on_whichever_engine_wrote_it() {
+    let early = read("bef1916/faults.run.json").replace(r#""version":2"#, r#""version":3"#);
+    assert_eq!(open(&early).unwrap().verdict(), Verdict::Holds);
+    assert_eq!(open(&early.replace(":568,", ":560,")).err(), Some(RunError::Stamps));
+}
+
+#[test]
+fn an_old_run_keeps_its_revision_in_files_and_in_text() {
+    let run = Run::from_json(&read("bef1916/faults.run.json")).unwrap();
+    assert_eq!(Run::from_json(&run.to_json()), Ok(run.clone()));
+    let scenario = Scenario::parse(&to_text(&run, "Old.").unwrap()).unwrap();
+    let again = play(&scenario).unwrap().1.to_run();
+    assert_eq!((again.config, again.steps), (run.config.clone(), run.steps));
+    let newer = open(&run.to_json().replace(r#""revision":0"#, r#""revision":99"#));
+    assert!(newer.err().unwrap().to_string().starts_with("it needs engine revision 99"));
+}
+
+#[test]
+fn released_lessons_play_by_name_and_by_link() {
+    let mut lessons = links("fa2ac1b/lessons.links");
+    for name in read("lesson_names.txt").lines() {
+        lessons.push((name.to_owned(), library::find(name).expect(name).text().to_owned()));
+    }
+    assert_eq!(lessons.len(), 59 + 99);
+    for (name, text) in lessons {
+        assert_eq!(Scenario::parse(&text).and_then(|it| prepare(&it)).err(), None, "{name}");
+    }
+}
+
+#[test]
+fn a_scenario_falls_back_to_the_oldest_engine_unless_it_names_one() {
+    let text = read("bef1916/figure_7.txt");
+    let pinned = text.replace("seed=1", "seed=1 revision=1");
+    let wrong = text.replace("S1 term 8", "S1 term 9");
+    for (text, failing_line) in [(text, None), (pinned, Some(34)), (wrong, Some(34))] {
+        let scenario = Scenario::parse(&text).unwrap();
+        assert_eq!(play(&scenario).err().map(|error| error.line), failing_line);
+        assert_eq!(prepare(&scenario).err().map(|error| error.line), failing_line);
+    }
+}
+
+#[test]
+fn saved_banks_start_with_all_their_money() {
+    for release in RELEASES {
+        let image = serde_json::from_str(&read(&format!("{release}/localStorage.json"))).unwrap();
+        let storage = MemoryDisk::from_image(image);
+        let cluster = storage.read("raftbank/cluster").unwrap().unwrap();
+        let Cluster { config, seed, .. } = record::read(&cluster).unwrap();
+        let mut simulation = Simulation::new(config, seed, Disks::load(&storage).unwrap()).unwrap();
+        simulation.run_until(Time::ZERO + Span::secs(3));
+        assert!(simulation.world().nodes().all(|(_, node)| node.server().is_some()));
+        assert_eq!(balances(&simulation), expected(release)["balances"]);
+    }
+}

@@ -1,0 +1,101 @@
+//! Plays every scenario in `tests/scenarios`, in the library's archive and in
+//! `tests/why`, and compares what came of it with what its file says.
+//!
+//! `UPDATE=1 cargo test --test scenarios` writes what came of it into the files instead. Accept
+//! only a change that you can explain.
+
+use raftbank::scenario::{Scenario, ScenarioError, play};
+use std::fmt::Write;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+#[test]
+fn every_scenario_goes_as_its_file_says() {
+    let files = scenario_files();
+    assert!(files.len() >= 5, "only {} scenarios were found", files.len());
+    let update = std::env::var_os("UPDATE").is_some();
+    let failures: Vec<String> =
+        files.iter().filter_map(|file| played(file, update).err()).collect();
+    assert!(failures.is_empty(), "{} failed:\n\n{}", failures.len(), failures.join("\n\n"));
+}
+
+/// Balance checks that a server can never answer must not take its room for ever, nor may a client
+/// go on trusting a server that does not serve it. It takes more of them than fit into a file.
+#[test]
+fn a_server_that_cannot_confirm_balances_starves_nobody() {
+    const REMOVED: &str = "members S2-S3-S4\nrun until members S2-S3-S4";
+    const UNHEARD: &str = "cut S1 -> S2";
+    for (servers, fault) in [(4, REMOVED), (3, UNHEARD)] {
+        let asks = "Bob: balance via S1\nrun until Bob answered within 30s\n".repeat(70);
+        let text = format!(
+            "# Alice trusts S1, which led once.\n\
+             cluster servers={servers} seed=1 leader=S1\n\
+             Alice: transfer Bob 1\n\
+             run until all answered\n\
+             transfer leadership S2\n\
+             run until S1 follows S2\n\
+             run 1s\n\
+             {fault}\n\
+             {asks}\
+             Alice: balance\n\
+             run until Alice answered within 2s\n\
+             run 10s\n"
+        );
+        let scenario = Scenario::parse(&text).expect("it is a scenario");
+        let (_, simulation) = play(&scenario).unwrap_or_else(|error| panic!("{fault}: {error}"));
+        let mut servers = simulation.world().nodes().filter_map(|(_, node)| node.server());
+        assert!(servers.all(|it| it.waiting_reads().next().is_none()), "{fault}: a check waits");
+    }
+}
+
+/// Plays one file. The error says what is wrong, with its place in the file.
+fn played(file: &Path, update: bool) -> Result<(), String> {
+    let name = file.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap_or(file).display();
+    let text = fs::read_to_string(file).map_err(|error| format!("{name}: {error}"))?;
+    let at =
+        |error: ScenarioError| format!("{name}:{}:{}: {}", error.line, error.column, error.message);
+    let scenario = Scenario::parse(&text).map_err(at)?;
+    let (outputs, _) = play(&scenario).map_err(at)?;
+    let printed = scenario.print(&outputs);
+    if printed == text {
+        return Ok(());
+    }
+    if update {
+        return fs::write(file, printed).map_err(|error| format!("{name}: {error}"));
+    }
+    Err(format!(
+        "{name}: it went otherwise (- as the file says, + as it went):\n{}",
+        difference(&text, &printed)
+    ))
+}
+
+/// The lines that differ, between those at the beginning and the end that do not.
+fn difference(expected: &str, actual: &str) -> String {
+    let (expected, actual): (Vec<_>, Vec<_>) =
+        (expected.lines().collect(), actual.lines().collect());
+    let same = expected.iter().zip(&actual).take_while(|(one, other)| one == other).count();
+    let rest = || expected[same..].iter().rev().zip(actual[same..].iter().rev());
+    let same_end = rest().take_while(|(one, other)| one == other).count();
+    let mut text = format!("from line {}:\n", same + 1);
+    for (mark, lines) in [("-", &expected), ("+", &actual)] {
+        for line in &lines[same..lines.len() - same_end] {
+            writeln!(text, "{mark} {line}").expect("a String takes any text");
+        }
+    }
+    text
+}
+
+fn scenario_files() -> Vec<PathBuf> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let entries = ["tests/scenarios", "tests/why", "crates/engine/src/scenario/library/archive"]
+        .map(|folder| {
+            let entries =
+                fs::read_dir(root.join(folder)).expect("the scenarios' folder can be read");
+            entries.map(|entry| entry.expect("the scenarios' folder can be read").path())
+        });
+    let paths = entries.into_iter().flatten();
+    let mut files: Vec<PathBuf> =
+        paths.filter(|path| path.extension().is_some_and(|end| end == "txt")).collect();
+    files.sort();
+    files
+}
