@@ -35,8 +35,7 @@ pub(super) fn read(word: &str) -> Option<u64> {
     nanoseconds(number, unit).map(microseconds)
 }
 
-/// A decimal number of some unit. The library's reader of such numbers would cost the page more
-/// than all the rest that reads logs.
+/// A decimal number of some unit. A float would round times since 1970.
 fn nanoseconds(number: &str, unit: u128) -> Option<u128> {
     let (whole, part) = number.split_once('.').unwrap_or((number, ""));
     let mut sum = digits(whole)?.saturating_mul(unit);

@@ -138,7 +138,6 @@ struct KeptProps {
     send: Callback<Command>,
 }
 
-/// It is one component for all, because each costs the page some thousand bytes.
 #[component]
 fn Kept(KeptProps { what, send }: &KeptProps) -> Html {
     let tab = if matches!(what, What::Ledger(_)) { Tab::Ledger } else { Tab::Chain };

@@ -26,7 +26,6 @@ pub(in crate::ui) mod testing;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::base::sort::sort_by_key;
 use crate::sim::history::Branches;
 use crate::ui::look;
 use axis::drawing::Picture;
@@ -108,7 +107,7 @@ impl Open {
     /// The views that have room, in the order of their tabs, which is where they stand.
     pub fn shown(&self) -> Vec<Tab> {
         let mut shown = self.tabs[self.tabs.len().saturating_sub(self.room)..].to_vec();
-        sort_by_key(&mut shown, |tab| *tab as usize);
+        shown.sort_by_key(|tab| *tab as usize);
         shown
     }
 

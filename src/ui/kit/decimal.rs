@@ -1,7 +1,6 @@
 //! Numbers for pictures and styles, with a few digits behind the point.
 //!
-//! The library writes any number to the last bit, and needs tables for it that weigh more than all
-//! charts of this page. A picture needs tenths of a pixel, and those are whole numbers.
+//! Each frame writes thousands of coordinates, and integers format faster than floats.
 
 use std::fmt::{self, Display, Formatter, Write};
 

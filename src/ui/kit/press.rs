@@ -3,8 +3,7 @@
 use crate::ui::command::Command;
 use yew::prelude::*;
 
-/// Sends a command at every press. One function for all buttons: a closure of its own for each
-/// would weigh several hundred bytes.
+/// Sends a command at every press.
 pub fn press(send: &Callback<Command>, command: Command) -> Callback<MouseEvent> {
     send.reform(move |_| command.clone())
 }

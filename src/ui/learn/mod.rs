@@ -10,7 +10,6 @@ pub mod progress;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::base::sort::sort_by_key;
 use crate::scenario::library::{self, Chapter, Entry, LIBRARY};
 use crate::ui::kit::find::Wanted;
 use crate::ui::palette::rank;
@@ -116,6 +115,6 @@ pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
         Some((rank([entry.title, entry.summary, &also], &wanted)?, entry))
     });
     let mut found: Vec<(usize, &Entry)> = ranked.collect();
-    sort_by_key(&mut found, |(rank, _)| *rank);
+    found.sort_by_key(|(rank, _)| *rank);
     lessons(found.into_iter().map(|(_, entry)| entry), progress)
 }

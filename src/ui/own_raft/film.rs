@@ -1,7 +1,6 @@
 //! The film of a log: over its whole length who led, what was committed, and what was broken.
 
 use super::OwnLog;
-use crate::base::sort::sort_by;
 use crate::base::{Span, Time};
 use crate::foreign::{Report, Role};
 use crate::ui::clock::{Film, Reign, Seek, Sign, gaps, in_rows};
@@ -95,15 +94,15 @@ pub(super) fn film(report: &Report) -> Film {
 /// The longest reigns, in the order in which they began.
 fn longest(mut reigns: Vec<Reign>) -> Vec<Reign> {
     if reigns.len() > REIGNS_MAX {
-        sort_by(&mut reigns, |a, b| (b.until - b.from).total_cmp(&(a.until - a.from)));
+        reigns.sort_by(|a, b| (b.until - b.from).total_cmp(&(a.until - a.from)));
         reigns.truncate(REIGNS_MAX);
-        sort_by(&mut reigns, |a, b| a.from.total_cmp(&b.from));
+        reigns.sort_by(|a, b| a.from.total_cmp(&b.from));
     }
     reigns
 }
 
 fn thinned(mut places: Vec<f64>) -> Vec<f64> {
-    sort_by(&mut places, f64::total_cmp);
+    places.sort_by(f64::total_cmp);
     places.dedup_by(|next, kept| *next - *kept < NEAR);
     places
 }

@@ -2,7 +2,6 @@
 //! for, a part of the log at a time.
 
 use super::OwnLog;
-use crate::base::sort::sort;
 use crate::foreign::Log;
 use crate::ui::kit::find::Wanted;
 use crate::ui::kit::words::{count, thousands};
@@ -68,7 +67,7 @@ fn with_neighbours(proof: &[u32]) -> Vec<u32> {
     let near = |away: u32| {
         let places = proof.iter().flat_map(|line| line.saturating_sub(away)..=line + away);
         let mut lines: Vec<u32> = places.filter(|line| (first..=last).contains(&line)).collect();
-        sort(&mut lines);
+        lines.sort();
         lines.dedup();
         lines
     };

@@ -1,7 +1,6 @@
 //! The diagram of a log. Only what the axis shows is made, however long the log is.
 
 use super::OwnLog;
-use crate::base::sort::{sort, sort_by_key};
 use crate::base::{Span, Time};
 use crate::foreign::{self, Content, Event, Point, Role, Stretch, What};
 use crate::ui::dock::axis::Window;
@@ -28,13 +27,13 @@ impl Timing {
             Some(received.at_us.saturating_sub(sent.at_us))
         });
         let mut times: Vec<u64> = whole.collect();
-        sort(&mut times);
+        times.sort();
         let usual = times.get(times.len() / 2).map_or(TRAVEL, |middle| Span(*middle));
         let longest = times.last().map_or(usual, |longest| Span(*longest));
         let beats = diagram.messages.iter().filter(|it| kind(it.content) == Kind::Heartbeat);
         let mut beats: Vec<(u8, u64)> =
             beats.filter_map(|it| Some((it.to.0, it.received?.at_us))).collect();
-        sort(&mut beats);
+        beats.sort();
         Self { usual, longest, beats }
     }
 
@@ -101,7 +100,7 @@ impl OwnLog {
             self.timing.message(it, is_selected)
         });
         let mut messages: Vec<Message> = messages.collect();
-        sort_by_key(&mut messages, |message| message.sent);
+        messages.sort_by_key(|message| message.sent);
         (messages, is_crowded)
     }
 

@@ -9,7 +9,6 @@ mod make;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::base::sort::sort_by_key;
 use crate::sim::World;
 use crate::ui::command::Command;
 use crate::ui::kit::Icon;
@@ -95,7 +94,7 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
         let described = |entry: &Entry| rank([&entry.name, &entry.about, entry.also], &wanted);
         let mut ranked: Vec<(usize, &Entry)> =
             in_group.filter_map(|entry| Some((described(entry)?, entry))).collect();
-        sort_by_key(&mut ranked, |(rank, _)| *rank);
+        ranked.sort_by_key(|(rank, _)| *rank);
         found.extend(ranked.into_iter().take(group.limit()).map(|(_, entry)| Found {
             name: marked(&entry.name, &wanted),
             about: marked(&entry.about, &wanted),
@@ -115,7 +114,7 @@ pub fn rank(described: [&str; 3], wanted: &Wanted) -> Option<usize> {
 /// The text in parts, with the words that were searched for marked.
 fn marked(text: &str, wanted: &Wanted) -> Vec<(String, bool)> {
     let mut places: Vec<_> = wanted.words().iter().filter_map(|word| word.find(text)).collect();
-    sort_by_key(&mut places, |place| place.start);
+    places.sort_by_key(|place| place.start);
     let mut parts = Vec::new();
     let mut done = 0;
     for place in places {

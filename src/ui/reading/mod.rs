@@ -12,7 +12,6 @@ pub mod words;
 pub use condition::{Condition, term_and_commit};
 
 use crate::bank::{Operation, RequestId, Seen};
-use crate::base::sort::sort;
 use crate::base::{ClientId, Endpoint, Hash, Index, Membership, ServerId, majority};
 use crate::chain::Block;
 use crate::client::Status;
@@ -138,9 +137,9 @@ pub fn groups(world: &World) -> Vec<Vec<ServerId>> {
             groups.into_iter().partition(|group| group.iter().any(hears));
         groups = without;
         let mut group: Vec<ServerId> = with.into_iter().flatten().chain([id]).collect();
-        sort(&mut group);
+        group.sort();
         groups.push(group);
     }
-    sort(&mut groups);
+    groups.sort();
     groups
 }

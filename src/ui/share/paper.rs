@@ -1,6 +1,5 @@
 //! What is printed: a moment, with what led to it, or a lesson, with its decisive moments.
 
-use crate::base::sort::{sort, sort_by_key};
 use crate::scenario::{Playback, Step};
 use crate::sim::history::{Branches, Mark, MarkKind};
 use crate::ui::clock::deed_name;
@@ -83,9 +82,9 @@ impl Paper {
 /// The steps that ask something, as far as there is room, and the last ones of the others.
 fn decisive(steps: &[Step]) -> Vec<&Step> {
     let mut places: Vec<usize> = (0..steps.len()).collect();
-    sort_by_key(&mut places, |place| (steps[*place].question.is_none(), Reverse(*place)));
+    places.sort_by_key(|place| (steps[*place].question.is_none(), Reverse(*place)));
     places.truncate(DECISIVE);
-    sort(&mut places);
+    places.sort();
     places.into_iter().map(|place| &steps[place]).collect()
 }
 

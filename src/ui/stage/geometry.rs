@@ -1,6 +1,5 @@
 //! Places, boxes and outlines, in pixels of the picture's pane.
 
-use crate::base::sort::sort_by;
 use std::f64::consts::TAU;
 
 /// A place in the picture.
@@ -98,7 +97,7 @@ pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
     if points.len() < 2 {
         return points;
     }
-    sort_by(&mut points, |a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
+    points.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
     let mut outline: Vec<Point> = Vec::with_capacity(points.len() + 1);
     for backwards in [false, true] {
         let begin = outline.len();
@@ -166,21 +165,10 @@ fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
     turn(a, b, c) * turn(a, b, d) < 0.0 && turn(c, d, a) * turn(c, d, b) < 0.0
 }
 
-/// Cosine and sine of a part of a full turn, to a millionth: enough for a picture. Those of the
-/// library are right to the last bit at any angle, and weigh more than all of this file.
+/// The unit vector at a part of a full turn.
 pub fn direction(part: f64) -> Point {
-    let quarters = (4.0 * part + 0.5).floor();
-    let angle = TAU / 4.0 * (4.0 * part - quarters);
-    let square = angle * angle;
-    let sine = angle * (1.0 - square / 6.0 * (1.0 - square / 20.0 * (1.0 - square / 42.0)));
-    let cosine =
-        1.0 - square / 2.0 * (1.0 - square / 12.0 * (1.0 - square / 30.0 * (1.0 - square / 56.0)));
-    match (quarters as i64).rem_euclid(4) {
-        0 => Point::new(cosine, sine),
-        1 => Point::new(-sine, cosine),
-        2 => Point::new(-cosine, -sine),
-        _ => Point::new(sine, -cosine),
-    }
+    let (sine, cosine) = (TAU * part).sin_cos();
+    Point::new(cosine, sine)
 }
 
 #[cfg(test)]
@@ -190,17 +178,6 @@ mod tests {
     fn square(x: f64, y: f64) -> Vec<Point> {
         let corners = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (0.0, 10.0), (5.0, 5.0)];
         hull(corners.map(|(dx, dy)| Point::new(x + dx, y + dy)).to_vec())
-    }
-
-    #[test]
-    fn directions_are_those_of_the_library() {
-        for step in -100..300 {
-            let part = f64::from(step) / 100.0;
-            let at = direction(part);
-            let (sine, cosine) = (TAU * part).sin_cos();
-            let wrong = (at.x - cosine).abs().max((at.y - sine).abs());
-            assert!(wrong < 1e-6, "{part}: {wrong}");
-        }
     }
 
     #[test]

@@ -1,7 +1,6 @@
 //! What servers have signed, and the pairs in it that no honest server signs.
 
 use super::Conviction;
-use crate::base::sort::sort;
 use crate::base::{Hash, Index, Map, ServerId, Term};
 use crate::sign::{BlockId, Signature, Text};
 use std::fmt;
@@ -184,7 +183,7 @@ fn is_before(known: &Map<Hash, (Index, Hash)>, one: &BlockId, other: &BlockId) -
 impl Lie {
     /// The texts are put into an order that does not depend on which became known first.
     fn new(liar: ServerId, pair: Pair, mut texts: [Text; 2]) -> Self {
-        sort(&mut texts);
+        texts.sort();
         if pair == Pair::VoteForLess {
             texts.reverse();
         }

@@ -2,7 +2,6 @@
 
 use super::Server;
 use super::signing::{MessageProof, Signing};
-use crate::base::sort::sort_by_key;
 use crate::base::{Index, Map, Membership, ServerId};
 use crate::chain::Block;
 use crate::sign::{Answer, BlockId, CommitCertificate};
@@ -34,7 +33,7 @@ impl Server {
             signing.answers.iter().filter_map(|(id, answers)| Some((*id, first(answers)?)));
         let mut answers: Vec<(ServerId, Answer)> = others.collect();
         answers.push((self.id, signing.answer(block.id())));
-        sort_by_key(&mut answers, |(_, answer)| answer.height);
+        answers.sort_by_key(|(_, answer)| answer.height);
         let mut chosen: Map<ServerId, Answer> = Map::new();
         let is_reached = |chosen: &Map<ServerId, Answer>| {
             let height = |server| chosen.get(&server).map_or(Index::ZERO, |it| it.height);

@@ -6,15 +6,12 @@
 //! removing in the middle moves the entries behind it, which is cheap for a few thousand entries,
 //! and nothing here grows without a bound.
 //!
-//! The API is that of the B-tree collections. Each pair of types costs the page a few hundred bytes
-//! of code here, and several thousand there. The engine also sorts by collecting into these maps,
-//! since the library's sort costs several thousand bytes for each type, too.
+//! The API is that of the B-tree collections.
 
-use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::borrow::Borrow;
+use std::collections::BTreeMap;
 use std::fmt;
-use std::marker::PhantomData;
 use std::ops::{Bound, Index, RangeBounds};
 use std::slice;
 use std::vec;
@@ -31,7 +28,6 @@ pub struct Entry<'a, K, V> {
 }
 
 /// The position of a key (`Ok`), or where it would be inserted (`Err`).
-#[inline(never)]
 fn find<K: Borrow<Q>, V, Q: Ord + ?Sized>(entries: &[(K, V)], key: &Q) -> Result<usize, usize> {
     // Keys often come in order.
     match entries.last() {
@@ -316,29 +312,7 @@ where
     V: Deserialize<'de>,
 {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Entries<K, V>(PhantomData<(K, V)>);
-
-        impl<'de, K, V> Visitor<'de> for Entries<K, V>
-        where
-            K: Deserialize<'de> + Ord,
-            V: Deserialize<'de>,
-        {
-            type Value = Map<K, V>;
-
-            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a map")
-            }
-
-            fn visit_map<A: MapAccess<'de>>(self, mut access: A) -> Result<Map<K, V>, A::Error> {
-                // Inserting unsorted keys into a sorted list would take quadratic time.
-                let mut map = std::collections::BTreeMap::new();
-                while let Some((key, value)) = access.next_entry()? {
-                    map.insert(key, value);
-                }
-                Ok(Map(map.into_iter().collect()))
-            }
-        }
-
-        deserializer.deserialize_map(Entries(PhantomData))
+        // Inserting unsorted keys into a sorted list would take quadratic time.
+        BTreeMap::deserialize(deserializer).map(|map| Self(map.into_iter().collect()))
     }
 }

@@ -1,9 +1,8 @@
 //! Sets that are sorted lists, as [`map`](super::map) says.
 
-use serde::de::{SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::collections::BTreeSet;
 use std::fmt;
-use std::marker::PhantomData;
 use std::slice;
 use std::vec;
 
@@ -57,7 +56,6 @@ impl<T> Set<T> {
 
 impl<T: Ord> Set<T> {
     /// The position of an element (`Ok`), or where it would be inserted (`Err`).
-    #[inline(never)]
     fn find(&self, element: &T) -> Result<usize, usize> {
         match self.0.last() {
             Some(last) if last < element => Err(self.0.len()),
@@ -162,24 +160,6 @@ impl<T: Serialize> Serialize for Set<T> {
 
 impl<'de, T: Deserialize<'de> + Ord> Deserialize<'de> for Set<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Elements<T>(PhantomData<T>);
-
-        impl<'de, T: Deserialize<'de> + Ord> Visitor<'de> for Elements<T> {
-            type Value = Set<T>;
-
-            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a sequence")
-            }
-
-            fn visit_seq<A: SeqAccess<'de>>(self, mut access: A) -> Result<Set<T>, A::Error> {
-                let mut set = Set::new();
-                while let Some(element) = access.next_element()? {
-                    set.insert(element);
-                }
-                Ok(set)
-            }
-        }
-
-        deserializer.deserialize_seq(Elements(PhantomData))
+        BTreeSet::deserialize(deserializer).map(|set| Self(set.into_iter().collect()))
     }
 }

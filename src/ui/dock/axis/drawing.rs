@@ -7,7 +7,6 @@ use super::style::{Ink, Style};
 use super::{Axis, Window};
 use crate::bank::RequestId;
 use crate::base::Time;
-use crate::base::sort::sort_by;
 use crate::ui::kit::decimal::tenths;
 
 pub trait Picture {
@@ -260,7 +259,7 @@ impl Drawing {
             return self.next_moment(from, forward);
         }
         let mut order: Vec<&Spot> = self.spots.iter().collect();
-        sort_by(&mut order, |a, b| a.from.0.total_cmp(&b.from.0));
+        order.sort_by(|a, b| a.from.0.total_cmp(&b.from.0));
         let place = order.iter().position(|spot| Some(spot.target) == from);
         let next = match (place, forward) {
             (Some(place), true) => place + 1,

@@ -5,7 +5,6 @@ pub mod component;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::base::sort::sort_by_key;
 use crate::base::{Endpoint, Span};
 use crate::channel::DropReason;
 use crate::server::PacketKind;
@@ -78,7 +77,7 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
         (!is_selected(id, flight), sign(world, flight) == Sign::Heartbeat, id)
     };
     let mut flights: Vec<_> = world.in_flight().map(order).collect();
-    sort_by_key(&mut flights, |order| *order);
+    flights.sort_by_key(|order| *order);
     let listed = flights.iter().take(LISTED);
     let messages =
         listed.filter_map(|(is_other, _, id)| flying(world, *id, world.flight(*id)?, !is_other));

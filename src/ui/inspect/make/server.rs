@@ -3,7 +3,6 @@
 use super::server_says::{Elected, say};
 use super::{Kept, deeds, fact, since};
 use crate::action::Trick;
-use crate::base::sort::sort_by_key;
 use crate::base::{Endpoint, Index, Rule, ServerId};
 use crate::disk::Image;
 use crate::disk::layout::{ServerKey, server_prefix};
@@ -208,8 +207,8 @@ fn files(id: ServerId, image: &Image, kept: Kept) -> Vec<File> {
             }
         }
     }
-    sort_by_key(&mut blocks, |(height, _)| Reverse(*height));
-    sort_by_key(&mut files, |file| !file.is_open);
+    blocks.sort_by_key(|(height, _)| Reverse(*height));
+    files.sort_by_key(|file| !file.is_open);
     let Some(((newest, record), older)) = blocks.split_first() else { return files };
     files.push(file(format!("block {newest}"), &[*record], true));
     let name = match older {

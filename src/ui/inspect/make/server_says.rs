@@ -1,6 +1,5 @@
 //! Why a server leads, follows, asks for votes or is down, in plain words.
 
-use crate::base::sort::sort;
 use crate::base::{Endpoint, ServerId};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
@@ -46,7 +45,7 @@ impl<'a> Elected<'a> {
                 _ => {}
             }
         }
-        sort(&mut voters);
+        voters.sort();
         voters.dedup();
         Some(Self { at: won?, voters, same_members })
     }

@@ -2,7 +2,6 @@
 
 use super::paint::Painter;
 use crate::base::ServerId;
-use crate::base::sort::sort_by_key;
 use crate::sim::{Action, Simulation, World};
 use crate::ui::browser;
 use crate::ui::look::{Look, Selection};
@@ -125,7 +124,7 @@ impl LivePicture {
                 None => self.seen.push((sign, now)),
             }
         }
-        sort_by_key(&mut self.seen, |(sign, _)| *sign);
+        self.seen.sort_by_key(|(sign, _)| *sign);
         Controls::of(world, &picture, self.seen.iter().map(|(sign, _)| *sign).collect())
     }
 

@@ -2,7 +2,6 @@
 
 use super::{Answer, History, Operation, Write};
 use crate::bank::{self, Outcome, Refusal, RequestId};
-use crate::base::sort::sort;
 use crate::base::{AccountId, Map};
 use crate::trace::EventId;
 use std::fmt;
@@ -149,7 +148,7 @@ impl History {
     fn sorted(&self, moment: impl Fn(&Operation) -> Option<EventId>) -> Vec<(EventId, usize)> {
         let all = self.operations.iter().enumerate();
         let mut sorted: Vec<_> = all.filter_map(|(at, it)| Some((moment(it)?, at))).collect();
-        sort(&mut sorted);
+        sorted.sort();
         sorted
     }
 }
@@ -206,7 +205,7 @@ impl Spans {
     fn end(&mut self) {
         let now = self.now.iter();
         self.over.extend(now.map(|(account, (held, since))| (*account, *held, u64::MAX, *since)));
-        sort(&mut self.over);
+        self.over.sort();
     }
 
     /// The first position from `floor` on at which an account held so much.
