@@ -17,6 +17,7 @@ pub mod chain;
 pub mod channel;
 pub mod check;
 pub mod client;
+mod compat;
 pub mod disk;
 pub mod scenario;
 pub mod server;

@@ -6,8 +6,8 @@
 //! writes it, and [`parse_action`] reads it back. Only the world knows whether an action is
 //! possible.
 //!
-//! To add an action, add a variant and follow the compiler. It cannot see the two readers, which
-//! match on words: [`parse`](mod@parse) for the text, and `json` for run files.
+//! To add an action, add a variant and follow the compiler. It cannot see the parser, which
+//! matches on words: [`parse`](mod@parse).
 
 mod chaos;
 pub(crate) mod cursor;

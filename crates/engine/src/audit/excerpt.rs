@@ -1,14 +1,13 @@
 //! A part of a chain, with all that proves it: a receipt, or what a server has.
 
 use crate::bank::{Outcome, RequestId, Transaction};
-use crate::base::{Fields, Index, Membership, ServerId};
+use crate::base::{Index, Membership, ServerId, json};
 use crate::chain::{Block, founding};
 use crate::input::{self, Kind};
 use crate::sign::{
     Answer, CommitCertificate, ElectionCertificate, Keyring, Signature, Text, Verifier,
 };
-use serde::ser::SerializeMap;
-use serde::{Deserialize, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 use std::str::FromStr;
 use std::sync::Arc;
 
@@ -20,7 +19,7 @@ const VERSION: u32 = 1;
 
 /// What everybody knows of a bank. Its genesis block names the rest by hash.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct Bank {
     pub genesis: Block,
     /// The public keys of its servers and clients.
@@ -30,8 +29,8 @@ pub struct Bank {
 }
 
 /// A part of a chain, with its signatures.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "ExcerptFile", into = "ExcerptFile")]
 pub struct Excerpt {
     pub bank: Arc<Bank>,
     /// The request that it is a receipt for, if it is one.
@@ -47,48 +46,35 @@ pub struct Excerpt {
     pub commit: Option<Arc<CommitCertificate>>,
 }
 
-impl TryFrom<Fields<'_>> for Bank {
-    type Error = String;
+/// An excerpt with the version of its format.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ExcerptFile {
+    bank: Arc<Bank>,
+    version: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    request: Option<RequestId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    members: Option<Membership>,
+    elections: Vec<Arc<ElectionCertificate>>,
+    blocks: Vec<Block>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    commit: Option<Arc<CommitCertificate>>,
+}
 
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            genesis: fields.take("genesis")?,
-            keys: fields.take("keys")?,
-            members: fields.take("members")?,
-        };
-        fields.end(read)
+impl From<Excerpt> for ExcerptFile {
+    fn from(Excerpt { bank, request, members, elections, blocks, commit }: Excerpt) -> Self {
+        Self { bank, version: Some(VERSION), request, members, elections, blocks, commit }
     }
 }
 
-impl TryFrom<Fields<'_>> for Excerpt {
-    type Error = String;
+impl TryFrom<ExcerptFile> for Excerpt {
+    type Error = ParseError;
 
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        check_version(fields.or("version", VERSION)?).map_err(|error| error.to_string())?;
-        let read = Self {
-            bank: fields.take("bank")?,
-            request: fields.or("request", None)?,
-            members: fields.or("members", None)?,
-            elections: fields.take("elections")?,
-            blocks: fields.take("blocks")?,
-            commit: fields.or("commit", None)?,
-        };
-        fields.end(read)
-    }
-}
-
-impl Serialize for Excerpt {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self { bank, request, members, elections, blocks, commit } = self;
-        let mut fields = serializer.serialize_map(None)?;
-        fields.serialize_entry("bank", bank)?;
-        fields.serialize_entry("version", &VERSION)?;
-        request.iter().try_for_each(|request| fields.serialize_entry("request", request))?;
-        members.iter().try_for_each(|members| fields.serialize_entry("members", members))?;
-        fields.serialize_entry("elections", elections)?;
-        fields.serialize_entry("blocks", blocks)?;
-        commit.iter().try_for_each(|commit| fields.serialize_entry("commit", commit))?;
-        fields.end()
+    fn try_from(file: ExcerptFile) -> Result<Self, ParseError> {
+        let ExcerptFile { bank, version, request, members, elections, blocks, commit } = file;
+        check_version(version.unwrap_or(VERSION))?;
+        Ok(Self { bank, request, members, elections, blocks, commit })
     }
 }
 
@@ -137,7 +123,7 @@ impl Excerpt {
         let text = input::json(text);
         let Versioned { version } = serde_json::from_str(&text)?;
         check_version(version.unwrap_or(VERSION))?;
-        Ok(serde_json::from_str(&text)?)
+        Ok(json::parse(&text)?)
     }
 
     /// Whether a text wants to be an excerpt, and not another file of this bank.

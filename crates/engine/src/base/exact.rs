@@ -1,9 +1,10 @@
 //! Whole numbers in JSON that every reader can read exactly.
 //!
 //! JavaScript counts exactly only up to [`MAX`]. A larger number is written as a text of its
-//! decimal digits, and a reader takes either form: see [`Fields::whole`](super::Fields::whole).
+//! decimal digits, and a reader takes either form.
 
-use serde::Serializer;
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serializer};
 
 /// The largest whole number that JavaScript tells apart from all others.
 pub const MAX: u64 = (1 << 53) - 1;
@@ -21,5 +22,12 @@ pub fn serialize<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S:
     match *number {
         0..=MAX => serializer.serialize_u64(*number),
         _ => serializer.serialize_str(&number.to_string()),
+    }
+}
+
+pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
+    match serde_json::Value::deserialize(deserializer)? {
+        serde_json::Value::String(digits) => digits.parse().map_err(D::Error::custom),
+        other => u64::deserialize(other).map_err(D::Error::custom),
     }
 }

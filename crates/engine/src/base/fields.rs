@@ -1,35 +1,9 @@
 //! The fields of a JSON object, read one by one.
 //!
-//! What serde derives for a struct is a reader of its own for every field's name and for every
-//! way in which a struct may be written. That is quick, and costs the page some two thousand bytes
-//! for each struct. Large structs that are read once in a while, such as a run's settings, say
-//! instead which fields they take:
-//!
-//! ```
-//! # use raftbank_engine::base::Fields;
-//! # use serde::Deserialize;
-//! #[derive(Deserialize)]
-//! #[serde(try_from = "Fields<'de>")]
-//! struct Place {
-//!     height: u64,
-//!     name: Option<String>,
-//! }
-//!
-//! impl TryFrom<Fields<'_>> for Place {
-//!     type Error = String;
-//!
-//!     fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-//!         let place = Self { height: fields.take("height")?, name: fields.or("name", None)? };
-//!         fields.end(place)
-//!     }
-//! }
-//!
-//! let place: Place = serde_json::from_str(r#"{"height": 7}"#).unwrap();
-//! assert_eq!((place.height, place.name), (7, None));
-//! let error = serde_json::from_str::<Place>(r#"{"height": 7, "weight": 1}"#).err().unwrap();
-//! assert!(error.to_string().starts_with("unknown field `weight`"));
-//! ```
+//! This is released API, and the wording of its errors is part of released seals. New types derive
+//! `Deserialize`.
 
+use serde::de::value::MapDeserializer;
 use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
@@ -39,6 +13,7 @@ use std::fmt;
 const MAX_FIELDS: usize = 64;
 
 /// The fields that are not taken yet, in their original order.
+#[derive(Clone)]
 pub struct Fields<'de>(Vec<(String, &'de RawValue)>);
 
 impl<'de> Fields<'de> {
@@ -68,7 +43,11 @@ impl<'de> Fields<'de> {
         }
     }
 
-    #[inline(never)]
+    /// Hands all fields to a type's own `Deserialize`.
+    pub(crate) fn parse<T: Deserialize<'de>>(self) -> Result<T, serde_json::Error> {
+        T::deserialize(MapDeserializer::new(self.0.into_iter()))
+    }
+
     fn raw(&mut self, name: &str) -> Option<&'de str> {
         let place = self.0.iter().position(|(written, _)| written == name)?;
         Some(self.0.remove(place).1.get())

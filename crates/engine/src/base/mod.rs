@@ -5,6 +5,7 @@ pub mod base64url;
 pub mod exact;
 mod fields;
 mod id;
+pub(crate) mod json;
 mod quote;
 pub mod sort;
 pub mod verdict;

@@ -2,7 +2,7 @@
 
 use super::{BlockProof, Header};
 use crate::bank::{Outcome, Transaction};
-use crate::base::{Digest, Fields, Hash, Index, Membership, Term};
+use crate::base::{Digest, Hash, Index, Membership, Term};
 use crate::sign::BlockId;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
@@ -172,7 +172,7 @@ impl fmt::Debug for Block {
 
 /// A block as it is written down.
 #[derive(Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 struct Written {
     height: Index,
     term: Term,
@@ -188,28 +188,6 @@ struct Written {
     membership: Option<Membership>,
     #[serde(skip_serializing_if = "Option::is_none")]
     proof: Option<BlockProof>,
-}
-
-impl TryFrom<Fields<'_>> for Written {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            height: fields.take("height")?,
-            term: fields.take("term")?,
-            hash: fields.take("hash")?,
-            parent: fields.take("parent")?,
-            difficulty: fields.take("difficulty")?,
-            nonce: fields.take("nonce")?,
-            body_root: fields.take("body_root")?,
-            transactions: fields.take("transactions")?,
-            outcomes: fields.take("outcomes")?,
-            state_root: fields.take("state_root")?,
-            membership: fields.or("membership", None)?,
-            proof: fields.or("proof", None)?,
-        };
-        fields.end(read)
-    }
 }
 
 impl From<Block> for Written {

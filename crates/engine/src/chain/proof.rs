@@ -1,14 +1,14 @@
 //! What proves who made a block, where servers sign what they say.
 
 use super::Block;
-use crate::base::{Endpoint, Fields, Membership, ServerId};
+use crate::base::{Endpoint, Membership, ServerId};
 use crate::sign::{CommitCertificate, ElectionCertificate, Signature, Text, Verifier};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The signatures that come with a block. They are not part of what is hashed: each proves itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct BlockProof {
     /// Who made the block.
     pub leader: ServerId,
@@ -21,23 +21,8 @@ pub struct BlockProof {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<Arc<CommitCertificate>>,
     /// For each transaction, the signature of the client who pays.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub transfers: Vec<Signature>,
-}
-
-impl TryFrom<Fields<'_>> for BlockProof {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            leader: fields.take("leader")?,
-            signature: fields.take("signature")?,
-            election: fields.or("election", None)?,
-            change: fields.or("change", None)?,
-            transfers: fields.or("transfers", Vec::new())?,
-        };
-        fields.end(read)
-    }
 }
 
 /// Checks the signatures of a block: that whoever leads its term made it, and that whoever pays

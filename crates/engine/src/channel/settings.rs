@@ -1,7 +1,7 @@
 //! How a channel treats its messages.
 
+use crate::base::Span;
 use crate::base::random::{CERTAIN, Ppm, percent};
-use crate::base::{Fields, Span};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -17,7 +17,7 @@ pub const RATE_HIGHEST: Ppm = CERTAIN / 10 * 9;
 
 /// Delays and rates of all links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct Settings {
     /// The least time that a message takes one way.
     pub delay_min: Span,
@@ -29,13 +29,13 @@ pub struct Settings {
     pub duplication: Ppm,
     /// How likely a message or its copy arrives with its bytes altered, and is then told by its
     /// checksum and dropped.
-    #[serde(skip_serializing_if = "is_zero")]
+    #[serde(default, skip_serializing_if = "is_zero")]
     pub corruption: Ppm,
 }
 
 /// The settings of a single link in one direction, such as a congested line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct LinkSettings {
     /// The least time that a message takes on it.
     pub delay_min: Span,
@@ -48,34 +48,6 @@ pub struct LinkSettings {
 /// Keeps the files of networks without corruption as they were before corruption was added.
 fn is_zero(rate: &Ppm) -> bool {
     *rate == 0
-}
-
-impl TryFrom<Fields<'_>> for Settings {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            delay_min: fields.take("delay_min")?,
-            delay_max: fields.take("delay_max")?,
-            loss: fields.take("loss")?,
-            duplication: fields.take("duplication")?,
-            corruption: fields.or("corruption", 0)?,
-        };
-        fields.end(read)
-    }
-}
-
-impl TryFrom<Fields<'_>> for LinkSettings {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            delay_min: fields.take("delay_min")?,
-            delay_max: fields.take("delay_max")?,
-            loss: fields.take("loss")?,
-        };
-        fields.end(read)
-    }
 }
 
 impl Settings {

@@ -2,7 +2,7 @@
 
 use super::{Keys, Setup};
 use crate::bank::Ledger;
-use crate::base::{Fields, Index, Membership};
+use crate::base::{Index, Membership};
 use crate::chain::Block;
 use crate::raft::{Position, Snapshot};
 use crate::sign::{CertificateError, CommitCertificate, ElectionCertificate};
@@ -18,7 +18,7 @@ use std::sync::Arc;
 /// after it link to it. Unless servers sign, nothing in it proves the membership, nor that the block was
 /// ever committed; for that, whoever takes it trusts the disk or the leader that it comes from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct Checkpoint {
     /// The last block that is in it.
     pub block: Block,
@@ -67,20 +67,6 @@ impl CheckpointProof {
     }
 }
 
-impl TryFrom<Fields<'_>> for Checkpoint {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            block: fields.take("block")?,
-            ledger: fields.take("ledger")?,
-            membership: fields.take("membership")?,
-            proof: fields.or("proof", None)?,
-        };
-        fields.end(read)
-    }
-}
-
 impl Checkpoint {
     pub fn height(&self) -> Index {
         self.block.height()
@@ -100,7 +86,7 @@ impl Checkpoint {
     /// not read.
     pub(super) fn decode(data: &[u8]) -> Result<Self, String> {
         let text = str::from_utf8(data).map_err(|error| error.to_string())?;
-        serde_json::from_str(text).map_err(|error| error.to_string())
+        super::damage::parse_json(text).map_err(|error| error.to_string())
     }
 
     /// The checkpoint that Raft's snapshot holds, if it is one and is verified.

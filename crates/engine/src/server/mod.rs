@@ -58,6 +58,7 @@
 mod certificate;
 mod checkpoint;
 mod compaction;
+mod damage;
 mod excerpt;
 mod fact;
 mod ledgers;

@@ -9,6 +9,7 @@
 //! before anybody leads. That counts only if the last block that it names is still there: else
 //! somebody has removed blocks, or made another chain, and a leader must say what is committed.
 
+use super::damage;
 use super::ledgers::Ledgers;
 use super::requests::Reads;
 use super::signing::Signing;
@@ -170,13 +171,13 @@ impl Kept {
                 }
                 ServerKey::Snapshot => {
                     let kept: Checkpoint =
-                        record::read(&value).map_err(|error| unreadable(&key, error))?;
+                        damage::parse_record(&value).map_err(|error| unreadable(&key, error))?;
                     kept.verify(setup).map_err(|why| unreadable(&key, why))?;
                     checkpoint = Some(kept);
                 }
                 ServerKey::Change => {
                     let kept: Replacement =
-                        record::read(&value).map_err(|error| unreadable(&key, error))?;
+                        damage::parse_record(&value).map_err(|error| unreadable(&key, error))?;
                     if let Some(snapshot) = &kept.snapshot {
                         snapshot.verify(setup).map_err(|why| unreadable(&key, why))?;
                     }
@@ -268,7 +269,7 @@ fn read_blocks(
             let missing = ServerKey::Block(height).to_string();
             return Err(unreadable(&missing, format!("it is missing, while {key} is there")));
         }
-        let block: Block = serde_json::from_str(text).map_err(|error| unreadable(&key, error))?;
+        let block: Block = damage::parse_json(text).map_err(|error| unreadable(&key, error))?;
         let parent = blocks.last().unwrap_or(base);
         ledger = setup.verify(parent, &block, &ledger).map_err(|error| unreadable(&key, error))?;
         setup.verify_proof(parent, &block, &members).map_err(|why| unreadable(&key, why))?;

@@ -17,7 +17,7 @@
 //! left to do. In the end that key is removed.
 
 use super::Checkpoint;
-use crate::base::{Fields, Hash, Index, Rule, Rules, ServerId, Term};
+use crate::base::{Hash, Index, Rule, Rules, ServerId, Term};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::disk::{Write, record};
@@ -60,7 +60,7 @@ impl Committed {
 
 /// Blocks that take the place of others in one step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub(super) struct Replacement {
     /// What stands for all blocks up to its own from now on, if that is new too.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -69,19 +69,6 @@ pub(super) struct Replacement {
     pub after: Index,
     /// What stands there instead.
     pub blocks: Vec<Block>,
-}
-
-impl TryFrom<Fields<'_>> for Replacement {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            snapshot: fields.or("snapshot", None)?,
-            after: fields.take("after")?,
-            blocks: fields.take("blocks")?,
-        };
-        fields.end(read)
-    }
 }
 
 impl Replacement {

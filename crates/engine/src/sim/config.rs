@@ -1,24 +1,23 @@
 //! The settings of a run.
 
+use super::rule_fields;
 use crate::bank::{Ledger, history};
 use crate::base::{
-    AccountId, ClientId, Fields, MAX_CLIENTS, MAX_SERVERS, Map, Membership, Revision, Rule, Rules,
-    ServerId, Span,
+    AccountId, ClientId, MAX_CLIENTS, MAX_SERVERS, Map, Membership, Rule, Rules, ServerId, Span,
 };
 use crate::chain::{self, DEFAULT_DIFFICULTY, MAX_DIFFICULTY};
 use crate::channel;
 use crate::client;
 use crate::server::{Keys, Limits, Setup, Timing, Work};
 use crate::sign::Keyring;
-use serde::ser::SerializeMap;
-use serde::{Deserialize, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::RangeInclusive;
 
 /// The settings of a run. Together with the seed and what the disks hold, they determine how it
 /// begins.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(default, deny_unknown_fields)]
 pub struct Config {
     /// Servers, 1 to 9.
     pub servers: u8,
@@ -55,7 +54,7 @@ pub struct Config {
     pub compact_after: u64,
     /// The network at the beginning. It can be changed while the run goes on.
     pub network: channel::Settings,
-    #[serde(flatten, serialize_with = "serialize_rules")]
+    #[serde(flatten, with = "rule_fields")]
     pub rules: Rules,
 }
 
@@ -93,50 +92,6 @@ impl Default for Config {
             network: channel::Settings::default(),
         }
     }
-}
-
-impl TryFrom<Fields<'_>> for Config {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let usual = Self::default();
-        let mut read = Self {
-            servers: fields.or("servers", usual.servers)?,
-            spares: fields.or("spares", usual.spares)?,
-            clients: fields.or("clients", usual.clients)?,
-            opening_balance: fields.or("opening_balance", usual.opening_balance)?,
-            opening_exceptions: fields.or("opening_exceptions", usual.opening_exceptions)?,
-            history: fields.or("history", usual.history)?,
-            difficulty: fields.or("difficulty", usual.difficulty)?,
-            attempts_per_second: fields.or("attempts_per_second", usual.attempts_per_second)?,
-            block_capacity: fields.or("block_capacity", usual.block_capacity)?,
-            mempool_capacity: fields.or("mempool_capacity", usual.mempool_capacity)?,
-            election_timeout_min: fields.or("election_timeout_min", usual.election_timeout_min)?,
-            election_timeout_max: fields.or("election_timeout_max", usual.election_timeout_max)?,
-            heartbeat_interval: fields.or("heartbeat_interval", usual.heartbeat_interval)?,
-            client_timeout: fields.or("client_timeout", usual.client_timeout)?,
-            disk_sync: fields.or("disk_sync", usual.disk_sync)?,
-            disk_quota: fields.or("disk_quota", usual.disk_quota)?,
-            compact_after: fields.or("compact_after", usual.compact_after)?,
-            network: fields.or("network", usual.network)?,
-            rules: fields.or("rules", usual.rules)?,
-        };
-        read.rules.revision = fields.or("revision", Revision::UNSTATED)?;
-        read.rules.identity = fields.or("identity", None)?;
-        fields.end(read)
-    }
-}
-
-fn serialize_rules<S: Serializer>(rules: &Rules, serializer: S) -> Result<S::Ok, S::Error> {
-    let mut fields = serializer.serialize_map(None)?;
-    if !rules.are_usual() {
-        fields.serialize_entry("rules", rules)?;
-    }
-    fields.serialize_entry("revision", &rules.revision)?;
-    if let Some(identity) = &rules.identity {
-        fields.serialize_entry("identity", identity)?;
-    }
-    fields.end()
 }
 
 impl Config {

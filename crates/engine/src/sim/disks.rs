@@ -1,7 +1,7 @@
 //! What all disks hold before a run begins.
 
 use super::{Node, World};
-use crate::base::{ClientId, Fields, Map, ServerId};
+use crate::base::{ClientId, Map, ServerId};
 use crate::chain::Block;
 use crate::client::Saved;
 use crate::disk::layout::{Key, PREFIX};
@@ -11,24 +11,12 @@ use std::sync::Arc;
 
 /// The servers' disks and the clients' saved sessions. Empty on a first visit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(default, deny_unknown_fields)]
 pub struct Disks {
     /// Each server's disk.
     pub servers: Map<ServerId, Image>,
     /// Each client's record.
     pub clients: Map<ClientId, Arc<str>>,
-}
-
-impl TryFrom<Fields<'_>> for Disks {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            servers: fields.or("servers", Map::new())?,
-            clients: fields.or("clients", Map::new())?,
-        };
-        fields.end(read)
-    }
 }
 
 impl Disks {

@@ -49,6 +49,7 @@ mod mirror;
 mod network;
 mod node;
 mod pause;
+mod rule_fields;
 pub mod run;
 mod schedule;
 pub mod shrink;

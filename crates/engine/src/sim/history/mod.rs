@@ -114,6 +114,7 @@ impl History {
 
     /// Begins the replay of a run, with checkpoints of its history at this pace.
     pub fn replay_paced(run: Run, pace: Pace) -> Result<HistoryReplay, RunError> {
+        let run = run.migrated();
         let history = Self::paced(run.begin()?, pace);
         Ok(HistoryReplay { history, run })
     }

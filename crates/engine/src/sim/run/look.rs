@@ -1,7 +1,7 @@
 //! What a shared run shows when it is opened.
 
 use super::RunError;
-use crate::base::{Fields, ServerId, Time};
+use crate::base::{ServerId, Time};
 use serde::{Deserialize, Serialize};
 
 /// The longest caption, in letters.
@@ -9,7 +9,7 @@ pub const MAX_CAPTION: usize = 400;
 
 /// What to show first. It does not affect what happens.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct Look {
     /// Where to begin: the rest of the run is then replayed before the reader's eyes. `None` stands
     /// for the end.
@@ -28,34 +28,11 @@ pub struct Look {
 
 /// A moment of a run. Several steps may share one time, so their number is part of it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct Stamp {
     pub at: Time,
     /// How many steps had been made.
     pub after_steps: u64,
-}
-
-impl TryFrom<Fields<'_>> for Look {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self {
-            from: fields.or("from", None)?,
-            chosen: fields.or("chosen", None)?,
-            speed: fields.or("speed", None)?,
-            caption: fields.or("caption", None)?,
-        };
-        fields.end(read)
-    }
-}
-
-impl TryFrom<Fields<'_>> for Stamp {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let read = Self { at: fields.take("at")?, after_steps: fields.take("after_steps")? };
-        fields.end(read)
-    }
 }
 
 impl Stamp {

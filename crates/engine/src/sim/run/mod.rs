@@ -44,7 +44,7 @@ pub use seal::{Finding, Seal, Sealer};
 pub(super) use course::{Course, Turned};
 
 use super::{ActError, Config, Disks, Simulation, Stamped, WorldError};
-use crate::base::{Fields, Revision, Time, exact};
+use crate::base::{Revision, Time, exact, json};
 use crate::input;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -72,7 +72,7 @@ pub const LATEST: Time = Time(1 << 53);
 
 /// Everything that determines a run, and how far it had come.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Fields<'de>")]
+#[serde(deny_unknown_fields)]
 pub struct Run {
     /// The version of this form.
     pub version: u32,
@@ -81,10 +81,10 @@ pub struct Run {
     /// The settings, including the rules that are off.
     pub config: Config,
     /// The number that determines all random draws.
-    #[serde(serialize_with = "exact::serialize")]
+    #[serde(with = "exact")]
     pub seed: u64,
     /// What the disks held at the beginning.
-    #[serde(skip_serializing_if = "Disks::is_empty")]
+    #[serde(default, skip_serializing_if = "Disks::is_empty")]
     pub disks: Disks,
     /// What was done, in order.
     pub actions: Vec<Stamped>,
@@ -93,7 +93,7 @@ pub struct Run {
     /// How many steps it had made by then.
     pub steps: u64,
     /// What to look at.
-    #[serde(skip_serializing_if = "Look::is_plain")]
+    #[serde(default, skip_serializing_if = "Look::is_plain")]
     pub look: Look,
     /// The digest of its events.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -158,29 +158,6 @@ impl fmt::Display for RunError {
 
 impl std::error::Error for RunError {}
 
-impl TryFrom<Fields<'_>> for Run {
-    type Error = String;
-
-    fn try_from(mut fields: Fields<'_>) -> Result<Self, String> {
-        let mut read = Self {
-            version: fields.take("version")?,
-            name: fields.or("name", None)?,
-            config: fields.take("config")?,
-            seed: fields.whole("seed")?,
-            disks: fields.or("disks", Disks::default())?,
-            actions: fields.take("actions")?,
-            until: fields.take("until")?,
-            steps: fields.take("steps")?,
-            look: fields.or("look", Look::default())?,
-            seal: fields.or("seal", None)?,
-        };
-        if read.version <= 2 {
-            read.config.rules.revision = Revision::OLDEST;
-        }
-        fields.end(read)
-    }
-}
-
 impl Run {
     /// Reads a run from JSON.
     pub fn from_json(text: &str) -> Result<Self, RunError> {
@@ -197,9 +174,17 @@ impl Run {
         if !(VERSION_OLDEST..=VERSION).contains(&version) {
             return Err(RunError::Version(version));
         }
-        let run: Self = serde_json::from_str(text).map_err(malformed)?;
+        let run: Self = json::parse(text).map_err(malformed)?;
         run.check()?;
-        Ok(Self { version: VERSION, ..run })
+        Ok(run.migrated())
+    }
+
+    /// The same run in the current version of the format.
+    pub(super) fn migrated(mut self) -> Self {
+        if self.version <= 2 {
+            self.config.rules.revision = Revision::OLDEST;
+        }
+        Self { version: VERSION, ..self }
     }
 
     /// Checks everything that can be checked without a replay.

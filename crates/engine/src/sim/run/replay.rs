@@ -40,6 +40,7 @@ struct ByTimes {
 
 impl Replay {
     pub(super) fn begin(run: Run, sealing: bool) -> Result<Self, RunError> {
+        let run = run.migrated();
         run.check()?;
         let simulation = run.begin()?;
         let sealer = sealing.then(Sealer::default);

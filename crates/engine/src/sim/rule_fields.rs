@@ -1,0 +1,25 @@
+//! Stores [`Rules`] as three fields of a run's settings.
+
+use crate::base::{Identity, Revision, Rules};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+#[derive(Serialize, Deserialize)]
+struct RuleFields {
+    #[serde(default, skip_serializing_if = "Rules::are_usual")]
+    rules: Rules,
+    revision: Option<Revision>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    identity: Option<Identity>,
+}
+
+pub fn serialize<S: Serializer>(rules: &Rules, serializer: S) -> Result<S::Ok, S::Error> {
+    RuleFields { rules: *rules, revision: Some(rules.revision), identity: rules.identity }
+        .serialize(serializer)
+}
+
+pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Rules, D::Error> {
+    let RuleFields { mut rules, revision, identity } = RuleFields::deserialize(deserializer)?;
+    rules.revision = revision.unwrap_or(Revision::UNSTATED);
+    rules.identity = identity;
+    Ok(rules)
+}
