@@ -13,8 +13,9 @@
 
 use super::Header;
 use super::lanes::{LANES, Lanes};
-use sha2::block_api::compress256;
+use super::midstate::Midstate;
 use std::array;
+use std::ops::Range;
 
 /// The words of the second block that do not depend on the nonce come before this one.
 const FIRST_NONCE_WORD: usize = 5;
@@ -47,9 +48,7 @@ pub(super) struct SecondBlock {
 impl SecondBlock {
     /// Prepares a header. Its nonce does not matter.
     pub(super) fn new(header: &Header) -> Self {
-        let (first, second) = blocks(header);
-        let mut midstate = INITIAL;
-        compress256(&mut midstate, &[first]);
+        let Midstate { state: midstate, second } = Midstate::new(header);
 
         let mut schedule = [0; FIRST_NONCE_SCHEDULE];
         for (word, bytes) in schedule.iter_mut().zip(second.chunks_exact(4)) {
@@ -67,6 +66,16 @@ impl SecondBlock {
         }
         let state = state.map(|lanes| lanes.to_array()[0]);
         Self { midstate_first: midstate[0], state, schedule }
+    }
+
+    /// The lowest of these nonces whose hash has no bit of `mask` in its first word.
+    pub(super) fn search(&self, nonces: Range<u64>, mask: u32) -> Option<u64> {
+        let found = nonces.clone().step_by(LANES).find_map(|first| {
+            let lane = self.first_words(first).iter().position(|word| word & mask == 0)?;
+            Some(first.saturating_add(lane as u64))
+        });
+        // The last vector may reach beyond the range.
+        found.filter(|nonce| nonces.contains(nonce))
     }
 
     /// The hash's first word for each of the four nonces from `nonce` on (after the last nonce
@@ -110,17 +119,6 @@ fn round(state: &mut [Lanes; 8], word: Lanes) {
     *state = [temporary_1 + temporary_2, a, b, c, d + temporary_1, e, f, g];
 }
 
-/// A header's two blocks, padded as SHA-256 pads it: a one bit, zeros, the length in bits.
-fn blocks(header: &Header) -> ([u8; 64], [u8; 64]) {
-    let bytes = Header { nonce: 0, ..*header }.encode();
-    let (first, rest) = bytes.split_at(64);
-    let mut second = [0; 64];
-    second[..rest.len()].copy_from_slice(rest);
-    second[rest.len()] = 0x80;
-    second[56..].copy_from_slice(&(8 * Header::LEN as u64).to_be_bytes());
-    (first.try_into().expect("64 bytes"), second)
-}
-
 #[inline(always)]
 fn choose(x: Lanes, y: Lanes, z: Lanes) -> Lanes {
     x.select(y, z)
@@ -150,11 +148,6 @@ fn small_sigma_0(x: Lanes) -> Lanes {
 fn small_sigma_1(x: Lanes) -> Lanes {
     x.rotate_right(17) ^ x.rotate_right(19) ^ x.shift_right(10)
 }
-
-/// The initial hash value (FIPS 180-4 §5.3.3).
-const INITIAL: [u32; 8] = [
-    0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19,
-];
 
 /// The rounds' constants (FIPS 180-4 §4.2.2).
 #[rustfmt::skip]

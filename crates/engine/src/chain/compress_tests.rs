@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::base::{Hash, Index, Term};
+use crate::chain::midstate::INITIAL;
 
 fn header(nonce: u64) -> Header {
     let [parent, body_root] = [Hash::of(b"parent"), Hash::of(b"body")];
@@ -38,6 +39,19 @@ fn lanes_agree_with_sha2_where_the_nonce_carries() {
         assert_eq!(prepared.first_words(nonce), plain(&header(0), nonce), "from {nonce}");
     }
     assert_eq!(prepared.first_words(u64::MAX), plain(&header(0), u64::MAX), "round the end");
+}
+
+#[test]
+fn both_searches_find_the_nonce_that_sha2_finds() {
+    let (lanes, midstate) = (SecondBlock::new(&header(0)), Midstate::new(&header(0)));
+    for start in (0..40).chain([u64::from(u32::MAX) - 9, u64::MAX - 20]) {
+        for length in 0..20 {
+            let nonces = start..start + length;
+            let expected = nonces.clone().find(|it| header(*it).hash().leading_zero_bits() >= 3);
+            assert_eq!(lanes.search(nonces.clone(), 7 << 29), expected, "{nonces:?}");
+            assert_eq!(midstate.search(nonces.clone(), 7 << 29), expected, "{nonces:?}");
+        }
+    }
 }
 
 #[test]

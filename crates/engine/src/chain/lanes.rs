@@ -2,8 +2,8 @@
 //!
 //! In wasm with simd128 this is the register itself. The compiler does not find it by itself:
 //! it holds a vector's rotation for too dear, since wasm has none, and so leaves loops over plain
-//! arrays as they are, which is three times as slow. Elsewhere plain arrays do; natively nobody
-//! waits for a block.
+//! arrays as they are, which is three times as slow. Native tests run the same rounds on
+//! plain arrays.
 
 use std::ops::{Add, BitAnd, BitXor};
 

@@ -1,7 +1,9 @@
 //! The search for a nonce.
 
-use super::compress::SecondBlock;
-use super::lanes::LANES;
+#[cfg(target_feature = "simd128")]
+use super::compress::SecondBlock as Prepared;
+#[cfg(not(target_feature = "simd128"))]
+use super::midstate::Midstate as Prepared;
 use super::{Block, Candidate, Header};
 
 /// Searches a candidate's nonce, from 0 upwards, in slices of any size.
@@ -13,7 +15,7 @@ use super::{Block, Candidate, Header};
 pub struct Miner {
     candidate: Candidate,
     /// All that is hashed but the nonce, prepared.
-    second_block: SecondBlock,
+    prepared: Prepared,
     /// The bits of the hash's first word that must be zero.
     mask: u32,
     /// The next nonce to try, which is how many were tried.
@@ -30,9 +32,9 @@ pub struct Found {
 impl Miner {
     /// A miner that has not tried anything yet.
     pub fn new(candidate: Candidate) -> Self {
-        let second_block = SecondBlock::new(candidate.header());
+        let prepared = Prepared::new(candidate.header());
         let mask = leading_bits(candidate.header());
-        Self { candidate, second_block, mask, cursor: 0, found: None }
+        Self { candidate, prepared, mask, cursor: 0, found: None }
     }
 
     /// Makes up to so many attempts more, and stops at the first that fits. Once a nonce is
@@ -42,20 +44,9 @@ impl Miner {
             return self.found;
         }
         let end = self.cursor.checked_add(attempts).expect("nobody makes 2^64 attempts");
-        let mut nonce = self.cursor;
-        while nonce < end {
-            let words = self.second_block.first_words(nonce);
-            if let Some(lane) = words.iter().position(|word| word & self.mask == 0) {
-                let hit = nonce.saturating_add(lane as u64);
-                // The last vector may reach beyond the slice; what is beyond was not tried.
-                if hit < end {
-                    return self.find(hit);
-                }
-            }
-            nonce = nonce.saturating_add(LANES as u64);
-        }
-        self.cursor = end;
-        None
+        self.found = self.prepared.search(self.cursor..end, self.mask).map(|nonce| Found { nonce });
+        self.cursor = self.found.map_or(end, |found| found.nonce + 1);
+        self.found
     }
 
     /// How many nonces were tried, the one that fits included.
@@ -76,12 +67,6 @@ impl Miner {
         let block = self.candidate.into_block(nonce);
         assert!(block.has_work(), "a found nonce gives the block its work");
         block
-    }
-
-    fn find(&mut self, nonce: u64) -> Option<Found> {
-        self.cursor = nonce + 1;
-        self.found = Some(Found { nonce });
-        self.found
     }
 }
 

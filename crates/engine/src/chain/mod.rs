@@ -18,7 +18,7 @@
 //!
 //! SHA-256 eats 64 bytes at a time. The header's first 64 bytes, two hashes, do not depend on the
 //! nonce, so they are compressed once (the *midstate*); all else and the padding fit the second
-//! block. An attempt so costs one compression instead of two, and four attempts run side by side
+//! block. An attempt so costs one compression instead of two. In a browser, four attempts run
 //! in the lanes of a vector register. The hash is plain SHA-256 all the same: anybody can check it
 //! with any tool.
 //!
@@ -35,11 +35,14 @@
 
 mod block;
 mod candidate;
+#[cfg(any(test, target_feature = "simd128"))]
 mod compress;
 pub mod forge;
 mod genesis;
 mod header;
+#[cfg(any(test, target_feature = "simd128"))]
 mod lanes;
+mod midstate;
 mod miner;
 mod proof;
 mod tamper;

@@ -1,0 +1,52 @@
+//! SHA-256 of a header with its first block compressed once, since the nonce is in the second.
+
+use super::Header;
+use sha2::block_api::compress256;
+
+/// The initial hash value (FIPS 180-4 §5.3.3).
+pub(super) const INITIAL: [u32; 8] = [
+    0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19,
+];
+
+#[derive(Clone, Debug)]
+pub(super) struct Midstate {
+    /// The state after the first block.
+    pub state: [u32; 8],
+    /// The second block with its padding: a one bit, zeros, and the length in bits.
+    pub second: [u8; 64],
+}
+
+impl Midstate {
+    /// Prepares a header. Its nonce does not matter.
+    pub fn new(header: &Header) -> Self {
+        let bytes = Header { nonce: 0, ..*header }.encode();
+        let (first, rest) = bytes.as_chunks();
+        let mut state = INITIAL;
+        compress256(&mut state, first);
+        let mut second = [0; 64];
+        second[..rest.len()].copy_from_slice(rest);
+        second[rest.len()] = 0x80;
+        second[56..].copy_from_slice(&(8 * Header::LEN as u64).to_be_bytes());
+        Self { state, second }
+    }
+
+    /// The lowest of these nonces whose hash has no bit of `mask` in its first word. `sha2` uses the
+    /// processor's SHA instructions if there are any.
+    #[cfg(not(target_feature = "simd128"))]
+    pub fn search(&self, nonces: std::ops::Range<u64>, mask: u32) -> Option<u64> {
+        const NONCE_OFFSET: usize = Header::LEN - 64 - size_of::<u64>();
+        // A block that is loaded right after a part of it was stored stalls the processor.
+        const BATCH: usize = 8;
+        let mut blocks = [[self.second]; BATCH];
+        nonces.clone().step_by(BATCH).find_map(|first| {
+            for (nonce, [block]) in (first..nonces.end).zip(&mut blocks) {
+                block[NONCE_OFFSET..][..size_of::<u64>()].copy_from_slice(&nonce.to_le_bytes());
+            }
+            let mut states = [self.state; BATCH];
+            states.iter_mut().zip(&blocks).for_each(|(state, block)| compress256(state, block));
+            (first..nonces.end)
+                .zip(&states)
+                .find_map(|(nonce, state)| (state[0] & mask == 0).then_some(nonce))
+        })
+    }
+}
