@@ -65,8 +65,8 @@
 //! - What is applied can be replaced by a snapshot, which is sent to those too far behind
 //!   (`snapshot`).
 //! - Entries may change the membership, through two majorities at once (`membership`).
-//! - Each rule of [`Rule`](crate::base::Rule) that is the core's can be switched off, and is looked
-//!   at in one place. Then what follows from it is not asserted any more: the judges outside are
+//! - Each rule of [`Rule`](crate::base::Rule) that is the core's can be switched off.
+//!   Then what follows from it is not asserted any more: the judges outside are
 //!   to see what breaks.
 //!
 //! # Caveats

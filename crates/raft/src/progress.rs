@@ -285,11 +285,11 @@ impl Progress {
 /// Where servers sign what they have ([`Rule::Signatures`]), the end of a follower's log must not go
 /// back. So what comes before the leader's first entry travels along with that, whatever its size.
 fn batch_end<E: Entry>(log: &Log<E>, previous: Index, config: &Config, term: Term) -> Index {
-    let least = match log.begin_of(term) {
-        _ if !config.rules.is_on(Rule::Signatures) => previous,
-        Some(opening) => opening.max(previous),
-        None => return previous,
-    };
+    let mut least = previous;
+    if config.rules.is_on(Rule::Signatures) {
+        let Some(opening) = log.begin_of(term) else { return previous };
+        least = least.max(opening);
+    }
     let limit = Index(previous.0.saturating_add(config.max_append_entries as u64));
     let mut bytes = 0_usize;
     let fits = |entry: &&E| {

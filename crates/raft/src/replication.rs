@@ -208,6 +208,9 @@ impl<E: Entry> Raft<E> {
     pub(super) fn advance_commit(&mut self, now: Time) {
         let State::Leader(leader) = &self.state else { return };
         let durable = self.durability.last_index();
+        if durable <= self.commit {
+            return;
+        }
         let matched = |server| match leader.progress.get(&server) {
             Some(progress) => progress.match_index(),
             None if server == self.config.id => durable,

@@ -1,8 +1,8 @@
 //! The rules that keep a replicated bank right, each of which can be switched off.
 //!
 //! To find out what a rule is for, run the bank without it and watch what breaks. All rules but
-//! [`Rule::Signatures`] are on by default. Each is checked in only one place of the engine. A run
-//! with a rule off is marked as such wherever it is shown.
+//! [`Rule::Signatures`] are on by default. A run with a rule off is marked as such
+//! wherever it is shown.
 //!
 //! Signatures are more than Raft asks for: a bank without them is whole.
 
