@@ -1,13 +1,17 @@
 //! Three servers that keep one log with Raft, over a queue instead of a network.
 //!
-//! `cargo run --example three_servers` elects a leader, replicates, loses the leader and brings it
-//! back from its disk, and replaces one of the servers. It prints what `raftbank check` reads.
+//! `cargo run -p raftbank-raft --example three_servers` elects a leader, replicates and takes snapshots.
+//! The leader crashes and restarts from its disk. Then a new server joins and catches up from a
+//! snapshot. The output is a log that `raftbank check` reads.
 
 use raftbank_raft::base::random::stream;
 use raftbank_raft::base::{Membership, ServerId, Span, Term, Time};
-use raftbank_raft::{Config, Entry, Message, Raft, Role, Stored};
+use raftbank_raft::{Config, Entry, Message, Raft, Role, Snapshot, Stored};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
+
+/// How many applied entries a log may hold before it is compacted.
+const SNAPSHOT_INTERVAL: u64 = 2;
 
 /// What is replicated: a command, or a change of the members.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -37,6 +41,8 @@ struct Server {
     raft: Option<Raft<Command>>,
     /// What was written, one Ready behind the other.
     journal: Vec<Vec<u8>>,
+    /// How much of the journal survives a crash.
+    synced: usize,
     state: Vec<String>,
 }
 
@@ -63,13 +69,15 @@ impl Cluster {
         let Stored { hard_state, snapshot, log } = stored;
         let config = Config::new(id, self.founders.clone());
         let random = stream(self.starts, "a life of its own");
-        server.state.clear();
+        server.state = snapshot.as_ref().map(restore).unwrap_or_default();
         server.raft = Some(Raft::new(config, hard_state, snapshot, log, random, self.now));
         say(self.now, format!("START {id} term={}", hard_state.term));
     }
 
     fn crash(&mut self, id: ServerId) {
-        self.servers.get_mut(&id).expect("it is there").raft = None;
+        let server = self.servers.get_mut(&id).expect("it is there");
+        server.raft = None;
+        server.journal.truncate(server.synced);
         say(self.now, format!("CRASH {id}"));
     }
 
@@ -98,7 +106,7 @@ impl Cluster {
     /// Gives a server something to do, and does what it wants done: persist, then send, then apply.
     fn input(&mut self, id: ServerId, act: impl FnOnce(&mut Raft<Command>, Time)) {
         let Self { servers, queue, now, .. } = self;
-        let Some(Server { raft: Some(raft), journal, state }) = servers.get_mut(&id) else {
+        let Some(Server { raft: Some(raft), journal, synced, state }) = servers.get_mut(&id) else {
             return;
         };
         let led = raft.role() == Role::Leader;
@@ -112,17 +120,33 @@ impl Cluster {
             }
             let Some(ready) = raft.take_ready() else { return };
             let (writes, held) = ready.into_parts();
-            // On a real disk, this is the place to sync.
             journal.push(postcard::to_stdvec(&writes).expect("it can be written"));
+            // A real disk calls fsync here. Otherwise only the commit index changed, which may be lost.
+            if writes.must_sync {
+                *synced = journal.len();
+            }
             let outbox = raft.persisted(held, *now);
             for (to, message) in outbox.messages {
                 let bytes = postcard::to_stdvec(&message).expect("it can be written");
                 queue.push_back((*now + Span::ms(10), id, to, bytes));
             }
-            assert!(outbox.snapshot.is_none(), "nobody compacts a log here");
+            if let Some(snapshot) = outbox.snapshot {
+                say(
+                    *now,
+                    format!(
+                        "SNAPSHOT {id} index={} term={}",
+                        snapshot.last.index, snapshot.last.term
+                    ),
+                );
+                *state = restore(&snapshot);
+            }
             for (index, command) in outbox.committed {
                 say(*now, format!("APPLY {id} index={index} value={}", command.text));
                 state.push(command.text);
+            }
+            if raft.applied().0 >= raft.log().base().index.0 + SNAPSHOT_INTERVAL {
+                let data = postcard::to_stdvec(state).expect("it can be written");
+                raft.compact(raft.applied(), data.into());
             }
         }
     }
@@ -161,6 +185,10 @@ fn duty(raft: &Raft<Command>) -> Option<Command> {
     Some(Command { term, text: "settled".to_owned(), membership: Some(membership) })
 }
 
+fn restore(snapshot: &Snapshot) -> Vec<String> {
+    postcard::from_bytes(&snapshot.data).expect("a server of this cluster wrote it")
+}
+
 fn say(now: Time, event: String) {
     println!("{:06} {event}", now.0 / 1000);
 }
@@ -183,6 +211,7 @@ fn main() {
     cluster.run_until(|it| it.leader().is_some());
     cluster.propose("second", None);
     cluster.start(former);
+    assert!(cluster.has_applied(former, "first"), "its own snapshot holds that");
     cluster.run_until(|it| it.has_applied(former, "second"));
 
     cluster.propose("replace", Some(Membership::of([one, two, newcomer])));
