@@ -2,7 +2,7 @@
 
 use crate::input;
 use crate::ui::address::Display;
-use crate::ui::kit::form::Form;
+use crate::ui::form::Form;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{

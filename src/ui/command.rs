@@ -1,19 +1,17 @@
 //! What components ask for. They decide nothing: one owner, the runtime, carries all of it out.
 
 use super::keys::Deed;
+use super::kit::geometry::Point;
 use super::look::{Pane, Panel, Selection};
-use super::stage::controls;
 use crate::bank::RequestId;
 use crate::base::{ClientId, Rules, ServerId, Time};
 use crate::sim::history::BranchId;
 use crate::sim::{Action, Config};
 use crate::trace::EventId;
 use crate::ui::address::Display;
-use crate::ui::clock::Seek;
-use crate::ui::dock;
-use crate::ui::dock::log::Query;
-use crate::ui::share::ShareOptions;
+use crate::ui::share_options::ShareOptions;
 use crate::ui::tamper::TamperCommand;
+use crate::ui::workspace::{self, Query};
 use crate::why::Question;
 use std::rc::Rc;
 
@@ -65,9 +63,9 @@ pub enum Command {
     /// Shows blocks up to this height in the inspector; `None` follows the tip.
     Blocks(Option<u64>),
     Tamper(TamperCommand),
-    Dock(dock::Ask),
+    Dock(workspace::Ask),
     /// Does something in the picture: presses a place, or takes a server somewhere else.
-    Stage(controls::Ask),
+    Stage(StageCommand),
     /// Goes to the moment of an event, and shows it in the log.
     Jump(u64),
     /// Asks why something is so, or asks no longer.
@@ -149,6 +147,33 @@ pub enum Travel {
     /// Goes on with this branch alone, which the browser keeps from now on.
     GoOn(BranchId),
     Delete(BranchId),
+}
+
+/// What somebody asks of the picture itself.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum StageCommand {
+    /// Presses a place where no server and no client stands. `reach` is how exact the pointer is.
+    Press { at: Point, reach: f64 },
+    /// Takes a server along with the pointer.
+    Drag { server: ServerId, at: Point },
+    /// Lets it go where it is.
+    Drop,
+    /// Leaves it where it was.
+    Keep,
+    /// Takes a server to the next group, or to the one before.
+    Move { server: ServerId, forward: bool },
+    /// Lets a server stand alone.
+    Part { server: ServerId },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Seek {
+    To(Time),
+    End,
+    StepBack,
+    Step,
+    PreviousMark,
+    NextMark,
 }
 
 impl From<Seek> for Command {

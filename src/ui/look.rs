@@ -3,10 +3,9 @@
 //! There is one selection for the whole page. Whoever draws something marks what is selected, and
 //! the column speaks of it.
 
-use super::dock;
 use super::kit::form::Form;
-use super::stage::Emphasis;
 use super::tamper::Tampering;
+use super::workspace;
 use crate::bank::RequestId;
 use crate::base::{ClientId, Endpoint, Index, ServerId, Time};
 use crate::check::Property;
@@ -119,6 +118,21 @@ impl Look {
     }
 }
 
+/// What somebody wants to be seen: a lesson what it speaks of, a challenge its goal, a comparison
+/// what differs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Emphasis {
+    /// Servers stand on lit ground, and clients' cards have its edge.
+    pub lit: Vec<Endpoint>,
+    /// The server that a challenge is about, and whether its goal is reached.
+    pub goal: Option<(ServerId, bool)>,
+    /// What differs from another branch.
+    pub servers_that_differ: Vec<ServerId>,
+    pub clients_that_differ: Vec<ClientId>,
+    /// True if clients and their money are left out.
+    pub is_without_clients: bool,
+}
+
 /// All that somebody looks at, on the whole page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Watch {
@@ -130,7 +144,7 @@ pub struct Watch {
     pub blocks_to: Option<u64>,
     pub jumped: Option<u64>,
     pub why: Option<Question>,
-    pub dock: dock::Watch,
+    pub dock: workspace::Watch,
     pub tampering: Option<Rc<Tampering>>,
 }
 

@@ -27,6 +27,7 @@ pub mod command;
 #[cfg(target_arch = "wasm32")]
 mod deflate;
 pub mod dock;
+pub mod form;
 pub mod inspect;
 #[cfg(target_arch = "wasm32")]
 mod journal;
@@ -41,6 +42,7 @@ pub mod reading;
 mod runtime;
 pub mod settings;
 pub mod share;
+pub mod share_options;
 pub mod stage;
 pub mod state;
 pub mod story;
@@ -48,6 +50,7 @@ pub mod tamper;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod testing;
 pub mod turn;
+pub mod workspace;
 
 /// Gets ready what the page keeps, before it is drawn.
 #[cfg(target_arch = "wasm32")]

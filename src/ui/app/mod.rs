@@ -10,8 +10,9 @@ mod menu;
 mod paper;
 mod top;
 
-use super::clock::component::{FilmView, clock_bar};
+use super::clock::component::{FilmView, Playback, clock_bar};
 use super::command::Command;
+use super::dock::ViewModel;
 use super::dock::component::dock;
 use super::inspect::facts_card;
 use super::learn::component::LearnPage;
@@ -107,6 +108,10 @@ pub fn App() -> Html {
         now.clock.is_past.then_some("looks-back")
     );
     let bank = || {
+        let says = now.inspector.as_ref().map_or(&now.voice.says, |it| &it.say);
+        let window = now.views.iter().find_map(ViewModel::window);
+        let playback =
+            Playback { playing: now.playing, speed: now.pace.is_none().then_some(now.speed) };
         html! {
             <main key="bank" {class}>
                 { top.clone() }
@@ -117,9 +122,9 @@ pub fn App() -> Html {
                 }
                 { column::view(now, &send, &choose) }
                 if look.workspace {
-                    { dock(now, &send) }
+                    { dock(&now.watch, &now.views, says, &send) }
                 }
-                { clock_bar(now, &send) }
+                { clock_bar(&now.clock, playback, window, &send) }
             </main>
         }
     };

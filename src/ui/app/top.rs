@@ -3,10 +3,10 @@
 use crate::ui::command::Command;
 use crate::ui::kit::Icon;
 use crate::ui::kit::press::press;
+use crate::ui::kit::prose::by;
 use crate::ui::kit::words::{count, list};
 use crate::ui::look::{Panel, Selection};
 use crate::ui::runtime::Shown;
-use crate::ui::story::words::by;
 use yew::prelude::*;
 
 pub fn bar(now: &Shown, menu_is_open: bool, send: &Callback<Command>) -> Html {

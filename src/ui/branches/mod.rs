@@ -9,8 +9,8 @@ use crate::base::{Index, Span, Time};
 use crate::sim::history::{Branch, BranchId, Branches};
 use crate::sim::{Simulation, World};
 use crate::ui::dock::ledger::role;
+use crate::ui::kit::prose::count;
 use crate::ui::reading;
-use crate::ui::story::words::count;
 
 /// How much longer a branch is without a leader for that to be said.
 const PAUSE_MIN: Span = Span::ms(10);

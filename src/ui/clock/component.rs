@@ -6,18 +6,28 @@ pub use film::FilmView;
 
 use super::{Clock, SPEEDS};
 use crate::ui::command::{Command, Travel};
-use crate::ui::dock::ViewModel;
 use crate::ui::kit::press::press;
 use crate::ui::kit::{Icon, icon_button};
-use crate::ui::runtime::Shown;
+use crate::ui::workspace::axis::Window;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The Timeline region.
-pub fn clock_bar(now: &Shown, send: &Callback<Command>) -> Html {
-    let (clock, playing) = (&now.clock, now.playing);
-    // The stretch that the workspace shows, if that is not the whole run.
-    let window = now.views.iter().find_map(ViewModel::window);
+/// How time passes.
+#[derive(Clone, Copy)]
+pub struct Playback {
+    pub playing: bool,
+    /// An index into [`SPEEDS`]; `None` is automatic speed.
+    pub speed: Option<usize>,
+}
+
+/// The Timeline region. `window` is the stretch that the workspace shows, unless that is the whole run.
+pub fn clock_bar(
+    clock: &Clock,
+    playback: Playback,
+    window: Option<Window>,
+    send: &Callback<Command>,
+) -> Html {
+    let Playback { playing, speed } = playback;
     let (icon, name) = if playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
     let step_back = Command::Travel(Travel::StepBack);
     html! {
@@ -35,7 +45,7 @@ pub fn clock_bar(now: &Shown, send: &Callback<Command>) -> Html {
             if clock.is_past {
                 <button class="button now" onclick={press(send, Command::Travel(Travel::Now))}>{ "Now" }<kbd aria-hidden="true">{ "0" }</kbd></button>
             }
-            { speed_choice(now, send) }
+            { speed_choice(speed, send) }
         </section>
     }
 }
@@ -73,9 +83,9 @@ fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
 }
 
 /// The speeds. The last choice lets time hurry while nothing happens.
-fn speed_choice(now: &Shown, send: &Callback<Command>) -> Html {
-    let hurries = now.pace.is_some();
-    let chosen = if hurries { SPEEDS.len() } else { now.speed };
+fn speed_choice(speed: Option<usize>, send: &Callback<Command>) -> Html {
+    let hurries = speed.is_none();
+    let chosen = speed.unwrap_or(SPEEDS.len());
     let onchange = send.reform(|event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         match usize::try_from(place) {

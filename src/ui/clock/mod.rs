@@ -13,11 +13,13 @@ mod tests;
 
 pub use make::{gaps, in_rows};
 
+pub use crate::ui::command::Seek;
+
 use crate::bank::Operation;
 use crate::base::{Span, Time};
 use crate::sim::Action;
 use crate::sim::history::BranchId;
-use crate::ui::dock::axis::Window;
+use crate::ui::workspace::axis::Window;
 use std::rc::Rc;
 
 /// The speeds on offer, as (words, virtual microseconds for each real millisecond).
@@ -103,16 +105,6 @@ impl Reign {
     pub fn whole(from: f64, until: f64, term: u64, name: String) -> Self {
         Self { from, until, term, name: Some(name), row: 0, rows: 1 }
     }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Seek {
-    To(Time),
-    End,
-    StepBack,
-    Step,
-    PreviousMark,
-    NextMark,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

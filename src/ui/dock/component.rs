@@ -17,14 +17,14 @@ use crate::ui::kit::form::Form;
 use crate::ui::kit::press::{on, press};
 use crate::ui::kit::size::use_size;
 use crate::ui::kit::{Icon, icon_button};
-use crate::ui::runtime::Shown;
+use crate::ui::look::Watch;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub fn dock(now: &Shown, send: &Callback<Command>) -> Html {
-    let open = now.watch.dock.open.shown();
+/// `says` is the sentence of the column.
+pub fn dock(watch: &Watch, views: &[ViewModel], says: &str, send: &Callback<Command>) -> Html {
+    let open = watch.dock.open.shown();
     let close = press(send, Command::Work(false));
-    let says = now.inspector.as_ref().map_or(&now.voice.says, |it| &it.say);
     html! {
         <section id="workspace" class="dock" aria-label="Workspace">
             <Edge />
@@ -35,10 +35,10 @@ pub fn dock(now: &Shown, send: &Callback<Command>) -> Html {
                 { icon_button("shut", Icon::Close, "Close the workspace", close.clone()) }
             </div>
             <div class={classes!("panes", (open.len() > 1).then_some("both"))}>
-                { for open.iter().zip(&now.views).map(|(tab, view)| pane(*tab, view, send)) }
+                { for open.iter().zip(views).map(|(tab, view)| pane(*tab, view, send)) }
             </div>
             // On a phone the workspace covers the column.
-            if now.watch.form == Form::Narrow {
+            if watch.form == Form::Narrow {
                 <p class="of-selection">{ says }{ " " }<button type="button" class="why" onclick={close}>{ "Read more" }</button></p>
             }
         </section>

@@ -19,7 +19,8 @@ mod tests;
 #[cfg(target_arch = "wasm32")]
 pub use component::{InspectorView, facts_card};
 
-pub use make::{rejoin, take_out};
+pub use super::reading::membership::take_out;
+pub use make::rejoin;
 
 use crate::bank::RequestId;
 use crate::base::{Endpoint, ServerId};

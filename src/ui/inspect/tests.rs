@@ -12,10 +12,10 @@ use crate::raft::Role;
 use crate::sim::{Action, Simulation, World, swarm};
 use crate::trace::{EventId, MessageId, Trace};
 use crate::ui::command::Command;
+use crate::ui::kit::prose::number;
 use crate::ui::kit::time::exact;
 use crate::ui::look::{Look, Selection, Watch};
 use crate::ui::reading::{leader, votes_needed};
-use crate::ui::story::words::number;
 use crate::why::Question;
 use rand::RngExt;
 

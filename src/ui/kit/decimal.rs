@@ -23,6 +23,31 @@ pub fn hundredths(value: f64) -> Decimal {
     Decimal::of(value * 100.0, 2)
 }
 
+/// A number in parts of which `parts` (a power of ten) make a whole, without needless digits.
+pub fn decimal(number: u64, parts: u64) -> String {
+    if number.is_multiple_of(parts) {
+        return (number / parts).to_string();
+    }
+    let digits = parts.ilog10() as usize;
+    let text = format!("{}.{:0digits$}", number / parts, number % parts);
+    text.trim_end_matches('0').to_owned()
+}
+
+/// Reads what [`decimal`] writes. `None` for rubbish, and for digits finer than the parts.
+pub fn in_parts(text: &str, parts: u64) -> Option<u64> {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    let all_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    if whole.is_empty() || !all_digits(whole) || !all_digits(fraction) {
+        return None;
+    }
+    let digits = parts.ilog10() as usize;
+    if fraction.len() > digits || (text.contains('.') && parts == 1) {
+        return None;
+    }
+    let fraction: u64 = format!("{fraction:0<digits$}0").parse::<u64>().ok()? / 10;
+    Some(whole.parse::<u64>().unwrap_or(u64::MAX).saturating_mul(parts).saturating_add(fraction))
+}
+
 impl Decimal {
     fn of(parts: f64, digits: u8) -> Self {
         Self { parts: parts.round() as i64, digits }

@@ -3,8 +3,8 @@
 use crate::base::Span;
 use crate::base::random::Ppm;
 use crate::channel::LinkSettings;
+use crate::ui::kit::decimal::{decimal, in_parts};
 use crate::ui::kit::words::sentence;
-use crate::ui::settings::form::{decimal, in_parts};
 
 /// Reads delays in milliseconds and a loss in percent; if they cannot be, what to change.
 pub fn read(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {

@@ -2,11 +2,12 @@
 
 pub mod decimal;
 pub mod find;
-pub mod form;
+pub mod geometry;
 pub mod input;
 pub mod link;
 #[cfg(target_arch = "wasm32")]
 pub mod press;
+pub mod prose;
 #[cfg(target_arch = "wasm32")]
 pub mod size;
 pub mod words;
@@ -16,6 +17,7 @@ mod icon;
 mod parts;
 pub mod time;
 
+pub use super::form;
 pub use icon::Icon;
 #[cfg(target_arch = "wasm32")]
 pub use parts::{choices, close_button, deed, icon_button};

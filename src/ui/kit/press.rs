@@ -1,10 +1,9 @@
 //! What a button does when it is pressed.
 
-use crate::ui::command::Command;
 use yew::prelude::*;
 
 /// Sends a command at every press.
-pub fn press(send: &Callback<Command>, command: Command) -> Callback<MouseEvent> {
+pub fn press<C: Clone + 'static>(send: &Callback<C>, command: C) -> Callback<MouseEvent> {
     send.reform(move |_| command.clone())
 }
 
@@ -20,7 +19,7 @@ pub fn value_of(event: &Event) -> String {
 }
 
 /// Sends several commands, one after the other.
-pub fn press_all(send: &Callback<Command>, commands: &[Command]) -> Callback<MouseEvent> {
+pub fn press_all<C: Clone + 'static>(send: &Callback<C>, commands: &[C]) -> Callback<MouseEvent> {
     let (send, commands) = (send.clone(), commands.to_vec());
     Callback::from(move |_| commands.iter().for_each(|command| send.emit(command.clone())))
 }

@@ -7,11 +7,11 @@ use crate::scenario::library::LIBRARY;
 use crate::sim::{Action, LoadRate, World};
 use crate::ui::address::Display;
 use crate::ui::command::{Command, Download};
-use crate::ui::dock::log::Query;
-use crate::ui::dock::{Ask, Tab};
 use crate::ui::kit::{Icon, input};
 use crate::ui::look::{Panel, Selection};
 use crate::ui::reading::{deeds, leader_id};
+use crate::ui::workspace::Query;
+use crate::ui::workspace::{Ask, Tab};
 
 /// How many payments a second a load makes that was switched on here.
 const LOAD: u32 = 20;

@@ -4,6 +4,7 @@ mod condition;
 pub mod deeds;
 pub mod lies;
 pub mod logs;
+pub mod membership;
 pub mod messages;
 pub mod promises;
 pub mod rules;

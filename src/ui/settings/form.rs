@@ -1,5 +1,7 @@
 //! The settings as people edit them: texts in fields, each checked where it stands.
 
+pub use crate::ui::kit::decimal::{decimal, in_parts};
+
 use crate::base::random::Ppm;
 use crate::channel::{self, DELAY_LONGEST, DELAY_SHORTEST};
 use crate::sim::Config;
@@ -211,31 +213,6 @@ fn sentence(why: &str) -> String {
     let why = why.split_once(", not ").map_or(why, |(before, _)| before);
     let why = why.split_once("; it is ").map_or(why, |(before, _)| before);
     words::sentence(why)
-}
-
-/// A number in parts of which `parts` (a power of ten) make a whole, without needless digits.
-pub fn decimal(number: u64, parts: u64) -> String {
-    if number.is_multiple_of(parts) {
-        return (number / parts).to_string();
-    }
-    let digits = parts.ilog10() as usize;
-    let text = format!("{}.{:0digits$}", number / parts, number % parts);
-    text.trim_end_matches('0').to_owned()
-}
-
-/// Reads what [`decimal`] writes. `None` for rubbish, and for digits finer than the parts.
-pub fn in_parts(text: &str, parts: u64) -> Option<u64> {
-    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let all_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty() || !all_digits(whole) || !all_digits(fraction) {
-        return None;
-    }
-    let digits = parts.ilog10() as usize;
-    if fraction.len() > digits || (text.contains('.') && parts == 1) {
-        return None;
-    }
-    let fraction: u64 = format!("{fraction:0<digits$}0").parse::<u64>().ok()? / 10;
-    Some(whole.parse::<u64>().unwrap_or(u64::MAX).saturating_mul(parts).saturating_add(fraction))
 }
 
 #[cfg(test)]

@@ -4,14 +4,13 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
-pub mod options;
 pub mod paper;
 #[cfg(target_arch = "wasm32")]
 pub mod picture;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use options::{Form, SHAPES, Shape, ShareOptions, Theme};
+pub use super::share_options::{self as options, Form, SHAPES, Shape, ShareOptions, Theme};
 
 use crate::action::Action;
 use crate::base::{Rules, Span, Time};
@@ -21,7 +20,7 @@ use crate::sim::{Run, Simulation, Stamped};
 use crate::ui::address::{self, Beside, Display, Wanted};
 use crate::ui::kit::time::clock;
 use crate::ui::kit::words::{escaped, thousands};
-use crate::ui::look::{Look, Pane};
+use crate::ui::look::{Emphasis, Look, Pane};
 use crate::ui::stage::figure::Figure;
 use crate::ui::story::Voice;
 use std::rc::Rc;
@@ -271,6 +270,20 @@ impl Preview {
             picture: options.figure(says).svg(shown).into(),
             has_clock: false,
             story: None,
+        }
+    }
+}
+
+impl ShareOptions {
+    /// The picture that was chosen; `says` may be its caption.
+    pub fn figure(&self, says: &str) -> Figure {
+        let Shape { width, height, laid_out, .. } = SHAPES[self.shape];
+        let pane = Pane::new(width, height).enlarged(laid_out);
+        Figure {
+            look: Look { pane, ..Look::default() },
+            emphasis: Emphasis { is_without_clients: !self.has_clients, ..Emphasis::default() },
+            has_key: self.has_key,
+            caption: if self.has_caption { says.to_owned() } else { String::new() },
         }
     }
 }

@@ -1,10 +1,12 @@
 //! What stands in the picture's pane beside the drawing: the key, and the form of a client who pays.
 
-use super::geometry::{Point, Rect};
+pub use crate::ui::command::StageCommand as Ask;
+
+use super::geometry::Rect;
 use super::make::in_words;
 use super::moving::{Dial, MarkKind, kind};
 use super::{BlockState, Moving, Picture, Way};
-use crate::base::{AccountId, ClientId, ServerId, majority};
+use crate::base::{AccountId, ClientId, majority};
 use crate::sim::{Flight, World};
 use crate::ui::reading;
 
@@ -34,23 +36,6 @@ pub struct PayForm {
     pub place: Rect,
     /// True if it stands beside its card, else below.
     pub is_beside: bool,
-}
-
-/// What somebody asks of the picture itself.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Ask {
-    /// Presses a place where no server and no client stands. `reach` is how exact the pointer is.
-    Press { at: Point, reach: f64 },
-    /// Takes a server along with the pointer.
-    Drag { server: ServerId, at: Point },
-    /// Lets it go where it is.
-    Drop,
-    /// Leaves it where it was.
-    Keep,
-    /// Takes a server to the next group, or to the one before.
-    Move { server: ServerId, forward: bool },
-    /// Lets a server stand alone.
-    Part { server: ServerId },
 }
 
 /// Something in the picture that the key explains.

@@ -18,7 +18,6 @@ pub mod component;
 pub mod controls;
 pub mod draw;
 pub mod figure;
-pub mod geometry;
 mod ground;
 mod heights;
 mod layout;
@@ -31,12 +30,14 @@ pub mod shapes;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub use super::kit::geometry;
+pub use super::look::Emphasis;
 pub use layout::{Layout, Needs, Sizes};
 pub use moving::Moving;
 pub use reach::Standing;
 
 use super::reading::Condition;
-use crate::base::{ClientId, Endpoint, ServerId};
+use crate::base::{ClientId, ServerId};
 
 /// What stands in the picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -170,19 +171,4 @@ pub enum Way {
     /// It has a delay or a loss of its own.
     Own,
     Cut,
-}
-
-/// What somebody wants to be seen: a lesson what it speaks of, a challenge its goal, a comparison
-/// what differs.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Emphasis {
-    /// Servers stand on lit ground, and clients' cards have its edge.
-    pub lit: Vec<Endpoint>,
-    /// The server that a challenge is about, and whether its goal is reached.
-    pub goal: Option<(ServerId, bool)>,
-    /// What differs from another branch.
-    pub servers_that_differ: Vec<ServerId>,
-    pub clients_that_differ: Vec<ClientId>,
-    /// True if clients and their money are left out.
-    pub is_without_clients: bool,
 }

@@ -23,7 +23,6 @@ mod teller;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod trial;
-pub mod words;
 mod work;
 
 #[cfg(target_arch = "wasm32")]
@@ -32,6 +31,8 @@ pub mod component;
 pub use claim::Claim;
 pub use now::{Tempo, claims};
 pub use teller::{Scene, Teller};
+
+pub use crate::ui::kit::prose as words;
 
 use super::command::Command;
 use crate::base::{Endpoint, Rule, ServerId};

@@ -16,10 +16,10 @@ use crate::server::{Fact, Packet, Server};
 use crate::sim::{Simulation, World};
 use crate::trace::{Event, EventId, What};
 use crate::ui::command::Command;
-use crate::ui::dock::{Ask, Tab};
 use crate::ui::kit::Icon;
 use crate::ui::kit::words::list;
 use crate::ui::reading::{leader, lies, most_advanced};
+use crate::ui::workspace::{Ask, Tab};
 use crate::why::holds;
 
 /// The broken promise to speak of: one that a rule defends which is off, or else the first.

@@ -14,10 +14,10 @@ use crate::scenario::library;
 use crate::sim::Simulation;
 use crate::trace::EventId;
 use crate::ui::command::Command;
-use crate::ui::dock::{Ask, Tab};
 use crate::ui::kit::words::capital;
 use crate::ui::reading::lies::is_accused;
 use crate::ui::reading::words::typeset;
+use crate::ui::workspace::{Ask, Tab};
 
 /// How many requests must wait before the column points at them.
 const WAITING_MIN: usize = 4;

@@ -15,7 +15,6 @@ use crate::disk::Disk;
 use crate::disk::layout::ServerKey;
 use crate::sim::{Action, World};
 use crate::ui::kit::input;
-use crate::ui::look::Selection;
 use crate::ui::reading::logs::{Log, Logs};
 
 /// The most attempts that doing the work again may take on average. More, and the page would work
@@ -88,10 +87,6 @@ impl Tampering {
 
     pub fn is_written(&self) -> bool {
         !self.restore.is_empty()
-    }
-
-    pub fn is_selected(&self, selection: Option<Selection>) -> bool {
-        selection == Some(Selection::Block(self.server, self.height()))
     }
 
     /// The payments as they were, each with its new amount or with what is wrong with it.

@@ -26,6 +26,24 @@ const ENGINE: &[(&str, &str)] = &[
 
 const EVERYWHERE: [&str; 2] = ["base", "input"];
 
+/// The parts of the page. Each imports only from earlier lines, so there is no cycle.
+const PAGE: &[&str] = &[
+    "address form keys turn",
+    "browser",
+    "kit deflate journal",
+    "reading workspace",
+    "tamper share_options state",
+    "look",
+    "command",
+    "clock palette settings stage",
+    "dock learn story",
+    "branches inspect own_raft",
+    "share",
+    "runtime",
+    "api",
+    "app",
+];
+
 /// Where a browser may be known. In the page's other files are view models: plain structs, made and
 /// tested natively.
 const BROWSER_PLACES: [&str; 9] = [
@@ -48,7 +66,9 @@ const BROWSER_CRATES: [&str; 6] =
 pub fn violations(file: &str, source: &str) -> Vec<String> {
     let tokens = tokens(source);
     let mut found = Vec::new();
-    if !file.starts_with("ui/") && file.contains('/') {
+    if file.starts_with("ui/") {
+        found.extend(page_imports(file, &tokens));
+    } else if file.contains('/') {
         found.extend(engine_imports(file, &tokens));
     }
     found.extend(browser_crates(file, &tokens));
@@ -81,6 +101,25 @@ fn engine_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
         }
     }
     found
+}
+
+/// Tests may compare one feature with another.
+fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
+    let layer = |part: &str| PAGE.iter().position(|line| line.split(' ').any(|it| it == part));
+    let module = module_of(file);
+    let is_test = module.iter().any(|name| name.ends_with("tests") || name == "testing");
+    let Some(own) = module.get(1).filter(|_| !is_test) else { return Vec::new() };
+    if layer(own).is_none() {
+        return vec![(1, format!("no layer is known for the module '{own}'"))];
+    }
+    let paths = crate_paths(tokens, &module).into_iter();
+    let wrong = paths.filter_map(|path| match &path.segments[..] {
+        [ui, part, ..] if ui == "ui" && part != own && layer(part) >= layer(own) => {
+            Some((path.line, format!("{own} must not know {part}")))
+        }
+        _ => None,
+    });
+    wrong.collect()
 }
 
 /// The path of the module that a file holds: `["bank", "request"]` for `bank/request.rs`.
@@ -134,6 +173,8 @@ mod tests {
     #[test]
     fn an_upward_import_fires() {
         fires("bank/request.rs", "\nuse crate::raft::Raft;", "src/bank/request.rs:2: bank must");
+        fires("ui/kit/link.rs", "use crate::ui::settings::form;", "kit must not know settings");
+        fires("ui/dock/mod.rs", "use super::story::Voice;", "dock must not know story");
         fires("disk/mod.rs", "mod tests { use super::super::raft::Raft; }", "disk must not know");
         fires("check/mod.rs", "fn f(world: &crate::sim::World) {}", "check must not know sim");
         fires("channel/mod.rs", "use crate::client::Client;", "channel must not know client");

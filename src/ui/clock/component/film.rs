@@ -1,10 +1,10 @@
 //! The film: drawn in the pixels that it has, below a slider that nobody sees but everybody can use.
 
 use crate::ui::clock::{Film, Reign, Seek, Sign};
-use crate::ui::dock::axis::Window;
 use crate::ui::kit::decimal::tenths;
 use crate::ui::kit::size::use_size;
 use crate::ui::reading::term_tint;
+use crate::ui::workspace::axis::Window;
 use std::fmt::Write as _;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -3,9 +3,10 @@
 //! All that is drawn alike is one path in the words of SVG's `d`: so thousands of messages cost the
 //! browser some ten elements. Lengths are CSS pixels at the usual text size.
 
+pub use crate::ui::workspace::axis::Target;
+
 use super::style::{Ink, Style};
 use super::{Axis, Window};
-use crate::bank::RequestId;
 use crate::base::Time;
 use crate::ui::kit::decimal::tenths;
 
@@ -99,15 +100,6 @@ impl Words {
         let is_apart = |a: &Self, b: &Self| a.left() + a.width() <= b.left();
         (self.y - other.y).abs() < self.size && !is_apart(self, other) && !is_apart(other, self)
     }
-}
-
-/// What can be pressed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
-    /// An event of the run, or a line of a log.
-    Event(u64),
-    Request(RequestId),
-    Moment(Time),
 }
 
 /// Where a target is: a way, or a place if both ends are the same.

@@ -1,5 +1,7 @@
 //! Finding a block: by a payment in it, its height or its hash.
 
+pub use crate::ui::workspace::Search;
+
 use super::{ChainBlock, agreed, dropped, ends, holder};
 use crate::bank::Transaction;
 use crate::base::Index;
@@ -12,16 +14,6 @@ const BLOCKS_MAX: u64 = 10_000;
 
 /// How many digits of a hash are needed. Fewer are a height.
 const DIGITS_MIN: usize = 4;
-
-/// What somebody looked for, and what came of it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Search {
-    text: String,
-    /// The place of the shown block among those that were found.
-    place: usize,
-    /// `2 of 5`, or that nothing was found.
-    pub answer: String,
-}
 
 /// Finds the newest block that fits a text. If that was found last, finds the one before.
 pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<ChainBlock>) {

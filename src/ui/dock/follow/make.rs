@@ -9,9 +9,9 @@ use crate::server::Fact;
 use crate::sim::{Simulation, World};
 use crate::trace::{EventId, Trace, What};
 use crate::ui::dock::axis::{Window, round_step};
+use crate::ui::kit::prose::{number, share};
 use crate::ui::kit::words::thousands;
 use crate::ui::reading::{members, votes_needed};
-use crate::ui::story::words::{number, share};
 use crate::why::{Copy, Followed, Leg, follow, took};
 
 const LISTED: usize = 24;

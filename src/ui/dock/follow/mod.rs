@@ -9,15 +9,9 @@ pub mod make;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::bank::RequestId;
+pub use crate::ui::workspace::FollowState;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct FollowState {
-    /// The request that was selected last; `None` follows the one that waits longest, else the newest.
-    pub request: Option<RequestId>,
-    /// True if only the time is shown in which copies of its block were made.
-    pub is_zoomed: bool,
-}
+use crate::bank::RequestId;
 
 pub struct Follow {
     /// The newest comes first.

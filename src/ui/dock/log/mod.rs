@@ -6,6 +6,8 @@ pub mod component;
 mod tests;
 mod words;
 
+pub use crate::ui::workspace::Query;
+
 use crate::base::{Endpoint, Hash, ServerId};
 use crate::chain::Block;
 use crate::client;
@@ -22,29 +24,6 @@ use words::told;
 /// How many lines a page has, and how many events are searched for them at most.
 const PAGE: usize = 80;
 const SEARCHED: usize = 5_000;
-
-/// What somebody wants to see of the log.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Query {
-    /// The words that must stand in a line, see [`Wanted`].
-    pub text: String,
-    /// True if every event is shown, not only what matters to somebody who watches.
-    pub everything: bool,
-    /// How many pages are shown, the newest at the end.
-    pub pages: usize,
-}
-
-impl Default for Query {
-    fn default() -> Self {
-        Self { text: String::new(), everything: false, pages: 1 }
-    }
-}
-
-impl Query {
-    pub fn find(text: &str) -> Self {
-        Self { text: text.trim().to_owned(), everything: true, ..Self::default() }
-    }
-}
 
 #[derive(Debug, Default, PartialEq)]
 pub struct Log {

@@ -12,6 +12,8 @@ mod tests;
 pub use super::faults::Spell;
 pub use crate::sim::history::Role;
 
+pub use crate::ui::workspace::MessageKind as Kind;
+
 use crate::base::{Span, Time};
 use crate::foreign::Report;
 use crate::ui::dock::axis::Axis;
@@ -52,32 +54,6 @@ pub struct Lane {
     pub is_selected: bool,
     /// What a server was, in order. A gap means that nobody knows.
     pub spells: Vec<Spell>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    Payment,
-    Block,
-    Vote,
-    Heartbeat,
-}
-
-impl Kind {
-    pub const ALL: [Self; 4] = [Self::Payment, Self::Block, Self::Vote, Self::Heartbeat];
-
-    pub fn name(self) -> &'static str {
-        ["Payments", "Blocks", "Votes", "Heartbeats"][self as usize]
-    }
-
-    /// What one of them is, and what an answer to it.
-    fn each(self) -> [&'static str; 2] {
-        match self {
-            Self::Payment => ["request", "answer"],
-            Self::Block => ["block", "answer to a block"],
-            Self::Vote => ["request for a vote", "answer to a candidate"],
-            Self::Heartbeat => ["heartbeat", "answer to a heartbeat"],
-        }
-    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -6,9 +6,9 @@ use crate::base::ServerId;
 use crate::sim::{Simulation, World};
 use crate::trace::Trace;
 use crate::ui::inspect::{Cause, Inspector};
+use crate::ui::kit::prose::{by, number};
 use crate::ui::kit::words::list;
 use crate::ui::reading::{leader, voters_reached, voters_up, votes_needed};
-use crate::ui::story::words::{by, number};
 use crate::why::{self, Claim, Question, Reason};
 
 /// How deep a reason behind a reason is told, and how many there are at most.

@@ -10,13 +10,13 @@ use crate::server::Server;
 use crate::sim::{Simulation, World};
 use crate::trace::Trace;
 use crate::ui::command::Command;
-use crate::ui::dock::{Ask, Tab};
 use crate::ui::inspect::{Contrast, Deed, Fact, Inspector};
+use crate::ui::kit::prose::more_copies;
 use crate::ui::look::Watch;
 use crate::ui::reading::logs::{Held, Log};
 use crate::ui::reading::{can_talk, copies, leader, members, votes_needed};
-use crate::ui::story::words::more_copies;
 use crate::ui::tamper::TamperCommand;
+use crate::ui::workspace::{Ask, Tab};
 use crate::why::{self, Claim, Question};
 
 pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -> Inspector {

@@ -8,9 +8,9 @@ use crate::client::{RequestState, Status};
 use crate::sim::{Action, World};
 use crate::ui::command::Command;
 use crate::ui::inspect::{Deed, Inspector, Item};
+use crate::ui::kit::prose::number;
 use crate::ui::kit::words::capital;
 use crate::ui::reading::{balance_to_come, most_advanced};
-use crate::ui::story::words::number;
 
 const SHOWN: usize = 12;
 

@@ -1,11 +1,12 @@
 //! What can be done to a server now.
 
-use crate::base::{Endpoint, Membership, ServerId, Set};
+use crate::base::{Endpoint, ServerId};
 use crate::raft::Role;
 use crate::server::Server;
 use crate::sim::{Action, World};
 use crate::ui::command::Command;
 use crate::ui::inspect::Deed;
+use crate::ui::reading::membership::with;
 use crate::ui::reading::{can_talk, leader};
 
 /// The deeds that the world would accept, those first that people do most.
@@ -83,13 +84,6 @@ fn leadership(world: &World, server: &Server) -> Option<Deed> {
     Some(Deed::act("Hand over leadership", vec![hand_to(heir)]))
 }
 
-/// Takes a server out of the bank, if it is in it and others remain.
-pub fn take_out(world: &World, id: ServerId) -> Option<Action> {
-    let members = leader(world)?.raft().membership();
-    let membership = with(members, id, false, false).filter(|_| members.contains(id))?;
-    Some(Action::Members { membership }).filter(|action| world.check(action).is_ok())
-}
-
 fn membership(world: &World, id: ServerId) -> Vec<Deed> {
     let Some(leader) = leader(world) else { return Vec::new() };
     let members = leader.raft().membership();
@@ -104,14 +98,4 @@ fn membership(world: &World, id: ServerId) -> Vec<Deed> {
         Some(Deed::act(words, vec![Action::Members { membership }]))
     };
     changes.into_iter().filter_map(deed).collect()
-}
-
-/// The members with this server as a voter, as a learner, or not at all; nothing if nobody would
-/// vote then.
-fn with(members: &Membership, id: ServerId, votes: bool, learns: bool) -> Option<Membership> {
-    let with = |of: &Set<ServerId>, is_in: bool| {
-        let others = of.iter().copied().filter(|other| *other != id);
-        others.chain(is_in.then_some(id)).collect()
-    };
-    Membership::new(with(members.voters(), votes), with(members.learners(), learns)).ok()
 }

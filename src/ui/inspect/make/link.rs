@@ -8,7 +8,7 @@ use crate::raft::Role;
 use crate::sim::{Action, World};
 use crate::ui::inspect::{Deed, Direction, Inspector};
 use crate::ui::kit::link::ms;
-use crate::ui::story::words::number;
+use crate::ui::kit::prose::number;
 
 pub fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
     let name = format!("{one} and {other}");

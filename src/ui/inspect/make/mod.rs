@@ -17,7 +17,7 @@ mod tamper;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub use server_says::share_of_voters;
 
-pub use deeds::{rejoin, take_out};
+pub use deeds::rejoin;
 
 use super::{Cause, Fact, Inspector, Moment};
 use crate::sim::Simulation;
@@ -37,7 +37,10 @@ impl Inspector {
             return Some(answer::of(simulation, question).typeset());
         }
         let selection = watch.look.selection?;
-        let tampering = watch.tampering.as_ref().filter(|it| it.is_selected(Some(selection)));
+        let tampering = watch
+            .tampering
+            .as_ref()
+            .filter(|it| selection == Selection::Block(it.server, it.height()));
         if let Some(tampering) = tampering {
             return Some(tamper::of(simulation, tampering).typeset());
         }

@@ -4,13 +4,13 @@ use super::fact;
 use crate::base::Time;
 use crate::sim::history::{Branches, MarkKind};
 use crate::ui::command::{Command, Travel};
-use crate::ui::dock::axis::Window;
 use crate::ui::dock::charts::{Charts, charts};
 use crate::ui::dock::faults::{FaultKind, Faults};
 use crate::ui::inspect::{Cause, Deed, Inspector, Moment};
 use crate::ui::kit::time::{bare, exact};
 use crate::ui::kit::words::{list, sentence};
 use crate::ui::look::Watch;
+use crate::ui::workspace::axis::Window;
 
 const CAUSES: usize = 4;
 

@@ -9,11 +9,11 @@ use crate::client::{Client, RequestState, Status};
 use crate::server::Server;
 use crate::sim::{Simulation, World};
 use crate::ui::command::{Command, Download};
-use crate::ui::dock::{Ask, Tab};
 use crate::ui::inspect::{Copies, Deed, Inspector};
+use crate::ui::kit::prose::more_copies;
 use crate::ui::look::Selection;
 use crate::ui::reading::{copies, leader, members, voters_reached, votes_needed};
-use crate::ui::story::words::more_copies;
+use crate::ui::workspace::{Ask, Tab};
 use crate::why::{self, Answer, Claim, Question, Stage};
 
 pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {

@@ -5,9 +5,9 @@ use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Down, Node, World};
 use crate::trace::{Event, StopReason, Trace, What};
+use crate::ui::kit::prose::{number, share};
 use crate::ui::kit::words::list;
 use crate::ui::reading::{can_talk, leader, members, voters_reached, votes_needed};
-use crate::ui::story::words::{number, share};
 
 /// How a leader won its term.
 pub struct Elected<'a> {

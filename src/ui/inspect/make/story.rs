@@ -8,9 +8,9 @@ use crate::server::Fact;
 use crate::sim::Simulation;
 use crate::trace::{Event, Kept, What};
 use crate::ui::inspect::Cause;
+use crate::ui::kit::prose::number;
 use crate::ui::kit::words::list;
 use crate::ui::reading::{can_talk, votes_needed};
-use crate::ui::story::words::number;
 use crate::{client, why};
 
 /// How many moments are told at most: the first, and the newest.

@@ -8,10 +8,10 @@ use crate::sim::{Action, Down, Simulation};
 use crate::trace::{StopReason, What};
 use crate::ui::command::Command;
 use crate::ui::inspect::{Cause, Deed, Edit, EditedPayment, Inspector};
+use crate::ui::kit::prose::{by, number};
 use crate::ui::kit::words::{list, thousands};
 use crate::ui::reading::logs::Logs;
 use crate::ui::reading::votes_needed;
-use crate::ui::story::words::{by, number};
 use crate::ui::tamper::{Link, TamperCommand, Tampering};
 
 /// How many events are searched for what the others say.

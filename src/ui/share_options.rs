@@ -3,9 +3,6 @@
 use crate::sim::Run;
 use crate::sim::run::Stamp;
 use crate::ui::address::Beside;
-use crate::ui::look::{Look, Pane};
-use crate::ui::stage::Emphasis;
-use crate::ui::stage::figure::Figure;
 
 /// All choices. Each form keeps its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +44,7 @@ pub struct Shape {
     pub width: u32,
     pub height: u32,
     /// How wide it is laid out: the smaller it is shown, the larger its text.
-    laid_out: u32,
+    pub(crate) laid_out: u32,
 }
 
 pub const SHAPES: [Shape; 3] = [
@@ -86,18 +83,6 @@ impl ShareOptions {
         run.look.caption = filled(&self.caption);
         run.look.from = from;
         run
-    }
-
-    /// The picture that was chosen; `says` may be its caption.
-    pub fn figure(&self, says: &str) -> Figure {
-        let Shape { width, height, laid_out, .. } = SHAPES[self.shape];
-        let pane = Pane::new(width, height).enlarged(laid_out);
-        Figure {
-            look: Look { pane, ..Look::default() },
-            emphasis: Emphasis { is_without_clients: !self.has_clients, ..Emphasis::default() },
-            has_key: self.has_key,
-            caption: if self.has_caption { says.to_owned() } else { String::new() },
-        }
     }
 
     /// The colours of what others will see.

@@ -1,0 +1,22 @@
+//! Membership changes that the page offers.
+
+use super::leader;
+use crate::base::{Membership, ServerId, Set};
+use crate::sim::{Action, World};
+
+/// Takes a server out of the bank, if it is in it and others remain.
+pub fn take_out(world: &World, id: ServerId) -> Option<Action> {
+    let members = leader(world)?.raft().membership();
+    let membership = with(members, id, false, false).filter(|_| members.contains(id))?;
+    Some(Action::Members { membership }).filter(|action| world.check(action).is_ok())
+}
+
+/// The members with this server as a voter, as a learner, or not at all; nothing if nobody would
+/// vote then.
+pub fn with(members: &Membership, id: ServerId, votes: bool, learns: bool) -> Option<Membership> {
+    let with = |of: &Set<ServerId>, is_in: bool| {
+        let others = of.iter().copied().filter(|other| *other != id);
+        others.chain(is_in.then_some(id)).collect()
+    };
+    Membership::new(with(members.voters(), votes), with(members.learners(), learns)).ok()
+}
