@@ -215,7 +215,7 @@ fn main() {
     cluster.run_until(|it| it.has_applied(former, "second"));
 
     cluster.propose("replace", Some(Membership::of([one, two, newcomer])));
-    cluster.run_until(|it| it.has_applied(newcomer, "settled"));
+    cluster.run_until(|it| [one, newcomer].iter().all(|id| it.has_applied(*id, "settled")));
     assert_eq!(cluster.servers[&newcomer].state, cluster.servers[&one].state);
 }
 

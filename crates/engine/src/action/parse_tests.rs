@@ -354,13 +354,13 @@ fn objects_of_old_run_files_are_read() {
 fn json_that_is_no_action_is_refused() {
     for (json, expected) in [
         (r#""crash""#, "expected a server, S1 to S9"),
-        (r#"{"explode":{"server":"S1"}}"#, "there is no action `explode`"),
+        (r#"{"explode":{"server":"S1"}}"#, "unknown variant `explode`"),
         (r#"{"crash":{}}"#, "missing field `server`"),
-        (r#"{"crash":{"server":"S77"}}"#, "server: "),
+        (r#"{"crash":{"server":"S77"}}"#, "'S77' is no server"),
         (r#"{"crash":{"server":"S1","server":"S2"}}"#, "duplicate field `server`"),
         (r#"{"crash":{"server":"S1","gently":true}}"#, "unknown field `gently`"),
         (r#"{"stop":{"server":"S1"},"crash":{"server":"S1"}}"#, "`crash` is one too many"),
-        ("{}", "no action is named"),
+        ("{}", "invalid type: map"),
         ("[]", "invalid type: sequence, expected an action"),
     ] {
         let error = serde_json::from_str::<Action>(json).unwrap_err().to_string();

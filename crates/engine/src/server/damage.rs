@@ -3,8 +3,11 @@
 //! That message goes into an event, and a seal hashes the events' text, so it is frozen. When serde
 //! rejects a value, the shapes below examine it again and name the field as every release did.
 
+use super::Unreadable;
 use crate::bank::{self, Outcome};
-use crate::base::{AccountId, ClientId, Fields, Hash, Index, Map, Membership, ServerId, Term};
+use crate::base::{
+    AccountId, Change, ClientId, Fields, Hash, Index, Map, Membership, Rules, ServerId, Term,
+};
 use crate::chain;
 use crate::disk::record::{self, RecordError};
 use crate::sign::{CommitCertificate, ElectionCertificate, Signature};
@@ -23,6 +26,13 @@ pub fn parse_json<T: Shaped>(text: &str) -> Result<T, serde_json::Error> {
 
 pub fn parse_record<T: Shaped>(text: &str) -> Result<T, RecordError> {
     record::read(text).map_err(|error| record::read::<T::Shape>(text).err().unwrap_or(error))
+}
+
+pub fn for_revision(mut error: Unreadable, rules: Rules) -> Unreadable {
+    if !rules.has(Change::WideServerIds) {
+        error.why = error.why.replace("write S1 to S25", "write S1 to S9");
+    }
+    error
 }
 
 /// Each shape lists the required fields, then the optional ones.

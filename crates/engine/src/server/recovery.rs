@@ -71,7 +71,7 @@ impl Server {
         now: Time,
     ) -> Result<Self, Unreadable> {
         let Kept { hard_state, checkpoint, blocks, unfinished, voted_for, certificate } =
-            Kept::read(&setup, disk)?;
+            Kept::read(&setup, disk).map_err(|error| damage::for_revision(error, setup.rules))?;
         let checkpoint = checkpoint.map(Arc::new);
         let base = checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.height());
         let stored = Stored { base, last: Index(base.0 + blocks.len() as u64) };

@@ -50,6 +50,8 @@ pub enum Change {
     SkipMinedRequests,
     /// A failed leadership transfer is an event.
     ReportFailedTransfer,
+    /// The error for a malformed server id on a disk names S25 as the last id, and not S9.
+    WideServerIds,
 }
 
 impl Change {
@@ -63,6 +65,7 @@ impl Change {
             | Self::RetryElsewhereWhenBusy
             | Self::RetryReconfiguration
             | Self::SkipMinedRequests
+            | Self::WideServerIds
             | Self::ReportFailedTransfer => Revision(1),
         }
     }
