@@ -1,38 +1,28 @@
-//! The lines to copy that print a log: each is run, if the machine has its language.
+//! Runs the logging helper of each language. `cargo xtask test` installs missing compilers.
 
 use raftbank::foreign::{self, Promise};
-use std::path::{Path, PathBuf};
+use std::fs;
 use std::process::Command;
-use std::{env, fs};
 
-/// Runs a program that has a helper in it, and looks at what it prints.
+/// Runs a program that has a helper in it, and checks what it prints.
 fn check(language: &str, file: &str, program: &str, steps: &[&[&str]]) {
-    let folder = env::temp_dir().join(format!("raftbank-say-{}-{language}", std::process::id()));
-    fs::create_dir_all(&folder).expect("a folder can be made");
-    fs::write(folder.join(file), program).expect("it can be written");
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join(file), program).unwrap();
+    let mut printed = Vec::new();
     for step in steps {
-        let command = if step[0].starts_with('.') { folder.join(step[0]) } else { step[0].into() };
-        let Some(printed) = run(&command, &step[1..], &folder) else {
-            println!("skipped: {language} is not installed here");
-            return;
-        };
-        if Some(step) == steps.last() {
-            let report = foreign::examine(printed.as_bytes()).unwrap_or_else(|why| panic!("{why}"));
-            assert_eq!(report.log.servers, ["S1", "S2", "S3"], "{printed}");
-            assert_eq!(report.log.skipped, 0, "{printed}");
-            let found: Vec<_> = report.findings.iter().map(|it| it.promise).collect();
-            assert_eq!(found, [Promise::OneLeader], "{printed}");
-        }
+        let command =
+            if step[0].starts_with('.') { folder.path().join(step[0]) } else { step[0].into() };
+        let output = Command::new(command).args(&step[1..]).current_dir(&folder).output();
+        let output = output
+            .unwrap_or_else(|error| panic!("this test needs {language}: {}: {error}", step[0]));
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        printed = output.stdout;
     }
-    fs::remove_dir_all(&folder).expect("the folder can be removed");
-}
-
-/// What a program prints; nothing if there is no such program.
-fn run(program: &PathBuf, arguments: &[&str], folder: &Path) -> Option<String> {
-    let output = Command::new(program).args(arguments).current_dir(folder).output().ok()?;
-    let errors = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success(), "{}: {errors}", program.display());
-    Some(String::from_utf8(output.stdout).expect("it prints UTF-8"))
+    let report = foreign::examine(&printed).unwrap();
+    assert_eq!(report.log.servers, ["S1", "S2", "S3"]);
+    assert_eq!(report.log.skipped, 0);
+    let found: Vec<_> = report.findings.iter().map(|it| it.promise).collect();
+    assert_eq!(found, [Promise::OneLeader]);
 }
 
 #[test]
@@ -65,10 +55,6 @@ fn java_prints_it() {
          Say.say(\"VOTE S%d -> S%d term=%d\", 1, 2, 4);\n\
          Say.say(\"LEAD S1 term=4\"); Say.say(\"LEAD S3 term=4\"); }} }}\n{helper}"
     );
-    if run(&"javac".into(), &["-version"], Path::new(".")).is_none() {
-        println!("skipped: there is no compiler for Java here");
-        return;
-    }
     check("Java", "Main.java", &program, &[&["java", "Main.java"]]);
 }
 
