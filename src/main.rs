@@ -16,5 +16,7 @@ fn main() {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() {
-    println!("This program is a web page. To build and open it: cargo xtask serve");
+    println!(
+        "This program is a web page. To open it: raftbank serve, or in a clone cargo xtask serve"
+    );
 }

@@ -9,7 +9,7 @@
 //! | `lesson` | a lesson of the course to open, by its name |
 //! | `view` | `lecture` for a projector, `embed` for a frame in another page; otherwise the page |
 //! | `with` | what a frame shows with the picture: `nothing`, `clock` or `story`, which has both |
-//! | `theme` | `light` or `dark`; otherwise the reader's. index.html reads it |
+//! | `theme` | `light` or `dark`; otherwise the reader's. `www/js/theme.js` reads it |
 
 use crate::sim::run::link;
 use crate::sim::run::link::parameter;

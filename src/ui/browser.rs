@@ -10,10 +10,10 @@ use web_sys::{
     Storage, Url, Window,
 };
 
-/// The event of the window by which index.html says that there is a newer version of the page.
+/// The event of the window by which `updates.js` says that there is a newer version of the page.
 pub const NEW_VERSION: &str = "raftbank-new-version";
 
-/// The event of the window that asks index.html to load it.
+/// The event of the window that asks `updates.js` to load it.
 pub const LOAD_NEW_VERSION: &str = "raftbank-load-new-version";
 
 pub fn window() -> Window {
@@ -179,7 +179,7 @@ pub fn keep(key: &str, text: &str) {
     }
 }
 
-/// From now on neither [`keep`] nor the scripts of `index.html` write to the storage.
+/// From now on neither [`keep`] nor the scripts in `www/js` write to the storage.
 pub fn make_storage_read_only() {
     set_root("data-read-only", "true");
 }

@@ -10,7 +10,7 @@
 //! proves is that no shorter solution acts at such moments. One that needs a moment in between, or more
 //! patience, is not found.
 //!
-//! Here it looks for single deeds. `DEEDS=2 cargo test --release --test challenges` looks for two as well,
+//! Here it looks for single deeds. `DEEDS=2 cargo test --release --test integration challenges` looks for two as well,
 //! `MOMENTS=1` only for deeds that are all done at once, and `CHALLENGE=two_cables` at one challenge alone.
 
 use raftbank::base::{ServerId, Span};

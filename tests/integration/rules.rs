@@ -5,7 +5,7 @@
 //! defends progress, what the clients ask must be left unanswered. Then the very same deeds are
 //! done with the rule on, at the same moments, and nothing may be broken or left unanswered.
 //!
-//! `UPDATE=1 cargo test --test rules` writes what came of a scenario into its file.
+//! `UPDATE=1 cargo test --test integration rules` writes what came of a scenario into its file.
 
 use raftbank::base::{Rule, Rules};
 use raftbank::check::Defence;

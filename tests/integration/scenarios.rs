@@ -1,7 +1,7 @@
 //! Plays every scenario in `tests/scenarios`, in the library's archive and in
 //! `tests/why`, and compares what came of it with what its file says.
 //!
-//! `UPDATE=1 cargo test --test scenarios` writes what came of it into the files instead. Accept
+//! `UPDATE=1 cargo test --test integration scenarios` writes what came of it into the files instead. Accept
 //! only a change that you can explain.
 
 use raftbank::scenario::{Scenario, ScenarioError, play};

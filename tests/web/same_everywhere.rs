@@ -1,4 +1,4 @@
-//! The same run gives the same events here as natively; see `tests/same_everywhere.rs`.
+//! The same run gives the same events here as natively; see `tests/integration/same_everywhere.rs`.
 
 #[path = "../golden/digests.rs"]
 mod digests;

@@ -8,10 +8,11 @@
 #![allow(clippy::disallowed_types)]
 
 mod args;
-mod axe;
 mod browser;
 mod child;
+mod dist;
 mod measure;
+mod packages;
 mod page;
 mod serve;
 mod steps;
@@ -21,6 +22,8 @@ mod tools;
 mod workshop;
 
 use args::Task;
+use clap::Parser;
+use std::error::Error;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use workshop::Workshop;
@@ -28,28 +31,39 @@ use workshop::Workshop;
 /// `cargo xtask build`: the page as it is published.
 fn build(mut workshop: Workshop, dist: Option<PathBuf>, debug: bool) -> Result<(), String> {
     let dist = dist.unwrap_or_else(|| workshop.root.join("dist"));
+    let is_in_use = dist.read_dir().is_ok_and(|mut files| files.next().is_some());
+    if is_in_use && !["index.html", "worker.js"].iter().all(|file| dist.join(file).is_file()) {
+        return Err(format!("{} holds other files, which a build would delete", dist.display()));
+    }
     let profile = if debug { "dev" } else { page::PUBLISHED };
     page::build_first(&mut workshop, profile, &dist)?;
     println!("The page is in {}: any web server can publish that folder.", dist.display());
     Ok(())
 }
 
+fn run(task: Task) -> Result<(), Box<dyn Error>> {
+    let workshop = Workshop::open();
+    match task {
+        Task::Build { folder, debug } => build(workshop, folder, debug)?,
+        Task::Dist => dist::dist(workshop)?,
+        Task::Lessons => page::lessons::for_trunk(&workshop)?,
+        Task::Serve(options) => serve::serve(workshop, &options)?,
+        Task::Measure(options) => measure::measure(workshop, &options)?,
+        Task::Test { only } => test::test(workshop, &only)?,
+    }
+    Ok(())
+}
+
 fn main() -> ExitCode {
-    let done = args::parse(std::env::args().skip(1)).and_then(|task| {
-        let workshop = Workshop::open();
-        match task {
-            Task::Help => {
-                print!("{}", args::help());
-                Ok(())
-            }
-            Task::Build { dist, debug } => build(workshop, dist, debug),
-            Task::Lessons => page::lessons::for_trunk(&workshop),
-            Task::Serve(options) => serve::serve(workshop, &options),
-            Task::Measure(options) => measure::measure(workshop, &options),
-            Task::Test { only } => test::test(workshop, &only),
+    let task = match Task::try_parse() {
+        Ok(task) => task,
+        Err(usage) => {
+            let failed =
+                usage.print().is_err() || (usage.use_stderr() && std::env::args_os().len() > 1);
+            return ExitCode::from(u8::from(failed));
         }
-    });
-    match done {
+    };
+    match run(task) {
         Ok(()) => ExitCode::SUCCESS,
         Err(reason) => {
             eprintln!("cargo xtask: {reason}");

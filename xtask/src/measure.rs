@@ -3,7 +3,7 @@
 use crate::args::MeasureOptions;
 use crate::child::run;
 use crate::page;
-use crate::steps::{the_browser, weigh};
+use crate::steps::{test_program, the_browser, weigh};
 use crate::tally::Tally;
 use crate::tools::{Need, provide};
 use crate::workshop::Workshop;
@@ -19,9 +19,11 @@ pub fn measure(mut workshop: Workshop, options: &MeasureOptions) -> Result<(), S
     if let Err(reason) = weigh(&workshop, &mut Tally::default()) {
         println!("{reason}");
     }
-    let mut command = workshop.cargo();
-    command.args(["run", "--quiet", "--package", "e2e", "--bin", "measure", "--"]);
+    let mut command = test_program(&workshop, "measure")?;
     command.arg(workshop.dist()).arg(options.hours.to_string());
+    if let Some(peer) = &options.peer {
+        command.arg("--peer").arg(peer);
+    }
     the_browser(&workshop).name_to(&mut command);
     run(&mut command)
 }

@@ -1,103 +1,62 @@
-//! `cargo xtask serve`: the page on this machine.
+//! `cargo xtask serve`: the page on this machine, rebuilt when a source changes.
 
 use crate::args::ServeOptions;
 use crate::page;
-use crate::workshop::{Workshop, find_on_path};
-use std::net::{Ipv4Addr, TcpListener};
+use crate::workshop::Workshop;
+use notify::{Event, RecommendedWatcher, RecursiveMode, Watcher};
+use raftbank_host::{NO_WORKER, Server, Site};
+use std::error::Error;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
-use std::thread;
-use std::time::{Duration, SystemTime};
-use std::{env, fs};
-use xtask::host::Server;
+use std::sync::mpsc::{Receiver, channel};
+use std::time::Duration;
 
-/// Where the search for a free port begins, and how many it tries.
-const FIRST_PORT: u16 = 8080;
-const PORTS: u16 = 20;
+const FOLDERS: [&str; 3] = ["src", "crates", "www"];
+const FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 
-/// What the page is made of.
-const SOURCES: [&str; 6] = ["src", "crates", "www", "index.html", "Cargo.toml", "Cargo.lock"];
+/// Changes that follow each other within this time cause one build.
+const DEBOUNCE: Duration = Duration::from_millis(200);
 
-/// How often to look whether a source has changed.
-const LOOK_INTERVAL: Duration = Duration::from_millis(500);
-
-/// Builds the page and serves it until the user stops it.
-pub fn serve(mut workshop: Workshop, options: &ServeOptions) -> Result<(), String> {
-    let port = match options.port {
-        Some(port) if is_free(port) => port,
-        Some(port) => return Err(format!("port {port} is taken; choose another with --port")),
-        None => (FIRST_PORT..FIRST_PORT + PORTS)
-            .find(|port| is_free(*port))
-            .ok_or("no port from 8080 on is free; choose one with --port")?,
-    };
+pub fn serve(mut workshop: Workshop, options: &ServeOptions) -> Result<(), Box<dyn Error>> {
+    let listener = options.server.listen()?;
     let profile = if options.debug { "dev" } else { page::PUBLISHED };
     let dist = workshop.target.join("xtask").join("serve");
-    let mut built = newest_change(&workshop.root);
-    println!("Building the page (a few minutes the first time, seconds after that).");
+    let replace_worker = || fs::write(dist.join(NO_WORKER.0), NO_WORKER.1);
+    let (_watcher, changes) = watch(&workshop.root.canonicalize()?)?;
+    println!("Building the page (a few minutes the first time).");
     page::build_first(&mut workshop, profile, &dist)?;
-    let server = start(&dist, port)?;
+    replace_worker()?;
+    options.server.notes(&listener).iter().for_each(|note| println!("{note}"));
+    let server = Server::start(Site::folder(&dist), listener)?;
     println!("The page is at {} (Ctrl-C stops the server).", server.address());
-    if !options.no_open {
-        open(server.address());
-    }
+    options.server.open(server.address());
     loop {
-        thread::sleep(LOOK_INTERVAL);
-        let changed = newest_change(&workshop.root);
-        if changed == built {
-            continue;
-        }
-        built = changed;
-        match page::build(&workshop, profile, &dist).and_then(|()| without_worker(&dist)) {
-            Ok(()) => println!("The page is built anew: load it again."),
-            Err(reason) => println!("{reason}; what was built before is served on."),
+        println!("{} changed.", changes.recv()?.display());
+        while changes.recv_timeout(DEBOUNCE).is_ok() {}
+        match page::build(&workshop, profile, &dist) {
+            Ok(()) => replace_worker().map(|()| println!("The page is rebuilt. Reload it."))?,
+            Err(reason) => println!("{reason}. The previous build is still served."),
         }
     }
 }
 
-fn start(dist: &Path, port: u16) -> Result<Server, String> {
-    without_worker(dist)?;
-    Server::start(dist.to_owned(), port).map_err(|error| format!("cannot serve the page: {error}"))
-}
-
-/// The page's service worker would show what was built before: this one takes its place and leaves.
-fn without_worker(dist: &Path) -> Result<(), String> {
-    let worker = "addEventListener('install', () => skipWaiting());\n\
-                  addEventListener('activate', () => registration.unregister());\n";
-    fs::write(dist.join("worker.js"), worker)
-        .map_err(|error| format!("cannot replace the service worker: {error}"))
-}
-
-fn is_free(port: u16) -> bool {
-    TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
-}
-
-/// When a source was last changed.
-fn newest_change(root: &Path) -> Option<SystemTime> {
-    let mut folders: Vec<PathBuf> = SOURCES.iter().map(|name| root.join(name)).collect();
-    let mut newest = None;
-    while let Some(path) = folders.pop() {
-        let changed = fs::metadata(&path).and_then(|metadata| metadata.modified());
-        newest = newest.max(changed.ok());
-        let entries = fs::read_dir(&path).into_iter().flatten().flatten();
-        folders.extend(entries.map(|entry| entry.path()));
-    }
-    newest
-}
-
-/// Opens an address in the user's browser, if there is a screen to show it on.
-fn open(address: &str) {
-    let (program, args): (_, &[&str]) = match env::consts::OS {
-        "macos" => ("open", &[]),
-        "windows" => ("cmd", &["/C", "start"]),
-        _ if env::var_os("DISPLAY").or(env::var_os("WAYLAND_DISPLAY")).is_none() => return,
-        _ => ("xdg-open", &[]),
-    };
-    if find_on_path(program).is_some() {
-        let mut command = Command::new(program);
-        command.args(args).arg(address).stdin(Stdio::null()).stdout(Stdio::null());
-        // The address is printed: whoever has no browser here can use it elsewhere.
-        let _ = command.stderr(Stdio::null()).spawn();
-    }
+/// Reports the paths of changed sources for as long as the watcher lives.
+fn watch(root: &Path) -> notify::Result<(RecommendedWatcher, Receiver<PathBuf>)> {
+    let sources: Vec<PathBuf> = FOLDERS.iter().chain(&FILES).map(|name| root.join(name)).collect();
+    let (sender, changes) = channel();
+    let mut watcher = notify::recommended_watcher(move |event: notify::Result<Event>| {
+        // The build itself reads every source.
+        let paths = event.into_iter().filter(|it| !it.kind.is_access()).flat_map(|it| it.paths);
+        for path in paths.filter(|path| sources.iter().any(|source| path.starts_with(source))) {
+            let _ = sender.send(path);
+        }
+    })?;
+    // Editors replace a file when they save it, which would end a watch on the file itself.
+    watcher.watch(root, RecursiveMode::NonRecursive)?;
+    FOLDERS
+        .iter()
+        .try_for_each(|folder| watcher.watch(&root.join(folder), RecursiveMode::Recursive))?;
+    Ok((watcher, changes))
 }
 
 #[cfg(test)]
@@ -105,16 +64,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_port_in_use_is_not_free() {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("some port is free");
-        let port = listener.local_addr().expect("it is bound").port();
-        assert!(!is_free(port));
-    }
-
-    #[test]
     fn a_change_of_a_source_is_seen() {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("it is in the clone");
-        assert!(newest_change(root).is_some());
-        assert_eq!(newest_change(&root.join("no such folder")), None);
+        for source in ["index.html", "crates/inner/lib.rs"] {
+            let folder = tempfile::tempdir().unwrap();
+            let root = folder.path().canonicalize().unwrap();
+            FOLDERS.iter().for_each(|it| fs::create_dir_all(root.join(it).join("inner")).unwrap());
+            fs::write(root.join("src/read.rs"), "").unwrap();
+            let (_watcher, changes) = watch(&root).unwrap();
+
+            fs::read(root.join("src/read.rs")).unwrap();
+            fs::write(root.join("notes.txt"), "no source").unwrap();
+            fs::write(root.join(source), "changed").unwrap();
+            assert_eq!(changes.recv_timeout(Duration::from_secs(60)), Ok(root.join(source)));
+        }
     }
 }

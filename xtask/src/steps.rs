@@ -1,12 +1,14 @@
 //! The steps of `cargo xtask test`, cheapest first.
 
 use crate::child::{run, run_counting};
+use crate::packages::NPM;
 use crate::page;
 use crate::tally::Tally;
 use crate::tools::Need;
 use crate::workshop::Workshop;
 use std::env;
 use std::path::Path;
+use std::process::Command;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 /// How many random runs the swarm makes, unless RAFTBANK_SEEDS says otherwise.
@@ -31,6 +33,12 @@ pub const STEPS: &[Step] = &[
         needs: &[Need::Components],
         run: fmt,
     },
+    Step {
+        name: "scripts",
+        about: "the page's JavaScript passes ESLint and TypeScript",
+        needs: &[Need::Npm],
+        run: |workshop, _| run(workshop.command(NPM).args(["run", "--silent", "check"])),
+    },
     Step { name: "clippy", about: "no warning natively", needs: &[Need::Components], run: clippy },
     Step {
         name: "clippy-wasm",
@@ -38,7 +46,12 @@ pub const STEPS: &[Step] = &[
         needs: &[Need::Components, Need::WasmTarget],
         run: clippy_wasm,
     },
-    Step { name: "native", about: "the tests that need no browser", needs: &[], run: native },
+    Step {
+        name: "native",
+        about: "the tests that need no browser",
+        needs: &[Need::Languages],
+        run: native,
+    },
     Step {
         name: "docs",
         about: "the documentation builds, and its links lead somewhere",
@@ -61,30 +74,36 @@ pub const STEPS: &[Step] = &[
     Step {
         name: "e2e",
         about: "the built page, used as a person would",
-        needs: &[Need::Browser, Need::Axe],
-        run: |workshop, tally| e2e(workshop, &workshop.dist(), &[], tally),
+        needs: &[Need::Browser, Need::Npm],
+        run: |workshop, tally| e2e(workshop, &workshop.dist(), "chromium::", tally),
     },
     Step {
         name: "firefox",
         about: "what must work in every browser works in Firefox",
-        needs: &[Need::Browser, Need::Axe, Need::Firefox],
-        run: |workshop, tally| e2e(workshop, &workshop.dist(), &["--firefox"], tally),
+        needs: &[Need::Browser, Need::Npm, Need::Firefox],
+        run: |workshop, tally| e2e(workshop, &workshop.dist(), "firefox::", tally),
     },
     // WebKitGTK exists for Linux alone.
     #[cfg(target_os = "linux")]
     Step {
         name: "webkit",
         about: "and in WebKit",
-        needs: &[Need::Browser, Need::Axe, Need::WebKit],
-        run: |workshop, tally| e2e(workshop, &workshop.dist(), &["--webkit"], tally),
+        needs: &[Need::Browser, Need::Npm, Need::WebKit],
+        run: |workshop, tally| e2e(workshop, &workshop.dist(), "webkit::", tally),
     },
     Step {
         name: "trunk",
         about: "trunk builds a page that opens, too",
-        needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::Browser, Need::Axe],
+        needs: &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::Browser, Need::Npm],
         run: trunk,
     },
     Step { name: "swarm", about: "random runs with faults", needs: &[], run: swarm },
+    Step {
+        name: "serve",
+        about: "`raftbank serve` works from an empty folder",
+        needs: &[Need::Components, Need::Browser, Need::Npm],
+        run: serve,
+    },
 ];
 
 fn fmt(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
@@ -115,7 +134,7 @@ fn native(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
 fn docs(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
     run(workshop
         .cargo()
-        .args(["doc", "--quiet", "--no-deps", "--document-private-items"])
+        .args(["doc", "--quiet", "--workspace", "--lib", "--no-deps", "--document-private-items"])
         // It is written for who works on the engine, and leads to private modules too.
         .env("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links"))
 }
@@ -132,9 +151,23 @@ fn browser(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
 }
 
 pub fn weigh(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    let mut command = workshop.cargo();
-    command.args(["run", "--quiet", "--package", "e2e", "--bin", "weigh", "--"]);
-    run(command.arg(workshop.dist()))
+    run(test_program(workshop, "weigh")?.arg(workshop.dist()))
+}
+
+/// A program of the workspace as the tests build it. `cargo run` would resolve other features and
+/// compile everything again.
+pub fn test_program(workshop: &Workshop, name: &str) -> Result<Command, String> {
+    run(workshop.cargo().args([
+        "test",
+        "--quiet",
+        "--workspace",
+        "--no-run",
+        "--test",
+        "e2e",
+        "--test",
+        "integration",
+    ]))?;
+    Ok(workshop.command(workshop.target.join("debug").join(name)))
 }
 
 fn trunk(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
@@ -148,26 +181,45 @@ fn trunk(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
         command.env("NO_COLOR", "true");
     }
     run(&mut command)?;
-    e2e(workshop, &dist, &["the_page_opens"], tally)
+    e2e(workshop, &dist, "chromium::the_page_opens", tally)
 }
 
-/// Runs the end-to-end tests with the page in `dist`: all of them, or those that `which` says.
-fn e2e(workshop: &Workshop, dist: &Path, which: &[&str], tally: &mut Tally) -> Result<(), String> {
+/// Runs the end-to-end tests that match a filter, with the page in `dist`.
+fn e2e(workshop: &Workshop, dist: &Path, filter: &str, tally: &mut Tally) -> Result<(), String> {
+    run_counting(&mut e2e_command(workshop, dist, filter), tally)
+}
+
+fn e2e_command(workshop: &Workshop, dist: &Path, filter: &str) -> Command {
     let mut command = workshop.cargo();
-    command.args(["run", "--quiet", "--package", "e2e", "--bin", "e2e", "--"]);
-    command.arg(dist).args(which);
-    command.env("AXE", workshop.axe.as_ref().expect("the step says that it needs axe-core"));
+    command.args(["test", "--workspace", "--test", "e2e", "--", filter]).env("RAFTBANK_PAGE", dist);
     the_browser(workshop).name_to(&mut command);
-    run_counting(&mut command, tally)
+    command
+}
+
+fn serve(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
+    let with_page = |task| {
+        let mut command = workshop.cargo();
+        // Naming a test keeps the features of the other steps, so only the top crate is rebuilt.
+        command.args([task, "--quiet", "--workspace", "--bin", "raftbank", "--test", "e2e"]);
+        command.args(["--features", "raftbank/page"]).env("RAFTBANK_PAGE", workshop.dist());
+        command
+    };
+    run(with_page("clippy").args(["--", "-D", "warnings"]))?;
+    run(&mut with_page("build"))?;
+    let name = format!("raftbank{}", env::consts::EXE_SUFFIX);
+    let program = workshop.target.join("xtask").join(&name);
+    std::fs::copy(workshop.target.join("debug").join(name), &program)
+        .map_err(|it| it.to_string())?;
+    let mut command =
+        e2e_command(workshop, &workshop.dist(), "chromium::the_bank_survives_a_reload");
+    run_counting(command.env("RAFTBANK_PROGRAM", program), tally)
 }
 
 fn swarm(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
     let seeds = env::var("RAFTBANK_SEEDS").unwrap_or_else(|_| fresh_seeds());
     println!("To repeat these runs: RAFTBANK_SEEDS={seeds} cargo xtask test --only swarm");
-    let mut command = workshop.cargo();
-    command.args(["run", "--quiet", "--profile", "swarm", "--bin", "raftbank", "--"]);
     // A random run is no test that somebody wrote: it is not counted as one.
-    run(command.args(["swarm", "--seeds", &seeds]))
+    run(test_program(workshop, "raftbank")?.args(["swarm", "--seeds", &seeds]))
 }
 
 /// Seeds that no run before is likely to have had.

@@ -34,8 +34,10 @@ pub enum Need {
     /// WebKitGTK, its driver, and a virtual display for it.
     #[cfg_attr(not(target_os = "linux"), expect(dead_code))]
     WebKit,
-    /// The judge of accessibility.
-    Axe,
+    /// The packages of `package.json`.
+    Npm,
+    /// Python, Java and Go.
+    Languages,
 }
 
 /// Finds or installs what is needed, and says so where that takes time.
@@ -54,7 +56,8 @@ pub fn provide(workshop: &mut Workshop, need: Need) -> Result<(), String> {
             provide_tool(workshop, &geckodriver())
         }
         Need::WebKit => crate::browser::provide_webkit(workshop),
-        Need::Axe => crate::axe::provide(workshop),
+        Need::Npm => crate::packages::provide_node_modules(workshop),
+        Need::Languages => crate::packages::provide_languages(workshop),
     }
 }
 
@@ -229,6 +232,8 @@ impl Tool {
             .env("CARGO_PROFILE_RELEASE_LTO", "off")
             .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "256")
             .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
+        // A shared target folder would make it wait for the build of the page.
+        command.env_remove("CARGO_TARGET_DIR").env_remove("CARGO_BUILD_BUILD_DIR");
         // Away from the clone's .cargo and its pinned toolchain.
         command.current_dir(env::temp_dir());
         Ok(command)

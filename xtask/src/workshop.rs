@@ -1,7 +1,7 @@
 //! Where things are: the clone, its target folder, the user's cache, and the tools on PATH.
 
 use std::env;
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -13,8 +13,6 @@ pub struct Workshop {
     pub target: PathBuf,
     /// The browser's driver and the browser, once they were looked for.
     pub browser: Option<crate::browser::Browser>,
-    /// The file of axe-core, once it was looked for.
-    pub axe: Option<PathBuf>,
     /// Folders that children search before PATH: the tools that were found in the cache.
     folders: Vec<PathBuf>,
 }
@@ -26,7 +24,7 @@ impl Workshop {
         let root = root.parent().expect("xtask is a folder of the clone").to_owned();
         let target = env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
         let target = root.join(target);
-        Self { root, target, browser: None, axe: None, folders: Vec::new() }
+        Self { root, target, browser: None, folders: Vec::new() }
     }
 
     /// Lets children find the programs in this folder, before any others of their names.
@@ -42,7 +40,7 @@ impl Workshop {
     }
 
     /// A command in the clone's top folder, with the tools on its PATH and no standard input.
-    pub fn command(&self, program: &str) -> Command {
+    pub fn command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = Command::new(program);
         command.current_dir(&self.root).stdin(Stdio::null()).env("PATH", self.path());
         command

@@ -1,4 +1,4 @@
-//! The engine without a page: random runs with faults, the replay of run files,
+//! The command line: a web server for the page, random runs with faults, the replay of run files,
 //! scenarios, a check of other Rafts' logs, and an audit of what servers have signed.
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -12,6 +12,9 @@ mod findings;
 #[cfg(not(target_arch = "wasm32"))]
 mod replay;
 #[cfg(not(target_arch = "wasm32"))]
+#[cfg_attr(not(feature = "page"), path = "no_page.rs")]
+mod serve;
+#[cfg(not(target_arch = "wasm32"))]
 mod source;
 #[cfg(not(target_arch = "wasm32"))]
 mod swarm;
@@ -24,7 +27,7 @@ mod trace;
 fn main() -> std::process::ExitCode {
     use clap::{Parser, Subcommand};
 
-    /// Raftbank's engine without a page.
+    /// A bank replicated with Raft: watch it, break it and check it.
     #[derive(Parser)]
     #[command(version)]
     struct Arguments {
@@ -34,6 +37,8 @@ fn main() -> std::process::ExitCode {
 
     #[derive(Subcommand)]
     enum Command {
+        /// Serves the page on this machine, and opens it in the browser.
+        Serve(serve::Arguments),
         /// Looks for bugs in random runs with faults.
         Swarm(swarm::Arguments),
         /// Replays a run that was exported, or plays a scenario: a file, or one of the library.
@@ -45,6 +50,7 @@ fn main() -> std::process::ExitCode {
     }
 
     match Arguments::parse().command {
+        Command::Serve(arguments) => serve::main(&arguments),
         Command::Swarm(arguments) => swarm::main(&arguments),
         Command::Run(arguments) => replay::main(&arguments),
         Command::Check(arguments) => check::main(&arguments),

@@ -7,7 +7,7 @@ use crate::ui::kit::choices;
 use crate::ui::look::Panel;
 use yew::prelude::*;
 
-/// Where the browser keeps the theme, which index.html puts on before anything is drawn. No key of
+/// Where the browser keeps the theme, which `theme.js` puts on before anything is drawn. No key of
 /// the bank's: those begin with another prefix, see [`crate::disk::layout`].
 const KEY: &str = "raftbank-theme";
 

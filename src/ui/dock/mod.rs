@@ -22,8 +22,6 @@ pub mod safety;
 pub mod spacetime;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(in crate::ui) mod testing;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests;
 
 pub use crate::ui::workspace::{Ask, Open, Tab, Watch, heights};
 

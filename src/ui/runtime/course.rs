@@ -1,4 +1,4 @@
-//! Lessons of the course. The engine knows only their names; `index.html` fetches the texts once
+//! Lessons of the course. The engine knows only their names; `lessons.js` fetches the texts once
 //! somebody wants one.
 
 use super::{Inner, Runtime};

@@ -4,6 +4,8 @@
 pub mod axis;
 mod filters;
 pub mod heights;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 
 pub use filters::{FollowState, MessageKind, Query, Search};
 

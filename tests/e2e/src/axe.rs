@@ -22,9 +22,10 @@ impl Page {
     /// Fails if axe-core has a serious or critical finding in what this CSS selector finds.
     pub async fn is_accessible(&self, part: &str, moment: &str) {
         if self.run("return Boolean(window.axe)", vec![]).await == json!(false) {
-            let file = env::var("AXE").unwrap_or_default();
+            let file = env::var_os("AXE").unwrap_or("node_modules/axe-core/axe.min.js".into());
+            let file = crate::repository().join(file);
             let axe = fs::read_to_string(&file).unwrap_or_else(|error| {
-                panic!("AXE must name axe.min.js of axe-core ('{file}': {error})")
+                panic!("cannot read {}: {error}. Run `npm ci`", file.display())
             });
             self.run(&axe, vec![]).await;
         }

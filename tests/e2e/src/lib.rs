@@ -1,4 +1,4 @@
-//! What end-to-end tests of the page need: a web server, a driven browser, and the means to find
+//! What end-to-end tests of the page need: a driven browser, and the means to find
 //! things by role and accessible name and to act on them as a person does.
 
 // Deadlines are measured on the clock; no run of the engine depends on it.
@@ -17,3 +17,8 @@ pub use files::Download;
 pub use fingers::Spot;
 pub use locator::{FINDER, Locator};
 pub use page::{PATIENCE, Page};
+
+/// The top folder of the clone.
+pub fn repository() -> std::path::PathBuf {
+    std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}

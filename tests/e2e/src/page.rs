@@ -202,7 +202,7 @@ impl Page {
             println!("---- {test}: the console said {error}");
         }
         let folder = env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".to_owned());
-        let picture = Path::new(&folder).join("e2e").join(format!("{test}.png"));
+        let picture = crate::repository().join(folder).join("e2e").join(format!("{test}.png"));
         if let Ok(image) = self.client.screenshot().await {
             let folder = picture.parent().expect("it was put into a folder");
             match fs::create_dir_all(folder).and_then(|()| fs::write(&picture, image)) {

@@ -1,6 +1,6 @@
 //! The program for terminals, as people and other programs use it: its output and its exit codes.
 //!
-//! `UPDATE=1 cargo test --test command_line` writes what came of the golden run into its file.
+//! `UPDATE=1 cargo test --test integration command_line` writes what came of the golden run into its file.
 
 mod audit;
 mod files;
@@ -370,4 +370,12 @@ fn an_audit_says_what_proves_nothing() {
     let unsigned = "leader_crashes_and_nothing_is_lost";
     let output = raftbank(&["run", unsigned, "--evidence", folder]);
     assert!(text(&output.stderr).contains("nobody signs in this run"), "{output:?}");
+}
+
+#[test]
+#[cfg(not(feature = "page"))]
+fn serve_without_the_page_says_how_to_get_it() {
+    let output = raftbank(&["serve", "--port", "0", "--no-open"]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(text(&output.stderr).contains("raftbank --features page"));
 }

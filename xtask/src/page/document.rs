@@ -1,7 +1,6 @@
 //! `index.html` as it is published: with its styles in it, and with the engine's files named.
 
 use super::policy::{integrity, with_policy};
-use super::squeeze;
 use sha2::{Digest, Sha256};
 
 /// How `index.html` marks what is to be put in its place. Trunk reads the same marks.
@@ -77,8 +76,9 @@ pub fn assemble(
                 if styles.is_empty() {
                     html.push_str(STYLES);
                 }
-                styles += &squeeze::css(&read(href()?)?);
+                styles += &read(href()?)?;
             }
+            (Some("inline"), Some("js")) => html += &format!("<script>{}</script>", read(href()?)?),
             (Some("inline"), Some("svg")) => html.push_str(read(href()?)?.trim_end()),
             (Some("rust"), _) => html.push_str(&code.tags()),
             _ => return Err(format!("xtask/src/page does not know what this asks for: {tag}")),
@@ -86,8 +86,9 @@ pub fn assemble(
         html.push_str(after);
     }
     // In one piece they compress better.
-    let html = squeeze::html(&html).replace(STYLES, &format!("<style>{styles}</style>"));
-    Ok(Page { html: with_policy(&html), copies })
+    let html = html.replace(STYLES, &format!("<style>{styles}</style>"));
+    // Browsers normalise line endings before they hash a script.
+    Ok(Page { html: with_policy(&html.replace("\r\n", "\n")), copies })
 }
 
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
@@ -114,7 +115,7 @@ mod tests {
             </head><body><link data-trunk rel="inline" type="svg" href="c"></body>"#;
         let page = assembled(source).expect("it is well formed");
         assert_eq!(page.copies, ["www/icon.svg"]);
-        assert!(page.html.contains("<style>.a{}.b{}</style>"), "{}", page.html);
+        assert!(page.html.contains("<style>.a { }.b { }</style>"), "{}", page.html);
         assert!(
             page.html.contains("import init from \"./page-4bf5122f344554c5.js\""),
             "{}",

@@ -5,7 +5,7 @@ use crate::workshop::Workshop;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// Its name, as `index.html` asks for it. The published page has a digest in it, so that it names the
+/// Its name, as `www/js/lessons.js` asks for it. The published page has a digest in it, so that it names the
 /// lessons that it was made with.
 pub const FILE: &str = "lessons.json";
 
@@ -25,10 +25,9 @@ pub fn texts(workshop: &Workshop) -> Result<String, String> {
     files.sort();
     let text = |file: &PathBuf| {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
-        Ok(format!("{}:{}", quoted(&name), quoted(&read_text(file)?)))
+        Ok((name.into_owned(), read_text(file)?))
     };
-    let texts: Vec<String> = files.iter().map(text).collect::<Result<_, String>>()?;
-    Ok(format!("{{{}}}", texts.join(",")))
+    Ok(files.iter().map(text).collect::<Result<serde_json::Value, String>>()?.to_string())
 }
 
 fn find(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
@@ -42,29 +41,4 @@ fn find(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
         }
     }
     Ok(())
-}
-
-/// A text as JSON has it.
-fn quoted(text: &str) -> String {
-    let mut quoted = String::from("\"");
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => quoted.extend(['\\', letter]),
-            '\n' => quoted.push_str("\\n"),
-            letter if letter < ' ' => quoted += &format!("\\u{:04x}", letter as u32),
-            letter => quoted.push(letter),
-        }
-    }
-    quoted.push('"');
-    quoted
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_text_survives_json() {
-        assert_eq!(quoted("say \"a\\b\"\n\tit’s"), r#""say \"a\\b\"\n\u0009it’s""#);
-    }
 }

@@ -7,7 +7,6 @@
 mod document;
 pub mod lessons;
 mod policy;
-mod squeeze;
 
 use crate::child::{run, run_with_signs_of_life};
 use crate::tools::{Need, WASM, provide, provide_wasm_bindgen_during};
@@ -55,27 +54,24 @@ pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), Str
         return Err("a crate brings JavaScript of its own, which the page does not publish".into());
     }
 
-    let script = squeeze::script(&read_text(&glue.join(format!("{PROGRAM}.js")))?);
+    let script = read(&glue.join(format!("{PROGRAM}.js")))?;
     let wasm = read(&glue.join(format!("{PROGRAM}_bg.wasm")))?;
     let code = Code {
-        script: File::named_by_digest(PROGRAM, ".js", script.into_bytes()),
+        script: File::named_by_digest(PROGRAM, ".js", script),
         wasm: File::named_by_digest(PROGRAM, "_bg.wasm", wasm),
     };
     let lessons = File::named_by_digest("lessons", ".json", lessons::texts(workshop)?.into_bytes());
-    let source =
-        read_text(&workshop.root.join("index.html"))?.replace(lessons::FILE, &lessons.name);
-    let page = assemble(&source, &code, |name| read_text(&workshop.root.join(name)))?;
+    let source = |name: &str| -> Result<String, String> {
+        Ok(read_text(&workshop.root.join(name))?.replace(lessons::FILE, &lessons.name))
+    };
+    let page = assemble(&source("index.html")?, &code, source)?;
 
     // Made beside the old one, which is served until the new one is whole.
     let new = dist.with_extension("new");
     empty(&new)?;
     for name in page.copies {
         let from = workshop.root.join(&name);
-        let content = match name.ends_with(".js") {
-            true => squeeze::script(&read_text(&from)?).into_bytes(),
-            false => read(&from)?,
-        };
-        write(&new.join(from.file_name().unwrap_or_default()), &content)?;
+        write(&new.join(from.file_name().unwrap_or_default()), &read(&from)?)?;
     }
     for file in [&code.script, &code.wasm, &lessons] {
         write(&new.join(&file.name), &file.content)?;

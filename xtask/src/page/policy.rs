@@ -3,6 +3,7 @@
 //! It stands in the page itself, so that it holds on any static host. Scripts and styles within
 //! the page are named by their hashes; whatever else somebody might slip into it does not run.
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use sha2::{Digest, Sha256};
 
 /// The page's own files, and the pictures that it makes to be saved.
@@ -32,34 +33,12 @@ fn hashes_of(html: &str, element: &str) -> String {
 
 /// A digest in the form that browsers compare: `sha256-…`.
 pub fn integrity(content: &[u8]) -> String {
-    format!("sha256-{}", base64(&Sha256::digest(content)))
-}
-
-fn base64(bytes: &[u8]) -> String {
-    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::new();
-    for chunk in bytes.chunks(3) {
-        let bits = (0..3).fold(0, |bits, at| bits << 8 | u32::from(*chunk.get(at).unwrap_or(&0)));
-        for place in 0..4 {
-            let letter = LETTERS[(bits >> (18 - 6 * place) & 63) as usize];
-            text.push(if place <= chunk.len() { letter.into() } else { '=' });
-        }
-    }
-    text
+    format!("sha256-{}", BASE64_STANDARD.encode(Sha256::digest(content)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn base64_is_that_of_the_rfc() {
-        let cases =
-            [("", ""), ("f", "Zg=="), ("fo", "Zm8="), ("foo", "Zm9v"), ("foob", "Zm9vYg==")];
-        for (text, expected) in cases {
-            assert_eq!(base64(text.as_bytes()), expected);
-        }
-    }
 
     #[test]
     fn what_is_within_the_page_is_named_by_its_hash() {

@@ -23,7 +23,7 @@ const READING: f64 = 0.8;
 
 #[wasm_bindgen]
 extern "C" {
-    /// `raftbankOwnLog` in `index.html`.
+    /// `raftbankOwnLog` in `www/js/own_log.js`.
     type Store;
 
     #[wasm_bindgen(thread_local_v2, js_name = raftbankOwnLog)]

@@ -1,7 +1,7 @@
 //! Which tab keeps the bank.
 //!
 //! All tabs of a site share one localStorage, and two banks that write to it would destroy each
-//! other. So one tab at a time claims the bank, with the browser's lock of that name: `index.html`
+//! other. So one tab at a time claims the bank, with the browser's lock of that name: `lock.js`
 //! asks for it while the engine is still on its way. Another tab shows a copy, in memory. Where
 //! there is no lock, the newest tab takes the bank over: see `fence`.
 
@@ -11,7 +11,7 @@ use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// Where `index.html` leaves its promise to tell whether another tab has the bank.
+/// Where `lock.js` leaves its promise to tell whether another tab has the bank.
 const TOLD: &str = "raftbankIsElsewhere";
 
 thread_local! {

@@ -18,7 +18,7 @@ use crate::ui::browser;
 use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
 
-/// The token of the writer. `index.html` reads it too.
+/// The token of the writer. `journal.js` reads it too.
 const WRITER: &str = "raftbank-writer";
 
 /// The token of the writer that stopped last.

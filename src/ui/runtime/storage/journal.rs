@@ -25,7 +25,7 @@ const MARK: &str = "raftbank-journal";
 
 #[wasm_bindgen]
 extern "C" {
-    /// `raftbankJournal` in `index.html`.
+    /// `raftbankJournal` in `www/js/journal.js`.
     type Store;
 
     #[wasm_bindgen(thread_local_v2, js_name = raftbankJournal)]

@@ -1,16 +1,17 @@
 //! The published page: offline use, new versions and its security policy.
 
 use e2e::Page;
+use raftbank_host::{Server, Site};
 use serde_json::json;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
-use xtask::host::Server;
 
 /// A newer version is offered and not forced; whatever version is there opens without a network,
 /// with the bank as it was.
 pub async fn the_page_opens_without_a_network(page: &Page) {
-    let folder = copy_of_the_page();
-    let server = Server::start(folder.clone(), 0).expect("some port is free");
+    let copy = copy_of_the_page();
+    let folder = copy.path().to_owned();
+    let server = Server::local(Site::folder(&folder)).expect("some port is free");
     page.go(server.address()).await;
     page.at_full_speed().await;
     page.leader().await;
@@ -42,7 +43,6 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
     page.region("Story").shows("Five servers run one bank.").await;
     // That the server is gone is what this is about.
     page.console_errors().await;
-    let _ = fs::remove_dir_all(folder);
 }
 
 /// Waits until so many versions of the page are kept whole.
@@ -67,10 +67,9 @@ async fn version(page: &Page) -> serde_json::Value {
 }
 
 /// A copy of the built page that may be changed.
-fn copy_of_the_page() -> PathBuf {
-    let dist = PathBuf::from(env::args().nth(1).expect("the tests run with the page's folder"));
-    let folder = env::temp_dir().join(format!("raftbank-e2e-{}", std::process::id()));
-    copy(&dist, &folder);
+fn copy_of_the_page() -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("there is room for a copy");
+    copy(&crate::built_page(), folder.path());
     folder
 }
 
@@ -98,9 +97,10 @@ fn mark(folder: &Path, version: &str) {
 /// While a new version is being published, this host answers with `index.html` for each file that
 /// is missing; while it is being mended, with a notice for everything. Neither is a new version.
 pub async fn a_half_published_version_is_not_shown(page: &Page) {
-    let folder = copy_of_the_page();
+    let copy = copy_of_the_page();
+    let folder = copy.path().to_owned();
     let index = folder.join("index.html");
-    let server = Server::start(folder.clone(), 0).expect("some port is free");
+    let server = Server::local(Site::folder(&folder)).expect("some port is free");
     page.go(server.address()).await;
     is_kept(page, 1).await;
 
@@ -129,7 +129,6 @@ pub async fn a_half_published_version_is_not_shown(page: &Page) {
     page.leader().await;
     // What was not there was looked for.
     page.console_errors().await;
-    let _ = fs::remove_dir_all(folder);
 }
 
 /// What the service worker says when it is asked for a newer version.

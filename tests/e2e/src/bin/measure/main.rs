@@ -9,12 +9,15 @@
 mod frames;
 mod memory;
 mod paint;
+mod speed;
 
+use clap::Parser;
 use e2e::{Browser, Driver, Page};
-use std::path::PathBuf;
-use std::process::ExitCode;
+use raftbank_host::{Server, Site};
+use std::error::Error;
+use std::fs;
+use std::path::{Path, PathBuf};
 use tokio::runtime::{Builder, Runtime};
-use xtask::host::Server;
 
 /// One measured thing.
 struct Figure {
@@ -57,29 +60,48 @@ impl Bench {
     }
 }
 
-fn main() -> ExitCode {
-    let mut args = std::env::args().skip(1);
-    let dist = args.next().map(PathBuf::from).filter(|dist| dist.is_dir());
-    let hours = args.next().map_or(Some(24), |hours| hours.parse().ok());
-    let (Some(dist), Some(hours)) = (dist, hours) else {
-        eprintln!("measure: name the folder of the built page, then how many hours to let pass");
-        return ExitCode::FAILURE;
-    };
-    let runtime = Builder::new_current_thread().enable_all().build();
-    let runtime = runtime.expect("the system lets this program wait for sockets and time");
-    let (driver, server) =
-        (Driver::start(Browser::Chromium), Server::start(dist, 0).expect("a port is free"));
-    let mut bench = Bench { runtime, driver, server, figures: Vec::new() };
+#[derive(Parser)]
+struct Arguments {
+    /// The folder of the built page.
+    page: PathBuf,
+    /// Hours of virtual time for the memory measurement.
+    #[arg(default_value_t = 24)]
+    hours: u32,
+    /// Another build, to compare the speed with.
+    #[arg(long)]
+    peer: Option<PathBuf>,
+    #[arg(long, value_parser = ["paint", "speed", "frames", "memory"])]
+    only: Vec<String>,
+}
 
-    paint::measure(&mut bench);
-    frames::measure(&mut bench);
-    memory::measure(&mut bench, hours);
+fn main() -> Result<(), Box<dyn Error>> {
+    let Arguments { page, hours, peer, only } = Arguments::parse();
+    let runtime = Builder::new_current_thread().enable_all().build()?;
+    let (server, peer) = (serve(&page)?, peer.as_deref().map(serve).transpose()?);
+    let mut bench =
+        Bench { runtime, driver: Driver::start(Browser::Chromium), server, figures: Vec::new() };
+    let mut part = |name: &str, measure: &dyn Fn(&mut Bench)| {
+        if only.is_empty() || only.iter().any(|it| it == name) {
+            measure(&mut bench);
+        }
+    };
+    part("paint", &paint::measure);
+    part("speed", &|bench| speed::measure(bench, peer.as_ref()));
+    part("frames", &frames::measure);
+    part("memory", &|bench| memory::measure(bench, hours));
 
     println!("\n{:<62} {:>12}  limit", "all figures", "measured");
     for figure in &bench.figures {
         println!("{}", line(figure));
     }
-    ExitCode::SUCCESS
+    Ok(())
+}
+
+/// Serves a built page with compression, as a public host does.
+fn serve(folder: &Path) -> Result<Server, Box<dyn Error>> {
+    let files = fs::read_dir(folder)?
+        .map(|entry| entry.and_then(|it| Ok((it.file_name(), fs::read(it.path())?))));
+    Ok(Server::local(Site::memory(files.collect::<Result<Vec<_>, _>>()?))?)
 }
 
 fn line(figure: &Figure) -> String {

@@ -3,8 +3,8 @@
 //! From the beginning of the navigation until the first frame in which there are servers was painted,
 //! on the browser's own clock: first those of the still picture that stands in `index.html`, then those
 //! of the engine. Cold is a browser that never saw the page; warm is the same browser's next visit, for
-//! which the service worker has everything. The server is a plain one on this machine, which compresses
-//! nothing.
+//! which the service worker has everything. The server compresses with gzip, and the browser is limited
+//! to 10 Mbit/s with 20 ms of latency.
 
 use crate::{Bench, percentile};
 use e2e::Page;
@@ -16,7 +16,7 @@ const TIMES: usize = 5;
 /// What is waited for, with the element that shows it and the longest that it should take.
 const WAITED_FOR: [(&str, &str, f64); 2] = [
     ("first useful paint", ".stage .server", 500.0),
-    ("the bank moves", "[aria-label=Cluster] [data-server]", 1000.0),
+    ("the bank moves", "[aria-label=Cluster] [data-server]", 2000.0),
 ];
 
 /// Notes when the first frame with an element in it has been painted.
@@ -37,6 +37,9 @@ pub fn measure(bench: &mut Bench) {
         let address = bench.server.address().to_owned();
         visits.push(bench.in_new_browser(async |page| {
             page.before_each_load(&format!("{PROBE}{probe}")).await;
+            page.developer_tools("Network.enable", json!({})).await;
+            let link = json!({ "offline": false, "latency": 20, "downloadThroughput": 1_250_000, "uploadThroughput": -1 });
+            page.developer_tools("Network.emulateNetworkConditions", link).await;
             page.go(&address).await;
             let first = painted(page).await;
             let kept = "return caches.keys().then((it) => it.length > 1 && navigator.serviceWorker.controller !== null)";

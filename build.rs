@@ -1,0 +1,55 @@
+//! With the feature `page`, builds the web page and lists its files for `raftbank serve` to embed.
+//!
+//! `RAFTBANK_PAGE` names the folder of a page that is built already.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs};
+
+fn main() -> Result<(), Box<dyn Error>> {
+    println!("cargo::rerun-if-changed=build.rs");
+    if !cfg!(feature = "page") || env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32" {
+        return Ok(());
+    }
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    println!("cargo::rerun-if-env-changed=RAFTBANK_PAGE");
+    let site = match env::var_os("RAFTBANK_PAGE") {
+        Some(folder) => {
+            println!("cargo::rerun-if-changed={}", folder.display());
+            std::path::absolute(folder)?
+        }
+        None => build_page(&out)?,
+    };
+    if !site.join("index.html").is_file() {
+        return Err(format!("{} holds no built page", site.display()).into());
+    }
+    let mut files = Vec::new();
+    for entry in fs::read_dir(site)? {
+        let entry = entry?;
+        files.push(format!("({:?}, include_bytes!({:?}))", entry.file_name(), entry.path()));
+    }
+    files.sort();
+    Ok(fs::write(out.join("page.rs"), format!("&[{}]", files.join(",")))?)
+}
+
+fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
+    for source in ["src", "crates", "www", "xtask", "index.html", "Cargo.toml", "Cargo.lock"] {
+        println!("cargo::rerun-if-changed={source}");
+    }
+    let site = out.join("site");
+    let mut cargo = Command::new(env::var("CARGO")?);
+    cargo.args(["run", "--locked", "--package", "xtask", "--", "build"]).arg(&site);
+    // The outer build holds the lock of its own folders.
+    cargo
+        .env("CARGO_TARGET_DIR", out.join("target"))
+        .env("CARGO_BUILD_BUILD_DIR", out.join("target"));
+    // Its settings are for the native program. The flags would replace those in .cargo/config.toml.
+    for name in ["CARGO_ENCODED_RUSTFLAGS", "CARGO_BUILD_TARGET", "RUSTC_WORKSPACE_WRAPPER"] {
+        cargo.env_remove(name);
+    }
+    if !cargo.status()?.success() {
+        return Err("the page did not build; the cause is printed above".into());
+    }
+    Ok(site)
+}

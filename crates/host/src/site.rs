@@ -1,0 +1,109 @@
+//! Maps requests to files.
+
+use flate2::Compression;
+use flate2::read::GzEncoder;
+use http_body_util::Full;
+use hyper::body::Bytes;
+use hyper::{Method, Request, Response, StatusCode, header};
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::Read;
+use std::path::{Component, Path, PathBuf};
+
+/// Replaces the service worker on a local server. The real one would keep showing the page on that
+/// port, even after another program has taken the port over.
+pub const NO_WORKER: (&str, &str) = (
+    "worker.js",
+    "addEventListener('install', () => skipWaiting());\n\
+     addEventListener('activate', () => registration.unregister());\n",
+);
+
+/// The files to serve. As on many static hosts, a `200.html` answers for every missing file.
+pub struct Site(Source);
+
+enum Source {
+    Folder(PathBuf),
+    Memory(BTreeMap<PathBuf, File>),
+}
+
+#[derive(Clone)]
+struct File {
+    plain: Bytes,
+    gzip: Option<Bytes>,
+}
+
+impl Site {
+    /// Reads each file when it is requested, so changes show at once.
+    pub fn folder(folder: impl Into<PathBuf>) -> Self {
+        Self(Source::Folder(folder.into()))
+    }
+
+    /// Serves these names and contents, compressed for clients that accept gzip. Of two files with
+    /// one name, the later counts.
+    pub fn memory(files: impl IntoIterator<Item = (impl Into<PathBuf>, impl Into<Bytes>)>) -> Self {
+        let files = files.into_iter().map(|(name, content)| {
+            let (plain, mut gzip): (Bytes, _) = (content.into(), Vec::new());
+            let compressed = GzEncoder::new(&*plain, Compression::default()).read_to_end(&mut gzip);
+            (name.into(), File { plain, gzip: compressed.ok().map(|_| gzip.into()) })
+        });
+        Self(Source::Memory(files.collect()))
+    }
+
+    pub(crate) fn respond<B>(&self, request: &Request<B>) -> Response<Full<Bytes>> {
+        let response = Response::builder().header(header::CACHE_CONTROL, "no-cache");
+        let (response, body) = if !matches!(*request.method(), Method::GET | Method::HEAD) {
+            (
+                response.status(StatusCode::METHOD_NOT_ALLOWED).header(header::ALLOW, "GET, HEAD"),
+                Bytes::new(),
+            )
+        } else if let Some((name, file)) = self.find(request.uri().path()) {
+            let response = response
+                .header(header::CONTENT_TYPE, mime_type(name))
+                .header(header::VARY, "accept-encoding");
+            match file.gzip.filter(|_| accepts_gzip(request)) {
+                Some(gzip) => (response.header(header::CONTENT_ENCODING, "gzip"), gzip),
+                None => (response, file.plain),
+            }
+        } else {
+            (response.status(StatusCode::NOT_FOUND), Bytes::new())
+        };
+        response.body(Full::new(body)).expect("all headers are valid")
+    }
+
+    fn find<'a>(&self, path: &'a str) -> Option<(&'a Path, File)> {
+        let name = Path::new(if path == "/" { "index.html" } else { path.strip_prefix('/')? });
+        if !name.components().all(|part| matches!(part, Component::Normal(_))) {
+            return None;
+        }
+        [name, Path::new("200.html")].into_iter().find_map(|name| Some((name, self.read(name)?)))
+    }
+
+    fn read(&self, name: &Path) -> Option<File> {
+        match &self.0 {
+            Source::Folder(folder) => {
+                Some(File { plain: fs::read(folder.join(name)).ok()?.into(), gzip: None })
+            }
+            Source::Memory(files) => files.get(name).cloned(),
+        }
+    }
+}
+
+fn accepts_gzip<B>(request: &Request<B>) -> bool {
+    let accepted = request.headers().get(header::ACCEPT_ENCODING).and_then(|it| it.to_str().ok());
+    accepted.is_some_and(|list| list.split(',').any(|encoding| encoding.trim() == "gzip"))
+}
+
+fn mime_type(file: &Path) -> &'static str {
+    match file.extension().and_then(|extension| extension.to_str()) {
+        Some("html") => "text/html; charset=utf-8",
+        Some("js") => "text/javascript; charset=utf-8",
+        Some("css") => "text/css; charset=utf-8",
+        // Without this type a browser refuses to compile while it loads.
+        Some("wasm") => "application/wasm",
+        Some("svg") => "image/svg+xml",
+        Some("json") => "application/json",
+        Some("png") => "image/png",
+        Some("webmanifest") => "application/manifest+json",
+        _ => "application/octet-stream",
+    }
+}

@@ -1,0 +1,15 @@
+import js from "@eslint/js";
+import globals from "globals";
+
+export default [
+  { ignores: ["**/target", "dist"] },
+  js.configs.recommended,
+  { files: ["www/js/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
+  { files: ["www/worker.js"], languageOptions: { sourceType: "script", globals: globals.serviceworker } },
+  {
+    // The tests append the code that calls these functions.
+    files: ["tests/e2e/src/find.js"],
+    languageOptions: { sourceType: "script", globals: { ...globals.browser, find: "off" } },
+    rules: { "no-unused-vars": ["error", { vars: "local" }] },
+  },
+];

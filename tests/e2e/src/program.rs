@@ -1,0 +1,35 @@
+//! `raftbank serve` as a child process, started in an empty folder.
+
+use std::ffi::OsString;
+use std::io::{self, BufRead, BufReader};
+use std::process::{Child, Command, Stdio};
+use tempfile::TempDir;
+
+pub struct Program {
+    pub address: String,
+    child: Child,
+    _folder: TempDir,
+}
+
+impl Program {
+    pub fn serve(path: OsString) -> io::Result<Self> {
+        let folder = tempfile::tempdir()?;
+        let mut command = Command::new(path);
+        command.args(["serve", "--port", "0", "--no-open"]).current_dir(&folder).env_clear();
+        let mut child = command.stdout(Stdio::piped()).spawn()?;
+        let mut line = String::new();
+        BufReader::new(child.stdout.as_mut().expect("it is piped")).read_line(&mut line)?;
+        let address = line.split(' ').find(|word| word.starts_with("http://127.0.0.1:"));
+        Ok(Self {
+            address: address.expect("it prints its address").to_owned(),
+            child,
+            _folder: folder,
+        })
+    }
+}
+
+impl Drop for Program {
+    fn drop(&mut self) {
+        let _ = self.child.kill().and_then(|()| self.child.wait());
+    }
+}

@@ -1,0 +1,97 @@
+//! End-to-end tests: the built page in a real browser, used as a person would use it.
+//!
+//! `cargo test --workspace --test e2e -- chromium::NAME` runs a test in a browser with a fresh profile.
+//! A few also exist as `firefox::` and `webkit::`. They use the page that `cargo xtask test --only build`
+//! made, or the folder in `RAFTBANK_PAGE`, or `serve` of the program in `RAFTBANK_PROGRAM`.
+//!
+//! Things are found by role and accessible name, as assistive technology finds them, so
+//! that a test reads like what a person would be told to do:
+//!
+//! ```text
+//! page.text_field("Amount").fill("4").await;
+//! page.button("Pay Bob 4").click().await;
+//! ```
+//!
+//! A test that fails prints what the page showed and what the console said, and keeps a picture
+//! in `target/e2e`. A test also fails when the page logged an error on the console.
+//!
+//! To add a test, write an `async fn` in the file of its topic under `tests/`, and name it in
+//! `tests/mod.rs`.
+
+// Deadlines are measured on the clock; no run of the engine depends on it.
+#![allow(clippy::disallowed_types)]
+
+mod program;
+mod tests;
+
+use e2e::{Browser, Driver, Page, repository};
+use libtest_mimic::{Arguments, Failed, Trial};
+use program::Program;
+use raftbank_host::{Server, Site};
+use std::env;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::time::Duration;
+use tests::{FOR_EVERY_BROWSER, OVER_PLAIN_HTTP, TESTS, Test};
+
+const TEST_TIMEOUT: Duration = Duration::from_secs(180);
+
+fn main() -> ExitCode {
+    let mut arguments = Arguments::from_args();
+    // A browser keeps about two cores busy.
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    arguments.test_threads.get_or_insert((cores / 2).clamp(1, 4));
+    let mut trials = Vec::new();
+    for test in TESTS {
+        let everywhere = FOR_EVERY_BROWSER.contains(&test.name);
+        for (prefix, browser, applies) in [
+            ("chromium", Browser::Chromium, true),
+            ("firefox", Browser::Firefox, everywhere || OVER_PLAIN_HTTP.contains(&test.name)),
+            ("webkit", Browser::WebKit, everywhere),
+        ] {
+            let name = format!("{prefix}::{}", test.name);
+            trials.extend(applies.then(|| Trial::test(name, move || run(browser, test))));
+        }
+    }
+    let conclusion = libtest_mimic::run(&arguments, trials);
+    // A filter that matches nothing must not pass.
+    if conclusion.num_passed > 0 || arguments.list {
+        conclusion.exit_code()
+    } else {
+        ExitCode::FAILURE
+    }
+}
+
+fn built_page() -> PathBuf {
+    let folder =
+        repository().join(env::var_os("RAFTBANK_PAGE").unwrap_or("target/xtask/dist".into()));
+    assert!(
+        folder.is_dir(),
+        "{} is missing: run `cargo xtask test --only build`",
+        folder.display()
+    );
+    folder
+}
+
+/// Runs one test in a browser of its own, which is closed however the test ends.
+fn run(browser: Browser, test: &Test) -> Result<(), Failed> {
+    let server = Server::local(Site::folder(built_page()))?;
+    let program = env::var_os("RAFTBANK_PROGRAM").map(Program::serve).transpose()?;
+    let address = program.as_ref().map_or(server.address(), |program| &program.address);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let driver = Driver::start(browser);
+    let page = runtime.block_on(Page::open(&driver, address));
+    let result = catch_unwind(AssertUnwindSafe(|| {
+        runtime.block_on(async {
+            tokio::time::timeout(TEST_TIMEOUT, (test.run)(&page)).await.expect("it ends in time");
+            let errors = page.console_errors().await;
+            assert!(errors.is_empty(), "the page logged errors: {}", errors.join("; "));
+        });
+    }));
+    if result.is_err() {
+        runtime.block_on(page.report(test.name));
+    }
+    runtime.block_on(page.close());
+    result.map_err(|panic| resume_unwind(panic))
+}

@@ -1,0 +1,31 @@
+// The picture as it was when the page was left takes the still's place, and goes when the page is there.
+(() => {
+  const KEY = "raftbank-still";
+  const boot = document.getElementById("boot");
+  const app = document.getElementById("app");
+  if (!boot || !app) return;
+  /** @param {string} picture */
+  const show = (picture) => boot.querySelectorAll(".stage").forEach((it) => (it.innerHTML = picture));
+  const page = new MutationObserver(() => (page.disconnect(), boot.remove()));
+  page.observe(app, { childList: true });
+  // What an address asks for is not what was left, and a frame in another page keeps nothing.
+  if (/[#&](run|lesson|view)=/.test(location.hash)) return show("");
+  try {
+    const picture = localStorage.getItem(KEY);
+    if (picture !== null) show(picture);
+  } catch {
+    // A browser that keeps nothing shows a new bank.
+  }
+  addEventListener("pagehide", () => {
+    if (document.documentElement.dataset.readOnly) return;
+    const picture = /** @type {Element | undefined} */ (document.getElementById("picture")?.cloneNode(true));
+    // Messages in flight do not survive a reload, and names are for what can be pressed.
+    picture?.children[1].replaceChildren();
+    const still = picture?.outerHTML.replace(/ (id|role|tabindex|(aria|data)-[a-z]+)="[^"]*"/g, "");
+    try {
+      localStorage.setItem(KEY, still ?? "");
+    } catch {
+      // The one before stays.
+    }
+  });
+})();
