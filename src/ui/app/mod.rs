@@ -110,8 +110,11 @@ pub fn App() -> Html {
     let bank = || {
         let says = now.inspector.as_ref().map_or(&now.voice.says, |it| &it.say);
         let window = now.views.iter().find_map(ViewModel::window);
-        let playback =
-            Playback { playing: now.playing, speed: now.pace.is_none().then_some(now.speed) };
+        let playback = Playback {
+            playing: now.playing,
+            reached: now.reached,
+            speed: now.pace.is_none().then_some(now.speed),
+        };
         html! {
             <main key="bank" {class}>
                 { top.clone() }

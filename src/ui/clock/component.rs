@@ -6,6 +6,7 @@ pub use film::FilmView;
 
 use super::{Clock, SPEEDS};
 use crate::ui::command::{Command, Travel};
+use crate::ui::kit::decimal::{tenths, whole};
 use crate::ui::kit::press::press;
 use crate::ui::kit::{Icon, icon_button};
 use crate::ui::workspace::axis::Window;
@@ -18,6 +19,8 @@ pub struct Playback {
     pub playing: bool,
     /// An index into [`SPEEDS`]; `None` is automatic speed.
     pub speed: Option<usize>,
+    /// The speed that is reached, as a multiple of real time, if it is too low.
+    pub reached: Option<f64>,
 }
 
 /// The Timeline region. `window` is the stretch that the workspace shows, unless that is the whole run.
@@ -27,7 +30,7 @@ pub fn clock_bar(
     window: Option<Window>,
     send: &Callback<Command>,
 ) -> Html {
-    let Playback { playing, speed } = playback;
+    let Playback { playing, speed, reached } = playback;
     let (icon, name) = if playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
     let step_back = Command::Travel(Travel::StepBack);
     html! {
@@ -46,8 +49,17 @@ pub fn clock_bar(
                 <button class="button now" onclick={press(send, Command::Travel(Travel::Now))}>{ "Now" }<kbd aria-hidden="true">{ "0" }</kbd></button>
             }
             { speed_choice(speed, send) }
+            { for reached.map(lag) }
         </section>
     }
+}
+
+fn lag(reached: f64) -> Html {
+    let speed = match reached {
+        ..1.0 => format!("1/{}", tenths(1.0 / reached.max(1e-4))),
+        _ => format!("{}×", whole(reached)),
+    };
+    html! { <small class="lag">{ format!("Can’t keep up: {speed}") }</small> }
 }
 
 fn branches(clock: &Clock, send: &Callback<Command>) -> Html {

@@ -7,6 +7,7 @@
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 pub mod interest;
+pub mod lag;
 mod make;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -248,8 +248,10 @@ impl Inner {
             self.rush(WORK_MS);
         } else if played {
             self.scene.remainder = exact.fract();
-            let target = self.simulation().world().now() + Span::us(exact as u64);
-            self.run_to(target);
+            let from = self.simulation().world().now();
+            self.run_to(from + Span::us(exact as u64));
+            let covered = self.simulation().world().now().since(from);
+            self.scene.lag.record(self.chosen_speed(), at - before, covered);
             self.ends_beat();
         }
         self.go_on_forging();

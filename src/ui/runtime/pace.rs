@@ -15,6 +15,10 @@ const BEAT_STEPS_MAX: u32 = 5_000;
 /// time passes no quicker than real time, so that there are some tens.
 const STEPS_MAX: u32 = 1_000;
 
+/// The most engine work in a frame above real-time speed, in milliseconds. No message can be followed
+/// there, so 30 frames a second are enough.
+const FAST_FORWARD_WORK_MS: f64 = 26.0;
+
 impl Inner {
     /// The speed that somebody chose, in virtual microseconds for each real millisecond.
     pub(super) fn chosen_speed(&self) -> f64 {
@@ -42,7 +46,8 @@ impl Inner {
                 return self.rest_here();
             }
         }
-        self.run_until(target, WORK_MS);
+        let is_fast_forward = self.chosen_speed() > 1_000.0;
+        self.run_until(target, if is_fast_forward { FAST_FORWARD_WORK_MS } else { WORK_MS });
     }
 
     /// Lets time pass until something worth a mark has happened. In a story, that is its next step.

@@ -12,6 +12,7 @@ use crate::chain::forge::Forgery;
 use crate::sim::history::{Branch, BranchId, Branches, History, NAME_MAX};
 use crate::sim::{Config, Mirror};
 use crate::ui::clock::interest::Pace;
+use crate::ui::clock::lag::LagMeter;
 use crate::ui::journal;
 use crate::ui::story::banner::Banner;
 use crate::ui::story::guest::Guest;
@@ -39,6 +40,7 @@ pub(super) struct Scene {
     pub(super) slows: Option<Pace>,
     /// Virtual time that passed in parts of a microsecond.
     pub(super) remainder: f64,
+    pub(super) lag: LagMeter,
     /// What the storage said when it was opened.
     pub(super) lasting: Vec<Banner>,
 }
@@ -59,6 +61,7 @@ impl Scene {
             beat_from: None,
             slows: None,
             remainder: 0.0,
+            lag: LagMeter::default(),
             lasting: Vec::new(),
         }
     }

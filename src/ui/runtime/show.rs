@@ -42,6 +42,8 @@ pub struct Shown {
     pub speed: usize,
     /// The speed at which time passes, and why, if it follows interest.
     pub pace: Option<Rc<str>>,
+    /// The speed that is reached, as a multiple of real time, if it is less than was chosen.
+    pub reached: Option<f64>,
     pub run: Rc<ThisRun>,
     /// The settings for the next reset.
     pub config: Rc<Config>,
@@ -173,6 +175,7 @@ impl Inner {
             playing: self.scene.playing,
             speed: self.scene.speed,
             pace: self.pace_in_words(),
+            reached: self.scene.lag.shortfall().filter(|_| self.scene.playing),
             run: Rc::new(ThisRun::of(
                 self.simulation().world(),
                 self.undo.as_ref().map(Undo::says),

@@ -183,3 +183,12 @@ pub async fn each_new_bank_has_its_own_keys(page: &Page) {
     page.drop_file(&receipt).await;
     page.region("Story").shows("It is from another bank").await;
 }
+
+/// No machine signs 20,000 payments a second.
+pub async fn the_clock_says_when_it_cannot_keep_up(page: &Page) {
+    page.find("combobox", "Speed").choose("100× speed").await;
+    page.run("raftbank.act('load 200/s')", vec![]).await;
+    page.region("Timeline").shows("Can’t keep up").await;
+    page.stop_the_clock().await;
+    assert_eq!(page.run("return document.querySelector('.lag') === null", vec![]).await, true);
+}

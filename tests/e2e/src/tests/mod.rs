@@ -70,6 +70,7 @@ pub const TESTS: &[Test] = tests![
     faults::why_is_answered,
     faults::a_stuck_payment_is_freed,
     faults::load_and_chaos_are_part_of_the_run,
+    faults::the_clock_says_when_it_cannot_keep_up,
     faults::a_liar_is_convicted,
     branches::the_past_can_be_branched,
     branches::two_branches_are_compared,

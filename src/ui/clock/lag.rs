@@ -1,0 +1,61 @@
+//! Detects that the simulation runs slower than the chosen speed.
+
+use crate::base::Span;
+
+/// How much real time one measurement covers, in milliseconds.
+const WINDOW_MS: f64 = 1_000.0;
+
+/// Below this share of the chosen speed, the clock says so.
+const TOLERANCE: f64 = 0.8;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct LagMeter {
+    /// In virtual microseconds per real millisecond, like `reached`.
+    chosen: f64,
+    reached: Option<f64>,
+    real_ms: f64,
+    covered: Span,
+}
+
+impl LagMeter {
+    /// Records a frame. A new speed starts a new measurement, and so does a tab that was hidden.
+    pub fn record(&mut self, chosen: f64, real_ms: f64, covered: Span) {
+        if chosen != self.chosen || real_ms > WINDOW_MS {
+            *self = Self { chosen, ..Self::default() };
+            return;
+        }
+        self.real_ms += real_ms;
+        self.covered = self.covered + covered;
+        if self.real_ms >= WINDOW_MS {
+            *self = Self {
+                chosen,
+                reached: Some(self.covered.0 as f64 / self.real_ms),
+                ..Self::default()
+            };
+        }
+    }
+
+    /// The speed as a multiple of real time, if it is too low.
+    pub fn shortfall(&self) -> Option<f64> {
+        self.reached.filter(|reached| *reached < TOLERANCE * self.chosen).map(|it| it / 1_000.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_lasting_shortfall_is_reported() {
+        let mut meter = LagMeter::default();
+        let mut run = |chosen, frames, real_ms, virtual_ms| {
+            (0..frames).for_each(|_| meter.record(chosen, real_ms, Span::ms(virtual_ms)));
+            meter.shortfall()
+        };
+        assert_eq!(run(100_000.0, 10, 20.0, 600), None);
+        assert_eq!(run(100_000.0, 50, 20.0, 600), Some(30.0));
+        assert_eq!(run(10_000.0, 1, 20.0, 200), None, "another speed");
+        assert_eq!(run(10_000.0, 100, 20.0, 200), None);
+        assert_eq!(run(10_000.0, 1, 60_000.0, 1_000), None, "a hidden tab");
+    }
+}
