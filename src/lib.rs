@@ -11,6 +11,7 @@ pub use raftbank_engine::{
 pub use raftbank_input as input;
 pub use raftbank_logs as foreign;
 pub use raftbank_raft as raft;
+pub use raftbank_view as view;
 
 // Public for the page's own program. It is not part of the library's API.
 #[doc(hidden)]

@@ -131,10 +131,7 @@ fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
     let raft = |id: &ServerId| world.server(*id).map(|server| server.raft());
     let is_so = match claim {
         Claim::Nothing => true,
-        Claim::NoLeader => {
-            let latest = up().map(|server| server.raft().term()).max();
-            !up().any(|it| it.raft().role() == Role::Leader && Some(it.raft().term()) == latest)
-        }
+        Claim::NoLeader => !up().any(|it| it.raft().role() == Role::Leader),
         Claim::Leads { server, term } => {
             raft(server).is_some_and(|it| it.role() == Role::Leader && it.term() == *term)
         }

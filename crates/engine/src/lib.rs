@@ -28,3 +28,4 @@ pub mod why;
 
 use raftbank_input as input;
 use raftbank_raft as raft;
+use raftbank_view as view;

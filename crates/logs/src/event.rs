@@ -19,7 +19,7 @@ impl Server {
 /// What an entry contains, as a hash of the word that the log gives for it. Two contents are
 /// compared, and never read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Value(NonZeroU64);
+pub struct Value(pub(crate) NonZeroU64);
 
 impl Value {
     /// The value that this word stands for (FNV-1a).

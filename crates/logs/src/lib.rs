@@ -50,6 +50,7 @@ mod reader;
 #[cfg(test)]
 mod tests;
 mod time;
+mod view;
 
 pub use diagram::{Diagram, Message, Point, Reign, Stretch};
 pub use event::{Content, Event, Message as Said, Place, Server, Value, What};

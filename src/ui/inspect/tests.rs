@@ -233,7 +233,12 @@ fn untrue_of_request(world: &World, id: RequestId, shown: &Inspector) -> Option<
         return Some("it is answered, and nothing comes next".to_owned());
     }
     let copies = shown.copies.as_ref()?;
-    let have = copies.servers.iter().filter(|(_, has)| *has).count();
-    let says = format!("{have} of {}, needs {}", copies.servers.len(), votes_needed(world));
+    let members = crate::ui::reading::members(world);
+    let sets = [members.voters(), members.outgoing()].into_iter().filter(|set| !set.is_empty());
+    let shares = sets.map(|set| {
+        let have = copies.servers.iter().filter(|(id, has)| *has && set.contains(id)).count();
+        format!("{have} of {}, needs {}", set.len(), set.len() / 2 + 1)
+    });
+    let says = shares.collect::<Vec<_>>().join("; old members ");
     (copies.count != says).then(|| format!("the copies are {says}"))
 }

@@ -1,6 +1,6 @@
 //! Plain words for the column: numbers, names, blocks.
 
-use crate::base::{Index, Time};
+use crate::base::{Index, Membership, Time, majority};
 use crate::ui::kit::time::clock;
 
 /// Keeps a number on the line of its word.
@@ -17,6 +17,14 @@ pub fn number(number: usize) -> String {
 pub fn count(of: usize, noun: &str) -> String {
     let s = if of == 1 { "" } else { "s" };
     format!("{}{}{noun}{s}", number(of), if of > 9 { NBSP } else { ' ' })
+}
+
+/// What it takes to decide: `three`, or `two majorities` while the members change.
+pub fn needed(members: &Membership) -> String {
+    match members.is_joint() {
+        true => "two majorities".to_owned(),
+        false => number(majority(members.voters().len())),
+    }
 }
 
 /// `one more copy`, `three more copies`.

@@ -1,12 +1,10 @@
 //! What a server is doing, as far as somebody who looks at it can tell.
 
-use super::members;
 use crate::base::ServerId;
-use crate::disk::Disk;
-use crate::disk::layout::ServerKey;
 use crate::raft::Role;
-use crate::sim::{Down, Node, World};
-use crate::trace::StopReason;
+use crate::sim::view::{status, stored_term};
+use crate::sim::{Node, World};
+use crate::view::{ClusterView, ServerView, Status};
 use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,26 +17,36 @@ pub enum Condition {
     Down,
     DiskFull,
     Unreadable,
+    Unknown,
 }
 
 impl Condition {
-    pub fn of(world: &World, id: ServerId, node: &Node) -> Self {
-        let Some(server) = node.server() else { return Self::stopped(node) };
-        let members = members(world);
-        match server.raft().role() {
-            Role::Leader => Self::Leader,
-            Role::Candidate => Self::Candidate,
-            Role::Follower | Role::PreCandidate if !members.contains(id) => Self::Outsider,
-            Role::Follower | Role::PreCandidate if !members.is_voter(id) => Self::Learner,
-            Role::Follower | Role::PreCandidate => Self::Follower,
+    pub fn in_view(view: &ClusterView, server: &ServerView) -> Self {
+        match (server.role, view.members()) {
+            (None, _) => server.status.map_or(Self::Unknown, Self::without_role),
+            (Some(Role::Leader), _) => Self::Leader,
+            (Some(Role::Candidate), _) => Self::Candidate,
+            (_, Some(members)) if !members.contains(server.id) => Self::Outsider,
+            (_, Some(members)) if !members.is_voter(server.id) => Self::Learner,
+            _ => Self::Follower,
         }
     }
 
+    pub fn of(world: &World, id: ServerId, node: &Node) -> Self {
+        let view = world.view();
+        view.server(id).map_or(Self::stopped(node), |server| Self::in_view(&view, server))
+    }
+
     pub fn stopped(node: &Node) -> Self {
-        match node.down() {
-            Some(Down::Stopped(StopReason::DiskFull { .. })) => Self::DiskFull,
-            Some(Down::Stopped(StopReason::Unreadable(_))) => Self::Unreadable,
-            _ => Self::Down,
+        Self::without_role(status(node))
+    }
+
+    fn without_role(status: Status) -> Self {
+        match status {
+            Status::Down => Self::Down,
+            Status::DiskFull => Self::DiskFull,
+            Status::Unreadable(_) => Self::Unreadable,
+            _ => Self::Unknown,
         }
     }
 
@@ -56,6 +64,7 @@ impl Condition {
             Self::Down => "down",
             Self::DiskFull => "disk full",
             Self::Unreadable => "unreadable",
+            Self::Unknown => "role unknown",
         }
     }
 
@@ -80,19 +89,8 @@ impl fmt::Display for Condition {
 pub fn term_and_commit(node: &Node) -> (u64, u64) {
     match node.server() {
         Some(server) => (server.raft().term().0, server.raft().commit().0),
-        None => {
-            let text = node.disk().read(&ServerKey::State.to_string()).ok().flatten();
-            (text.and_then(|text| kept_term(&text)).unwrap_or(0), 0)
-        }
+        None => (stored_term(node).unwrap_or_default().0, 0),
     }
-}
-
-/// The term as it stands in the text of a state record: enough for a label, so it is not parsed.
-fn kept_term(text: &str) -> Option<u64> {
-    let (_, rest) = text.split_once("\"term\":")?;
-    let digits = rest.trim_start();
-    let end = digits.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(digits.len());
-    digits[..end].parse().ok()
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -100,13 +98,6 @@ mod tests {
     use super::*;
     use crate::sim::{Config, Simulation};
     use crate::ui::testing::{act, begun, pass};
-
-    #[test]
-    fn a_label_finds_the_term_in_a_record() {
-        assert_eq!(kept_term(r#"{"term":12,"vote":"S1"}"#), Some(12));
-        assert_eq!(kept_term(r#"{"term": 3}"#), Some(3));
-        assert_eq!(kept_term("rubbish"), None);
-    }
 
     #[test]
     fn who_has_no_vote_is_told_from_who_has() {

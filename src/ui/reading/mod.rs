@@ -1,4 +1,5 @@
-//! What many features ask of a world: who leads, who is up, who can talk with whom.
+//! What many features ask of a world. Questions about Raft forward to its
+//! [`ClusterView`](crate::view::ClusterView).
 
 mod condition;
 pub mod deeds;
@@ -13,16 +14,16 @@ pub mod words;
 pub use condition::{Condition, term_and_commit};
 
 use crate::bank::{Operation, RequestId, Seen};
-use crate::base::{ClientId, Endpoint, Hash, Index, Membership, ServerId, majority};
+use crate::base::{ClientId, Index, Membership, ServerId};
 use crate::chain::Block;
 use crate::client::Status;
-use crate::disk::layout::ServerKey;
 use crate::server::Server;
-use crate::sim::World;
+use crate::sim::view::with_logs;
+use crate::sim::{Simulation, World};
+use crate::view::Tally;
 
-/// The leader of the latest term among the servers that are up.
 pub fn leader(world: &World) -> Option<&Server> {
-    world.leaders().max_by_key(|server| server.raft().term())
+    world.server(world.view().leader()?.id)
 }
 
 /// The same, by name.
@@ -36,13 +37,8 @@ pub fn most_advanced(world: &World) -> Option<&Server> {
     servers.max_by_key(|server| (server.applied(), server.raft().term()))
 }
 
-/// Who belongs to the cluster, as its leader knows, or else who has applied the most.
 pub fn members(world: &World) -> Membership {
-    let known = leader(world).or_else(|| most_advanced(world));
-    known.map_or_else(
-        || Membership::of(ServerId::first(world.config().members())),
-        |server| server.raft().membership().clone(),
-    )
+    world.view().members().expect("a world knows its members").clone()
 }
 
 pub fn voters_up(world: &World) -> Vec<&Server> {
@@ -51,28 +47,27 @@ pub fn voters_up(world: &World) -> Vec<&Server> {
     servers.filter(|server| members.is_voter(server.id())).collect()
 }
 
-pub fn votes_needed(world: &World) -> usize {
-    majority(members(world).voters().len())
+/// The voters that hold a block.
+pub fn block_copies(simulation: &Simulation, block: &Block) -> Tally {
+    let height = block.height();
+    let view = simulation.view(|_| height.0..=height.0);
+    view.copies(height, block.into()).expect("a world knows its members")
 }
 
-/// The voters that have a block: in their log while they are up, else on their disk.
+/// The same for a caller that has only the world.
 pub fn copies(world: &World, block: &Block) -> Vec<ServerId> {
-    let members = members(world);
-    let (height, hash) = (block.height(), block.hash());
-    let voters = members.all().filter(|id| members.is_voter(*id));
-    voters.filter(|id| has(world, *id, height, hash)).collect()
+    let height = block.height();
+    let copies = with_logs(world, None, |_| height.0..=height.0).copies(height, block.into());
+    copies.into_iter().flat_map(|copies| copies.counted).collect()
 }
 
-/// True if a server has this block, or a snapshot that stands for it.
-fn has(world: &World, id: ServerId, height: Index, hash: Hash) -> bool {
-    let Some(node) = world.node(id) else { return false };
-    if let Some(server) = node.server() {
-        let own = server.block_at(height);
-        return own.map_or(height < server.base(), |own| own.hash() == hash);
-    }
-    let text = node.disk().image().get(ServerKey::Block(height).to_string().as_str());
-    let block = text.and_then(|text| serde_json::from_str::<Block>(text).ok());
-    block.is_some_and(|block| block.hash() == hash)
+/// The size of the smallest quorum.
+pub fn votes_needed(world: &World) -> usize {
+    Tally::of(&members(world), |_| false).missing()
+}
+
+pub fn voters_reached(world: &World, id: ServerId) -> usize {
+    world.view().reach(id).map_or(0, |reach| reach.counted.len())
 }
 
 /// What a client will hold once the newest blocks are final. A payment of its own that only another
@@ -104,16 +99,8 @@ fn is_in_a_block(world: &World, id: RequestId) -> bool {
     })
 }
 
-/// True if two servers can talk with each other, both ways. Each can with itself.
 pub fn can_talk(world: &World, one: ServerId, other: ServerId) -> bool {
-    let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
-    let passes = |from, to| world.channel().passes(from, to).is_ok();
-    one == other || (passes(one, other) && passes(other, one))
-}
-
-/// How many voters that are up a server can talk with, itself included.
-pub fn voters_reached(world: &World, id: ServerId) -> usize {
-    voters_up(world).into_iter().filter(|other| can_talk(world, id, other.id())).count()
+    !world.view().is_cut(one, other)
 }
 
 pub fn client_ids(world: &World) -> Vec<ClientId> {
@@ -125,22 +112,6 @@ pub fn term_tint(term: u64) -> &'static str {
     ["t0", "t1", "t2", "t3", "t4", "t5"][(term % 6) as usize]
 }
 
-/// The servers in groups: between two of them nothing passes, in neither direction. While the
-/// network is whole there is one.
 pub fn groups(world: &World) -> Vec<Vec<ServerId>> {
-    let passes = |from: ServerId, to: ServerId| {
-        world.channel().passes(Endpoint::Server(from), Endpoint::Server(to)).is_ok()
-    };
-    let mut groups: Vec<Vec<ServerId>> = Vec::new();
-    for (id, _) in world.nodes() {
-        let hears = |other: &ServerId| passes(id, *other) || passes(*other, id);
-        let (with, without): (Vec<_>, Vec<_>) =
-            groups.into_iter().partition(|group| group.iter().any(hears));
-        groups = without;
-        let mut group: Vec<ServerId> = with.into_iter().flatten().chain([id]).collect();
-        group.sort();
-        groups.push(group);
-    }
-    groups.sort();
-    groups
+    world.view().groups()
 }

@@ -185,8 +185,10 @@ pub fn signs(world: &World, picture: &Picture, moving: &Moving) -> Vec<Sign> {
     add(Sign::VoteRequest, has(|kind| *kind == MarkKind::VoteRequest));
     add(Sign::Ballot, has(|kind| *kind == MarkKind::Vote));
     add(Sign::Vote, !picture.votes.is_empty());
-    let needed = majority(reading::members(world).voters().len());
-    add(Sign::Candidate(Some(needed)), picture.servers.iter().any(|server| server.won.is_some()));
+    let needed = Some(reading::members(world))
+        .filter(|it| !it.is_joint())
+        .map(|it| majority(it.voters().len()));
+    add(Sign::Candidate(needed), picture.servers.iter().any(|server| server.won.is_some()));
     add(Sign::Block, has(|kind| matches!(kind, MarkKind::Block(_))));
     add(Sign::Stored, has(|kind| matches!(kind, MarkKind::Stored(_))));
     let mut blocks = picture.servers.iter().flat_map(|server| &server.blocks);

@@ -13,6 +13,7 @@ use super::{
     Tone, Way,
 };
 use crate::ui::kit::decimal::{hundredths, tenths};
+use crate::ui::kit::words::escaped;
 use crate::ui::reading::{Condition, term_tint};
 use std::fmt::Write as _;
 
@@ -145,7 +146,7 @@ fn words(caption: &Caption, y: f64, sizes: &Sizes) -> String {
 }
 
 fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> String {
-    let (x, y, size) = (tenths(x), tenths(y), tenths(size));
+    let (x, y, size, words) = (tenths(x), tenths(y), tenths(size), escaped(words));
     format!(
         "<text aria-hidden=\"true\" class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{words}</text>"
     )
@@ -204,7 +205,7 @@ pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String 
     }
     let (name, term) = (sizes.name, sizes.term);
     let y = if mark.note.is_some() { 0.1 } else { 0.36 };
-    svg += &text("name", 0.0, name * y, name, &mark.id.to_string());
+    svg += &text("name", 0.0, name * y, name, &mark.label);
     if let Some(note) = &mark.note {
         svg += &text("term", 0.0, second_line(sizes), term, note);
     }

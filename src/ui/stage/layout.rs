@@ -135,6 +135,9 @@ pub const DISC: f64 = 1.07;
 pub const LEADER: f64 = 1.3;
 pub const CANDIDATE: f64 = 1.42;
 
+/// The most blocks that stand beside a server.
+pub const MAX_BLOCKS: usize = 4;
+
 /// How far the ground reaches beyond a server's blocks or caption, in radii.
 const PAD: f64 = 0.45;
 
@@ -186,7 +189,7 @@ fn largest(needs: &Needs, cards: &Cards) -> (Sizes, Vec<Spot>, bool) {
     let usual = match servers {
         CROWD.. => 2,
         _ if area.width < 500.0 => 3,
-        _ => 4,
+        _ => MAX_BLOCKS,
     };
     let steps = [(4, true), (3, true), (2, true), (0, true), (0, false)];
     let gaps = if needs.groups.len() > 1 { &[0.75, 1.2][..] } else { &[0.0] };

@@ -11,6 +11,7 @@
 //! heights for all, so that a gap is seen at once. Servers that can reach each other stand on common
 //! ground, and groups drift apart.
 
+mod bank;
 mod captions;
 mod cards;
 #[cfg(target_arch = "wasm32")]
@@ -21,7 +22,6 @@ pub mod figure;
 mod ground;
 mod heights;
 mod layout;
-mod lies;
 mod make;
 pub mod moving;
 mod reach;
@@ -59,6 +59,8 @@ pub struct Picture {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ServerMark {
     pub id: ServerId,
+    /// The name that is shown.
+    pub label: String,
     pub condition: Condition,
     pub term: u64,
     /// The height up to which it knows the chain to be committed.
@@ -79,8 +81,8 @@ pub struct ServerMark {
 impl ServerMark {
     /// Its accessible name: `Server S1, leader, term 3, commit 7`.
     pub fn name(&self) -> String {
-        let Self { id, condition, term, commit, .. } = self;
-        format!("Server {id}, {condition}, term {term}, commit {commit}")
+        let Self { label, condition, term, commit, .. } = self;
+        format!("Server {label}, {condition}, term {term}, commit {commit}")
     }
 }
 

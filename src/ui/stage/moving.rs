@@ -5,10 +5,11 @@ use super::layout::LEADER;
 use super::{Picture, Standing};
 use crate::base::{Endpoint, Span, Time};
 use crate::channel::DropReason;
-use crate::raft::{AppendOutcome, Message};
-use crate::server::{Packet, PacketKind, Server};
-use crate::sim::{Flight, Simulation, World};
+use crate::server::{Packet, Server};
+use crate::sim::view::{message_kind, messages, party};
+use crate::sim::{Simulation, World};
 use crate::trace::{Event, MessageId, Passage, What};
+use crate::view::{MessageKind, MessageView, Party};
 
 /// The most messages that are drawn, and the most crosses for those that were lost.
 pub const MARKS_MAX: usize = 250;
@@ -77,20 +78,23 @@ impl Moving {
     /// What moves in a picture at the world's time.
     pub fn of(simulation: &Simulation, picture: &Picture) -> Self {
         let world = simulation.world();
-        let mut marks: Vec<Mark> = world
-            .in_flight()
-            .filter_map(|(id, flight)| flying(world, picture, id, flight))
-            .collect();
-        if !picture.layout.sizes.all {
-            marks = newest_of_each(marks);
-        }
-        marks.truncate(MARKS_MAX);
+        let mut marks = Self::draw(&messages(world), picture).marks;
         marks.extend(lost(simulation, picture));
         let dial = |place: usize| {
             let server = world.server(picture.servers[place].id);
             server.map_or(Dial::Still, |server| dial(server, world.local_time(server.id())))
         };
         Self { marks, dials: (0..picture.servers.len()).map(dial).collect() }
+    }
+
+    /// The messages of any cluster's view.
+    pub fn draw(messages: &[MessageView], picture: &Picture) -> Self {
+        let mut marks: Vec<Mark> = messages.iter().filter_map(|it| flying(picture, it)).collect();
+        if !picture.layout.sizes.all {
+            marks = newest_of_each(marks);
+        }
+        marks.truncate(MARKS_MAX);
+        Self { marks, dials: vec![Dial::Still; picture.servers.len()] }
     }
 
     /// The message that is nearest to a place, if one is within reach.
@@ -143,25 +147,16 @@ impl Picture {
     }
 }
 
-fn end(picture: &Picture, end: Endpoint) -> Option<End> {
-    match end {
-        Endpoint::Server(id) => {
-            picture.servers.iter().position(|server| server.id == id).map(End::Server)
-        }
-        Endpoint::Client(id) => {
-            picture.clients.iter().position(|client| client.id == id).map(End::Client)
-        }
-    }
+fn end(picture: &Picture, party: Party) -> Option<End> {
+    let server = picture.servers.iter().position(|it| party == Party::Server(it.id));
+    let client = || picture.clients.iter().position(|it| party == Party::Client(it.id.number()));
+    server.map(End::Server).or_else(|| client().map(End::Client))
 }
 
-/// A message is where its share of the way lies: the time since it was sent, of the time that the
-/// way takes.
-fn flying(world: &World, picture: &Picture, message: MessageId, flight: &Flight) -> Option<Mark> {
-    let way = flight.arrives_at.since(flight.sent_at).0.max(1) as f64;
-    let part = (world.now().since(flight.sent_at).0 as f64 / way).clamp(0.0, 1.0);
-    let (kind, number) = kind(world, flight.to, flight.from, &flight.packet);
-    let (from, to) = (end(picture, flight.from)?, end(picture, flight.to)?);
-    Some(Mark { message, from, to, part, kind, number })
+fn flying(picture: &Picture, message: &MessageView) -> Option<Mark> {
+    let (kind, number) = shape(message.kind);
+    let (from, to) = (end(picture, message.from)?, end(picture, message.to)?);
+    Some(Mark { message: MessageId(message.id), from, to, part: message.progress, kind, number })
 }
 
 /// In a crowd, heartbeats are left out, and of the blocks on a link all but the newest.
@@ -189,42 +184,20 @@ fn newest_of_each(marks: Vec<Mark>) -> Vec<Mark> {
 
 /// What a message looks like, and the number on it.
 pub fn kind(world: &World, to: Endpoint, from: Endpoint, packet: &Packet) -> (MarkKind, u64) {
-    let plain = |kind| (kind, 0);
-    match packet {
-        Packet::Raft(Message::AppendEntries(append), _) => match append.entries.last() {
-            Some(last) => (MarkKind::Block(last.term().0), last.height().0),
-            None => plain(MarkKind::Heartbeat),
-        },
-        Packet::Raft(Message::InstallSnapshot(part), _) => {
-            (MarkKind::Block(part.last.term.0), part.last.index.0)
-        }
-        Packet::Raft(Message::AppendEntriesReply(reply), _) => match reply.outcome {
-            AppendOutcome::Accepted { match_index } if is_news(world, to, from, match_index.0) => {
-                plain(MarkKind::Stored(reply.term.0))
-            }
-            _ => plain(MarkKind::HeartbeatReply),
-        },
-        Packet::Raft(Message::InstallSnapshotReply(_), _) => plain(MarkKind::HeartbeatReply),
-        _ => plain(match packet.kind() {
-            PacketKind::VoteRequest | PacketKind::PreVoteRequest | PacketKind::TimeoutNow => {
-                MarkKind::VoteRequest
-            }
-            PacketKind::VoteReply | PacketKind::PreVoteReply => MarkKind::Vote,
-            PacketKind::Request | PacketKind::Relay => MarkKind::Payment,
-            PacketKind::Reply => MarkKind::PaymentReply,
-            PacketKind::ReadIndexReply => MarkKind::HeartbeatReply,
-            _ => MarkKind::Heartbeat,
-        }),
-    }
+    shape(message_kind(world, to, from, packet))
 }
 
-/// True if a leader learns by an answer that a follower has more than it knew of.
-fn is_news(world: &World, leader: Endpoint, follower: Endpoint, has: u64) -> bool {
-    let (Endpoint::Server(leader), Endpoint::Server(follower)) = (leader, follower) else {
-        return false;
-    };
-    let progress = world.server(leader).and_then(|server| server.raft().progress(follower));
-    progress.is_some_and(|progress| progress.match_index().0 < has)
+fn shape(kind: MessageKind) -> (MarkKind, u64) {
+    match kind {
+        MessageKind::Entries(term, index) => (MarkKind::Block(term.0), index.0),
+        MessageKind::Stored(term) => (MarkKind::Stored(term.0), 0),
+        MessageKind::VoteRequest => (MarkKind::VoteRequest, 0),
+        MessageKind::VoteReply => (MarkKind::Vote, 0),
+        MessageKind::HeartbeatReply => (MarkKind::HeartbeatReply, 0),
+        MessageKind::ClientRequest => (MarkKind::Payment, 0),
+        MessageKind::ClientReply => (MarkKind::PaymentReply, 0),
+        _ => (MarkKind::Heartbeat, 0),
+    }
 }
 
 /// A cross for each message that was lost a moment ago, except at a cut, which is drawn itself.
@@ -235,7 +208,7 @@ fn lost(simulation: &Simulation, picture: &Picture) -> Vec<Mark> {
     let dropped = recent.take_while(|event| now.since(event.at) < moment).filter_map(|event| {
         let What::Dropped(passage, reason) = &event.what else { return None };
         let part = part_when_lost(simulation, event, passage, *reason)?;
-        let (from, to) = (end(picture, passage.from)?, end(picture, passage.to)?);
+        let (from, to) = (end(picture, party(passage.from))?, end(picture, party(passage.to))?);
         let (message, kind) = (passage.message, MarkKind::Lost);
         Some(Mark { message, from, to, part, kind, number: 0 })
     });

@@ -27,6 +27,7 @@ pub enum Claim {
     Timers { first: ServerId, gone: Gone },
     Leaderless,
     Unanswered { leader: ServerId },
+    Outdated { leader: ServerId },
     // The leader's work, step by step.
     HandsOver { from: ServerId, to: ServerId },
     Elected { leader: ServerId, votes: usize, of: usize },
@@ -179,6 +180,9 @@ impl Claim {
             Self::Unanswered { leader } => {
                 format!("{leader} leads, but too few servers answer it to decide anything.")
             }
+            Self::Outdated { leader } => {
+                format!("{leader} leads, but too many servers are in a later term. It can’t decide anything.")
+            }
             Self::HandsOver { from, to } => {
                 format!("{from} is handing the lead to {to}. New payments wait for a moment.")
             }
@@ -316,6 +320,7 @@ impl Claim {
             | Self::Alone { server }
             | Self::Stranded { leader: server, .. }
             | Self::Unanswered { leader: server }
+            | Self::Outdated { leader: server }
             | Self::Elected { leader: server, .. }
             | Self::Busy { leader: server, .. }
             | Self::Lossy { leader: server, .. }

@@ -6,11 +6,12 @@
 use super::claim::{Claim, Gone, Why};
 use super::sight::Sight;
 use super::work;
-use crate::base::{Endpoint, ServerId, Span, Term, majority, reached_by_quorum};
+use crate::base::{Endpoint, ServerId, Span, Term};
 use crate::raft::{Flow, Role};
 use crate::server::{PacketKind, Server};
 use crate::sim::{Down, Node, Simulation, World};
 use crate::trace::StopReason;
+use crate::view::{Obstacle, Tally};
 
 /// How quickly time passes for who watches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,8 +75,11 @@ fn not_led(sight: &Sight, steps: bool) -> Vec<Claim> {
         claims.push(Claim::Paused { server: leader.id(), leads: true });
     }
     if let Some(leader) = sight.leader {
-        claims.push(Claim::Unanswered { leader: leader.id() });
-    } else if sight.up.iter().any(|server| sight.decides(server)) {
+        claims.push(match sight.view.authority(leader.id()).and_then(|it| it.obstacle) {
+            Some(Obstacle::Outdated) => Claim::Outdated { leader: leader.id() },
+            _ => Claim::Unanswered { leader: leader.id() },
+        });
+    } else if !sight.view.connected_voters().is_empty() {
         if steps {
             claims.extend(timers(sight));
         }
@@ -92,7 +96,8 @@ fn not_led(sight: &Sight, steps: bool) -> Vec<Claim> {
 fn stranded(sight: &Sight) -> Option<Claim> {
     let leader = sight.leader.filter(|leader| sight.runs(leader.id()))?.id();
     let company = sight.company(leader);
-    let is_cut_off = company.len() + 1 < sight.up.len() && company.len() + 1 < sight.needed();
+    let is_cut_off = sight.up.iter().any(|it| !sight.talk(leader, it.id()))
+        && !sight.view.reach(leader)?.is_quorum();
     let of = sight.voters();
     (is_cut_off && !sight.members.is_joint() && sight.members.is_voter(leader))
         .then_some(Claim::Stranded { leader, company, of })
@@ -109,9 +114,10 @@ fn election(sight: &Sight) -> Option<Claim> {
     let candidates: Vec<&Server> =
         of_role(Role::Candidate).filter(|server| server.raft().term() == term).collect();
     if let [only] = candidates.as_slice() {
-        let members = only.raft().membership();
-        let all = members.voters().len();
-        let share = (!members.is_joint() && all > 1).then_some((majority(all), all));
+        let share = match sight.view.votes(only.id())?.shares()[..] {
+            [share] if share.voters > 1 => Some((share.needed, share.voters)),
+            _ => None,
+        };
         return Some(Claim::Candidate { server: only.id(), share, nobody_leads });
     }
     let ids = candidates.iter().map(|server| server.id()).collect();
@@ -137,11 +143,12 @@ fn may_win(sight: &Sight, candidate: &Server) -> bool {
                 && sight.talk(server.id(), id)
                 && raft.log().last() >= server.raft().log().last())
     };
-    reached_by_quorum(raft.membership(), |voter| {
+    Tally::of(raft.membership(), |voter| {
         raft.votes().get(&voter) == Some(&true)
             || answers(voter)
             || sight.world.server(voter).is_some_and(may_vote)
     })
+    .is_quorum()
 }
 
 /// True if a server still has its vote of a term.
@@ -208,7 +215,7 @@ fn led(simulation: &Simulation, sight: &Sight, leader: &Server, tempo: Tempo) ->
     }
     if steps {
         claims.extend(snapshot(sight, leader));
-        claims.extend(work::copying(sight, leader));
+        claims.extend(work::copying(simulation, sight, leader));
         claims.extend(work::mining(leader));
         claims.extend(work::asked(sight));
     }

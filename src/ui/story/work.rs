@@ -4,12 +4,13 @@ use super::claim::{Cargo, Claim, Payment, Then};
 use super::now::Tempo;
 use super::sight::Sight;
 use crate::bank::{Operation, Outcome, Refusal, Request, RequestId, Transaction, Verdict};
-use crate::base::{Endpoint, Rule, ServerId, Span, Time, majority};
+use crate::base::{Endpoint, Rule, ServerId, Span, Time};
 use crate::chain::Body;
 use crate::client::Status;
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Simulation, World};
 use crate::trace::What;
+use crate::ui::reading::block_copies;
 
 pub fn elected(
     simulation: &Simulation,
@@ -60,7 +61,7 @@ pub fn answered(sight: &Sight, news: Span) -> Option<Claim> {
 
 /// The block that is copied: the first of the leader's own term that is not final. With it, what
 /// stands before it is final too (paper §5.4.2).
-pub fn copying(sight: &Sight, leader: &Server) -> Option<Claim> {
+pub fn copying(simulation: &Simulation, sight: &Sight, leader: &Server) -> Option<Claim> {
     let (id, raft) = (leader.id(), leader.raft());
     let by_own_term = sight.world.config().rules.is_on(Rule::CommitCurrentTerm);
     let counts = |term| !by_own_term || term == raft.term();
@@ -70,13 +71,7 @@ pub fn copying(sight: &Sight, leader: &Server) -> Option<Claim> {
         return None;
     }
     let height = block.height();
-    let has = |voter: &ServerId| {
-        let told = raft.progress(*voter).is_some_and(|progress| progress.match_index() >= height);
-        told || sight.has(*voter, block)
-    };
-    let voters = raft.membership().voters();
-    let copies = voters.iter().filter(|voter| has(voter)).count();
-    let missing = majority(voters.len()).saturating_sub(copies);
+    let missing = block_copies(simulation, block).missing();
     let missing = (!raft.membership().is_joint()).then_some(missing);
     Some(Claim::Copying { leader: id, height, cargo: cargo(block.body()), missing })
 }

@@ -16,8 +16,8 @@ impl Condition {
             Self::Not(condition) => !condition.holds(world, past),
             Self::All(conditions) => conditions.iter().all(|it| it.holds(world, past)),
             Self::Any(conditions) => conditions.iter().any(|it| it.holds(world, past)),
-            Self::Leader => leader(world).is_some(),
-            Self::NoLeader => leader(world).is_none(),
+            Self::Leader => latest_term_has_leader(world),
+            Self::NoLeader => !latest_term_has_leader(world),
             Self::AllAnswered => world.clients().all(|client| client.unanswered() == 0),
             Self::AllAgree => all_agree(world),
             Self::Quiet => [Self::AllAnswered, Self::AllAgree]
@@ -164,11 +164,9 @@ impl Standing {
     }
 }
 
-/// The leader of the latest term, if there is one.
-fn leader(world: &World) -> Option<&Server> {
-    let servers = world.nodes().filter_map(|(_, node)| node.server());
-    let latest = servers.map(|server| server.raft().term()).max()?;
-    world.leaders().find(|server| server.raft().term() == latest)
+fn latest_term_has_leader(world: &World) -> bool {
+    let view = world.view();
+    view.leader().is_some_and(|leader| leader.term == view.latest_term())
 }
 
 fn all_agree(world: &World) -> bool {

@@ -28,7 +28,8 @@ impl World {
         servers.filter(|server| server.raft().role() == Role::Leader)
     }
 
-    /// The server that leads the latest term, among those that are up and not paused.
+    /// The server that an administrator would ask: the leader of the latest term among those that are
+    /// not paused. Runs depend on this choice. To describe a moment, use [`World::view`].
     pub fn leader(&self) -> Option<ServerId> {
         self.leaders()
             .filter(|server| !self.nodes[&server.id()].is_paused())

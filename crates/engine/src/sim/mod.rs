@@ -57,6 +57,8 @@ mod simulation;
 mod stamped;
 pub mod swarm;
 mod tamper;
+#[doc(hidden)]
+pub mod view;
 mod world;
 
 pub use act_error::ActError;

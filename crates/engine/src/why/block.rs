@@ -101,7 +101,7 @@ pub fn about(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
 
 /// Explains a block that no server knows as committed.
 pub fn not_committed(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
-    match scene.newest_leader() {
+    match scene.leader() {
         None => leaderless(scene, block),
         Some(leader) => match leader.block_at(block.height()) {
             Some(own) if own.hash() == block.hash() => in_leaders_log(scene, leader, block),
@@ -192,10 +192,8 @@ fn in_leaders_log(scene: &Scene<'_>, leader: &Server, block: &Block) -> Answer {
         );
         reasons.push(Reason::new(text));
     }
-    let reached = scene.reached_from(id);
-    let stuck = !scene.runs(id) || !is_quorum(members, &reached);
     let answer = Answer::new(headline, claim(block, have)).because(reasons);
-    if !stuck {
+    if scene.view.can_commit(id) {
         return answer;
     }
     answer.try_this(remedies(scene, members, &Set::from([id])))

@@ -57,7 +57,7 @@ pub fn answer(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
         let text = format!(
             "{holder} does not know it yet: the leader's next append or heartbeat will tell it."
         );
-        let leader = scene.newest_leader().filter(|leader| leader.id() != holder);
+        let leader = scene.leader().filter(|leader| leader.id() != holder);
         Reason::new(text).because(leader.and_then(|leader| scene.apart(holder, leader.id())))
     });
     let answer = Answer::new(headline, claim).because(unaware);

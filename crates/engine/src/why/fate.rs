@@ -34,7 +34,7 @@ pub fn absent(scene: &Scene<'_>, server: &Server, height: Index) -> Answer {
 /// The server never had one there.
 fn not_there(scene: &Scene<'_>, server: &Server, height: Index, last: Index) -> Answer {
     let id = server.id();
-    let leader = scene.newest_leader().filter(|leader| leader.id() != id);
+    let leader = scene.leader().filter(|leader| leader.id() != id);
     let theirs = leader.and_then(|leader| Some((leader, leader.block_at(height)?)));
     let Some((leader, block)) = theirs else {
         let headline = format!("{id} has no block {height}: its log ends at height {last}.");
@@ -68,7 +68,7 @@ fn refused(
             .at(arrival.map(|arrival| arrival.id))
             .at([event.id])
             .because(altered);
-    let leader = scene.newest_leader().filter(|leader| leader.id() != id);
+    let leader = scene.leader().filter(|leader| leader.id() != id);
     let again = leader.and_then(|leader| missing(scene, leader, id, leader.block_at(height)?));
     let again = again.filter(|again| !again.moments.contains(&event.id));
     Answer::new(headline, Claim::Refused { server: id, height }).because([came]).because(again)

@@ -54,7 +54,8 @@ pub type Moment = (EventId, Time);
 ///
 /// `trace` must belong to `world`.
 pub fn follow(world: &World, trace: &Trace, id: RequestId) -> Option<Followed> {
-    let scene = Scene::new(world, trace);
+    let view = world.view();
+    let scene = Scene::new(world, trace, &view);
     let state = request::state(&scene, id)?;
     let trail = Trail::of(&scene, id);
     let legs = trail.legs(&state.request.operation);

@@ -1,17 +1,18 @@
 //! Explains why there is no leader.
 
-use super::scene::{Scene, is_leader, is_quorum};
+use super::scene::{Scene, is_quorum};
 use super::server;
 use super::vote::{self, Ballot, State};
 use super::words::{are, count, have, list, moment, took};
 use super::{Answer, Claim, Reason, Remedy};
-use crate::base::{Membership, ServerId, Set, Term, majority};
+use crate::base::{Membership, ServerId, Set, Term};
 use crate::raft::{Position, Role};
 use crate::server::{Fact, Server};
 use crate::sim::Action;
 use crate::trace::{Event, What};
+use crate::view::{Obstacle, Share, Tally};
 
-/// Explains why no server leads the latest term, or names the leader.
+/// Explains why no server leads, or names the leader.
 pub fn answer(scene: &Scene<'_>) -> Answer {
     match scene.leader() {
         Some(leader) => there_is_one(scene, leader),
@@ -22,7 +23,7 @@ pub fn answer(scene: &Scene<'_>) -> Answer {
 fn there_is_one(scene: &Scene<'_>, leader: &Server) -> Answer {
     let (id, term) = (leader.id(), leader.raft().term());
     let claim = Claim::Leads { server: id, term };
-    let hardly = hardly_leads(scene, leader);
+    let hardly = hardly_leads(scene, leader).or_else(|| deposed(scene, leader));
     let headline = match &hardly {
         None => format!("There is a leader: {id} leads term {term}."),
         Some(_) => format!("{id} leads term {term}, but can commit nothing."),
@@ -35,27 +36,37 @@ fn there_is_one(scene: &Scene<'_>, leader: &Server) -> Answer {
         .try_this(remedies)
 }
 
-/// Why a leader can commit nothing at the moment; `None` if it can.
+/// Why a server is paused or reaches no quorum; `None` if neither is so.
 pub fn hardly_leads(scene: &Scene<'_>, leader: &Server) -> Option<Reason> {
     let id = leader.id();
     if let Some(paused) = scene.halted(id) {
         return Some(paused);
     }
-    let reached = scene.reached_from(id);
-    let members = leader.raft().membership();
-    if is_quorum(members, &reached) {
-        return None;
+    let reach = scene.reach(leader);
+    let barriers = reach.absent().into_iter().filter_map(|other| scene.apart(id, other));
+    (!reach.is_quorum()).then(|| Reason::new(reaches(id, &reach)).because(barriers))
+}
+
+/// A later term keeps this leader from committing, and it does not know yet.
+pub fn deposed(scene: &Scene<'_>, server: &Server) -> Option<Reason> {
+    match scene.view.authority(server.id())?.obstacle? {
+        Obstacle::Replaced(by, term) => Some(
+            Reason::new(format!("{by} leads term {term}.")).because(scene.apart(server.id(), by)),
+        ),
+        Obstacle::Outdated => Some(Reason::new(format!(
+            "Others are in term {} already, in which nobody leads.",
+            scene.latest_term()
+        ))),
+        _ => None,
     }
-    Some(Reason::new(reaches(id, members, &reached)).because(barriers(scene, id, members)))
 }
 
 fn there_is_none(scene: &Scene<'_>) -> Answer {
     let members = scene.members();
     let mut reasons: Vec<Reason> = last_leader(scene).into_iter().collect();
-    reasons.extend(stale_leaders(scene));
     let (headline, more) = now(scene, &members);
     reasons.extend(more);
-    let electable = running_voters(scene, &members).any(|server| can_reach_quorum(scene, server));
+    let electable = !scene.view.connected_voters().is_empty();
     let everybody = members.all().collect();
     let remedies = if electable { Vec::new() } else { remedies(scene, &members, &everybody) };
     Answer::new(format!("There is no leader: {headline}"), Claim::NoLeader)
@@ -66,7 +77,7 @@ fn there_is_none(scene: &Scene<'_>) -> Answer {
 /// What prevents an election, as the end of a sentence, with its reasons.
 pub fn now(scene: &Scene<'_>, members: &Membership) -> (String, Vec<Reason>) {
     let running: Vec<&Server> = running_voters(scene, members).collect();
-    if !running.iter().any(|server| can_reach_quorum(scene, server)) {
+    if scene.view.connected_voters().is_empty() {
         return no_majority(scene, members, &running);
     }
     let term = scene.latest_term();
@@ -119,10 +130,6 @@ fn running_voters<'a>(scene: &Scene<'a>, members: &Membership) -> impl Iterator<
     scene.up().filter(move |server| members.is_voter(server.id()) && scene.runs(server.id()))
 }
 
-fn can_reach_quorum(scene: &Scene<'_>, server: &Server) -> bool {
-    is_quorum(server.raft().membership(), &scene.reached_from(server.id()))
-}
-
 fn no_majority(
     scene: &Scene<'_>,
     members: &Membership,
@@ -134,7 +141,7 @@ fn no_majority(
         let (id, members) = (server.id(), server.raft().membership());
         let links = members.all().filter(|other| scene.runs(*other) && *other != id);
         let links = links.filter_map(|other| scene.link_broken(id, other));
-        Reason::new(reaches(id, members, &scene.reached_from(id))).because(links)
+        Reason::new(reaches(id, &scene.reach(server))).because(links)
     }));
     let text = match running {
         [] => "no voter is up and running.",
@@ -144,42 +151,29 @@ fn no_majority(
 }
 
 /// `S1 reaches S2 alone: with itself, 2 of 5 voters, and 3 are needed.`
-pub fn reaches(id: ServerId, members: &Membership, reached: &Set<ServerId>) -> String {
-    let others: Vec<ServerId> =
-        reached.iter().copied().filter(|other| *other != id && members.is_voter(*other)).collect();
-    match others.as_slice() {
-        [] => format!("{id} reaches no other voter: {}", shares(members, reached)),
-        others => {
-            format!("{id} reaches {}: with itself, {}", list(others), shares(members, reached))
-        }
+fn reaches(id: ServerId, reach: &Tally) -> String {
+    let shares = shares(&reach.members, &reach.counted);
+    match reach.others(id).as_slice() {
+        [] => format!("{id} reaches no other voter: {shares}"),
+        others => format!("{id} reaches {}: with itself, {shares}", list(others)),
     }
 }
 
 /// How many voters these servers are: `2 of 5 voters, and 3 are needed.`
 pub fn shares(members: &Membership, servers: &Set<ServerId>) -> String {
-    let share = |voters: &Set<ServerId>| {
-        let number = voters.intersection(servers).count();
-        let needed = majority(voters.len());
-        let verb = are(needed);
-        (number, format!("{needed} {verb} needed"))
-    };
-    let (number, needed) = share(members.voters());
+    let shares = Tally::of(members, |id| servers.contains(&id)).shares();
+    let share = |it: Share| (it.counted, format!("{} {} needed", it.needed, are(it.needed)));
+    let (number, needed) = share(shares[0]);
     if !members.is_joint() {
         return format!("{number} of {}, and {needed}.", count(members.voters().len(), "voter"));
     }
-    let (before, needed_before) = share(members.outgoing());
+    let (before, needed_before) = share(shares[1]);
     format!(
         "{number} of the new voters {}, where {needed}, and {before} of the outgoing {}, where \
          {needed_before}.",
         list(members.voters()),
         list(members.outgoing()),
     )
-}
-
-/// Why a server does not reach the other members.
-pub fn barriers(scene: &Scene<'_>, id: ServerId, members: &Membership) -> Vec<Reason> {
-    let others = members.all().filter(|other| *other != id);
-    others.filter_map(|other| scene.apart(id, other)).collect()
 }
 
 fn election(scene: &Scene<'_>, term: Term, candidates: &[&Server]) -> (String, Vec<Reason>) {
@@ -267,7 +261,7 @@ fn behind(scene: &Scene<'_>, running: &[&Server]) -> Vec<Reason> {
     let mut reasons = Vec::new();
     for server in running {
         let (id, own) = (server.id(), last(server));
-        let reached = scene.reached_from(id);
+        let reached = scene.reach(server).counted;
         let ahead = |other: &ServerId| scene.server(*other).is_some_and(|other| last(other) > own);
         let for_it = reached.iter().copied().filter(|other| !ahead(other)).collect();
         let members = server.raft().membership();
@@ -311,25 +305,6 @@ fn ends(event: &Event, leader: ServerId) -> bool {
         What::Server(server, Fact::BecameFollower(..)) => *server == leader,
         _ => false,
     }
-}
-
-/// Leaders of earlier terms that do not know that they were replaced.
-fn stale_leaders(scene: &Scene<'_>) -> Vec<Reason> {
-    let latest = scene.latest_term();
-    let stale = scene.up().filter(|server| is_leader(server));
-    stale
-        .map(|server| {
-            let (id, term) = (server.id(), server.raft().term());
-            let later = list(
-                scene.up().filter(|other| other.raft().term() == latest).map(|other| other.id()),
-            );
-            Reason::new(format!(
-                "{id} believes that it leads term {term}, but {later} {} in term {latest} already.",
-                if later.contains("and") { "are" } else { "is" },
-            ))
-            .because(hardly_leads(scene, server))
-        })
-        .collect()
 }
 
 /// What would reconnect a majority.

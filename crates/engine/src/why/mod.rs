@@ -65,7 +65,8 @@ use scene::Scene;
 ///
 /// `trace` must belong to `world`.
 pub fn answer(world: &World, trace: &Trace, question: &Question) -> Answer {
-    let scene = Scene::new(world, trace);
+    let view = world.view();
+    let scene = Scene::new(world, trace, &view);
     let mut answer = match question {
         Question::NoLeader => leader::answer(&scene),
         Question::Server(server) => server::answer(&scene, *server),
@@ -94,7 +95,8 @@ pub fn stuck_request(world: &World, trace: &Trace) -> Option<RequestId> {
 ///
 /// `trace` must belong to `world`.
 pub fn cut_off(world: &World, trace: &Trace, server: ServerId) -> Option<EventId> {
-    let scene = Scene::new(world, trace);
+    let view = world.view();
+    let scene = Scene::new(world, trace, &view);
     let action = scene.cut_off_by(server, world.now())?;
     scene.acted(action).map(|event| event.id)
 }

@@ -10,12 +10,6 @@ use crate::sim::{Down, Stamped};
 use crate::trace::{Event, EventId, What};
 
 impl<'a> Scene<'a> {
-    /// The servers that a running server can reach in both directions, including itself.
-    pub fn reached_from(&self, id: ServerId) -> Set<ServerId> {
-        let servers = self.world.nodes().map(|(other, _)| other);
-        servers.filter(|other| *other == id || self.apart(id, *other).is_none()).collect()
-    }
-
     /// Why a server cannot talk to another: the other is not running, or the link is broken in at
     /// least one direction.
     pub fn apart(&self, one: ServerId, other: ServerId) -> Option<Reason> {

@@ -3,7 +3,7 @@
 use super::block::{self, being_mined};
 use super::letter::{Letter, between};
 use super::request::Place;
-use super::scene::{Scene, is_leader, is_quorum};
+use super::scene::{Scene, is_leader};
 use super::words::list;
 use super::{Reason, leader};
 use crate::base::{Index, ServerId, Set};
@@ -148,7 +148,7 @@ fn in_round(scene: &Scene<'_>, server: &Server, round: Round) -> Place {
         Place::new(text).because([
             Reason::new(format!("No word yet from {}.", list(&silent))).because(silent_ones)
         ]);
-    if !is_quorum(members, &scene.reached_from(id)) {
+    if scene.view.reach(id).is_some_and(|reach| !reach.is_quorum()) {
         place = place.try_this(leader::remedies(scene, members, &Set::from([id])));
     }
     place

@@ -212,7 +212,7 @@ fn transfer(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     }
     let logged = in_a_log(scene, trail, id);
     // A log that is not the leader's tells of an earlier try.
-    let leads = |holder: ServerId| scene.newest_leader().is_some_and(|it| it.id() == holder);
+    let leads = |holder: ServerId| scene.leader().is_some_and(|it| it.id() == holder);
     if let Some((holder, block)) = logged.filter(|(holder, _)| leads(*holder)) {
         return in_block(scene, holder, block);
     }
@@ -264,7 +264,7 @@ fn in_a_log<'a>(
     id: RequestId,
 ) -> Option<(ServerId, &'a Block)> {
     let miner = trail.mined().and_then(|(_, miner, _)| scene.server(miner));
-    let likely = scene.newest_leader().into_iter().chain(miner);
+    let likely = scene.leader().into_iter().chain(miner);
     likely.chain(scene.up()).find_map(|server| {
         let log = server.raft().log().between(server.applied(), server.raft().last_index());
         let block = log.iter().rev().find(|block| holds(block, id))?;
@@ -275,7 +275,7 @@ fn in_a_log<'a>(
 /// The request waits at a server.
 fn in_a_queue(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Place> {
     let position = |server: &Server| server.mempool().iter().position(|one| one.id == id);
-    let leader = scene.newest_leader();
+    let leader = scene.leader();
     let (server, ahead) = leader
         .into_iter()
         .chain(scene.up())

@@ -1,21 +1,23 @@
 //! A world and its trace, with helpers for explanations.
 
 use super::words::took;
-use crate::base::{Membership, Rule, ServerId, Set, Span, Term, Time, reached_by_quorum};
+use crate::base::{Membership, Rule, ServerId, Set, Span, Term, Time};
 use crate::raft::{Role, Timer};
 use crate::server::{Fact, Server};
 use crate::sim::{Stamped, World};
 use crate::trace::{Event, EventId, Trace, What};
+use crate::view::{ClusterView, Tally};
 
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
     pub world: &'a World,
     pub trace: &'a Trace,
+    pub view: &'a ClusterView,
 }
 
 impl<'a> Scene<'a> {
-    pub fn new(world: &'a World, trace: &'a Trace) -> Self {
-        Self { world, trace }
+    pub fn new(world: &'a World, trace: &'a Trace, view: &'a ClusterView) -> Self {
+        Self { world, trace, view }
     }
 
     pub fn now(&self) -> Time {
@@ -95,7 +97,7 @@ impl<'a> Scene<'a> {
 
     /// True if a server is up and not paused.
     pub fn runs(&self, id: ServerId) -> bool {
-        self.world.node(id).is_some_and(|node| node.server().is_some() && !node.is_paused())
+        self.view.is_running(id)
     }
 
     pub fn is_paused(&self, id: ServerId) -> bool {
@@ -104,28 +106,21 @@ impl<'a> Scene<'a> {
 
     /// The latest term of any server that is up.
     pub fn latest_term(&self) -> Term {
-        self.up().map(|server| server.raft().term()).max().unwrap_or_default()
+        self.view.latest_term().unwrap_or_default()
     }
 
-    /// The server that leads the latest term.
     pub fn leader(&self) -> Option<&'a Server> {
-        let latest = self.latest_term();
-        self.up().find(|server| is_leader(server) && server.raft().term() == latest)
+        self.server(self.view.leader()?.id)
     }
 
-    /// The leader with the latest term, although there may be later terms without a leader.
-    pub fn newest_leader(&self) -> Option<&'a Server> {
-        self.up().filter(|server| is_leader(server)).max_by_key(|server| server.raft().term())
-    }
-
-    /// The members of the cluster according to its leader, or else to the server with the most
-    /// complete log.
     pub fn members(&self) -> Membership {
-        let most = || self.up().max_by_key(|server| server.raft().log().last());
-        match self.leader().or_else(most) {
-            Some(server) => server.raft().membership().clone(),
-            None => Membership::of(ServerId::first(self.world.config().members())),
-        }
+        self.view.members().expect("a world knows its members").clone()
+    }
+
+    pub fn reach(&self, server: &Server) -> Tally {
+        self.view
+            .reach(server.id())
+            .unwrap_or_else(|| Tally::of(server.raft().membership(), |_| false))
     }
 
     /// The time until a server's timer runs out, in the world's time.
@@ -142,5 +137,5 @@ pub fn is_leader(server: &Server) -> bool {
 
 /// True if these servers are a quorum of the membership.
 pub fn is_quorum(membership: &Membership, servers: &Set<ServerId>) -> bool {
-    reached_by_quorum(membership, |server| servers.contains(&server))
+    Tally::of(membership, |server| servers.contains(&server)).is_quorum()
 }

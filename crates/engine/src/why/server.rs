@@ -1,6 +1,6 @@
 //! Explains the state of a server.
 
-use super::leader::{self, asks, hardly_leads, remedies, stands};
+use super::leader::{self, asks, deposed, hardly_leads, remedies, stands};
 use super::letter::{Fate, between};
 use super::scene::{Scene, is_leader};
 use super::vote;
@@ -142,12 +142,14 @@ fn leads(scene: &Scene<'_>, server: &Server) -> Answer {
     let claim = Claim::Leads { server: id, term };
     let hardly = hardly_leads(scene, server).filter(|_| !scene.is_paused(id));
     let deposed = deposed(scene, server);
-    let headline = match (&deposed, &hardly) {
-        (Some(_), _) => {
+    let headline = match &deposed {
+        Some(_) => {
             format!("{id} believes that it leads term {term}: it has not heard of a later one.")
         }
-        (None, Some(_)) => format!("{id} leads term {term}, but can commit nothing."),
-        (None, None) => format!("{id} leads term {term}: a majority voted for it."),
+        None if scene.view.can_commit(id) => {
+            format!("{id} leads term {term}: a majority voted for it.")
+        }
+        None => format!("{id} leads term {term}, but can commit nothing."),
     };
     let gives_up = hardly.is_some().then(|| {
         let timer = server.raft().quorum_timer();
@@ -181,22 +183,6 @@ fn leads(scene: &Scene<'_>, server: &Server) -> Answer {
         return answer;
     }
     answer.try_this(remedies(scene, server.raft().membership(), &Set::from([id])))
-}
-
-/// A later term has begun, and this leader does not know it.
-fn deposed(scene: &Scene<'_>, server: &Server) -> Option<Reason> {
-    let (id, term) = (server.id(), server.raft().term());
-    let latest = scene.latest_term();
-    if latest <= term {
-        return None;
-    }
-    let (text, other) = match scene.newest_leader().filter(|leader| leader.raft().term() > term) {
-        Some(leader) => {
-            (format!("{} leads term {}.", leader.id(), leader.raft().term()), Some(leader.id()))
-        }
-        None => (format!("Others are in term {latest} already, in which nobody leads."), None),
-    };
-    Some(Reason::new(text).because(other.and_then(|other| scene.apart(id, other))))
 }
 
 fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
@@ -237,8 +223,7 @@ fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
         Reason::new(text).at(moments).because(lost_leader(scene, server))
     });
     let answer = Answer::new(headline, claim).because(silence).because([state]);
-    let reached = scene.reached_from(id);
-    if super::scene::is_quorum(server.raft().membership(), &reached) {
+    if scene.reach(server).is_quorum() {
         return answer;
     }
     answer.try_this(remedies(scene, server.raft().membership(), &Set::from([id])))

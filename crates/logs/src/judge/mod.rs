@@ -125,6 +125,10 @@ impl Judges {
         }
     }
 
+    pub fn replicas(&self) -> &[Replica] {
+        &self.run.replicas
+    }
+
     /// What was found, in the order of events, and what became of each promise.
     pub fn finish(mut self) -> (Vec<Finding>, [Verdict; Promise::ALL.len()]) {
         self.settle_claim();

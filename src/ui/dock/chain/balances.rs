@@ -1,10 +1,10 @@
 //! The accounts after a block.
 
-use super::agreed;
 use crate::bank::Outcome;
 use crate::base::{AccountId, Index, Map};
 use crate::chain::Block;
 use crate::ui::reading::logs::Logs;
+use crate::ui::reading::most_advanced;
 use crate::ui::tamper::{Tampering, execute};
 
 /// The accounts after a block: as agreed, and on a disk that somebody edits.
@@ -26,12 +26,17 @@ pub struct Row {
 
 /// The balances after a block, or after the last committed one. There are none for a block that is
 /// pruned or while no server is up.
-pub fn after(logs: &Logs, height: Option<Index>, edit: Option<&Tampering>) -> Balances {
-    let committed = logs.reference.map_or(Index::ZERO, |server| server.applied());
+pub fn after(
+    logs: &Logs,
+    height: Option<Index>,
+    committed: Index,
+    edit: Option<&Tampering>,
+) -> Balances {
     let height = height.unwrap_or(committed);
     let Some(agreed) = agreed_after(logs, height) else {
         return Balances { height: height.0, ..Balances::default() };
     };
+    let name = if height <= committed { "Agreed" } else { "If committed" };
     let edited = edit.and_then(|edit| {
         let balances = edited_after(logs, edit, height)?;
         Some(row(format!("On {}’s disk", edit.server), &balances, &agreed))
@@ -39,7 +44,7 @@ pub fn after(logs: &Logs, height: Option<Index>, edit: Option<&Tampering>) -> Ba
     Balances {
         height: height.0,
         accounts: agreed.keys().copied().collect(),
-        rows: std::iter::once(row("Agreed".to_owned(), &agreed, &agreed)).chain(edited).collect(),
+        rows: std::iter::once(row(name.to_owned(), &agreed, &agreed)).chain(edited).collect(),
     }
 }
 
@@ -50,14 +55,14 @@ fn row(name: String, balances: &Map<AccountId, u64>, agreed: &Map<AccountId, u64
 
 /// What is committed, with later payments taken back, or those made that are not committed yet.
 fn agreed_after(logs: &Logs, height: Index) -> Option<Map<AccountId, u64>> {
-    let server = logs.reference?;
+    let server = logs.reference.or_else(|| most_advanced(logs.world))?;
     let applied = server.applied();
     let mut balances = server.committed_ledger().balances().clone();
     for later in (height.0 + 1..=applied.0).rev() {
-        pay(&mut balances, &agreed(logs, Index(later))?, true);
+        pay(&mut balances, &logs.agreed(Index(later))?, true);
     }
     for next in applied.0 + 1..=height.0 {
-        pay(&mut balances, &agreed(logs, Index(next))?, false);
+        pay(&mut balances, &logs.agreed(Index(next))?, false);
     }
     Some(balances)
 }

@@ -1,6 +1,6 @@
 //! Blocks in whose place the chain has others: those that were dropped, and those that will be.
 
-use super::{ChainBlock, Selected, agreed};
+use super::{ChainBlock, Selected};
 use crate::base::{Index, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::sim::history::{Branches, Loss};
@@ -40,7 +40,7 @@ pub fn branches(
     let mut found: Vec<Dropped> = Vec::new();
     let turn = branches.shown().world().turn();
     for dropped in branches.viewed().history().dropped().up_to(turn) {
-        if agreed(logs, dropped.block.height()).is_none_or(|agreed| agreed != dropped.block) {
+        if logs.agreed(dropped.block.height()).is_none_or(|agreed| agreed != dropped.block) {
             let entry = entry(&mut found, &dropped.block);
             entry.lost.insert(dropped.server);
             entry.by_crash = dropped.why == Loss::Crashed;
@@ -69,14 +69,13 @@ pub fn branches(
 /// Adds the ends of logs that have left the chain. Below the block where one meets it, both are
 /// the same.
 fn add_held(logs: &Logs, apart: Option<ServerId>, found: &mut Vec<Dropped>) {
-    let all = logs.all.iter().filter(|_| logs.reference.is_some());
-    for log in all.filter(|log| Some(log.id) != apart) {
+    for log in logs.all.iter().filter(|log| Some(log.id) != apart) {
         let lowest = log.base.0.max(log.last.0.saturating_sub(DEPTH_MAX));
         for height in (lowest + 1..=log.last.0).rev().map(Index) {
             let Held::Block(block) = logs.at(log, height) else { continue };
             match logs.agreed(height) {
                 Some(agreed) if agreed == block => break,
-                // The leader's log is shorter, and this server may be the next leader.
+                // Nothing is agreed here, and this server may be the next leader.
                 None => {}
                 Some(_) => entry(found, &block).holders.push(log.id),
             }
@@ -119,7 +118,7 @@ fn note(logs: &Logs, chain: &[Dropped], leader_of: &dyn Fn(Term) -> Option<Serve
     let by = leader_of(term).map_or(String::new(), |leader| format!(" by {leader}"));
     let (it, its) = if chain.len() == 1 { ("it", "its") } else { ("them", "their") };
     let holders = &first.holders;
-    let others = chain.iter().filter_map(|dropped| agreed(logs, dropped.block.height()));
+    let others = chain.iter().filter_map(|dropped| logs.agreed(dropped.block.height()));
     let others: Vec<Block> = others.collect();
     let fate = if !holders.is_empty() {
         format!("{} will drop {it}.", list(holders))

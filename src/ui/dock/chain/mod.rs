@@ -14,6 +14,7 @@ pub use search::Search;
 use super::heights::Heights;
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::{Block, forge};
+use crate::sim::Simulation;
 use crate::sim::history::Branches;
 use crate::ui::command::Command;
 use crate::ui::dock::heights::block_id;
@@ -22,6 +23,7 @@ use crate::ui::look::{Selection, Watch};
 use crate::ui::reading::logs::Logs;
 use crate::ui::reading::term_tint;
 use crate::ui::tamper::{Link, Tampering};
+use crate::view::ClusterView;
 use crate::why::Question;
 use balances::Balances;
 use dropped::Branch;
@@ -68,14 +70,18 @@ type Selected = Option<(ServerId, Index)>;
 /// The chains at the moment that is looked at.
 pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
     let pane = watch.dock.chain;
-    let logs = Logs::of(branches.shown().world());
+    let logs = Logs::with_commits(branches.shown());
     let selected = match watch.look.selection {
         Some(Selection::Block(server, height)) => Some((server, height)),
         _ => None,
     };
-    let (lowest, newest) = ends(&logs);
+    let (lowest, newest) = ends(branches.shown(), &logs);
+    // A selected block is shown even if the agreed chain ends before it.
+    let held = selected.filter(|(id, height)| logs.get(*id).is_some_and(|log| *height <= log.last));
+    let newest = newest.max(held.map_or(0, |(_, height)| height.0));
     let height = selected.map(|(_, height)| height.0).filter(|height| *height <= newest);
     let heights = pane.position.heights((lowest, newest), columns(pane.size.0), height);
+    let view = branches.shown().view(|_| heights.first..=heights.last);
     let edit = watch.tampering.as_deref();
     let edited = edit.and_then(|edit| edited_row(&logs, edit, &heights, selected));
     let edit = edit.filter(|_| edited.is_some());
@@ -86,8 +92,8 @@ pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
     // A block that is edited is marked where it is edited.
     let agreed = selected.filter(|(server, _)| edit.is_none_or(|edit| edit.server != *server));
     Chain {
-        balances: balances::after(&logs, height.map(Index), edit),
-        rows: [Some(agreed_row(&logs, &heights, agreed)), edited, differs]
+        balances: balances::after(&logs, height.map(Index), view.commit_index(), edit),
+        rows: [Some(agreed_row(&view, &logs, &heights, agreed)), edited, differs]
             .into_iter()
             .flatten()
             .collect(),
@@ -97,18 +103,12 @@ pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
     }
 }
 
-/// The lowest block of the agreed chain that is kept, and its newest.
-fn ends(logs: &Logs) -> (u64, u64) {
-    let newest = logs.reference.map_or(logs.tip(), |server| server.raft().last_index());
+/// The lowest block that is kept, and the leader's last one. Without a leader, the last committed one.
+fn ends(simulation: &Simulation, logs: &Logs) -> (u64, u64) {
+    let newest = logs
+        .reference
+        .map_or_else(|| simulation.view(|_| 0..=0).commit_index(), |it| it.raft().last_index());
     (logs.lowest().0.max(1), newest.0)
-}
-
-/// The block of the agreed chain at a height. While no server is up, the disks tell.
-fn agreed(logs: &Logs, height: Index) -> Option<Block> {
-    logs.agreed(height).or_else(|| {
-        let disks = logs.all.iter().filter(|_| logs.reference.is_none());
-        disks.filter_map(|log| logs.at(log, height).block()).next()
-    })
 }
 
 /// A server that has this block: the wanted one, the leader, or any.
@@ -121,17 +121,19 @@ fn holder(logs: &Logs, block: &Block, wanted: Option<ServerId>) -> Option<Server
     wanted.into_iter().chain(leader).chain(logs.all.iter().map(|log| log.id)).find(has)
 }
 
-fn agreed_row(logs: &Logs, heights: &Heights, selected: Selected) -> Row {
-    let commit = logs.reference.map_or(logs.tip(), |server| server.raft().commit());
+fn agreed_row(view: &ClusterView, logs: &Logs, heights: &Heights, selected: Selected) -> Row {
     let blocks = heights.iter().filter_map(|height| {
-        let block = agreed(logs, Index(height))?;
+        let block = logs.agreed(Index(height))?;
         let wanted = selected.filter(|(_, at)| at.0 == height).map(|(server, _)| server);
         let holder = holder(logs, &block, wanted);
-        let state = if height <= commit.0 { "" } else { "p" };
+        let state = if view.is_committed(block.height(), (&block).into()) { "" } else { "p" };
         let is_selected = wanted.is_some() && holder == wanted;
         Some(ChainBlock::new(&block, state, holder, is_selected))
     });
-    Row { name: "The agreed chain".to_owned(), note: "", blocks: blocks.collect() }
+    let blocks: Vec<ChainBlock> = blocks.collect();
+    let is_open = blocks.iter().any(|block| block.state == "p");
+    let note = if is_open { "and the leader’s uncommitted blocks" } else { "" };
+    Row { name: "The agreed chain".to_owned(), note, blocks }
 }
 
 /// The log of the selected block's server, if the agreed chain has another block there.
@@ -141,14 +143,15 @@ fn differing_row(
     (server, selected): (ServerId, Index),
 ) -> Option<Row> {
     let log = logs.get(server)?;
-    let is_agreed = |block: &Block| agreed(logs, block.height()).as_ref() == Some(block);
+    let is_agreed = |block: &Block| logs.agreed(block.height()).as_ref() == Some(block);
     let own = logs.at(log, selected).block()?;
     let blocks = heights.iter().filter_map(|height| {
         let block = logs.at(log, Index(height)).block()?;
         let state = if is_agreed(&block) { "" } else { "p" };
         Some(ChainBlock::new(&block, state, Some(server), block.height() == selected))
     });
-    let (name, note) = (format!("On {server}’s disk"), "differs from the agreed chain");
+    let name = format!("On {server}’s disk");
+    let note = logs.agreed(selected).map_or("not committed", |_| "differs from the agreed chain");
     (!is_agreed(&own)).then(|| Row { name, note, blocks: blocks.collect() })
 }
 

@@ -2,7 +2,7 @@
 
 pub use crate::ui::workspace::Search;
 
-use super::{ChainBlock, agreed, dropped, ends, holder};
+use super::{ChainBlock, dropped, ends, holder};
 use crate::bank::Transaction;
 use crate::base::Index;
 use crate::chain::Block;
@@ -21,11 +21,11 @@ pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<C
     if text.is_empty() {
         return (Search::default(), None);
     }
-    let logs = &Logs::of(branches.shown().world());
-    let (lowest, newest) = ends(logs);
+    let logs = &Logs::with_commits(branches.shown());
+    let (lowest, newest) = ends(branches.shown(), logs);
     let heights = (lowest.max(newest.saturating_sub(BLOCKS_MAX))..=newest).rev();
     let found = heights.filter_map(|height| {
-        let block = agreed(logs, Index(height)).filter(|block| fits(block, &text))?;
+        let block = logs.agreed(Index(height)).filter(|block| fits(block, &text))?;
         let holder = holder(logs, &block, None);
         Some(ChainBlock::new(&block, "", holder, false))
     });

@@ -2,7 +2,7 @@
 
 use super::{Bar, Follow, FollowState, Item, Row, Way};
 use crate::bank::{Operation, RequestId};
-use crate::base::{Map, Span, Time};
+use crate::base::{Map, ServerId, Span, Time};
 use crate::channel::DropReason;
 use crate::client::{Event as Asked, RequestState, Status};
 use crate::server::Fact;
@@ -11,7 +11,8 @@ use crate::trace::{EventId, Trace, What};
 use crate::ui::dock::axis::{Window, round_step};
 use crate::ui::kit::prose::{number, share};
 use crate::ui::kit::words::thousands;
-use crate::ui::reading::{members, votes_needed};
+use crate::ui::reading::members;
+use crate::view::Tally;
 use crate::why::{Copy, Followed, Leg, follow, took};
 
 const LISTED: usize = 24;
@@ -245,23 +246,25 @@ impl Maker<'_> {
     }
 
     /// When the leader knew of each copy that counts.
-    fn counted(&self) -> Vec<Time> {
+    fn counted(&self) -> Map<ServerId, Time> {
         let voters = members(self.world);
         let miner = self.followed.block.map(|(miner, ..)| miner);
         let copies = self.followed.copies.iter().filter(|copy| voters.is_voter(copy.server));
-        let known =
-            copies.filter_map(|it| if miner == Some(it.server) { it.durable } else { it.heard });
-        known.map(|(_, at)| at).collect()
+        let known = copies.filter_map(|it| {
+            let (_, at) = if miner == Some(it.server) { it.durable } else { it.heard }?;
+            Some((it.server, at))
+        });
+        known.collect()
     }
 
     /// What the block waits for, while it has too few copies.
     fn missing(&self, leg: &Leg) -> Option<Row> {
         let counted = self.counted();
-        let missing = votes_needed(self.world).checked_sub(counted.len())?;
+        let missing = Tally::of(&members(self.world), |id| counted.contains_key(&id)).missing();
         if !leg.under_way || missing == 0 {
             return None;
         }
-        let since = counted.into_iter().max().or_else(|| self.time(leg, 0))?;
+        let since = counted.into_values().max().or_else(|| self.time(leg, 0))?;
         Some(Row {
             name: format!("needs {} more", number(missing)),
             took: Some(took(self.world.now().since(since))),
@@ -273,8 +276,8 @@ impl Maker<'_> {
     /// When the leader knew that a majority has the block.
     fn committed(&self) -> Option<(Time, String)> {
         let at = self.time(self.copying.filter(|leg| !leg.under_way)?, 1)?;
-        let copies = self.counted().into_iter().filter(|known| *known <= at).count();
-        let voters = members(self.world).voters().len();
+        let copies = self.counted().into_values().filter(|known| *known <= at).count();
+        let voters = Tally::of(&members(self.world), |_| true).counted.len();
         Some((at, format!("committed: {}", share(copies, voters))))
     }
 }

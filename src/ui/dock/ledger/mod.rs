@@ -10,14 +10,14 @@ mod tests;
 
 use super::heights::{BlocksPane, Heights, block_id};
 use crate::base::{Index, ServerId};
-use crate::chain::Block;
 use crate::raft::Role;
+use crate::sim::World;
 use crate::sim::history::Branches;
-use crate::sim::{Simulation, World};
 use crate::ui::kit::words::count;
+use crate::ui::kit::words::escaped;
 use crate::ui::look::Selection;
-use crate::ui::reading::logs::{Held, Log, Logs};
-use crate::ui::reading::{Condition, can_talk, leader_id, term_tint};
+use crate::ui::reading::{Condition, term_tint};
+use crate::view::{ClusterView, ServerView, Slot, Status};
 
 #[derive(Debug, PartialEq)]
 pub struct Ledger {
@@ -87,40 +87,34 @@ impl Layout {
 }
 
 pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection>) -> Ledger {
-    let simulation = branches.shown();
-    let logs = Logs::of(simulation.world());
-    let selected = match selection {
-        Some(Selection::Block(server, height)) => {
-            let place = logs.all.iter().position(|log| log.id == server);
-            place.map(|place| (place, height.0))
-        }
-        _ => None,
-    };
-    let layout = Layout::of(pane.size, logs.all.len());
-    let (count, height) = (layout.columns(pane.size.0), selected.map(|(_, height)| height));
-    let heights = pane.position.heights((1, logs.tip().0), count, height);
-    let high = layout.top + layout.row * logs.all.len() as u64;
-    let painter = Painter { simulation, logs: &logs, layout, heights, selected };
-    let agreed: Vec<_> = heights.iter().map(|at| (at, logs.agreed(Index(at)))).collect();
-    let rows = logs.all.iter().enumerate().map(|(place, log)| painter.row(place, log, &agreed));
-    Ledger {
-        lines: std::iter::once(painter.columns(high)).chain(rows).collect(),
-        logs: logs.all.iter().map(|log| (log.id, log.last.0)).collect(),
-        heights,
-        selected,
-        high,
-    }
+    let view = branches.shown().view(|view| {
+        let heights = Painter::new(view, pane, selection).heights;
+        heights.first..=heights.last
+    });
+    Ledger::draw(&view, pane, selection)
 }
 
 struct Painter<'a> {
-    simulation: &'a Simulation,
-    logs: &'a Logs<'a>,
+    view: &'a ClusterView,
     layout: &'static Layout,
     heights: Heights,
     selected: Option<(usize, u64)>,
 }
 
-impl Painter<'_> {
+impl<'a> Painter<'a> {
+    fn new(view: &'a ClusterView, pane: BlocksPane, selection: Option<Selection>) -> Self {
+        let selected = match selection {
+            Some(Selection::Block(id, height)) => {
+                view.servers.iter().position(|it| it.id == id).map(|place| (place, height.0))
+            }
+            _ => None,
+        };
+        let layout = Layout::of(pane.size, view.servers.len());
+        let (count, height) = (layout.columns(pane.size.0), selected.map(|(_, height)| height));
+        let heights = pane.position.heights((1, view.last_index().0), count, height);
+        Self { view, layout, heights, selected }
+    }
+
     /// Where a block is drawn: it stays there while newer blocks come. The browser's coordinates are
     /// not exact enough for the length of any chain.
     fn x(&self, height: u64) -> u64 {
@@ -155,21 +149,20 @@ impl Painter<'_> {
         self.line(column.unwrap_or_default(), cells.collect())
     }
 
-    fn row(&self, place: usize, log: &Log, agreed: &[(u64, Option<Block>)]) -> Line {
+    fn row(&self, place: usize, server: &ServerView) -> Line {
         let y = self.layout.top + place as u64 * self.layout.row;
-        let cells = agreed.iter().filter_map(|(height, agreed)| {
-            Some((*height, self.cell((place, y), log, *height, agreed)?))
-        });
-        let mut fixed = self.header(log, y + self.layout.block.1 / 2);
+        let cells =
+            self.heights.iter().filter_map(|at| Some((at, self.cell((place, y), server, at)?)));
+        let mut fixed = self.header(server, y + self.layout.block.1 / 2);
         if self.layout.has_words {
-            fixed += &self.known(log, y + self.layout.block.1);
+            fixed += &self.known(server, y + self.layout.block.1);
         }
         self.line(fixed, cells.collect())
     }
 
-    fn header(&self, log: &Log, middle: u64) -> String {
-        let (id, role) = (log.id, role(self.simulation.world(), log.id));
-        let leads = log.server().is_some_and(|server| server.raft().role() == Role::Leader);
+    fn header(&self, server: &ServerView, middle: u64) -> String {
+        let (id, role) = (escaped(&server.name), activity(self.view, server));
+        let leads = server.role == Some(Role::Leader);
         let (is, class) = match leads {
             true if self.layout.row < HIGH => {
                 ("<path class=\"hex\" d=\"M0-15l13 7.5v15L0 15l-13-7.5v-15z\"/>", "id lead")
@@ -182,9 +175,10 @@ impl Painter<'_> {
              <text class=\"{class}\" y=\"4.5\">{id}</text>"
         );
         if self.layout.has_words {
-            let state = match log.server() {
-                Some(server) => format!("committed {}", server.raft().commit()),
-                None => format!("has {} on disk", log.last),
+            let state = match (server.commit, server.log.last) {
+                (Some(commit), _) => format!("committed {commit}"),
+                (None, Some(last)) => format!("has {last} on disk"),
+                (None, None) => String::new(),
             };
             let x = self.layout.left / 4 - 11;
             svg += &format!(
@@ -195,18 +189,18 @@ impl Painter<'_> {
     }
 
     /// Below the blocks: up to where they are committed, and what the leader knows of the log.
-    fn known(&self, log: &Log, below: u64) -> String {
+    fn known(&self, server: &ServerView, below: u64) -> String {
         let mut svg = String::new();
         let (Layout { left, row, block: (width, height), .. }, heights) =
             (self.layout, self.heights);
-        let committed = log.server().map_or(0, |server| server.raft().commit().0).min(heights.last);
+        let committed = server.commit.unwrap_or_default().0.min(heights.last);
         if committed >= heights.first {
             let (y, right) = (below + (row - height) / 6, self.x_in(committed) + width);
             svg += &format!("<path class=\"upto\" d=\"M{left} {y}H{right}\"/>");
         }
-        let progress = self.logs.progress(log.id).filter(|_| *row >= HIGH);
-        let Some(progress) = progress else { return svg };
-        let (matches, next) = (progress.match_index().0, progress.next_index().0);
+        let progress =
+            self.view.leader().and_then(|it| it.progress.get(&server.id)).filter(|_| *row >= HIGH);
+        let Some(&(Index(matches), Index(next))) = progress else { return svg };
         for (at, word) in [(matches, "match"), (next, "next")] {
             let is_said = word == "match" || next != matches;
             if is_said && (heights.first..=heights.last + 1).contains(&at) {
@@ -219,35 +213,26 @@ impl Painter<'_> {
 
     /// What a log has at a height, if it has anything there. A block of the leader's that is another
     /// one has the sign for that.
-    fn cell(
-        &self,
-        (place, y): (usize, u64),
-        log: &Log,
-        at: u64,
-        agreed: &Option<Block>,
-    ) -> Option<String> {
-        let committed = self.simulation.judges().committed().block(Index(at));
-        let (class, is, block) = match self.logs.at(log, Index(at)) {
-            Held::Nothing => return None,
-            Held::Pruned => (" kept", "in its snapshot", committed.cloned()),
-            Held::Damaged(_) => (" wrong", "cannot be read", None),
-            Held::Block(block) => {
-                let is_committed = match log.server() {
-                    Some(server) => at <= server.raft().commit().0,
-                    None => committed == Some(&block),
-                };
-                let open = (" p", "not known to be committed");
-                let (class, is) = if is_committed { ("", "committed") } else { open };
-                (class, is, Some(block))
-            }
+    fn cell(&self, (place, y): (usize, u64), server: &ServerView, at: u64) -> Option<String> {
+        let (view, index) = (self.view, Index(at));
+        let entry = server.log.entry(index);
+        // A disk does not say what its server would know.
+        let is_committed =
+            |entry| server.commit.map_or(view.is_committed(index, entry), |it| index <= it);
+        let (class, is, shown) = match server.log.slot(index) {
+            Slot::Entry(own) if is_committed(own) => ("", "committed", entry),
+            Slot::Entry(_) => (" p", "not known to be committed", entry),
+            Slot::Compacted => (" kept", "in its snapshot", view.committed(index)),
+            Slot::Damaged => (" wrong", "cannot be read", None),
+            _ => return None,
         };
-        let differs = block.is_some() && agreed.is_some() && *agreed != block;
-        let term = block.as_ref().map_or(0, |block| block.term().0);
-        let payments = block.filter(|_| class != " kept");
-        let payments = payments.map(|block| block.body().transactions.len());
-        let name = payments.map_or(is.to_owned(), |payments| {
+        let differs = entry.is_some_and(|entry| view.conflicts_with_leader(index, entry));
+        let term = shown.map_or(0, |entry| entry.term.0);
+        let payments = entry.and_then(|entry| entry.commands);
+        let name = entry.map_or(is.to_owned(), |_| {
             let differs = if differs { ", not the leader's" } else { "" };
-            format!("term {term}, {}, {is}{differs}", count(payments, "payment"))
+            let payments = payments.map_or(String::new(), |it| count(it, "payment") + ", ");
+            format!("term {term}, {payments}{is}{differs}")
         });
         let (x, (width, height)) = (self.x(at), self.layout.block);
         let is_selected = self.selected == Some((place, at));
@@ -257,7 +242,7 @@ impl Painter<'_> {
              <rect class=\"blk{class}{}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"5\"/>",
             block_id("log", place, at),
             term_tint(term),
-            log.id,
+            escaped(&server.name),
             if is_selected { " sel" } else { "" },
         );
         let has_words = self.layout.has_words;
@@ -283,15 +268,19 @@ impl Painter<'_> {
 
 /// What a server does, in two or three words.
 pub fn role(world: &World, id: ServerId) -> String {
-    let Some(node) = world.node(id) else { return String::new() };
-    let is_cut_off = leader_id(world).is_some_and(|leader| !can_talk(world, id, leader));
-    let words = match (Condition::of(world, id, node), node.server()) {
-        (Condition::Leader, Some(server)) => return format!("leads term {}", server.raft().term()),
+    let view = world.view();
+    view.server(id).map(|server| activity(&view, server)).unwrap_or_default()
+}
+
+fn activity(view: &ClusterView, server: &ServerView) -> String {
+    let is_cut_off = view.leader().is_some_and(|leader| view.is_cut(server.id, leader.id));
+    let words = match (Condition::in_view(view, server), server.term) {
+        (Condition::Leader, Some(term)) => return format!("leads term {term}"),
         (Condition::Candidate, _) => "asks for votes",
         (Condition::Down, _) => "crashed",
-        _ if node.is_paused() => "paused",
+        _ if server.status == Some(Status::Paused) => "paused",
         (Condition::Follower | Condition::Learner, _) if is_cut_off => "cut off",
-        (Condition::Follower, Some(server)) if server.raft().leader().is_none() => "has no leader",
+        (Condition::Follower, _) if server.leader == Some(None) => "has no leader",
         (Condition::Follower, _) => "follows",
         (Condition::Learner, _) => "learns",
         (condition, _) => condition.word(),
@@ -310,6 +299,19 @@ pub fn gems(svg: &mut String, x: u64, y: u64, count: usize, room: usize) {
 }
 
 impl Ledger {
+    /// The logs of any cluster.
+    pub fn draw(view: &ClusterView, pane: BlocksPane, selection: Option<Selection>) -> Self {
+        let painter = Painter::new(view, pane, selection);
+        let Painter { layout, heights, selected, .. } = painter;
+        let high = layout.top + layout.row * view.servers.len() as u64;
+        let rows =
+            view.servers.iter().enumerate().map(|(place, server)| painter.row(place, server));
+        let lines = std::iter::once(painter.columns(high)).chain(rows).collect();
+        let logs =
+            view.servers.iter().map(|it| (it.id, it.log.last.unwrap_or_default().0)).collect();
+        Self { lines, logs, heights, selected, high }
+    }
+
     /// The block that a key leads to from the selected one.
     pub fn after_key(&self, key: &str) -> Option<Selection> {
         let newest = self.heights.newest;

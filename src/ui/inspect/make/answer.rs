@@ -6,9 +6,10 @@ use crate::base::ServerId;
 use crate::sim::{Simulation, World};
 use crate::trace::Trace;
 use crate::ui::inspect::{Cause, Inspector};
-use crate::ui::kit::prose::{by, number};
+use crate::ui::kit::prose::{by, needed, number};
 use crate::ui::kit::words::list;
-use crate::ui::reading::{leader, voters_reached, voters_up, votes_needed};
+use crate::ui::reading::{leader, members, voters_up};
+use crate::view::Tally;
 use crate::why::{self, Claim, Question, Reason};
 
 /// How deep a reason behind a reason is told, and how many there are at most.
@@ -28,7 +29,7 @@ pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
         }
         Question::Server(id) => (id.to_string(), server::sentence(simulation, *id)),
         Question::Block { server, height } => {
-            let say = block::say(world, *server, *height, &answer.claim);
+            let say = block::say(simulation, *server, *height, &answer.claim);
             (format!("block {height} of {server}"), say)
         }
         Question::Vote { voter, candidate } => {
@@ -62,15 +63,15 @@ fn vote(voter: ServerId, candidate: ServerId, claim: &Claim) -> String {
 }
 
 fn nobody_leads(world: &World) -> String {
-    let (up, needed) = (voters_up(world), votes_needed(world));
-    if up.len() < needed {
-        let (are, needed) = (by(up.len(), "is", "are"), number(needed));
+    let (up, members) = (voters_up(world), members(world));
+    if !Tally::of(&members, |id| world.server(id).is_some()).is_quorum() {
+        let (are, needed) = (by(up.len(), "is", "are"), needed(&members));
         let up = number(up.len());
         return format!(
             "Nobody leads because only {up} of the servers {are} up. It takes {needed}."
         );
     }
-    if !up.iter().any(|server| voters_reached(world, server.id()) >= needed) {
+    if world.view().connected_voters().is_empty() {
         return "Nobody leads because no server can reach a majority.".to_owned();
     }
     let candidates = up.iter().filter(|server| !server.raft().votes().is_empty());

@@ -8,13 +8,12 @@ use crate::base::{Index, ServerId};
 use crate::chain::Block;
 use crate::server::Server;
 use crate::sim::{Simulation, World};
-use crate::trace::Trace;
 use crate::ui::command::Command;
 use crate::ui::inspect::{Contrast, Deed, Fact, Inspector};
 use crate::ui::kit::prose::more_copies;
 use crate::ui::look::Watch;
 use crate::ui::reading::logs::{Held, Log};
-use crate::ui::reading::{can_talk, copies, leader, members, votes_needed};
+use crate::ui::reading::{block_copies, can_talk, leader};
 use crate::ui::tamper::TamperCommand;
 use crate::ui::workspace::{Ask, Tab};
 use crate::why::{self, Claim, Question};
@@ -38,14 +37,14 @@ pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -
     let contrast = block
         .as_ref()
         .zip(other)
-        .map(|(own, (leader, theirs))| contrast((world, trace), [(id, own), (leader, theirs)]));
+        .map(|(own, (leader, theirs))| contrast(simulation, [(id, own), (leader, theirs)]));
     let is_final = matches!(answer.claim, Claim::Committed { .. });
     let shows = |tab: Tab| watch.look.workspace && watch.dock.open.shown().contains(&tab);
     let is_listed = shows(Tab::Chain) || shows(Tab::Ledger);
     let own = block.as_ref().zip(log.as_ref());
     let own =
         own.map(|(block, log)| deeds(world, block, log, shows(Tab::Chain))).unwrap_or_default();
-    let say = say(world, id, height, &answer.claim);
+    let say = say(simulation, id, height, &answer.claim);
     // The workspace speaks the field's words.
     let say = if watch.look.workspace { say.replace(" final", " committed") } else { say };
     Inspector {
@@ -57,7 +56,7 @@ pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -
         copies: block
             .as_ref()
             .filter(|_| !is_final && contrast.is_none())
-            .map(|block| copies_of(world, block)),
+            .map(|block| copies_of(simulation, block)),
         next: block
             .filter(|_| contrast.is_some())
             .zip(leading)
@@ -80,7 +79,7 @@ fn deeds(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<Deed
     open.into_iter().chain(change).chain(receipts).collect()
 }
 
-pub fn say(world: &World, id: ServerId, height: Index, claim: &Claim) -> String {
+pub fn say(simulation: &Simulation, id: ServerId, height: Index, claim: &Claim) -> String {
     match claim {
         Claim::Committed { hash: None, .. } => {
             format!("Block {height} is final. {id} keeps a snapshot in its place.")
@@ -98,19 +97,22 @@ pub fn say(world: &World, id: ServerId, height: Index, claim: &Claim) -> String 
         Claim::Refused { .. } => {
             format!("{id} refused block {height}, because it did not check out.")
         }
-        Claim::NotCommitted { .. } => open(world, id, height),
-        _ => match world.server(id) {
+        Claim::NotCommitted { .. } => open(simulation, id, height),
+        _ => match simulation.world().server(id) {
             Some(_) => format!("{id} does not have block {height}."),
             None => format!("{id} is down, and block {height} is not on its disk."),
         },
     }
 }
 
-fn open(world: &World, id: ServerId, height: Index) -> String {
+fn open(simulation: &Simulation, id: ServerId, height: Index) -> String {
+    let world = simulation.world();
     let Some(leader) = leader(world) else {
         return format!("Block {height} is not final, because nobody leads.");
     };
-    let own = world.server(id).and_then(|server| server.block_at(height));
+    let own = world
+        .node(id)
+        .and_then(|node| Log::of(id, node).at(height, &world.setup().genesis, None).block());
     let theirs = leader.block_at(height);
     let is_same = own.zip(theirs).is_none_or(|(own, theirs)| own.hash() == theirs.hash());
     let Some(block) = theirs.filter(|_| is_same) else {
@@ -120,7 +122,13 @@ fn open(world: &World, id: ServerId, height: Index) -> String {
         };
         return format!("{id} will drop this block, because the leader {why}.");
     };
-    match votes_needed(world).saturating_sub(copies(world, block).len()) {
+    match block_copies(simulation, block).missing() {
+        0 if block.term() < leader.raft().term() => {
+            format!("Block {height} is from an older term, so copies alone do not make it final.")
+        }
+        0 if !world.view().can_commit(leader.id()) => {
+            format!("Block {height} has enough copies, but {} cannot make it final.", leader.id())
+        }
         0 => format!("Block {height} has enough copies. {} will soon know.", leader.id()),
         more => format!("Block {height} is not final, because it needs {}.", more_copies(more)),
     }
@@ -153,7 +161,7 @@ fn place_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
 }
 
 fn facts(simulation: &Simulation, block: &Block, is_final: bool) -> Vec<Fact> {
-    let (world, header) = (simulation.world(), block.header());
+    let header = block.header();
     let mut facts = Vec::new();
     facts.extend(mined(simulation.trace().iter(), block.hash()).map(|event| {
         let by = event.what.server().map_or(String::new(), |id| format!("by {id}"));
@@ -164,7 +172,7 @@ fn facts(simulation: &Simulation, block: &Block, is_final: bool) -> Vec<Fact> {
     if let Some(members) = &block.body().membership {
         facts.push(fact("Members", members.to_string()));
     }
-    facts.extend(is_final.then(|| fact("Copies", count(world, block))));
+    facts.extend(is_final.then(|| fact("Copies", count(simulation, block))));
     facts.push(fact("State", state(is_final)));
     facts.push(fact("Hash", header_hash(&block.hash().to_string())));
     facts.push(fact("Parent", header_hash(&header.parent.to_string())));
@@ -173,8 +181,9 @@ fn facts(simulation: &Simulation, block: &Block, is_final: bool) -> Vec<Fact> {
 }
 
 /// How many of the voters have a block: `3 of 5`.
-fn count(world: &World, block: &Block) -> String {
-    format!("{} of {}", copies(world, block).len(), members(world).voters().len())
+fn count(simulation: &Simulation, block: &Block) -> String {
+    let copies = block_copies(simulation, block);
+    format!("{} of {}", copies.counted.len(), copies.counted.len() + copies.absent().len())
 }
 
 /// The beginning of a hash, which is enough to tell it.
@@ -190,7 +199,8 @@ fn payments(block: &Block) -> Vec<String> {
     words.collect()
 }
 
-fn contrast((world, trace): (&World, &Trace), both: [(ServerId, &Block); 2]) -> Contrast {
+fn contrast(simulation: &Simulation, both: [(ServerId, &Block); 2]) -> Contrast {
+    let (world, trace) = (simulation.world(), simulation.trace());
     const ROWS: [&str; 5] = ["Term", "Payments", "Mined", "Copies", "State"];
     let values = |(id, block): (ServerId, &Block)| {
         let payments = payments(block).join("; ");
@@ -200,7 +210,7 @@ fn contrast((world, trace): (&World, &Trace), both: [(ServerId, &Block); 2]) -> 
             block.term().to_string(),
             if payments.is_empty() { "none".to_owned() } else { payments },
             mined.map_or("earlier".to_owned(), |moment| format!("{} s", moment.when)),
-            count(world, block),
+            count(simulation, block),
             state(commit >= Some(block.height())).to_owned(),
         ]
     };

@@ -1,6 +1,6 @@
 //! A payment or a balance check: why it waits, or how it was done.
 
-use super::server_says::others;
+use super::server_says::reached;
 use super::story::{Story, cut_off};
 use crate::bank::{Operation, Refusal, RequestId, Verdict};
 use crate::base::{Index, ServerId};
@@ -12,7 +12,7 @@ use crate::ui::command::{Command, Download};
 use crate::ui::inspect::{Copies, Deed, Inspector};
 use crate::ui::kit::prose::more_copies;
 use crate::ui::look::Selection;
-use crate::ui::reading::{copies, leader, members, voters_reached, votes_needed};
+use crate::ui::reading::{block_copies, leader};
 use crate::ui::workspace::{Ask, Tab};
 use crate::why::{self, Answer, Claim, Question, Stage};
 
@@ -37,9 +37,9 @@ pub fn of(simulation: &Simulation, id: RequestId) -> Inspector {
         _ => None,
     };
     let causes = story.causes(stuck_at.and_then(|server| cut_off(simulation, server)));
-    let say = say(world, state, &answer);
+    let say = say(simulation, state, &answer);
     Inspector {
-        copies: block.map(|block| copies_of(world, block)),
+        copies: block.map(|block| copies_of(simulation, block)),
         causes,
         next: next(world, state, stuck_at),
         deeds: remedies(&answer).chain([follow(id)]).chain(receipt(world, id)).collect(),
@@ -71,21 +71,23 @@ pub fn remedies(answer: &Answer) -> impl Iterator<Item = Deed> {
 }
 
 /// Who has a copy of a block, and whether that is enough.
-pub fn copies_of(world: &World, block: &Block) -> Copies {
-    let members = members(world);
-    let holders = copies(world, block);
-    let voters: Vec<ServerId> = members.all().filter(|id| members.is_voter(*id)).collect();
-    let needed = votes_needed(world);
+pub fn copies_of(simulation: &Simulation, block: &Block) -> Copies {
+    let copies = block_copies(simulation, block);
+    let shares = copies
+        .shares()
+        .into_iter()
+        .map(|it| format!("{} of {}, needs {}", it.counted, it.voters, it.needed));
+    let voters = copies.members.all().filter(|id| copies.members.is_voter(*id));
     Copies {
         height: block.height().0,
         term: block.term().0,
-        count: format!("{} of {}, needs {needed}", holders.len(), voters.len()),
-        is_enough: holders.len() >= needed,
-        servers: voters.into_iter().map(|id| (id, holders.contains(&id))).collect(),
+        count: shares.collect::<Vec<_>>().join("; old members "),
+        is_enough: copies.is_quorum(),
+        servers: voters.map(|id| (id, copies.counted.contains(&id))).collect(),
     }
 }
 
-fn say(world: &World, state: &RequestState, answer: &Answer) -> String {
+fn say(simulation: &Simulation, state: &RequestState, answer: &Answer) -> String {
     let client = state.request.id.client;
     let what = match state.request.operation {
         Operation::Transfer { .. } => format!("{client}'s payment"),
@@ -94,9 +96,9 @@ fn say(world: &World, state: &RequestState, answer: &Answer) -> String {
     match (&state.status, &answer.claim) {
         (Status::Done { verdict, .. }, _) => done(&what, state, verdict),
         (Status::Pending, Claim::Waits { stuck_at: Some(at), .. }) => {
-            format!("{what} is stuck because {}.", halted(world, *at))
+            format!("{what} is stuck because {}.", halted(simulation.world(), *at))
         }
-        (Status::Pending, Claim::Waits { stage, .. }) => waits(world, &what, state, *stage),
+        (Status::Pending, Claim::Waits { stage, .. }) => waits(simulation, &what, state, *stage),
         (Status::Pending, _) => format!("{what} waits for an answer."),
     }
 }
@@ -123,7 +125,7 @@ fn done(what: &str, state: &RequestState, verdict: &Verdict) -> String {
     }
 }
 
-fn waits(world: &World, what: &str, state: &RequestState, stage: Stage) -> String {
+fn waits(simulation: &Simulation, what: &str, state: &RequestState, stage: Stage) -> String {
     let client = state.request.id.client;
     match stage {
         Stage::Nowhere => format!("No server has {what}. {client} will ask again."),
@@ -135,9 +137,9 @@ fn waits(world: &World, what: &str, state: &RequestState, stage: Stage) -> Strin
         Stage::Reading(at) => format!("{at} checks who leads before it tells the balance."),
         Stage::Decided => format!("The bank is done with {what}, but {client} has no answer yet."),
         Stage::InLog(at, height) => {
-            let leading = leader(world).map(Server::id);
+            let leading = leader(simulation.world()).map(Server::id);
             if leading == Some(at) {
-                copying(world, what, at, height)
+                copying(simulation, what, at, height)
             } else if let Some(leader) = leading {
                 format!("{what} is only in {at}'s block {height}. {leader} leads now, without it.")
             } else {
@@ -152,15 +154,19 @@ fn halted(world: &World, id: ServerId) -> String {
     if world.node(id).is_some_and(|node| node.is_paused()) {
         return format!("{id} is paused");
     }
-    let reached = voters_reached(world, id).saturating_sub(1);
-    format!("{id} can reach {}", others(reached))
+    format!("{id} can reach {}", reached(world, id))
 }
 
 /// The leader has it in a block that the others are getting.
-fn copying(world: &World, what: &str, leader: ServerId, height: Index) -> String {
-    let block = world.server(leader).and_then(|server| server.block_at(height));
-    let copies = block.map_or(0, |block| copies(world, block).len());
-    match votes_needed(world).saturating_sub(copies) {
+fn copying(simulation: &Simulation, what: &str, leader: ServerId, height: Index) -> String {
+    let server = simulation.world().server(leader);
+    let Some((server, block)) = server.and_then(|it| Some((it, it.block_at(height)?))) else {
+        return format!("{what} is in block {height}.");
+    };
+    match block_copies(simulation, block).missing() {
+        0 if block.term() < server.raft().term() => {
+            format!("{what} is in block {height}, which waits for a block of {leader}'s own term.")
+        }
         0 => format!(
             "{what} is in block {height}. Enough servers have it, and {leader} will soon know."
         ),
@@ -175,8 +181,7 @@ fn next(world: &World, state: &RequestState, stuck_at: Option<ServerId>) -> Opti
     let id = state.request.id;
     let at = world.client(id.client)?.resend_at(id.seq)?;
     let left = why::took(at.since(world.now()));
-    let able =
-        leader(world).filter(|leader| voters_reached(world, leader.id()) >= votes_needed(world));
+    let able = leader(world).filter(|leader| world.view().can_commit(leader.id()));
     let again = match able {
         Some(able) if stuck_at.is_some_and(|at| at != able.id()) => {
             format!("{} asks again in {left}. By now {} leads a majority.", id.client, able.id())

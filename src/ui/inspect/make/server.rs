@@ -14,7 +14,7 @@ use crate::ui::command::Command;
 use crate::ui::inspect::{Cell, CellState, Chain, Fact, File, Inspector, TrickChoice};
 use crate::ui::kit::prose::more_copies;
 use crate::ui::kit::words::{count, thousands};
-use crate::ui::reading::{copies, leader, votes_needed};
+use crate::ui::reading::{block_copies, leader};
 use crate::why::Question;
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -104,11 +104,12 @@ fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
     let next = raft.commit().next();
     let block = server.block_at(next)?;
     let is_leader = leader(world).is_some_and(|leader| leader.id() == server.id());
-    let missing = votes_needed(world).saturating_sub(copies(world, block).len());
+    let missing = block_copies(simulation, block).missing();
     let is_final = simulation.judges().committed().block(next) == Some(block);
     let needs = match missing {
         _ if is_final => format!("to hear that block {next} is final"),
         _ if !is_leader => format!("block {next} is not final yet"),
+        0 if block.term() < raft.term() => format!("for a block of term {}", raft.term()),
         0 => format!("block {next} has enough copies"),
         more => format!("block {next} needs {}", more_copies(more)),
     };

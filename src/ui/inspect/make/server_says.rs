@@ -5,9 +5,11 @@ use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Down, Node, World};
 use crate::trace::{Event, StopReason, Trace, What};
+use crate::ui::kit::prose::needed;
 use crate::ui::kit::prose::{number, share};
 use crate::ui::kit::words::list;
-use crate::ui::reading::{can_talk, leader, members, voters_reached, votes_needed};
+use crate::ui::reading::{can_talk, leader, members};
+use crate::view::Obstacle;
 
 /// How a leader won its term.
 pub struct Elected<'a> {
@@ -93,14 +95,22 @@ fn down(id: ServerId, node: &Node) -> String {
 
 fn leads(world: &World, server: &Server, elected: Option<&Elected>) -> String {
     let (id, term) = (server.id(), server.raft().term());
-    if let Some(newer) = leader(world).filter(|newer| newer.raft().term() > term) {
-        let (newer, later) = (newer.id(), newer.raft().term());
-        return format!("{id} still thinks that it leads. {newer} already leads term {later}.");
-    }
-    let (reached, needed) = (voters_reached(world, id), votes_needed(world));
-    if reached < needed {
-        let others = others(reached.saturating_sub(1));
-        return format!("{id} leads, but can reach {others}. Nothing new becomes final.");
+    match world.view().authority(id).and_then(|authority| authority.obstacle) {
+        Some(Obstacle::Replaced(newer, later)) => {
+            return format!("{id} still thinks that it leads. {newer} already leads term {later}.");
+        }
+        Some(Obstacle::Outdated) => {
+            return format!(
+                "{id} leads, but too many servers are in a later term. Nothing new becomes final."
+            );
+        }
+        Some(_) => {
+            return format!(
+                "{id} leads, but can reach {}. Nothing new becomes final.",
+                reached(world, id)
+            );
+        }
+        None => {}
     }
     if let Some(successor) = server.raft().transferee() {
         return format!("{id} leads, and is handing over to {successor}.");
@@ -129,10 +139,14 @@ pub fn share_of_voters(world: &World, some: usize) -> Option<String> {
     (!members.is_joint()).then(|| share(some, members.voters().len()))
 }
 
-/// How many other servers can be reached: `no other server`, `only one other server`.
-pub fn others(count: usize) -> String {
-    match count {
+/// Whom a server without a quorum reaches: `no other server`, `only one other server`.
+pub fn reached(world: &World, id: ServerId) -> String {
+    let reach = world.view().reach(id);
+    match reach.as_ref().map_or(0, |reach| reach.others(id).len()) {
         0 => "no other server".to_owned(),
+        _ if reach.is_some_and(|it| it.members.is_joint()) => {
+            "too few of the old or the new members".to_owned()
+        }
         1 => "only one other server".to_owned(),
         more => format!("only {} other servers", number(more)),
     }
@@ -140,8 +154,8 @@ pub fn others(count: usize) -> String {
 
 fn campaigns(world: &World, trace: &Trace, server: &Server) -> String {
     let id = server.id();
-    let votes = server.raft().votes().values().filter(|granted| **granted).count();
-    let needed = number(votes_needed(world));
+    let tally = world.view().votes(id).expect("it is a candidate");
+    let (votes, needed) = (tally.counted.len(), needed(&tally.members));
     let why = match told_to(trace, id) {
         Some(leader) => format!("{leader} hands over to it"),
         None => "its timer ran out".to_owned(),

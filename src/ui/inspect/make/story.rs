@@ -8,9 +8,9 @@ use crate::server::Fact;
 use crate::sim::Simulation;
 use crate::trace::{Event, Kept, What};
 use crate::ui::inspect::Cause;
-use crate::ui::kit::prose::number;
+use crate::ui::kit::prose::{needed, number};
 use crate::ui::kit::words::list;
-use crate::ui::reading::{can_talk, votes_needed};
+use crate::ui::reading::{can_talk, members};
 use crate::{client, why};
 
 /// How many moments are told at most: the first, and the newest.
@@ -18,7 +18,7 @@ const TOLD: usize = 8;
 
 pub struct Story {
     id: RequestId,
-    needed: usize,
+    needed: String,
     told: Vec<Cause>,
     /// The block that holds it, once one was mined.
     pub block: Option<Block>,
@@ -30,7 +30,7 @@ impl Story {
     pub fn of(simulation: &Simulation, id: RequestId) -> Self {
         let mut story = Self {
             id,
-            needed: votes_needed(simulation.world()),
+            needed: needed(&members(simulation.world())),
             told: Vec::new(),
             block: None,
             stored_by: Set::new(),
@@ -100,7 +100,7 @@ impl Story {
         if self.is_final || !kept.iter().any(is_it) || !self.stored_by.insert(who) {
             return None;
         }
-        let (copies, needed) = (number(self.stored_by.len()), number(self.needed));
+        let (copies, needed) = (number(self.stored_by.len()), &self.needed);
         Some(format!("{who} stored it. That makes {copies} copies; a block needs {needed}."))
     }
 }

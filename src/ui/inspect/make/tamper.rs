@@ -11,8 +11,9 @@ use crate::ui::inspect::{Cause, Deed, Edit, EditedPayment, Inspector};
 use crate::ui::kit::prose::{by, number};
 use crate::ui::kit::words::{list, thousands};
 use crate::ui::reading::logs::Logs;
-use crate::ui::reading::votes_needed;
+use crate::ui::reading::members;
 use crate::ui::tamper::{Link, TamperCommand, Tampering};
+use crate::view::Tally;
 
 /// How many events are searched for what the others say.
 const EVENTS_MAX: usize = 4_000;
@@ -123,7 +124,7 @@ fn hiding(
     let others = match honest.len() {
         0 => "Nobody else has the real one.".to_owned(),
         some => {
-            let so = match some >= votes_needed(world) {
+            let so = match Tally::of(&members(world), |id| honest.contains(&id)).is_quorum() {
                 true => format!(", so nobody would believe {}", edit.server),
                 false => String::new(),
             };

@@ -1,5 +1,6 @@
 //! The column is held against the world that it speaks of.
 
+mod agreement;
 mod deeds;
 mod lies;
 mod promises;

@@ -101,7 +101,11 @@ impl Truth<'_> {
                 so(2 * (company.len() + 1) <= *of, "it has a majority")?;
                 let voters = self.raft(*leader)?.membership().clone();
                 let mut reach = self.reach(*leader);
-                reach.retain(|id| voters.is_voter(*id) && id != leader);
+                reach.retain(|id| {
+                    voters.is_voter(*id)
+                        && id != leader
+                        && !self.world.node(*id).unwrap().is_paused()
+                });
                 so(reach.iter().eq(company), "it talks with others")?;
                 let is_cut = self.up().iter().any(|other| !self.talk(*leader, other.id()));
                 so(is_cut, "nothing is cut")
@@ -116,7 +120,7 @@ impl Truth<'_> {
                 so(self.server(*leader).is_none(), "it is up")
             }
             Claim::Timers { first, gone } => self.first_timer(*first, *gone),
-            Claim::Unanswered { leader } => self.leads(*leader),
+            Claim::Unanswered { leader } | Claim::Outdated { leader } => self.leads(*leader),
             Claim::HandsOver { from, to } => {
                 self.leads(*from)?;
                 so(self.raft(*from)?.transferee() == Some(*to), "to somebody else")

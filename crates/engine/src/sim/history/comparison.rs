@@ -53,8 +53,7 @@ impl Standing {
         let (world, committed) = (simulation.world(), simulation.judges().committed());
         let servers: Vec<ServerStanding> =
             world.nodes().map(|(id, node)| server(id, node)).collect();
-        let leaders = servers.iter().filter(|it| it.role == Some(Role::Leader));
-        let leader = leaders.max_by_key(|it| it.term).map(|it| (it.id, it.term));
+        let leader = world.view().leader().and_then(|it| Some((it.id, it.term?)));
         Self {
             at: world.now(),
             leader,

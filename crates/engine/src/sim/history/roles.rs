@@ -56,7 +56,33 @@ impl Roles {
             What::Acted(action) => match **action {
                 Action::Pause { server } => self.interrupt(server, Role::Paused, event.at),
                 Action::Resume { server } => self.resume(server, event.at),
-                _ => {}
+                // What these do to a role shows in the events that they cause.
+                Action::Crash { .. }
+                | Action::Restart { .. }
+                | Action::Isolate { .. }
+                | Action::Partition { .. }
+                | Action::Heal
+                | Action::Unite
+                | Action::Cut { .. }
+                | Action::Mend { .. }
+                | Action::Submit { .. }
+                | Action::Network { .. }
+                | Action::Link { .. }
+                | Action::Tamper { .. }
+                | Action::Clock { .. }
+                | Action::Members { .. }
+                | Action::TransferLeadership { .. }
+                | Action::Stop { .. }
+                | Action::Snapshot { .. }
+                | Action::Drop { .. }
+                | Action::Delay { .. }
+                | Action::Duplicate { .. }
+                | Action::Nudge { .. }
+                | Action::Edit { .. }
+                | Action::Load { .. }
+                | Action::Chaos { .. }
+                | Action::FillDisk { .. }
+                | Action::Lie { .. } => {}
             },
             _ => {}
         }

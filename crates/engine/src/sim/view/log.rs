@@ -1,0 +1,102 @@
+//! A server's log: in memory while it is up, and otherwise on its disk.
+
+use crate::bank::Ledger;
+use crate::base::{Index, ServerId};
+use crate::chain::Block;
+use crate::disk::layout::ServerKey;
+use crate::disk::{Disk, record};
+use crate::server::{Checkpoint, Server};
+use crate::sim::{Node, World};
+use std::sync::Arc;
+
+pub struct Log<'a> {
+    pub id: ServerId,
+    node: &'a Node,
+    /// The height after which it begins.
+    pub base: Index,
+    pub last: Index,
+    /// What stands for the blocks up to the base.
+    checkpoint: Option<Arc<Checkpoint>>,
+}
+
+/// What a log has at a height.
+pub enum Held {
+    Block(Block),
+    /// A text that is no block, and why.
+    Damaged(String),
+    /// Nothing any more: a snapshot stands for it.
+    Pruned,
+    Nothing,
+}
+
+impl Held {
+    pub fn block(self) -> Option<Block> {
+        match self {
+            Self::Block(block) => Some(block),
+            _ => None,
+        }
+    }
+}
+
+impl<'a> Log<'a> {
+    pub fn of(id: ServerId, node: &'a Node) -> Self {
+        if let Some(server) = node.server() {
+            let (base, last) = (server.base(), server.raft().last_index());
+            return Self { id, node, base, last, checkpoint: server.checkpoint().cloned() };
+        }
+        let checkpoint = kept_checkpoint(node).map(Arc::new);
+        let base = checkpoint.as_ref().map_or(Index::ZERO, |kept| kept.height());
+        let heights = node.disk().image().keys().filter_map(|key| match key.parse() {
+            Ok(ServerKey::Block(height)) => Some(height),
+            _ => None,
+        });
+        let last = heights.max().unwrap_or_default().max(base);
+        Self { id, node, base, last, checkpoint }
+    }
+
+    pub fn server(&self) -> Option<&'a Server> {
+        self.node.server()
+    }
+
+    /// Up to where it knows the log to be committed. A disk tells that of a snapshot alone.
+    pub fn commit(&self) -> Index {
+        self.server().map_or(self.base, |server| server.raft().commit())
+    }
+
+    /// What it has at a height. `like` is a block that probably stands there: what is written down
+    /// as that one is, needs no reading.
+    pub fn at(&self, height: Index, genesis: &Block, like: Option<&Block>) -> Held {
+        if height < self.base {
+            return Held::Pruned;
+        }
+        if height == self.base {
+            let snapshot = self.checkpoint.as_ref().map(|kept| &kept.block);
+            return Held::Block(snapshot.unwrap_or(genesis).clone());
+        }
+        if let Some(server) = self.server() {
+            return server.block_at(height).cloned().map_or(Held::Nothing, Held::Block);
+        }
+        let key = ServerKey::Block(height).to_string();
+        let Some(text) = self.node.disk().read(&key).ok().flatten() else { return Held::Nothing };
+        if let Some(like) = like.filter(|like| *like.text() == *text) {
+            return Held::Block(like.clone());
+        }
+        match serde_json::from_str(&text) {
+            Ok(block) => Held::Block(block),
+            Err(error) => Held::Damaged(error.to_string()),
+        }
+    }
+
+    /// Where it begins: the block there, and the accounts after it.
+    pub fn beginning(&self, world: &World) -> (Block, Ledger) {
+        match &self.checkpoint {
+            Some(kept) => (kept.block.clone(), kept.ledger.clone()),
+            None => (world.setup().genesis.clone(), world.setup().opening.clone()),
+        }
+    }
+}
+
+fn kept_checkpoint(node: &Node) -> Option<Checkpoint> {
+    let text = node.disk().read(&ServerKey::Snapshot.to_string()).ok().flatten()?;
+    record::read(&text).ok()
+}

@@ -1,0 +1,62 @@
+//! The messages in flight, for a view.
+
+use crate::base::Endpoint;
+use crate::raft::{AppendOutcome, Message};
+use crate::server::{Packet, PacketKind};
+use crate::sim::World;
+use crate::view::{MessageKind, MessageView, Party};
+
+pub fn messages(world: &World) -> Vec<MessageView> {
+    let messages = world.in_flight().map(|(id, flight)| {
+        let delay = flight.arrives_at.since(flight.sent_at).0.max(1) as f64;
+        let progress = (world.now().since(flight.sent_at).0 as f64 / delay).min(1.0);
+        let kind = message_kind(world, flight.to, flight.from, &flight.packet);
+        MessageView::new(id.0, party(flight.from), party(flight.to), kind, progress)
+    });
+    messages.collect()
+}
+
+pub fn party(endpoint: Endpoint) -> Party {
+    match endpoint {
+        Endpoint::Server(id) => Party::Server(id),
+        Endpoint::Client(id) => Party::Client(id.number()),
+    }
+}
+
+pub fn message_kind(world: &World, to: Endpoint, from: Endpoint, packet: &Packet) -> MessageKind {
+    match packet {
+        Packet::Raft(Message::AppendEntries(append), _) => match append.entries.last() {
+            Some(last) => MessageKind::Entries(last.term(), last.height()),
+            None => MessageKind::Heartbeat,
+        },
+        Packet::Raft(Message::InstallSnapshot(part), _) => {
+            MessageKind::Entries(part.last.term, part.last.index)
+        }
+        Packet::Raft(Message::AppendEntriesReply(reply), _) => match reply.outcome {
+            AppendOutcome::Accepted { match_index } if is_news(world, to, from, match_index.0) => {
+                MessageKind::Stored(reply.term)
+            }
+            _ => MessageKind::HeartbeatReply,
+        },
+        Packet::Raft(Message::InstallSnapshotReply(_), _) => MessageKind::HeartbeatReply,
+        _ => match packet.kind() {
+            PacketKind::VoteRequest | PacketKind::PreVoteRequest | PacketKind::TimeoutNow => {
+                MessageKind::VoteRequest
+            }
+            PacketKind::VoteReply | PacketKind::PreVoteReply => MessageKind::VoteReply,
+            PacketKind::Request | PacketKind::Relay => MessageKind::ClientRequest,
+            PacketKind::Reply => MessageKind::ClientReply,
+            PacketKind::ReadIndexReply => MessageKind::HeartbeatReply,
+            _ => MessageKind::Heartbeat,
+        },
+    }
+}
+
+/// True if a leader learns by an answer that a follower has more than it knew of.
+fn is_news(world: &World, leader: Endpoint, follower: Endpoint, has: u64) -> bool {
+    let (Endpoint::Server(leader), Endpoint::Server(follower)) = (leader, follower) else {
+        return false;
+    };
+    let progress = world.server(leader).and_then(|server| server.raft().progress(follower));
+    progress.is_some_and(|progress| progress.match_index().0 < has)
+}

@@ -1,0 +1,98 @@
+//! What is committed, who holds an entry, and what conflicts with the leader's log.
+
+use crate::{ClusterView, Tally};
+use raftbank_raft::base::{Index, Map, Term};
+
+/// A log's extent, and a window of its entries.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LogView {
+    pub last: Option<Index>,
+    pub last_term: Option<Term>,
+    /// An index that is not listed is unknown.
+    pub window: Map<Index, Slot>,
+}
+
+/// What a log holds at an index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Slot {
+    Entry(Entry),
+    /// A snapshot covers it, so it is committed.
+    Compacted,
+    Damaged,
+    Empty,
+    Unknown,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Entry {
+    pub term: Term,
+    /// A hash of its content.
+    pub fingerprint: Option<u64>,
+    /// How many client commands it holds.
+    pub commands: Option<usize>,
+}
+
+impl Entry {
+    pub fn new(term: Term, fingerprint: Option<u64>, commands: Option<usize>) -> Self {
+        Self { term, fingerprint, commands }
+    }
+
+    /// Whether two entries at one index are the same, as far as is known.
+    pub fn matches(self, other: Self) -> bool {
+        self.term == other.term
+            && self.fingerprint.zip(other.fingerprint).is_none_or(|(a, b)| a == b)
+    }
+}
+
+impl LogView {
+    pub fn slot(&self, index: Index) -> Slot {
+        self.window.get(&index).copied().unwrap_or(Slot::Unknown)
+    }
+
+    pub fn entry(&self, index: Index) -> Option<Entry> {
+        let Slot::Entry(entry) = self.slot(index) else { return None };
+        Some(entry)
+    }
+}
+
+impl ClusterView {
+    /// The highest index that is known to be in any log.
+    pub fn last_index(&self) -> Index {
+        self.servers.iter().filter_map(|server| server.log.last).max().unwrap_or_default()
+    }
+
+    /// The highest index that is known to be committed.
+    pub fn commit_index(&self) -> Index {
+        let commits = self.servers.iter().filter_map(|server| server.commit);
+        commits.chain(self.observed_commits.last).max().unwrap_or_default()
+    }
+
+    /// The entry that is known to be committed at an index. Copies alone prove nothing (paper, figure 8).
+    pub fn committed(&self, index: Index) -> Option<Entry> {
+        let mut witnesses = self.servers.iter().filter(|server| server.commit >= Some(index));
+        self.observed_commits.entry(index).or_else(|| witnesses.find_map(|it| it.log.entry(index)))
+    }
+
+    pub fn is_committed(&self, index: Index, entry: Entry) -> bool {
+        self.committed(index).is_some_and(|committed| committed.matches(entry))
+    }
+
+    /// The voters that are known to hold an entry, in their log or in their snapshot.
+    pub fn copies(&self, index: Index, entry: Entry) -> Option<Tally> {
+        let held = |id| self.resolve(&self.server(id)?.log, index);
+        Some(Tally::of(self.members()?, |id| held(id).is_some_and(|held| held.matches(entry))))
+    }
+
+    /// Whether there is a leader, and it holds another entry at this index.
+    pub fn conflicts_with_leader(&self, index: Index, entry: Entry) -> bool {
+        let theirs = self.leader().and_then(|leader| self.resolve(&leader.log, index));
+        theirs.is_some_and(|theirs| !theirs.matches(entry))
+    }
+
+    fn resolve(&self, log: &LogView, index: Index) -> Option<Entry> {
+        if log.slot(index) == Slot::Compacted { self.committed(index) } else { log.entry(index) }
+    }
+}

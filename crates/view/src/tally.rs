@@ -1,0 +1,63 @@
+//! Counts voters against the majority, or against both majorities of a joint membership.
+
+use raftbank_raft::base::{Membership, ServerId, Set, majority};
+
+/// Some voters of a membership: those that voted, hold an entry or can be reached.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Tally {
+    pub members: Membership,
+    pub counted: Set<ServerId>,
+}
+
+/// The count within one set of voters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Share {
+    pub counted: usize,
+    pub needed: usize,
+    pub voters: usize,
+}
+
+impl Tally {
+    /// Counts the voters for which `counts` is true.
+    pub fn of(members: &Membership, counts: impl Fn(ServerId) -> bool) -> Self {
+        let counted = members.all().filter(|id| members.is_voter(*id) && counts(*id)).collect();
+        Self { members: members.clone(), counted }
+    }
+
+    /// The share of the voters and, while the membership is joint, that of the outgoing voters.
+    pub fn shares(&self) -> Vec<Share> {
+        let sets = [self.members.voters(), self.members.outgoing()];
+        let share = |voters: &Set<ServerId>| Share {
+            counted: voters.intersection(&self.counted).count(),
+            needed: majority(voters.len()),
+            voters: voters.len(),
+        };
+        sets.into_iter().filter(|voters| !voters.is_empty()).map(share).collect()
+    }
+
+    pub fn is_quorum(&self) -> bool {
+        self.missing() == 0
+    }
+
+    /// The fewest further servers that would make a quorum. One server may count in both sets.
+    pub fn missing(&self) -> usize {
+        let shares = self.shares();
+        let lack =
+            |set: usize| shares.get(set).map_or(0, |it| it.needed.saturating_sub(it.counted));
+        let shared = self.members.voters().intersection(self.members.outgoing());
+        let shared = shared.filter(|id| !self.counted.contains(id)).count();
+        lack(0) + lack(1) - shared.min(lack(0)).min(lack(1))
+    }
+
+    /// The voters that are not counted.
+    pub fn absent(&self) -> Set<ServerId> {
+        Self::of(&self.members, |id| !self.counted.contains(&id)).counted
+    }
+
+    /// The counted voters other than this one.
+    pub fn others(&self, id: ServerId) -> Vec<ServerId> {
+        self.counted.iter().copied().filter(|other| *other != id).collect()
+    }
+}
