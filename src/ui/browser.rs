@@ -164,7 +164,10 @@ pub fn set_root_property(name: &str, value: &str) {
 }
 
 fn storage() -> Option<Storage> {
-    window().local_storage().ok()?
+    thread_local! {
+        static STORAGE: Option<Storage> = window().local_storage().ok().flatten();
+    }
+    STORAGE.with(Clone::clone)
 }
 
 /// What the browser's storage holds under a key, whoever wrote it.

@@ -189,7 +189,7 @@ impl Disk for MemoryDisk {
 
 /// The length of a text as JavaScript, and so a browser's quota, counts it.
 fn units(text: &str) -> u64 {
-    text.encode_utf16().count() as u64
+    (if text.is_ascii() { text.len() } else { text.encode_utf16().count() }) as u64
 }
 
 #[cfg(test)]
