@@ -6,6 +6,7 @@ export default [
   js.configs.recommended,
   { files: ["www/js/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
   { files: ["www/worker.js"], languageOptions: { sourceType: "script", globals: globals.serviceworker } },
+  { files: ["xtask/*.mjs"], languageOptions: { globals: globals.node } },
   {
     // The tests append the code that calls these functions.
     files: ["tests/e2e/src/find.js"],

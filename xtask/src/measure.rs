@@ -12,6 +12,7 @@ use crate::workshop::Workshop;
 /// does something else meanwhile would fail too.
 pub fn measure(mut workshop: Workshop, options: &MeasureOptions) -> Result<(), String> {
     provide(&mut workshop, Need::Browser)?;
+    provide(&mut workshop, Need::Npm)?;
     if !options.built {
         let dist = workshop.dist();
         page::build_first(&mut workshop, page::PUBLISHED, &dist)?;

@@ -70,7 +70,12 @@ pub const STEPS: &[Step] = &[
         needs: &[Need::WasmTarget, Need::WasmBindgen],
         run: |workshop, _| page::build(workshop, page::PUBLISHED, &workshop.dist()),
     },
-    Step { name: "weight", about: "what a visitor downloads is small", needs: &[], run: weigh },
+    Step {
+        name: "weight",
+        about: "what a visitor downloads is small",
+        needs: &[Need::Npm],
+        run: weigh,
+    },
     Step {
         name: "e2e",
         about: "the built page, used as a person would",
@@ -151,7 +156,7 @@ fn browser(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
 }
 
 pub fn weigh(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    run(test_program(workshop, "weigh")?.arg(workshop.dist()))
+    run(workshop.command("node").arg("xtask/weigh.mjs").arg(workshop.dist()))
 }
 
 /// A program of the workspace as the tests build it. `cargo run` would resolve other features and
