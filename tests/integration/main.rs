@@ -10,6 +10,7 @@ mod histories;
 mod judges;
 mod lessons;
 mod log_helpers;
+mod manual;
 mod own_raft;
 mod released;
 mod rules;
