@@ -9,6 +9,7 @@
 use crate::{Bench, percentile};
 use e2e::Page;
 use serde_json::json;
+use std::time::Duration;
 
 /// How often each is measured; the middle one counts.
 const TIMES: usize = 5;
@@ -30,6 +31,12 @@ const PROBE: &str = "
     });";
 
 pub fn measure(bench: &mut Bench) {
+    // On few cores, the browser's own start competes with the page.
+    measure_after(bench, Duration::ZERO, "browser just started");
+    measure_after(bench, Duration::from_secs(3), "browser idle");
+}
+
+fn measure_after(bench: &mut Bench, delay: Duration, label: &str) {
     let probe: String =
         WAITED_FOR.iter().map(|(_, element, _)| format!("waitFor('{element}');")).collect();
     let mut visits = Vec::new();
@@ -40,6 +47,7 @@ pub fn measure(bench: &mut Bench) {
             page.developer_tools("Network.enable", json!({})).await;
             let link = json!({ "offline": false, "latency": 20, "downloadThroughput": 1_250_000, "uploadThroughput": -1 });
             page.developer_tools("Network.emulateNetworkConditions", link).await;
+            std::thread::sleep(delay);
             page.go(&address).await;
             let first = painted(page).await;
             let kept = "return caches.keys().then((it) => it.length > 1 && navigator.serviceWorker.controller !== null)";
@@ -51,7 +59,12 @@ pub fn measure(bench: &mut Bench) {
     for (visit, name) in ["first visit", "next visit"].into_iter().enumerate() {
         for (place, (what, _, limit)) in WAITED_FOR.into_iter().enumerate() {
             let times = visits.iter().map(|visits| visits[visit][place]).collect();
-            bench.note(format!("{what}, {name}"), percentile(times, 0.5), "ms", Some(limit));
+            bench.note(
+                format!("{what}, {name}, {label}"),
+                percentile(times, 0.5),
+                "ms",
+                Some(limit),
+            );
         }
     }
 }
