@@ -80,6 +80,17 @@ impl ClusterView {
         self.committed(index).is_some_and(|committed| committed.matches(entry))
     }
 
+    /// Whether an entry is known to be beyond committing: another is committed at its index, or one of a
+    /// later term before it. Until then, even an entry that the leader lacks may win (paper, figure 8).
+    pub fn is_superseded(&self, index: Index, entry: Entry) -> bool {
+        let commit = self.commit_index();
+        if index <= commit {
+            self.committed(index).is_some_and(|committed| !committed.matches(entry))
+        } else {
+            self.committed(commit).is_some_and(|committed| committed.term > entry.term)
+        }
+    }
+
     /// The voters that are known to hold an entry, in their log or in their snapshot.
     pub fn copies(&self, index: Index, entry: Entry) -> Option<Tally> {
         let held = |id| self.resolve(&self.server(id)?.log, index);

@@ -102,9 +102,7 @@ fn rows(pair: [&Simulation; 2]) -> Vec<ContrastRow> {
     let worlds = pair.map(Simulation::world);
     let committed = pair.map(|it| it.judges().committed());
     let row = |what: &str, values: [String; 2]| ContrastRow { what: what.to_owned(), values };
-    let term = |world: &World| {
-        reading::most_advanced(world).map_or("–".to_owned(), |it| it.raft().term().to_string())
-    };
+    let term = |it: &World| it.view().latest_term().map_or("–".to_owned(), |it| it.to_string());
     let mut rows = vec![
         row("Term", worlds.map(term)),
         row("Final blocks", committed.map(|it| it.height().to_string())),

@@ -11,6 +11,7 @@ use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::raft::Message;
 use crate::server::{Fact, Packet, Server};
+use crate::sim::view::is_superseded;
 use crate::trace::What;
 
 /// Explains a server's block at a height, whether it is there or not.
@@ -290,8 +291,9 @@ fn conflicts(
         None => format!("has a log that ends at height {}", leader.raft().last_index()),
     };
     let leader_is = leader_of(id, term);
+    let verb = if is_superseded(scene.world, block) { "will" } else { "may" };
     let headline = format!(
-        "Block {height} of {holder} is not committed, and will be dropped: it is not in the log of \
+        "Block {height} of {holder} is not committed, and {verb} be dropped: it is not in the log of \
          {leader_is}."
     );
     let holders = Reason::new(format!(

@@ -1,9 +1,10 @@
-//! Blocks in whose place the chain has others: those that were dropped, and those that will be.
+//! Blocks in whose place the chain has others: those that were dropped, and those that may be.
 
 use super::{ChainBlock, Selected};
 use crate::base::{Index, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::sim::history::{Branches, Loss};
+use crate::sim::view::is_superseded;
 use crate::ui::kit::words::list;
 use crate::ui::reading::logs::{Held, Logs};
 
@@ -121,7 +122,8 @@ fn note(logs: &Logs, chain: &[Dropped], leader_of: &dyn Fn(Term) -> Option<Serve
     let others = chain.iter().filter_map(|dropped| logs.agreed(dropped.block.height()));
     let others: Vec<Block> = others.collect();
     let fate = if !holders.is_empty() {
-        format!("{} will drop {it}.", list(holders))
+        let verb = if is_superseded(logs.world, &first.block) { "will" } else { "may" };
+        format!("{} {verb} drop {it}.", list(holders))
     } else if first.by_crash {
         let lost: Vec<ServerId> = first.lost.iter().copied().collect();
         format!("Lost when {} crashed.", list(&lost))

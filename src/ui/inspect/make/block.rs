@@ -7,6 +7,7 @@ use crate::bank::{Outcome, RequestId};
 use crate::base::{Index, ServerId};
 use crate::chain::Block;
 use crate::server::Server;
+use crate::sim::view::is_superseded;
 use crate::sim::{Simulation, World};
 use crate::ui::command::Command;
 use crate::ui::inspect::{Contrast, Deed, Fact, Inspector};
@@ -114,13 +115,14 @@ fn open(simulation: &Simulation, id: ServerId, height: Index) -> String {
         .node(id)
         .and_then(|node| Log::of(id, node).at(height, &world.setup().genesis, None).block());
     let theirs = leader.block_at(height);
-    let is_same = own.zip(theirs).is_none_or(|(own, theirs)| own.hash() == theirs.hash());
+    let is_same = own.as_ref().zip(theirs).is_none_or(|(own, theirs)| own.hash() == theirs.hash());
     let Some(block) = theirs.filter(|_| is_same) else {
         let why = match theirs {
             Some(_) => format!("has another block {height}"),
             None => format!("has no block {height}"),
         };
-        return format!("{id} will drop this block, because the leader {why}.");
+        let verb = if own.is_some_and(|own| is_superseded(world, &own)) { "will" } else { "may" };
+        return format!("{id} {verb} drop this block, because the leader {why}.");
     };
     match block_copies(simulation, block).missing() {
         0 if block.term() < leader.raft().term() => {

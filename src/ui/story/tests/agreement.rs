@@ -45,17 +45,36 @@ fn a_leader_with_three_of_four_followers_paused_commits_nothing() {
 
 #[test]
 fn without_a_leader_only_committed_blocks_are_agreed() {
-    let text = library::find("old_blocks_do_not_count").unwrap().text();
-    let lesson = prepare(&Scenario::parse(text).unwrap()).unwrap();
-    let mut replay = History::replay(lesson.steps[3].from.part_of(&lesson.run)).unwrap();
-    while !replay.advance(1_000).unwrap() {}
-    let bank = Branches::new(replay.into_history());
+    let bank = old_blocks(3);
     assert_eq!(bank.shown().world().leaders().count(), 0);
 
     let agreed = &chain(&bank, &Watch::default()).rows[0].blocks;
     assert_eq!(agreed.iter().map(|block| block.height).collect::<Vec<_>>(), [1]);
     assert!(ledger_text(&bank).contains("S5, block 2: term 2"));
     assert!(!ledger_text(&bank).contains("not the leader"));
+}
+
+#[test]
+fn a_block_that_can_still_win_is_not_said_to_be_lost() {
+    let bank = old_blocks(2);
+    let (simulation, s5) = (bank.shown(), ServerId::new(5).unwrap());
+    assert!(format!("{:?}", chain(&bank, &Watch::default())).contains("S5 may drop it."));
+    let why = why::answer(simulation.world(), simulation.trace(), &"S5 block 2".parse().unwrap());
+    assert!(why.headline.contains("may be dropped"), "{}", why.headline);
+    let look = Look { selection: Some(Selection::Block(s5, Index(2))), ..Look::default() };
+    assert_eq!(
+        Inspector::of(simulation, &Watch { look, ..Watch::default() }, &|_| None).unwrap().say,
+        "S5 may drop this block, because the leader has another block\u{a0}2."
+    );
+}
+
+/// The lesson on figure 8 of the paper, at the beginning of a step.
+fn old_blocks(step: usize) -> Branches {
+    let text = library::find("old_blocks_do_not_count").unwrap().text();
+    let lesson = prepare(&Scenario::parse(text).unwrap()).unwrap();
+    let mut replay = History::replay(lesson.steps[step].from.part_of(&lesson.run)).unwrap();
+    while !replay.advance(1_000).unwrap() {}
+    Branches::new(replay.into_history())
 }
 
 /// The definition, written without the view.

@@ -80,6 +80,15 @@ pub fn with_logs(
     view
 }
 
+/// [`ClusterView::is_superseded`] for a block.
+pub fn is_superseded(world: &World, block: &Block) -> bool {
+    let view = with_logs(world, None, |view| {
+        let index = block.height().min(view.commit_index()).0;
+        index..=index
+    });
+    view.is_superseded(block.height(), block.into())
+}
+
 impl From<&Block> for Entry {
     fn from(block: &Block) -> Self {
         // The first bytes of a mined hash are zero.
