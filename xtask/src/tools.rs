@@ -99,6 +99,7 @@ struct Tool {
     programs: &'static [&'static str],
     /// How long its installation takes on a small machine.
     duration: &'static str,
+    is_on_conda_forge: bool,
 }
 
 fn trunk() -> Tool {
@@ -107,6 +108,7 @@ fn trunk() -> Tool {
         version: TRUNK.to_owned(),
         programs: &["trunk"],
         duration: "about 4 minutes",
+        is_on_conda_forge: true,
     }
 }
 
@@ -116,6 +118,7 @@ fn geckodriver() -> Tool {
         version: GECKODRIVER.to_owned(),
         programs: &["geckodriver"],
         duration: "about a minute",
+        is_on_conda_forge: true,
     }
 }
 
@@ -130,6 +133,7 @@ fn wasm_bindgen(root: &Path) -> Result<Tool, String> {
             .to_owned(),
         programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
         duration: "about a minute",
+        is_on_conda_forge: false,
     })
 }
 
@@ -147,8 +151,8 @@ fn provide_tool(workshop: &mut Workshop, tool: &Tool) -> Result<(), String> {
     Ok(())
 }
 
-/// Compiles wasm-bindgen, if it is missing, while `meanwhile` runs: neither uses all cores all the
-/// time.
+/// Compiles wasm-bindgen, if it is missing, on the cores that `meanwhile` leaves idle. Linking the
+/// page keeps only one busy.
 pub fn provide_wasm_bindgen_during(
     workshop: &mut Workshop,
     meanwhile: impl FnOnce(&Workshop) -> Result<(), String>,
@@ -177,10 +181,9 @@ impl Tool {
             return Ok(true);
         }
         let Self { package, version, duration, .. } = self;
-        if find_on_path("cargo-binstall").is_some() {
+        for mut download in self.downloads(workshop, &home) {
             println!("Fetching {package} {version} into {} (once).", home.display());
-            let fetched = run(&mut self.download(workshop, &home));
-            if fetched.is_ok() && self.is_in(&home) {
+            if run(download.current_dir(env::temp_dir())).is_ok() && self.is_in(&home) {
                 return Ok(true);
             }
         }
@@ -211,17 +214,25 @@ impl Tool {
         }
     }
 
-    /// Gets it ready-made, from where its authors publish it.
-    fn download(&self, workshop: &Workshop, home: &Path) -> Command {
-        let mut command = workshop.cargo();
-        command.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
-        command.arg(home).arg(format!("{}@{}", self.package, self.version));
-        command.current_dir(env::temp_dir());
-        command
+    /// The ways to get a prebuilt copy with the package managers that are installed.
+    fn downloads(&self, workshop: &Workshop, home: &Path) -> impl Iterator<Item = Command> {
+        let binstall = find_on_path("cargo-binstall").map(|_| {
+            let mut command = workshop.cargo();
+            command.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
+            command.arg(home).arg(format!("{}@{}", self.package, self.version));
+            command
+        });
+        let conda = find_on_path("micromamba").filter(|_| self.is_on_conda_forge).map(|program| {
+            let mut command = workshop.command(program);
+            command.args(["create", "-qy", "--override-channels", "-c", "conda-forge", "-p"]);
+            command.arg(home).arg(format!("{}=={}", self.package, self.version));
+            command
+        });
+        binstall.into_iter().chain(conda)
     }
 
     fn compilation(&self, workshop: &Workshop) -> Result<Command, String> {
-        let mut command = workshop.cargo();
+        let mut command = workshop.low_priority_cargo();
         command.args(["install", "--locked", "--no-default-features", "--root"]);
         command.arg(self.home()?).args(["--version", &self.version, self.package]);
         for program in self.programs {

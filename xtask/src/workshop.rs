@@ -52,6 +52,14 @@ impl Workshop {
         self.command(&cargo)
     }
 
+    /// The same, yielding to other programs where the system has `nice`.
+    pub fn low_priority_cargo(&self) -> Command {
+        let Some(nice) = find_on_path("nice") else { return self.cargo() };
+        let mut command = self.command(nice);
+        command.args(["-n", "19"]).arg(self.cargo().get_program());
+        command
+    }
+
     fn path(&self) -> OsString {
         let inherited = env::var_os("PATH").unwrap_or_default();
         let folders = self.folders.iter().cloned().chain(env::split_paths(&inherited));
