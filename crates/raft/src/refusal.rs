@@ -13,42 +13,54 @@ pub struct NotLeader {
 }
 
 /// Why an entry was not taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
     /// Only a leader takes entries.
+    #[error(transparent)]
     NotLeader(NotLeader),
     /// This leader is handing over to that server, and takes no entries meanwhile.
+    #[error("this server is handing leadership over to {0}")]
     Transferring(ServerId),
     /// The entry would change the membership, and that cannot be.
+    #[error(transparent)]
     Change(ChangeRefused),
 }
 
 /// Why the membership cannot be changed. The first that applies is given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ChangeRefused {
     /// Only a leader changes it.
+    #[error(transparent)]
     NotLeader(NotLeader),
     /// The membership asked for is joint itself. That one is on the way is for the leader to see.
+    #[error("name the voters that there should be in the end")]
     Joint,
     /// Another change is under way: its entry, the last of them, is at this index.
+    #[error("the change at {0} is not complete yet")]
     UnderWay(Index),
     /// No entry of the leader's own term is committed yet, so it does not know which membership
     /// its predecessors had committed.
+    #[error("nothing of this leader's own term is committed yet")]
     TooEarly,
     /// That is the membership already.
+    #[error("that is the membership already")]
     Unchanged,
     /// The entry carries another membership than the next step towards it.
+    #[error("another step comes before that membership")]
     NotTheNextStep,
 }
 
 /// Why leadership is not handed over. The first that applies is given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TransferRefused {
     /// Only a leader hands over.
+    #[error(transparent)]
     NotLeader(NotLeader),
     /// It leads already.
+    #[error("this server leads already")]
     ToItself,
     /// That server does not vote, or will not much longer.
+    #[error("{0} is no voter of the cluster to come")]
     NotVoter(ServerId),
 }
 
@@ -78,40 +90,4 @@ impl fmt::Display for NotLeader {
     }
 }
 
-impl fmt::Display for ProposeError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NotLeader(refused) => refused.fmt(f),
-            Self::Transferring(to) => write!(f, "this server is handing leadership over to {to}"),
-            Self::Change(refused) => refused.fmt(f),
-        }
-    }
-}
-
-impl fmt::Display for ChangeRefused {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NotLeader(refused) => refused.fmt(f),
-            Self::Joint => f.write_str("name the voters that there should be in the end"),
-            Self::UnderWay(index) => write!(f, "the change at {index} is not complete yet"),
-            Self::TooEarly => f.write_str("nothing of this leader's own term is committed yet"),
-            Self::Unchanged => f.write_str("that is the membership already"),
-            Self::NotTheNextStep => f.write_str("another step comes before that membership"),
-        }
-    }
-}
-
-impl fmt::Display for TransferRefused {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NotLeader(refused) => refused.fmt(f),
-            Self::ToItself => f.write_str("this server leads already"),
-            Self::NotVoter(server) => write!(f, "{server} is no voter of the cluster to come"),
-        }
-    }
-}
-
 impl Error for NotLeader {}
-impl Error for ProposeError {}
-impl Error for ChangeRefused {}
-impl Error for TransferRefused {}

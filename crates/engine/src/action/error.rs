@@ -1,9 +1,8 @@
 //! What is wrong with a text, and where.
 
-use std::fmt;
-
 /// What is wrong with a text, and where: it cannot be read, or does not come true.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}, column {column}: {message}")]
 pub struct TextError {
     /// The line, from 1 on.
     pub line: usize,
@@ -12,11 +11,3 @@ pub struct TextError {
     /// What was expected there, and what was found.
     pub message: String,
 }
-
-impl fmt::Display for TextError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.message)
-    }
-}
-
-impl std::error::Error for TextError {}

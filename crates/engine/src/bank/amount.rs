@@ -1,7 +1,5 @@
 //! Amounts of money as people write them.
 
-use std::fmt;
-
 /// Reads an amount: a whole number from 1 to `u64::MAX`, digits only. Blanks around it are
 /// skipped.
 pub fn parse_amount(text: &str) -> Result<u64, AmountError> {
@@ -26,19 +24,25 @@ pub fn parse_amount(text: &str) -> Result<u64, AmountError> {
 }
 
 /// Why a text is no amount.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AmountError {
     /// There is nothing.
+    #[error("the amount is missing: write a whole number from 1 on")]
     Empty,
     /// It is no number at all.
+    #[error("the amount is not a number: write a whole number, digits only")]
     NotANumber,
     /// It is below zero.
+    #[error("the amount is negative: it must be at least 1")]
     Negative,
     /// It has a part behind the point.
+    #[error("the amount has a fraction or a separator: write whole coins, as in 1000")]
     Fractional,
     /// It is zero.
+    #[error("the amount is zero: it must be at least 1")]
     Zero,
     /// It does not fit a `u64`.
+    #[error("the amount is too large: at most {}", u64::MAX)]
     TooLarge,
 }
 
@@ -51,23 +55,6 @@ fn is_fraction(text: &str) -> bool {
         return false;
     };
     (whole.is_empty() || is_digits(whole)) && is_digits(part)
-}
-
-impl fmt::Display for AmountError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Empty => f.write_str("the amount is missing: write a whole number from 1 on"),
-            Self::NotANumber => {
-                f.write_str("the amount is not a number: write a whole number, digits only")
-            }
-            Self::Negative => f.write_str("the amount is negative: it must be at least 1"),
-            Self::Fractional => f.write_str(
-                "the amount has a fraction or a separator: write whole coins, as in 1000",
-            ),
-            Self::Zero => f.write_str("the amount is zero: it must be at least 1"),
-            Self::TooLarge => write!(f, "the amount is too large: at most {}", u64::MAX),
-        }
-    }
 }
 
 #[cfg(test)]

@@ -34,13 +34,16 @@ pub struct Payment {
 }
 
 /// What is wrong with a history, and where.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HistoryError {
     /// It has more than [`MAX_BYTES`] bytes.
+    #[error("the history is too long: at most {} MiB", MAX_BYTES >> 20)]
     TooLong,
     /// It has more than [`MAX_LINES`] lines.
+    #[error("the history has too many lines: at most {MAX_LINES}")]
     TooManyLines,
     /// One line is wrong. It is the first such line.
+    #[error("line {number} of the history, '{text}': {problem}")]
     Line {
         /// Its number, from 1 on.
         number: usize,
@@ -52,21 +55,30 @@ pub enum HistoryError {
 }
 
 /// What is wrong with a line. Where several hold, the first in this order is given.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
     /// It has fewer than three words.
+    #[error("something is missing: write 'from to amount', like 'Alice Bob 10'")]
     MissingWords,
     /// It has more than three words.
+    #[error("there are too many words: write 'from to amount', one payment a line")]
     ExtraWords,
     /// A word is no account.
+    #[error("'{0}' is no account: write {choices}", choices = account_choices())]
     NoAccount(String),
     /// The payer is also the receiver.
+    #[error("payer and receiver are the same: name two different accounts")]
     ToOneself,
     /// The third word is no amount.
+    #[error(transparent)]
     Amount(AmountError),
     /// The bank was not opened with this account.
+    #[error("this bank has no account of {0}: add a client or drop the line")]
     NotOpened(AccountId),
     /// The payer did not have so much at that point.
+    #[error(
+        "{from} has only {balance} at that point: lower the amount or raise the opening balance"
+    )]
     Overdraft {
         /// Who would have paid.
         from: AccountId,
@@ -138,6 +150,16 @@ fn parse_line(number: usize, line: &str) -> Result<Option<Payment>, Problem> {
     Ok(Some(Payment { line: number, from, to, amount }))
 }
 
+fn account_choices() -> String {
+    let first = AccountId::first(1).next().expect("there are accounts");
+    let last = AccountId::first(u8::MAX).last().expect("there are accounts");
+    format!(
+        "a name from {first} to {last}, or a number from {} to {}",
+        first.number(),
+        last.number()
+    )
+}
+
 fn account(word: &str) -> Result<AccountId, Problem> {
     word.parse().map_err(|_| Problem::NoAccount(quote(word)))
 }
@@ -145,52 +167,6 @@ fn account(word: &str) -> Result<AccountId, Problem> {
 impl fmt::Display for Payment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {} {}", self.from, self.to, self.amount)
-    }
-}
-
-impl fmt::Display for HistoryError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::TooLong => {
-                write!(f, "the history is too long: at most {} MiB", MAX_BYTES >> 20)
-            }
-            Self::TooManyLines => {
-                write!(f, "the history has too many lines: at most {MAX_LINES}")
-            }
-            Self::Line { number, text, problem } => {
-                write!(f, "line {number} of the history, '{text}': {problem}")
-            }
-        }
-    }
-}
-
-impl fmt::Display for Problem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::MissingWords => {
-                f.write_str("something is missing: write 'from to amount', like 'Alice Bob 10'")
-            }
-            Self::ExtraWords => {
-                f.write_str("there are too many words: write 'from to amount', one payment a line")
-            }
-            Self::NoAccount(word) => {
-                let last = AccountId::first(u8::MAX).last().expect("there are accounts");
-                let first = AccountId::first(1).next().expect("there are accounts");
-                write!(f, "'{word}' is no account: write a name from {first} to {last}, ")?;
-                write!(f, "or a number from {} to {}", first.number(), last.number())
-            }
-            Self::ToOneself => {
-                f.write_str("payer and receiver are the same: name two different accounts")
-            }
-            Self::Amount(error) => error.fmt(f),
-            Self::NotOpened(account) => {
-                write!(f, "this bank has no account of {account}: add a client or drop the line")
-            }
-            Self::Overdraft { from, balance } => {
-                write!(f, "{from} has only {balance} at that point: lower the amount ")?;
-                f.write_str("or raise the opening balance")
-            }
-        }
     }
 }
 

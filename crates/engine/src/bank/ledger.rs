@@ -6,7 +6,6 @@ use super::{
 };
 use crate::base::{AccountId, ClientId, Digest, Hash, Index, Map};
 use serde::{Deserialize, Serialize};
-use std::fmt;
 
 /// Every account's balance and every client's session after some transactions.
 ///
@@ -23,26 +22,31 @@ pub struct Ledger {
 }
 
 /// Why a bank cannot open with some balances. Where both hold, the first is given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
     /// There is no account at all.
+    #[error("a bank needs at least one account")]
     NoAccount,
     /// All the money together does not fit a `u64`.
+    #[error("all balances together must not be above {}: lower some", u64::MAX)]
     TotalTooLarge,
 }
 
 /// Why a transaction cannot stand at its place in the chain. Where several hold, the first is
 /// given. A block with such a transaction is no valid block.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Inadmissible {
     /// It could stand nowhere.
+    #[error("{0}")]
     Invalid(Invalid),
     /// Its number was executed before.
+    #[error("it was executed before, at height {height}")]
     Recorded {
         /// At this height.
         height: Index,
     },
     /// Its client has acknowledged that it has the answer.
+    #[error("its client has acknowledged that it is answered")]
     Forgotten,
 }
 
@@ -222,27 +226,6 @@ impl TryFrom<Written> for Ledger {
             return Err(format!("{client}'s session remembers numbers outside its window"));
         }
         Ok(Self { sessions, ..opened })
-    }
-}
-
-impl fmt::Display for OpenError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoAccount => f.write_str("a bank needs at least one account"),
-            Self::TotalTooLarge => {
-                write!(f, "all balances together must not be above {}: lower some", u64::MAX)
-            }
-        }
-    }
-}
-
-impl fmt::Display for Inadmissible {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Invalid(invalid) => invalid.fmt(f),
-            Self::Recorded { height } => write!(f, "it was executed before, at height {height}"),
-            Self::Forgotten => f.write_str("its client has acknowledged that it is answered"),
-        }
     }
 }
 

@@ -3,13 +3,13 @@
 use super::{Block, MAX_DIFFICULTY, MAX_TRANSACTIONS};
 use crate::bank::{Inadmissible, Ledger};
 use crate::base::{Hash, Index, Term};
-use std::fmt;
 
 /// Why a block may not stand after its parent. Where several hold, the first in this order is
 /// given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BlockError {
     /// It is not one higher than its parent.
+    #[error("its height is {found}, but height {expected} comes next")]
     Height {
         /// The height that it should have.
         expected: Index,
@@ -17,6 +17,7 @@ pub enum BlockError {
         found: Index,
     },
     /// It names another block as its parent.
+    #[error("it links to {}, but the block before it is {}", found.short(), expected.short())]
     Parent {
         /// The parent's hash.
         expected: Hash,
@@ -24,6 +25,7 @@ pub enum BlockError {
         found: Hash,
     },
     /// Its term is below its parent's, or below 1.
+    #[error("its term is {found}, but after the block before it {least} is the least")]
     Term {
         /// The least that it may have.
         least: Term,
@@ -31,11 +33,13 @@ pub enum BlockError {
         found: Term,
     },
     /// It asks for more work than [`MAX_DIFFICULTY`].
+    #[error("it asks for {found} zero bits, but the most allowed is {MAX_DIFFICULTY}")]
     Difficulty {
         /// What it asks for, in leading zero bits.
         found: u8,
     },
     /// Its hash has fewer leading zero bits than it asks for.
+    #[error("its hash begins with {found} zero bits where it needs {difficulty}")]
     Work {
         /// What it asks for.
         difficulty: u8,
@@ -43,6 +47,7 @@ pub enum BlockError {
         found: u32,
     },
     /// Its body is not the one that its header names.
+    #[error("its content hashes to {}, but its header says {}", found.short(), expected.short())]
     BodyRoot {
         /// The root that the header names.
         expected: Hash,
@@ -50,8 +55,10 @@ pub enum BlockError {
         found: Hash,
     },
     /// It holds more than [`MAX_TRANSACTIONS`].
+    #[error("it has {found} transactions, but the most allowed is {MAX_TRANSACTIONS}")]
     TooManyTransactions { found: usize },
     /// Not every transaction has one outcome.
+    #[error("it has {transactions} transactions, but {outcomes} outcomes")]
     OutcomeCount {
         /// How many transactions it has.
         transactions: usize,
@@ -59,17 +66,20 @@ pub enum BlockError {
         outcomes: usize,
     },
     /// A transaction cannot stand there.
+    #[error("transaction {} of it cannot stand there: {reason}", position + 1)]
     Inadmissible {
         /// Its position, from 0 on.
         position: usize,
         reason: Inadmissible,
     },
     /// A transaction came out otherwise than the block says.
+    #[error("transaction {} of it comes out otherwise than it says", position + 1)]
     Outcome {
         /// Its position, from 0 on.
         position: usize,
     },
     /// The ledger after it is not the one that it names.
+    #[error("it leads to the state {}, but says that it leads to {}", found.short(), expected.short())]
     StateRoot {
         /// The root that it names.
         expected: Hash,
@@ -153,49 +163,6 @@ fn execute(block: &Block, ledger: &Ledger) -> Result<Ledger, BlockError> {
         return Err(BlockError::StateRoot { expected, found });
     }
     Ok(ledger)
-}
-
-impl fmt::Display for BlockError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Height { expected, found } => {
-                write!(f, "its height is {found}, but height {expected} comes next")
-            }
-            Self::Parent { expected, found } => {
-                let (expected, found) = (expected.short(), found.short());
-                write!(f, "it links to {found}, but the block before it is {expected}")
-            }
-            Self::Term { least, found } => {
-                write!(f, "its term is {found}, but after the block before it {least} is the least")
-            }
-            Self::Difficulty { found } => {
-                write!(f, "it asks for {found} zero bits, but the most allowed is {MAX_DIFFICULTY}")
-            }
-            Self::Work { difficulty, found } => {
-                write!(f, "its hash begins with {found} zero bits where it needs {difficulty}")
-            }
-            Self::BodyRoot { expected, found } => {
-                let (expected, found) = (expected.short(), found.short());
-                write!(f, "its content hashes to {found}, but its header says {expected}")
-            }
-            Self::TooManyTransactions { found } => {
-                write!(f, "it has {found} transactions, but the most allowed is {MAX_TRANSACTIONS}")
-            }
-            Self::OutcomeCount { transactions, outcomes } => {
-                write!(f, "it has {transactions} transactions, but {outcomes} outcomes")
-            }
-            Self::Inadmissible { position, reason } => {
-                write!(f, "transaction {} of it cannot stand there: {reason}", position + 1)
-            }
-            Self::Outcome { position } => {
-                write!(f, "transaction {} of it comes out otherwise than it says", position + 1)
-            }
-            Self::StateRoot { expected, found } => {
-                let (expected, found) = (expected.short(), found.short());
-                write!(f, "it leads to the state {found}, but says that it leads to {expected}")
-            }
-        }
-    }
 }
 
 #[cfg(test)]

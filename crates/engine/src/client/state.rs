@@ -124,36 +124,21 @@ impl fmt::Display for Ignored {
 }
 
 /// Why a client takes no new request now. Where several hold, the first in this order is given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum SubmitError {
     /// The server that it should go through is not in the cluster.
+    #[error("there is no server {server}: choose one of the cluster's")]
     NoSuchServer { server: ServerId },
     /// [`MAX_UNANSWERED`] requests are unanswered.
+    #[error("{MAX_UNANSWERED} requests are unanswered: wait for one of them")]
     TooManyUnanswered,
     /// The oldest unanswered request lies so far back that the bank would refuse the next number.
+    #[error("request #{seq} has waited too long: wait for its answer first")]
     OldestUnanswered {
         /// The oldest one's number.
         seq: u64,
     },
     /// The session has used up its numbers.
+    #[error("this session has used up its numbers: start anew")]
     OutOfNumbers,
 }
-
-impl fmt::Display for SubmitError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoSuchServer { server } => {
-                write!(f, "there is no server {server}: choose one of the cluster's")
-            }
-            Self::TooManyUnanswered => {
-                write!(f, "{MAX_UNANSWERED} requests are unanswered: wait for one of them")
-            }
-            Self::OldestUnanswered { seq } => {
-                write!(f, "request #{seq} has waited too long: wait for its answer first")
-            }
-            Self::OutOfNumbers => f.write_str("this session has used up its numbers: start anew"),
-        }
-    }
-}
-
-impl std::error::Error for SubmitError {}

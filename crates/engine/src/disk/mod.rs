@@ -43,7 +43,6 @@ pub use memory::{Difference, Image, MemoryDisk};
 pub use partial::Partial;
 
 use serde::{Deserialize, Serialize};
-use std::fmt;
 use std::sync::Arc;
 
 /// Keys and values that outlive a crash.
@@ -109,39 +108,23 @@ impl Write {
 }
 
 /// Why a disk did not do what it was asked.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 pub enum DiskError {
     /// There is no room for this key's new value. Its earlier value stays.
+    #[error("the disk is full: there is no room for '{key}'")]
     Full { key: String },
     /// The disk is missing or does not let itself be used.
+    #[error("the disk cannot be used: {why}")]
     Blocked { why: String },
 }
 
-impl fmt::Display for DiskError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Full { key } => write!(f, "the disk is full: there is no room for '{key}'"),
-            Self::Blocked { why } => write!(f, "the disk cannot be used: {why}"),
-        }
-    }
-}
-
-impl std::error::Error for DiskError {}
-
 /// How far a list of writes came, and what stopped it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[error("{error} ({done} writes before it were done)")]
 pub struct ApplyError {
     /// How many of the writes, from the first on, are durable.
     pub done: usize,
     /// Why the next one is not.
     pub error: DiskError,
 }
-
-impl fmt::Display for ApplyError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} ({} writes before it were done)", self.error, self.done)
-    }
-}
-
-impl std::error::Error for ApplyError {}

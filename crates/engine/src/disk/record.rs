@@ -12,7 +12,6 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::error::Category;
 use serde_json::value::RawValue;
-use std::fmt;
 
 /// How many hexadecimal digits of the hash are kept.
 const CHECKSUM_DIGITS: usize = 16;
@@ -58,17 +57,22 @@ fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<&'de Raw
 }
 
 /// Why a text is not the record of a value. The first that holds, in this order, is given.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum RecordError {
     /// It is not JSON at all; what the parser said.
+    #[error("it is not JSON ({0})")]
     NoJson(String),
     /// It is JSON, but not a checksum and a value; what the parser said.
+    #[error("it is not a record of checksum and value ({0})")]
     NoRecord(String),
     /// It has no checksum.
+    #[error("it has no checksum")]
     NoChecksum,
     /// It has no value.
+    #[error("it has no value")]
     NoValue,
     /// The value is not the one that the checksum was made for.
+    #[error("it was changed: its checksum says '{written}', its value makes '{computed}'")]
     WrongChecksum {
         /// The checksum in the record.
         written: String,
@@ -76,26 +80,9 @@ pub enum RecordError {
         computed: String,
     },
     /// The value is intact, but not of the expected type: another version may have written it.
+    #[error("its value is not what belongs there ({0})")]
     WrongShape(String),
 }
-
-impl fmt::Display for RecordError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoJson(why) => write!(f, "it is not JSON ({why})"),
-            Self::NoRecord(why) => write!(f, "it is not a record of checksum and value ({why})"),
-            Self::NoChecksum => f.write_str("it has no checksum"),
-            Self::NoValue => f.write_str("it has no value"),
-            Self::WrongChecksum { written, computed } => write!(
-                f,
-                "it was changed: its checksum says '{written}', its value makes '{computed}'"
-            ),
-            Self::WrongShape(why) => write!(f, "its value is not what belongs there ({why})"),
-        }
-    }
-}
-
-impl std::error::Error for RecordError {}
 
 fn checksum(text: &str) -> String {
     let mut digits = Hash::of(text.as_bytes()).to_string();

@@ -23,7 +23,6 @@ use crate::disk::{Disk, Write, record};
 use crate::raft::{Config, HardState, MAX_INDEX, Raft};
 use crate::sign::{BlockId, CommitCertificate};
 use std::collections::VecDeque;
-use std::fmt;
 use std::sync::Arc;
 
 /// Blocks that one append carries at most, and appends that are under way to one follower.
@@ -42,21 +41,14 @@ const SIGNED_SNAPSHOT_CHUNK_BYTES: usize = 8 * 1024;
 const WHY_LONGEST: usize = 300;
 
 /// Why a server cannot start from its disk.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("'{key}' cannot be read: {why}")]
 pub struct Unreadable {
     /// The key whose value is wrong, on the server's own disk.
     pub key: String,
     /// What is wrong with it.
     pub why: String,
 }
-
-impl fmt::Display for Unreadable {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "'{}' cannot be read: {}", self.key, self.why)
-    }
-}
-
-impl std::error::Error for Unreadable {}
 
 impl Server {
     /// Starts a server from its disk. This is the only way to make one.

@@ -3,7 +3,6 @@
 use super::{BlockId, Signature, Text, Verifier};
 use crate::base::{Endpoint, Hash, Index, Map, Membership, ServerId, Set, Term, reached_by_quorum};
 use serde::{Deserialize, Serialize};
-use std::fmt;
 
 /// Equal votes of a majority: proof that `candidate` was elected in `term`, on the block `last`.
 ///
@@ -39,13 +38,16 @@ pub struct Answer {
 }
 
 /// Why a certificate proves nothing.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateError {
     /// A signature is not that server's, or for another text.
+    #[error("the signature of {0} is wrong")]
     Signature(ServerId),
     /// Nobody has signed the block that was voted for.
+    #[error("nobody has signed the block that was voted for")]
     NoMaker,
     /// Those who signed are no majority of the members, or not of both sets while they change.
+    #[error("those who signed are no majority")]
     NoMajority,
 }
 
@@ -120,15 +122,3 @@ impl CommitCertificate {
         downwards.into_iter().find(is_committed).map(|(block, _)| block)
     }
 }
-
-impl fmt::Display for CertificateError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Signature(server) => write!(f, "the signature of {server} is wrong"),
-            Self::NoMaker => f.write_str("nobody has signed the block that was voted for"),
-            Self::NoMajority => f.write_str("those who signed are no majority"),
-        }
-    }
-}
-
-impl std::error::Error for CertificateError {}

@@ -8,112 +8,80 @@ use crate::channel::{DELAY_LONGEST, DELAY_SHORTEST, GroupsError};
 use crate::client::SubmitError;
 use crate::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
 use crate::raft::{ChangeRefused, TransferRefused};
-use std::fmt;
 
 /// Why an action is not possible. Nothing has changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ActError {
     /// There is no such server.
+    #[error("there is no server {0} in this cluster")]
     NoServer(ServerId),
     /// There is no such client.
+    #[error("there is no client {0} in this cluster")]
     NoClient(ClientId),
     /// A link needs two ends.
+    #[error("a link needs two ends, not {0} twice")]
     NoLink(Endpoint),
     /// The action needs a server that is up.
+    #[error("{0} is down; restart it first")]
     IsDown(ServerId),
     /// The action needs a server that is down.
+    #[error("{0} is up; crash it first")]
     IsUp(ServerId),
     /// The action needs a server that is not paused.
+    #[error("{0} stands still; resume it first")]
     IsPaused(ServerId),
     /// The action needs a paused server.
+    #[error("{0} does not stand still")]
     IsNotPaused(ServerId),
     /// The rate is out of bounds for a clock.
+    #[error(
+        "a clock runs at {} to {}; it cannot at {rate}",
+        percent(RATE_SLOWEST), percent(RATE_FASTEST), rate = percent(*.0)
+    )]
     Clock(Ppm),
     /// The rate is out of bounds for load.
+    #[error("the load is off, or {low} to {high}; it cannot be {0}", low = LoadRate::LOWEST, high = LoadRate::HIGHEST)]
     Load(LoadRate),
     /// The action needs a leader, and there is none.
+    #[error("no server leads at the moment; wait for an election")]
     NoLeader,
     /// The cluster is still changing to other members, which were asked for before.
+    #[error("the members are still changing to {0}; wait until that is done")]
     MembersUnderWay(Membership),
     /// The leader refuses to change the membership.
+    #[error(transparent)]
     Change(ChangeRefused),
     /// The leader refuses to hand over.
+    #[error(transparent)]
     Transfer(TransferRefused),
     /// The message was never sent.
+    #[error("no message m{} was sent yet", .0.0)]
     NoMessage(MessageId),
     /// The message has already arrived or was lost.
+    #[error("message m{} is no longer on its way: it has arrived or was lost", .0.0)]
     Gone(MessageId),
     /// The message has arrived, and waits for a paused server.
+    #[error("message m{id} has come to {1} already, which stands still; it cannot be delayed", id = .0.0)]
     Waits(MessageId, ServerId),
     /// The delay is out of bounds.
+    #[error("a message is delayed by {DELAY_SHORTEST} to {DELAY_LONGEST}; it cannot be by {0}")]
     Delay(Span),
     /// The groups do not fit this cluster.
+    #[error(transparent)]
     Groups(GroupsError),
     /// The network's settings are out of bounds.
+    #[error("{0}")]
     Network(String),
     /// No disk is edited with so long a key or value.
+    #[error(
+        "a key on a disk has at most {KEY_LONGEST} bytes, and its value {} KB",
+        VALUE_LONGEST >> 10
+    )]
     Edit,
     /// Without signatures, a lie proves nothing.
+    #[error("where nobody signs, nobody can prove a lie; switch on the rule 'signatures' first")]
     NobodySigns,
     /// The client cannot send this request now.
+    #[error(transparent)]
     Submit(SubmitError),
 }
-
-impl fmt::Display for ActError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoServer(id) => write!(f, "there is no server {id} in this cluster"),
-            Self::NoClient(id) => write!(f, "there is no client {id} in this cluster"),
-            Self::NoLink(end) => write!(f, "a link needs two ends, not {end} twice"),
-            Self::IsDown(id) => write!(f, "{id} is down; restart it first"),
-            Self::IsUp(id) => write!(f, "{id} is up; crash it first"),
-            Self::IsPaused(id) => write!(f, "{id} stands still; resume it first"),
-            Self::IsNotPaused(id) => write!(f, "{id} does not stand still"),
-            Self::Clock(rate) => write!(
-                f,
-                "a clock runs at {} to {}; it cannot at {}",
-                percent(RATE_SLOWEST),
-                percent(RATE_FASTEST),
-                percent(*rate)
-            ),
-            Self::Load(rate) => write!(
-                f,
-                "the load is off, or {} to {}; it cannot be {rate}",
-                LoadRate::LOWEST,
-                LoadRate::HIGHEST
-            ),
-            Self::NoLeader => f.write_str("no server leads at the moment; wait for an election"),
-            Self::MembersUnderWay(wanted) => {
-                write!(f, "the members are still changing to {wanted}; wait until that is done")
-            }
-            Self::Change(refused) => refused.fmt(f),
-            Self::Transfer(refused) => refused.fmt(f),
-            Self::NoMessage(id) => write!(f, "no message m{} was sent yet", id.0),
-            Self::Gone(id) => {
-                write!(f, "message m{} is no longer on its way: it has arrived or was lost", id.0)
-            }
-            Self::Waits(id, server) => write!(
-                f,
-                "message m{} has come to {server} already, which stands still; it cannot be delayed",
-                id.0
-            ),
-            Self::Delay(by) => write!(
-                f,
-                "a message is delayed by {DELAY_SHORTEST} to {DELAY_LONGEST}; it cannot be by {by}"
-            ),
-            Self::Groups(error) => error.fmt(f),
-            Self::Network(why) => f.write_str(why),
-            Self::Edit => write!(
-                f,
-                "a key on a disk has at most {KEY_LONGEST} bytes, and its value {} KB",
-                VALUE_LONGEST >> 10
-            ),
-            Self::NobodySigns => f.write_str(
-                "where nobody signs, nobody can prove a lie; switch on the rule 'signatures' first",
-            ),
-            Self::Submit(error) => error.fmt(f),
-        }
-    }
-}
-
-impl std::error::Error for ActError {}

@@ -11,7 +11,6 @@ use crate::client;
 use crate::server::{Keys, Limits, Setup, Timing, Work};
 use crate::sign::Keyring;
 use serde::{Deserialize, Serialize};
-use std::fmt;
 use std::ops::RangeInclusive;
 
 /// The settings of a run. Together with the seed and what the disks hold, they determine how it
@@ -59,7 +58,8 @@ pub struct Config {
 }
 
 /// A setting that is out of its bounds.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{field}: {why}")]
 pub struct ConfigError {
     /// The name of the field in [`Config`].
     pub field: &'static str,
@@ -290,14 +290,6 @@ impl Config {
         }
     }
 }
-
-impl fmt::Display for ConfigError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.field, self.why)
-    }
-}
-
-impl std::error::Error for ConfigError {}
 
 #[cfg(test)]
 mod tests {

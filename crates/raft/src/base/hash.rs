@@ -28,13 +28,13 @@ impl Hash {
 
     /// Its first eight hexadecimal digits, for people to tell hashes apart.
     pub fn short(&self) -> String {
-        self.to_string()[..8].to_owned()
+        hex::encode(&self.0[..4])
     }
 }
 
 impl fmt::Display for Hash {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|byte| write!(f, "{byte:02x}"))
+        f.write_str(&hex::encode(self.0))
     }
 }
 
@@ -46,7 +46,7 @@ impl fmt::Debug for Hash {
 
 impl From<Hash> for String {
     fn from(hash: Hash) -> Self {
-        hash.to_string()
+        hex::encode(hash.0)
     }
 }
 
@@ -62,16 +62,9 @@ impl FromStr for Hash {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let wrong = || format!("'{text}' is no hash: it takes 64 hexadecimal digits");
-        if text.len() != 64 || !text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-            return Err(wrong());
-        }
-        let mut bytes = [0; 32];
-        for (position, byte) in bytes.iter_mut().enumerate() {
-            let pair = &text[position * 2..position * 2 + 2];
-            *byte = u8::from_str_radix(pair, 16).map_err(|_| wrong())?;
-        }
-        Ok(Self(bytes))
+        hex::FromHex::from_hex(text)
+            .map(Self)
+            .map_err(|_| format!("'{text}' is no hash: it takes 64 hexadecimal digits"))
     }
 }
 

@@ -21,11 +21,13 @@ pub struct Membership {
 }
 
 /// Why some servers cannot be a membership.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MembershipError {
     /// There is no voter, so nobody could decide anything.
+    #[error("a cluster needs at least one voter")]
     NoVoter,
     /// A server is both voter and learner.
+    #[error("{0} cannot both vote and only learn: name it once")]
     VoterAndLearner(ServerId),
 }
 
@@ -195,19 +197,6 @@ fn write_set(f: &mut fmt::Formatter<'_>, servers: &Set<ServerId>) -> fmt::Result
     }
     Ok(())
 }
-
-impl fmt::Display for MembershipError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoVoter => f.write_str("a cluster needs at least one voter"),
-            Self::VoterAndLearner(server) => {
-                write!(f, "{server} cannot both vote and only learn: name it once")
-            }
-        }
-    }
-}
-
-impl std::error::Error for MembershipError {}
 
 #[cfg(test)]
 mod tests {

@@ -4,7 +4,6 @@ use super::{Answer, History, Operation, Write};
 use crate::bank::{self, Outcome, Refusal, RequestId};
 use crate::base::{AccountId, Map};
 use crate::trace::EventId;
-use std::fmt;
 
 /// The order that was found: for each operation of the history, at the same place, its position;
 /// nothing for those that took no effect. Position 0 is before the first write; a balance check
@@ -15,23 +14,29 @@ pub struct Order {
 }
 
 /// Why the commit order is no witness for a history.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Objection {
     /// Two operations have one name.
+    #[error("two requests are named {0}")]
     SameName(RequestId),
     /// An operation returned before it was invoked, or with the answer to another question.
+    #[error("{0} has an answer that cannot be one to it")]
     Impossible(RequestId),
     /// The write at this position was not asked for, or not so.
+    #[error("the transfer at position {position}, {id}, was not asked for so")]
     NeverAsked {
         /// The name that it bears.
         id: RequestId,
         position: u64,
     },
     /// A request takes effect at two positions.
+    #[error("{id} takes effect at position {first}, and again at {second}")]
     Twice { id: RequestId, first: u64, second: u64 },
     /// A transfer was answered, but is not among the writes.
+    #[error("{0} was answered, but stands nowhere in the chain")]
     NoPlace(RequestId),
     /// A transfer was answered with an outcome that it does not have at its position.
+    #[error("{id} stands at position {position}, where it is {outcome}")]
     OtherOutcome {
         id: RequestId,
         position: u64,
@@ -39,6 +44,10 @@ pub enum Objection {
         outcome: Outcome,
     },
     /// A transfer stands before something that had returned when it was invoked.
+    #[error(
+        "{id} stands at position {position}, but when it was asked, position {floor} had been \
+         answered"
+    )]
     TooEarly {
         id: RequestId,
         position: u64,
@@ -46,6 +55,10 @@ pub enum Objection {
         floor: u64,
     },
     /// From its floor on, the account of a balance check never held what it was answered.
+    #[error(
+        "{id} was answered with {balance}, which its account never held from position {floor} \
+         on, which had been answered when it was asked"
+    )]
     NoSuchBalance {
         id: RequestId,
         /// What it was answered.
@@ -216,37 +229,6 @@ impl Spans {
         ((of, held) == (account, balance)).then_some(since.max(floor))
     }
 }
-
-impl fmt::Display for Objection {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::SameName(id) => write!(f, "two requests are named {id}"),
-            Self::Impossible(id) => write!(f, "{id} has an answer that cannot be one to it"),
-            Self::NeverAsked { id, position } => {
-                write!(f, "the transfer at position {position}, {id}, was not asked for so")
-            }
-            Self::Twice { id, first, second } => {
-                write!(f, "{id} takes effect at position {first}, and again at {second}")
-            }
-            Self::NoPlace(id) => write!(f, "{id} was answered, but stands nowhere in the chain"),
-            Self::OtherOutcome { id, position, outcome } => {
-                write!(f, "{id} stands at position {position}, where it is {outcome}")
-            }
-            Self::TooEarly { id, position, floor } => write!(
-                f,
-                "{id} stands at position {position}, but when it was asked, position {floor} had \
-                 been answered"
-            ),
-            Self::NoSuchBalance { id, balance, floor } => write!(
-                f,
-                "{id} was answered with {balance}, which its account never held from position \
-                 {floor} on, which had been answered when it was asked"
-            ),
-        }
-    }
-}
-
-impl std::error::Error for Objection {}
 
 #[cfg(test)]
 #[path = "witness_tests.rs"]

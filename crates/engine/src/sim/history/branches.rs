@@ -54,19 +54,28 @@ pub struct Branches {
 }
 
 /// Why something cannot be done to a branch. Nothing has changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BranchError {
     /// The action itself is not possible.
+    #[error(transparent)]
     Act(ActError),
     /// There is no room for another branch.
+    #[error(
+        "acting in the past begins a branch, and there are {BRANCHES_MAX} already; delete one \
+         that is not needed, or go back to now"
+    )]
     TooMany,
     /// There is no such branch any more.
+    #[error("this branch is gone")]
     Unknown,
     /// A name must have at least one letter, and not too many.
+    #[error("write a name of 1 to {NAME_MAX} letters")]
     Name,
     /// Another branch has this name.
+    #[error("another branch is named '{0}'")]
     NameTaken(String),
     /// A branch cannot be compared with itself.
+    #[error("a branch cannot be compared with itself; choose another")]
     Itself,
 }
 
@@ -78,25 +87,6 @@ pub enum RemoveError {
     /// It is the live one.
     Live,
 }
-
-impl fmt::Display for BranchError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Act(error) => error.fmt(f),
-            Self::TooMany => write!(
-                f,
-                "acting in the past begins a branch, and there are {BRANCHES_MAX} already; delete \
-                 one that is not needed, or go back to now"
-            ),
-            Self::Unknown => f.write_str("this branch is gone"),
-            Self::Name => write!(f, "write a name of 1 to {NAME_MAX} letters"),
-            Self::NameTaken(name) => write!(f, "another branch is named '{name}'"),
-            Self::Itself => f.write_str("a branch cannot be compared with itself; choose another"),
-        }
-    }
-}
-
-impl std::error::Error for BranchError {}
 
 impl fmt::Display for RemoveError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -429,21 +419,12 @@ impl Branches {
 }
 
 /// Why a branch could not be made live.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MakeLiveError {
     /// There is no such branch any more.
+    #[error("this branch is gone")]
     Unknown,
     /// The storage refused some of it.
+    #[error("what is kept is as it was: {0}")]
     Storage(DiskError),
 }
-
-impl fmt::Display for MakeLiveError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unknown => f.write_str("this branch is gone"),
-            Self::Storage(error) => write!(f, "what is kept is as it was: {error}"),
-        }
-    }
-}
-
-impl std::error::Error for MakeLiveError {}

@@ -21,7 +21,6 @@
 use super::RunError;
 use crate::base::base64url::{self, Base64Error};
 use crate::input::Kind;
-use std::fmt;
 
 /// The key of the run among the pairs of a fragment.
 pub const KEY: &str = "run";
@@ -57,57 +56,38 @@ pub enum Packed {
 }
 
 /// Why a link cannot be read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     /// There is no run in it.
+    #[error("there is no '#{KEY}=' in it")]
     NoRun,
     /// It has a letter that cannot occur in a link.
+    #[error(
+        "it has a {0:?}, which no link has. Copy the link again, whole, from where it was made"
+    )]
     Letter(char),
     /// It has an unknown form.
+    #[error(
+        "it is of form '{0}', which this Raftbank does not know. Open it with a newer one: \
+         loading this page again may bring it"
+    )]
     Form(String),
     /// A part of it is missing or altered.
+    #[error(
+        "a part of it is missing or altered. Some programs cut long addresses. Copy it again, \
+         whole, from where it was made, or ask for the run as a file"
+    )]
     Damaged,
     /// It is longer than any that Raftbank makes.
+    #[error("a run in a link has at most {LONGEST_READ} letters; ask for the run as a file")]
     TooLong,
     /// It would inflate to more than a run may have.
+    #[error("it inflates to more than the {} MB that a run in a link may have", MAX_INFLATED >> 20)]
     TooLarge,
     /// The link is whole, but its content is no run.
+    #[error(transparent)]
     Run(RunError),
 }
-
-impl fmt::Display for LinkError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoRun => write!(f, "there is no '#{KEY}=' in it"),
-            Self::Letter(letter) => write!(
-                f,
-                "it has a {letter:?}, which no link has. Copy the link again, whole, from where it \
-                 was made"
-            ),
-            Self::Form(form) => write!(
-                f,
-                "it is of form '{form}', which this Raftbank does not know. Open it with a newer \
-                 one: loading this page again may bring it"
-            ),
-            Self::Damaged => f.write_str(
-                "a part of it is missing or altered. Some programs cut long addresses. Copy it \
-                 again, whole, from where it was made, or ask for the run as a file",
-            ),
-            Self::TooLong => write!(
-                f,
-                "a run in a link has at most {LONGEST_READ} letters; ask for the run as a file"
-            ),
-            Self::TooLarge => write!(
-                f,
-                "it inflates to more than the {} MB that a run in a link may have",
-                MAX_INFLATED >> 20
-            ),
-            Self::Run(error) => error.fmt(f),
-        }
-    }
-}
-
-impl std::error::Error for LinkError {}
 
 impl From<RunError> for LinkError {
     fn from(error: RunError) -> Self {
