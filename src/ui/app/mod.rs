@@ -101,9 +101,11 @@ pub fn App() -> Html {
             { top::bar(now, menu_is_open, &send) }
         }
     };
+    // With `:has()` instead of these, the browser would search the whole page in every frame.
     let class = classes!(
         "app",
         look.workspace.then_some("work"),
+        now.clock.has_tabs().then_some("branched"),
         now.clock.is_pair.then_some("two"),
         now.clock.is_past.then_some("looks-back")
     );

@@ -64,8 +64,7 @@ fn lag(reached: f64) -> Html {
 
 fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
     let tabs = &clock.branches;
-    // While two are shown side by side, each has its name above its picture.
-    if tabs.is_empty() || clock.is_pair {
+    if !clock.has_tabs() {
         return Html::default();
     }
     let travel = |travel| press(send, Command::Travel(travel));

@@ -12,6 +12,11 @@ const AHEAD: f64 = 0.07;
 const NEAR: f64 = 0.004;
 
 impl Clock {
+    /// Whether the branches have tabs. Two that are compared are named above their pictures instead.
+    pub fn has_tabs(&self) -> bool {
+        !self.branches.is_empty() && !self.is_pair
+    }
+
     /// Time in the branch that is looked at. On the way to a moment it shows that already.
     pub fn of(branches: &Branches, goes_to: Option<Time>) -> Self {
         let (viewed, shown) = (branches.viewed(), branches.shown());

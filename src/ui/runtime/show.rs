@@ -78,7 +78,11 @@ impl Inner {
             Work::Head => self.refresh_head(),
             Work::Part(part) => {
                 self.refresh_part(part);
-                self.paint();
+                // Redrawing the servers costs as much as a view, so it waits for a free frame.
+                match part {
+                    Part::View(_) if self.screen.watch.look.workspace => self.paint_motion(),
+                    _ => self.paint(),
+                }
             }
             Work::All => self.refresh(),
         }

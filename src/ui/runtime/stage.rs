@@ -2,28 +2,41 @@
 
 use super::Inner;
 use crate::ui::address::Display;
+use crate::ui::look::Look;
 use crate::ui::stage::Emphasis;
 use crate::ui::stage::controls::{Ask, Controls};
 
 impl Inner {
     /// Paints the picture as it is now, and the other branch's if two are shown.
     pub(super) fn paint(&mut self) {
+        let look = &self.picture_look();
         let (screen, branches) = (&mut self.screen, &self.scene.branches);
-        let (shown, mut look) = (branches.shown(), screen.watch.look);
-        if screen.display == Display::Lecture {
-            look.pane = look.pane.on_a_wall();
-        }
-        let look = &look;
-        let other = branches.compared().map(|other| other.shown());
+        let (shown, other) = (branches.shown(), branches.compared().map(|other| other.shown()));
         let unlike = other.map(|other| Emphasis::on_differences(shown, other));
         let emphasis = unlike.as_ref().unwrap_or(&screen.watch.emphasis);
         screen.picture.look(shown, look, emphasis);
-        let mut drifts = screen.picture.paint(shown, look);
         if let Some(other) = other {
             screen.other_picture.look(other, look, emphasis);
-            drifts |= screen.other_picture.paint(other, look);
         }
-        screen.owes_paint |= drifts;
+        self.paint_motion();
+    }
+
+    /// Moves the messages and timers, and leaves the servers as they were painted last.
+    pub(super) fn paint_motion(&mut self) {
+        let look = &self.picture_look();
+        let (screen, branches) = (&mut self.screen, &self.scene.branches);
+        screen.owes_paint |= screen.picture.paint(branches.shown(), look);
+        if let Some(other) = branches.compared() {
+            screen.owes_paint |= screen.other_picture.paint(other.shown(), look);
+        }
+    }
+
+    fn picture_look(&self) -> Look {
+        let mut look = self.screen.watch.look;
+        if self.screen.display == Display::Lecture {
+            look.pane = look.pane.on_a_wall();
+        }
+        look
     }
 
     /// The key of the picture, and the form of a client who pays.
