@@ -4,6 +4,7 @@ use super::{Answer, History, Operation, Write};
 use crate::bank::{self, Outcome, Refusal, RequestId};
 use crate::base::{AccountId, Map};
 use crate::trace::EventId;
+use std::collections::BTreeMap;
 
 /// The order that was found: for each operation of the history, at the same place, its position;
 /// nothing for those that took no effect. Position 0 is before the first write; a balance check
@@ -79,8 +80,8 @@ impl History {
     }
 
     /// Where each name stands among the operations.
-    fn names(&self) -> Result<Map<RequestId, usize>, Objection> {
-        let mut names = Map::new();
+    fn names(&self) -> Result<BTreeMap<RequestId, usize>, Objection> {
+        let mut names = BTreeMap::new();
         for (at, operation) in self.operations.iter().enumerate() {
             if !operation.is_possible() {
                 return Err(Objection::Impossible(operation.id));
@@ -96,7 +97,7 @@ impl History {
     /// from where to where.
     fn place_writes(
         &self,
-        names: &Map<RequestId, usize>,
+        names: &BTreeMap<RequestId, usize>,
     ) -> Result<(Vec<Option<u64>>, Spans), Objection> {
         let mut positions = vec![None; self.operations.len()];
         let mut spans = Spans::new(&self.opening);
