@@ -179,7 +179,8 @@ impl Page {
 
     /// Errors that the page has logged on the console since this was last asked. Only Chromium tells.
     pub async fn console_errors(&self) -> Vec<String> {
-        let entries = self.client.issue_cmd(ConsoleLog).await.unwrap_or_default();
+        let command = VendorCommand("se/log", json!({ "type": "browser" }));
+        let entries = self.client.issue_cmd(command).await.unwrap_or_default();
         let entries = entries.as_array().cloned().unwrap_or_default();
         let errors = entries.iter().filter(|entry| entry["level"] == "SEVERE");
         let errors = errors.map(|entry| entry["message"].as_str().unwrap_or_default().to_owned());
@@ -226,7 +227,8 @@ impl Page {
 
     /// A command of Chromium's developer tools (DevTools protocol).
     pub async fn developer_tools(&self, command: &str, parameters: Value) -> Value {
-        let command = DeveloperTools { command: command.to_owned(), parameters };
+        let command =
+            VendorCommand("goog/cdp/execute", json!({ "cmd": command, "params": parameters }));
         done("a developer tools' command", self.client.issue_cmd(command).await)
     }
 
@@ -281,34 +283,16 @@ fn capabilities_of_firefox() -> Capabilities {
     Capabilities::from_iter([("moz:firefoxOptions".to_owned(), options)])
 }
 
-/// Chromium's command that takes the console's entries.
+/// One of chromedriver's own commands: its path below the session, and its body.
 #[derive(Debug)]
-struct ConsoleLog;
+struct VendorCommand(&'static str, Value);
 
-impl WebDriverCompatibleCommand for ConsoleLog {
+impl WebDriverCompatibleCommand for VendorCommand {
     fn endpoint(&self, base: &Url, session: Option<&str>) -> Result<Url, ParseError> {
-        base.join(&format!("session/{}/se/log", session.unwrap_or_default()))
+        base.join(&format!("session/{}/{}", session.unwrap_or_default(), self.0))
     }
 
     fn method_and_body(&self, _: &Url) -> (Method, Option<String>) {
-        (Method::POST, Some(json!({ "type": "browser" }).to_string()))
-    }
-}
-
-/// Chromium's command that reaches its developer tools.
-#[derive(Debug)]
-struct DeveloperTools {
-    command: String,
-    parameters: Value,
-}
-
-impl WebDriverCompatibleCommand for DeveloperTools {
-    fn endpoint(&self, base: &Url, session: Option<&str>) -> Result<Url, ParseError> {
-        base.join(&format!("session/{}/goog/cdp/execute", session.unwrap_or_default()))
-    }
-
-    fn method_and_body(&self, _: &Url) -> (Method, Option<String>) {
-        let body = json!({ "cmd": self.command, "params": self.parameters });
-        (Method::POST, Some(body.to_string()))
+        (Method::POST, Some(self.1.to_string()))
     }
 }
