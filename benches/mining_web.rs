@@ -1,5 +1,5 @@
 //! How fast the miner hashes in a browser, beside plain `sha2` in the same wasm:
-//! `cargo bench --target wasm32-unknown-unknown --bench mining_web`.
+//! `cargo bench --target wasm32-unknown-unknown --profile page --bench mining_web`.
 //!
 //! It fails if the miner is not five times as fast, which is what happens when its loops are no
 //! longer vectorised.

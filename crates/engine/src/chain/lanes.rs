@@ -3,7 +3,8 @@
 //! In wasm with simd128 this is the register itself. The compiler does not find it by itself:
 //! it holds a vector's rotation for too dear, since wasm has none, and so leaves loops over plain
 //! arrays as they are, which is three times as slow. Native tests run the same rounds on
-//! plain arrays.
+//! plain arrays. The vectors of the crate `wide` mine at less than half this speed in a page that is
+//! built for size.
 
 use std::ops::{Add, BitAnd, BitXor};
 
