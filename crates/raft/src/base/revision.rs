@@ -22,7 +22,7 @@ impl Revision {
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
-    pub const CURRENT: Self = Self(1);
+    pub const CURRENT: Self = Self(2);
 
     /// Fails if this engine is too old for the revision.
     pub fn check(self) -> Result<Self, NewerRevision> {
@@ -52,6 +52,8 @@ pub enum Change {
     ReportFailedTransfer,
     /// The error for a malformed server id on a disk names S25 as the last id, and not S9.
     WideServerIds,
+    /// A leader that is stopped hands over to a voter that answers.
+    LiveSuccessor,
 }
 
 impl Change {
@@ -67,6 +69,7 @@ impl Change {
             | Self::SkipMinedRequests
             | Self::WideServerIds
             | Self::ReportFailedTransfer => Revision(1),
+            Self::LiveSuccessor => Revision(2),
         }
     }
 }
