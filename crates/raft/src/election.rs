@@ -12,7 +12,7 @@ use super::read::Reads;
 use super::ready::HardState;
 use super::{Asking, Entry, Follower, Leader, Raft, State, Timer};
 use crate::base::random::span_between;
-use crate::base::{Map, Rule, ServerId, Term, Time, reached_by_quorum};
+use crate::base::{Change, Map, Rule, ServerId, Term, Time, reached_by_quorum};
 use std::mem;
 
 impl<E: Entry> Raft<E> {
@@ -34,6 +34,14 @@ impl<E: Entry> Raft<E> {
         self.become_other(State::PreCandidate(Asking { votes, election_timer }));
         self.ask_voters(true, false);
         self.count_votes(now);
+    }
+
+    /// True if a voter enters the current term of whoever asks for a pre-vote. Then nobody signs a
+    /// vote more than one term above what a quorum has on disk, which bounds what a server may have
+    /// signed before it lost its own disk.
+    pub(super) fn pre_vote_raises_term(&self) -> bool {
+        let rules = self.config.rules;
+        rules.is_on(Rule::Signatures) && rules.has(Change::PreVoteRaisesTerm)
     }
 
     /// Stands for election in a new term.
@@ -70,7 +78,7 @@ impl<E: Entry> Raft<E> {
         let free = request.pre_vote || self.hard_state.vote.is_none_or(|vote| vote == from);
         let up_to_date = request.last_log >= self.log.last()
             || !self.config.rules.is_on(Rule::ElectionRestriction);
-        let granted = free && up_to_date;
+        let granted = free && up_to_date && !self.is_abstaining();
         if granted && !request.pre_vote {
             self.hard_state.vote = Some(from);
             self.rearm_election_timer(now);

@@ -65,6 +65,7 @@
 //!   own confirmed by the leader (`read`).
 //! - What is applied can be replaced by a snapshot, which is sent to those too far behind
 //!   (`snapshot`).
+//! - A server that lost entries stays out of elections until a leader has refilled it (`refill`).
 //! - Entries may change the membership, through two majorities at once (`membership`).
 //! - Each rule of [`Rule`](crate::base::Rule) that is the core's can be switched off.
 //!   Then what follows from it is not asserted any more: the judges outside are
@@ -95,6 +96,7 @@ mod message;
 mod progress;
 mod read;
 mod ready;
+mod refill;
 mod refusal;
 mod replication;
 mod snapshot;
@@ -157,6 +159,8 @@ pub struct Raft<E> {
     /// A leader's snapshot, as far as it is here.
     incoming: Option<Incoming>,
     durability: Durability,
+    /// Where its log ended before it lost entries, until it is refilled.
+    lost_end: Option<Position>,
     /// Messages since the last Ready.
     messages: Vec<(ServerId, Message<E>)>,
     /// Reads that are confirmed, each with the index that it must see, not given out yet.
@@ -295,6 +299,7 @@ impl<E: Entry> Raft<E> {
             state,
             incoming: None,
             durability: Durability::new(hard_state, log.last_index()),
+            lost_end: None,
             log,
             memberships,
             messages: Vec::new(),
@@ -323,7 +328,7 @@ impl<E: Entry> Raft<E> {
             return;
         }
         let is_question = matches!(&message, Message::RequestVote(request) if request.pre_vote);
-        if message.term() > self.term() && !is_question {
+        if message.term() > self.term() && (!is_question || self.pre_vote_raises_term()) {
             self.enter_term(message.term(), now);
         }
         match message {
@@ -341,6 +346,7 @@ impl<E: Entry> Raft<E> {
             Message::ReadIndex(question) => self.handle_read_index(from, question),
             Message::ReadIndexReply(reply) => self.handle_read_index_reply(from, reply),
         }
+        self.end_abstention_if_refilled();
         self.assert_consistent();
     }
 

@@ -142,7 +142,8 @@ impl<E: Entry> Raft<E> {
     /// A server that is being removed must be able to lead until its removal is committed: nobody
     /// else may have the entry that removes it (dissertation §4.2.2 and figure 4.6).
     pub(super) fn may_campaign(&self) -> bool {
-        self.memberships.in_question(self.commit).any(|members| members.is_voter(self.config.id))
+        let mut in_question = self.memberships.in_question(self.commit);
+        !self.is_abstaining() && in_question.any(|members| members.is_voter(self.config.id))
     }
 
     /// If this server leads: replicates to the new members from now on, and sends a last message to

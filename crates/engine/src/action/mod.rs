@@ -6,8 +6,8 @@
 //! writes it, and [`parse_action`] reads it back. Only the world knows whether an action is
 //! possible.
 //!
-//! To add an action, add a variant and follow the compiler. It cannot see the parser, which
-//! matches on words: [`parse`](mod@parse).
+//! The enum is released, so it cannot gain a variant. [`repair`](mod@repair) shows how to add an
+//! action all the same.
 
 mod chaos;
 pub(crate) mod cursor;
@@ -16,6 +16,7 @@ mod json;
 mod load_rate;
 pub(crate) mod parse;
 mod print;
+pub(crate) mod repair;
 mod trick;
 pub(crate) mod values;
 
@@ -91,7 +92,7 @@ pub enum Action {
     /// Makes a server's election timer run out now. The election is an ordinary one.
     Nudge { server: ServerId },
     /// Changes what a server's disk holds under a key, while the server is down. Without a value it
-    /// removes the key.
+    /// removes the key. [`Action::repair`] is such an edit.
     Edit { server: ServerId, key: String, value: Option<String> },
     /// Makes clients send requests by themselves at a rate, or no longer.
     Load { rate: LoadRate },

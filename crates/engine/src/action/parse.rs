@@ -13,7 +13,7 @@ use crate::channel::{Groups, LinkSettings, Settings};
 pub(crate) const AN_ACTION: &str = "an action: crash, restart, isolate, partition, heal, unite, cut, \
                                     mend, network, link, tamper, pause, resume, clock, \
                                     members, transfer leadership, stop, snapshot, drop, delay, \
-                                    duplicate, nudge, load, chaos, edit, fill disk, lie, or a client and a colon, such as \
+                                    duplicate, nudge, load, chaos, edit, repair, fill disk, lie, or a client and a colon, such as \
                                     'Alice: transfer Bob 4'";
 
 /// What `network` may be followed by.
@@ -38,6 +38,7 @@ pub(crate) fn action(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     match cursor.word(AN_ACTION)?.text {
         "crash" => Ok(Action::Crash { server: cursor.server()? }),
         "restart" => Ok(Action::Restart { server: cursor.server()? }),
+        "repair" => cursor.server().map(Action::repair),
         "isolate" => Ok(Action::Isolate { server: cursor.server()? }),
         "partition" => partition(cursor),
         "heal" => Ok(Action::Heal),

@@ -53,6 +53,7 @@ impl fmt::Display for Action {
             Self::Delay { message, by } => write!(f, "delay m{} {by}", message.0),
             Self::Duplicate { message } => write!(f, "duplicate m{}", message.0),
             Self::Nudge { server } => write!(f, "nudge {server}"),
+            Self::Edit { server, .. } if self.repaired().is_some() => write!(f, "repair {server}"),
             Self::Edit { server, key, value: Some(value) } => {
                 write!(f, "edit {server} {} {value:?}", Key(key))
             }

@@ -9,7 +9,7 @@ use super::Property::{Durability, NothingGoesBack, OneVote, SoundDisk};
 use super::committed::Committed;
 use super::docket::Docket;
 use super::replica::{Replica, is_quorum};
-use crate::base::{Hash, Index, Map, ServerId, Term};
+use crate::base::{Hash, Index, Map, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::server::Checkpoint;
 use crate::trace::Kept;
@@ -19,6 +19,8 @@ use crate::trace::Kept;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Disks {
     disks: Map<ServerId, Disk>,
+    /// Servers that may have lost blocks and have not voted since. They count as down.
+    damaged: Set<ServerId>,
 }
 
 /// What one server could recover from.
@@ -62,6 +64,26 @@ impl Disks {
         self.disks.insert(server, disk);
         self.compare(committed);
         self.stays(docket, committed);
+    }
+
+    /// Somebody has edited a server's disk. Its blocks are unknown until it recovers.
+    pub fn damaged(&mut self, server: ServerId) {
+        self.damaged.insert(server);
+        if let Some(disk) = self.disks.get_mut(&server) {
+            *disk = Disk { term: disk.term, vote: disk.vote, ..Disk::default() };
+        }
+    }
+
+    /// A server's disk is emptied for a repair.
+    pub fn forget(&mut self, server: ServerId) {
+        self.disks.remove(&server);
+    }
+
+    /// A server takes part in an election. From now on, what its disk lacks counts.
+    pub fn votes(&mut self, docket: &mut Docket, committed: &Committed, server: ServerId) {
+        if self.damaged.remove(&server) {
+            self.stays(docket, committed);
+        }
     }
 
     /// These writes of a server became durable. A crash may keep any of them without the next, so
@@ -129,7 +151,7 @@ impl Disks {
     /// No quorum is without the committed chain: it could elect a leader that does not know it.
     fn stays(&self, docket: &mut Docket, committed: &Committed) {
         let height = committed.height();
-        let lacks = |server| self.disks.get(&server).is_some_and(|disk| disk.held < height);
+        let lacks = |server| !self.may_hold(server, height);
         let Some(membership) = committed.membership_at(height) else { return };
         docket.check(Durability, !is_quorum(membership, lacks), || {
             let without = self.shown(|disk| disk.held < height);
@@ -141,7 +163,8 @@ impl Disks {
     }
 
     fn may_hold(&self, server: ServerId, height: Index) -> bool {
-        self.disks.get(&server).is_none_or(|disk| disk.held >= height)
+        self.damaged.contains(&server)
+            || self.disks.get(&server).is_none_or(|disk| disk.held >= height)
     }
 
     fn compare(&mut self, committed: &Committed) {

@@ -54,6 +54,7 @@ mod agreement;
 mod answers;
 mod blocks;
 mod committed;
+mod damage;
 mod defence;
 mod disks;
 mod docket;
@@ -115,6 +116,8 @@ pub struct Judges {
     /// Of blocks whose past is not known: the prefix that counts as theirs in all logs.
     anchors: Map<(Index, Hash), Prefix>,
     disks: Disks,
+    /// True if servers can notice that they lost blocks.
+    allows_damage: bool,
     answers: Answers,
     live: Live,
     /// Where servers sign.
@@ -148,6 +151,7 @@ impl Judges {
             holdings: Holdings::default(),
             anchors: Map::new(),
             disks: Disks::default(),
+            allows_damage: false,
             answers: Answers::default(),
             live: Live::new(opening),
             trial: None,
@@ -189,6 +193,7 @@ impl Judges {
                     let Self { docket, replicas, .. } = self;
                     let replica = replicas.get_mut(&voter).expect("the server is known");
                     progress::voted(docket, replica, term, candidate);
+                    self.disks.votes(docket, &self.committed, voter);
                 }
             }
             What::Arrived(passage) => {
@@ -196,11 +201,8 @@ impl Judges {
                     self.elections.voted(voter, term, candidate);
                 }
             }
-            What::Acted(_)
-            | What::Duplicated(_)
-            | What::Tampered(_)
-            | What::Dropped(..)
-            | What::Timer(_) => {}
+            What::Acted(action) => self.observe_edit(action),
+            What::Duplicated(_) | What::Tampered(_) | What::Dropped(..) | What::Timer(_) => {}
         }
     }
 

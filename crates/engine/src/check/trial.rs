@@ -7,13 +7,14 @@
 //! - If honest servers commit blocks that contradict each other, some lie is proved by then.
 //! - No honest server is ever proved to lie.
 //!
-//! Who lies, the trial knows from the trace: whoever somebody made lie, or whose disk somebody edited,
-//! since to forget is to lie. All the other promises are for honest servers, and judged as if all were.
+//! Who lies, the trial knows from the trace: whoever somebody made lie, or whose disk somebody edited
+//! in a way that it cannot notice, since to forget is to lie. All the other promises are for honest servers, and judged as if all were.
 //!
 //! Only the last [`BLOCKS_KEPT`] heights stay in memory. What is forgotten can hide a liar, but convict
 //! nobody.
 
 use super::BLOCKS_KEPT;
+use super::damage::Edits;
 use crate::action::Action;
 use crate::audit::{Conviction, Lie, Pair, Statements};
 use crate::base::{Endpoint, Hash, Index, Map, ServerId, Set};
@@ -34,6 +35,8 @@ const FORGETS_EVERY: u64 = 64;
 pub struct Trial {
     verifier: Verifier,
     liars: Set<ServerId>,
+    /// Where servers can notice that they lost blocks.
+    pub(super) edits: Option<Edits>,
     statements: Statements,
     /// Of each liar, the first lie of each kind, and the event that proved it.
     lies: Map<(ServerId, Pair), (EventId, Conviction)>,
@@ -53,6 +56,7 @@ impl Trial {
         Self {
             verifier,
             liars: Set::new(),
+            edits: None,
             statements: Statements::default(),
             lies: Map::new(),
             event: EventId(0),
@@ -86,11 +90,14 @@ impl Trial {
     /// Looks at the next event.
     pub fn observe(&mut self, event: &Event) {
         self.event = event.id;
+        self.liars.extend(self.edits.as_mut().and_then(|edits| edits.observe(&event.what)));
         let objection = match &event.what {
             What::Acted(action) => {
-                if let Action::Lie { server, .. } | Action::Edit { server, .. } = &**action {
-                    self.liars.insert(*server);
-                }
+                self.liars.extend(match **action {
+                    Action::Lie { server, .. } => Some(server),
+                    Action::Edit { server, .. } if self.edits.is_none() => Some(server),
+                    _ => None,
+                });
                 None
             }
             What::Sent(passage) => {

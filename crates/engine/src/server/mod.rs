@@ -62,10 +62,12 @@ mod damage;
 mod excerpt;
 mod fact;
 mod ledgers;
+mod log_end;
 mod mempool;
 mod mining;
 mod packet;
 mod recovery;
+pub(crate) mod repair;
 mod replication;
 mod requests;
 mod setup;
@@ -89,6 +91,7 @@ use crate::chain::Block;
 use crate::disk::Write;
 use crate::raft::{ChangeRefused, Raft, ReadId, Role, TransferRefused};
 use ledgers::Ledgers;
+use log_end::Recorded;
 use replication::Unsynced;
 use requests::Reads;
 use signing::Signing;
@@ -123,6 +126,7 @@ pub struct Server {
     target: Option<Membership>,
     /// Which blocks the disk has been given.
     stored: Stored,
+    recorded: Recorded,
     /// The ledgers after blocks that were just verified or built, under the blocks' hashes, until
     /// the log's change has been noted.
     verified: Map<Hash, Ledger>,

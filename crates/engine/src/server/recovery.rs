@@ -3,24 +3,28 @@
 //! A first boot is the recovery of an empty disk. Everything is checked before it is believed: a
 //! term without its checksum, a gap in the blocks, a block whose hash, work, link or receipts do
 //! not hold, all name the key and what is wrong, and the server does not start. It is for a person
-//! to decide what becomes of such a disk.
+//! to ask for a [`repair`](super::repair).
 //!
 //! The disk also says how far the chain was known to be committed, so that balances are right
-//! before anybody leads. That counts only if the last block that it names is still there: else
-//! somebody has removed blocks, or made another chain, and a leader must say what is committed.
+//! before anybody leads. That counts only if the last block that it names is still there. If that
+//! block or the log's [recorded end](super::log_end) is gone, the server starts but abstains from
+//! elections. A disk of an earlier revision does not say where its log ended, only that this was in
+//! its term or before. Its server enters the next term, and waits for a block of that or a later one.
 
 use super::damage;
 use super::ledgers::Ledgers;
+use super::log_end::{LogEnd, Loss, Recorded, StateWrites};
+use super::repair;
 use super::requests::Reads;
 use super::signing::Signing;
 use super::storage::{self, Committed, Replacement, State, Stored};
 use super::{Batch, Checkpoint, Fact, Mempool, Output, Server, Setup, Standing, Ticket};
 use crate::base::random::Rng;
-use crate::base::{Index, Map, ServerId, Term, Time, quote};
+use crate::base::{Change, Index, Map, Rule, ServerId, Term, Time, quote};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
-use crate::disk::{Disk, Write, record};
-use crate::raft::{Config, HardState, MAX_INDEX, Raft};
+use crate::disk::{Disk, Image, Write, record};
+use crate::raft::{Config, HardState, MAX_INDEX, Position, Raft};
 use crate::sign::{BlockId, CommitCertificate};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -62,8 +66,10 @@ impl Server {
         rng: Rng,
         now: Time,
     ) -> Result<Self, Unreadable> {
-        let Kept { hard_state, checkpoint, blocks, unfinished, voted_for, certificate } =
+        let mut kept =
             Kept::read(&setup, disk).map_err(|error| damage::for_revision(error, setup.rules))?;
+        let (unfinished, lost_end) = (kept.take_unfinished(&setup), kept.lost_end(&setup));
+        let Kept { hard_state, checkpoint, blocks, voted_for, certificate, end, .. } = kept;
         let checkpoint = checkpoint.map(Arc::new);
         let base = checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.height());
         let stored = Stored { base, last: Index(base.0 + blocks.len() as u64) };
@@ -74,7 +80,11 @@ impl Server {
             blocks: blocks.as_slice().into(),
         };
         let snapshot = checkpoint.as_ref().map(|checkpoint| checkpoint.to_snapshot());
-        let raft = Raft::new(raft_config(&setup, id), hard_state, snapshot, blocks, rng, now);
+        let mut raft = Raft::new(raft_config(&setup, id), hard_state, snapshot, blocks, rng, now);
+        if let Some(end) = lost_end {
+            raft.abstain_until(end);
+        }
+        let is_lost = raft.is_abstaining();
         let (ledger, members) = match &checkpoint {
             Some(checkpoint) => (&checkpoint.ledger, &checkpoint.membership),
             None => (&setup.opening, &setup.membership),
@@ -100,6 +110,7 @@ impl Server {
             last_ticket: output.batches.len() as Ticket,
             checkpoint,
             stored,
+            recorded: Recorded { hard_state, end, is_lost, below_snapshot: None },
             verified: Map::new(),
             signing: setup.keys.as_ref().map(|keys| {
                 let voted_for = voted_for.map(|last| (hard_state.term, last));
@@ -145,42 +156,61 @@ pub(super) struct Kept {
     pub voted_for: Option<BlockId>,
     /// What proves how much is committed.
     pub certificate: Option<CommitCertificate>,
+    /// Where the log is recorded to end.
+    pub end: Option<LogEnd>,
+    /// How the blocks differ from those that the server had.
+    pub loss: Option<Loss>,
+    /// True if the term and the end are not on the disk yet.
+    pub is_state_new: bool,
+    /// What becomes of a repair's order once everything else is written.
+    pub next_order: Option<Write>,
 }
 
 impl Kept {
     /// Reads and checks all that is on the disk.
     pub fn read(setup: &Setup, disk: &dyn Disk) -> Result<Self, Unreadable> {
+        let mut image = Image::new();
+        for key in disk.keys().map_err(|error| unreadable("", error))? {
+            let value = disk.read(&key).map_err(|error| unreadable(&key, error))?;
+            image.insert(key, value.unwrap_or_default());
+        }
+        match repair::order_on(setup, &image) {
+            Some(order) => repair::read_repaired(setup, &image, order),
+            None => Self::read_image(setup, &image, false),
+        }
+    }
+
+    /// The same for a disk without an order. `was_cut` says that a repair has removed blocks from it.
+    pub fn read_image(setup: &Setup, disk: &Image, was_cut: bool) -> Result<Self, Unreadable> {
         let mut state = State::default();
         let mut checkpoint = None;
         let mut texts = Map::new();
         let mut replacement = None;
-        let blocked = |key: &str, error: crate::disk::DiskError| unreadable(key, error);
-        for key in disk.keys().map_err(|error| blocked("", error))? {
-            let value = disk.read(&key).map_err(|error| blocked(&key, error))?.unwrap_or_default();
-            match key.parse().map_err(|why: String| unreadable(&key, why))? {
+        for (key, value) in disk {
+            match key.parse().map_err(|why: String| unreadable(key, why))? {
                 ServerKey::State => {
-                    state = record::read(&value).map_err(|error| unreadable(&key, error))?;
+                    state = record::read(value).map_err(|error| unreadable(key, error))?;
                 }
                 ServerKey::Snapshot => {
                     let kept: Checkpoint =
-                        damage::parse_record(&value).map_err(|error| unreadable(&key, error))?;
-                    kept.verify(setup).map_err(|why| unreadable(&key, why))?;
+                        damage::parse_record(value).map_err(|error| unreadable(key, error))?;
+                    kept.verify(setup).map_err(|why| unreadable(key, why))?;
                     checkpoint = Some(kept);
                 }
                 ServerKey::Change => {
                     let kept: Replacement =
-                        damage::parse_record(&value).map_err(|error| unreadable(&key, error))?;
+                        damage::parse_record(value).map_err(|error| unreadable(key, error))?;
                     if let Some(snapshot) = &kept.snapshot {
-                        snapshot.verify(setup).map_err(|why| unreadable(&key, why))?;
+                        snapshot.verify(setup).map_err(|why| unreadable(key, why))?;
                     }
                     if kept.after > MAX_INDEX {
                         let why = format!("no block can follow height {}", kept.after);
-                        return Err(unreadable(&key, why));
+                        return Err(unreadable(key, why));
                     }
                     replacement = Some(kept);
                 }
                 ServerKey::Block(height) => {
-                    texts.insert(height, value);
+                    texts.insert(height, value.clone());
                 }
             }
         }
@@ -191,7 +221,7 @@ impl Kept {
         let base = checkpoint.as_ref().map_or(Index::ZERO, Checkpoint::height);
         let above = texts.split_off(&base.next());
         let blocks = read_blocks(setup, checkpoint.as_ref(), &above)?;
-        let State { term, vote, voted_for, committed, certificate } = state;
+        let State { term, vote, voted_for, committed, certificate, end } = state;
         let is_kept = |last: &Committed| {
             let above = last.height.0.checked_sub(base.0 + 1).map(usize::try_from);
             let kept = above.and_then(|above| blocks.get(above.ok()?));
@@ -201,15 +231,83 @@ impl Kept {
         let hard_state = HardState { term, vote, commit };
         let void = texts.into_keys().map(storage::removal);
         let unfinished = void.chain(unfinished).collect();
-        let kept = Self { hard_state, checkpoint, blocks, unfinished, voted_for, certificate };
+        let mut kept = Self {
+            hard_state,
+            checkpoint,
+            blocks,
+            unfinished,
+            voted_for,
+            certificate,
+            end: end.filter(|_| setup.rules.has(Change::RecordLogEnd)),
+            loss: None,
+            is_state_new: false,
+            next_order: None,
+        };
         kept.check_term()?;
+        if setup.rules.has(Change::RecordLogEnd) {
+            let gone = committed.filter(|last| last.height > commit);
+            kept.note_loss(setup, gone, was_cut);
+        }
         Ok(kept)
+    }
+
+    /// Compares the blocks with the recorded end. `gone` is a committed block that is not among them.
+    fn note_loss(&mut self, setup: &Setup, gone: Option<Committed>, was_cut: bool) {
+        let (base, signs) = (self.base(setup), setup.rules.is_on(Rule::Signatures));
+        let last = self.blocks.last().unwrap_or(base).height();
+        let by_end = self.end.and_then(|end| end.loss(base, &self.blocks, signs));
+        let by_commit = gone.map(|it| if it.height > last { Loss::Shortened } else { Loss::Replaced });
+        let by_repair = (was_cut && self.end.is_none()).then_some(Loss::Shortened);
+        let base = base.height();
+        self.loss = by_commit.or(by_end).or(by_repair);
+        if self.loss.is_none() {
+            return;
+        }
+        // The certificate may rest on blocks that are gone.
+        if self.certificate.take().is_some() {
+            self.hard_state.commit = base;
+        }
+        if self.end.is_none() {
+            let term = Term(self.hard_state.term.0.saturating_add(1));
+            self.hard_state = HardState { term, vote: None, ..self.hard_state };
+            self.end = Some(LogEnd::bound(Position { term, index: Index::ZERO }));
+            (self.voted_for, self.is_state_new) = (None, true);
+        }
+    }
+
+    /// Where the log must end before the server may vote again. Another chain must get a block on top,
+    /// which no honest leader has, or make way.
+    fn lost_end(&self, setup: &Setup) -> Option<Position> {
+        let (loss, recorded) = (self.loss?, self.end?.position());
+        let last = self.blocks.last().unwrap_or(self.base(setup));
+        Some(match loss {
+            Loss::Shortened => recorded,
+            Loss::Replaced => {
+                recorded.max(Position { term: last.term(), index: last.height().next() })
+            }
+        })
+    }
+
+    /// Everything that the server must write before anything else.
+    fn take_unfinished(&mut self, setup: &Setup) -> Vec<Write> {
+        let first = self.is_state_new.then_some((self.hard_state, self.end));
+        let state = StateWrites { first, ..StateWrites::default() };
+        let changes = storage::Changes { state, ..storage::Changes::default() };
+        let mut writes = storage::writes(&changes, setup.rules, &mut Stored::default());
+        writes.append(&mut self.unfinished);
+        writes.extend(self.next_order.take());
+        writes
+    }
+
+    fn base<'a>(&'a self, setup: &'a Setup) -> &'a Block {
+        self.checkpoint.as_ref().map_or(&setup.genesis, |checkpoint| &checkpoint.block)
     }
 
     /// A term is durable before its blocks are, so no block is of a later one.
     fn check_term(&self) -> Result<(), Unreadable> {
         let below = self.checkpoint.as_ref().map(|checkpoint| &checkpoint.block);
         let last_term = self.blocks.last().or(below).map_or(Term(0), Block::term);
+        let last_term = last_term.max(self.end.map_or(Term(0), |end| end.term));
         let term = self.hard_state.term;
         if last_term > term {
             let why = format!("its term is {term}, but a block of term {last_term} is kept");
@@ -271,7 +369,7 @@ fn read_blocks(
     Ok(blocks)
 }
 
-fn unreadable(key: &str, why: impl ToString) -> Unreadable {
+pub(super) fn unreadable(key: &str, why: impl ToString) -> Unreadable {
     // Parsers repeat what they could not read.
     let why = why.to_string();
     let why = why.char_indices().nth(WHY_LONGEST).map_or(&*why, |(end, _)| &why[..end]);

@@ -74,6 +74,9 @@ impl Server {
             }
             _ => None,
         };
+        if let Some(checkpoint) = &completed {
+            self.recorded.below_snapshot = self.end_below(checkpoint.height());
+        }
         self.raft.step(from, self.believed(message), now);
         self.note_vote(from, message, proof);
         if let Some(checkpoint) = completed {
@@ -91,17 +94,18 @@ impl Server {
             let texts = held.messages().iter().map(|(to, message)| self.text_of(*to, message));
             let texts = texts.collect();
             self.note_log(&writes);
+            let state = self.plan_state_writes(&writes, held.messages());
+            let must_sync = writes.must_sync || state.must_sync;
             // With the persistent log switched off, what rests on blocks alone does not wait.
             let may_leave = match self.setup.rules.is_on(Rule::PersistentLog) {
-                true => !writes.must_sync,
+                true => !must_sync,
                 false => writes
                     .hard_state
                     .is_none_or(|it| !it.promises_other_than(&self.raft.durable_hard_state())),
             };
-            let must_sync = writes.must_sync;
-            let committed = writes.hard_state.and_then(|state| self.block_at(state.commit));
+            let committed = state.last.or(state.first).and_then(|(it, _)| self.block_at(it.commit));
             let changes = storage::Changes {
-                hard_state: writes.hard_state,
+                state,
                 committed: committed.and_then(Committed::of),
                 voted_for: self.signing.as_ref().and_then(Signing::kept_vote),
                 certificate: self.signing.as_ref().and_then(|it| it.certificate.as_deref()),

@@ -9,7 +9,9 @@
 //! 3. the snapshot. From then on the blocks at or below it are void, whether they are there or
 //!    not: recovery passes over them;
 //! 4. the void blocks are removed. It does not matter in which order;
-//! 5. the new blocks, upwards.
+//! 5. the new blocks, upwards;
+//! 6. the state again, with the log's new end ([`log_end`](super::log_end)). If the term and the vote
+//!    stay and no block is removed, this is its only write.
 //!
 //! That way the end of the chain may go back for a moment. Where servers sign what they have
 //! ([`Rule::Signatures`]), it must not: the new blocks, and the snapshot if there is one, are written
@@ -17,6 +19,7 @@
 //! left to do. In the end that key is removed.
 
 use super::Checkpoint;
+use super::log_end::{LogEnd, StateWrites};
 use crate::base::{Hash, Index, Rule, Rules, ServerId, Term};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
@@ -41,6 +44,9 @@ pub(super) struct State {
     /// What proves that, and perhaps more, where servers sign.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certificate: Option<CommitCertificate>,
+    /// Where its log ends. Disks of revisions before 2 do not say.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub end: Option<LogEnd>,
 }
 
 /// Names a block. The hash tells whether the block that is found there is still the same one.
@@ -84,8 +90,8 @@ impl Replacement {
 /// What changed in a server's persistent state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes<'a> {
-    /// The new hard state.
-    pub hard_state: Option<HardState>,
+    /// The new hard state, and the log's end.
+    pub state: StateWrites,
     /// The last block of the log that the vote in it is for.
     pub voted_for: Option<BlockId>,
     /// The last block that is committed according to it.
@@ -111,8 +117,7 @@ pub(super) struct Stored {
 ///
 /// With the persistent vote switched off, it is written that there was none.
 pub(super) fn writes(changes: &Changes, rules: Rules, stored: &mut Stored) -> Vec<Write> {
-    let mut out = Vec::new();
-    if let Some(HardState { term, vote, .. }) = changes.hard_state {
+    let write_state = |(HardState { term, vote, .. }, end)| {
         let vote = vote.filter(|_| rules.is_on(Rule::PersistentVote));
         let state = State {
             term,
@@ -120,9 +125,11 @@ pub(super) fn writes(changes: &Changes, rules: Rules, stored: &mut Stored) -> Ve
             voted_for: vote.and(changes.voted_for),
             committed: changes.committed,
             certificate: changes.certificate.cloned(),
+            end,
         };
-        out.push(Write::put(ServerKey::State.to_string(), record::write(&state)));
-    }
+        Write::put(ServerKey::State.to_string(), record::write(&state))
+    };
+    let mut out = Vec::from_iter(changes.state.first.map(write_state));
     let in_one_step = rules.is_on(Rule::Signatures);
     let replacement = Replacement::of(changes).filter(|_| in_one_step);
     if let Some(replacement) = &replacement {
@@ -150,6 +157,7 @@ pub(super) fn writes(changes: &Changes, rules: Rules, stored: &mut Stored) -> Ve
     if replacement.is_some() {
         out.push(Write::remove(ServerKey::Change.to_string()));
     }
+    out.extend(changes.state.last.map(write_state));
     out
 }
 

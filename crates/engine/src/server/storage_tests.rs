@@ -73,7 +73,8 @@ impl Follower {
     fn take(&mut self, step: &Step) {
         self.term = self.term.next();
         let (vote, commit) = (ServerId::new(1), self.base());
-        let hard_state = Some(HardState { term: self.term, vote, commit });
+        let first = Some((HardState { term: self.term, vote, commit }, None));
+        let state = StateWrites { first, ..StateWrites::default() };
         let committed = Committed::of(&self.log[0].0);
         match *step {
             Step::Replace { off, on } => {
@@ -88,14 +89,14 @@ impl Follower {
                 let new = self.log[keep..].iter().map(|(block, _)| (block.height(), block.clone()));
                 let append: Vec<_> = new.collect();
                 let append = append.as_slice();
-                let changes = Changes { hard_state, committed, ..Changes::default() };
+                let changes = Changes { state, committed, ..Changes::default() };
                 self.write(Changes { truncate_from, append, ..changes });
             }
             Step::Compact { up } if up < self.log.len() => {
                 let checkpoint = self.checkpoint(&self.log[up]);
                 self.log.drain(..up);
                 let snapshot = Some(&checkpoint);
-                self.write(Changes { hard_state, committed, snapshot, ..Changes::default() });
+                self.write(Changes { state, committed, snapshot, ..Changes::default() });
             }
             Step::Compact { .. } => {}
             Step::Install { from, up } => {
@@ -108,7 +109,7 @@ impl Follower {
                 let checkpoint = self.checkpoint(&last);
                 self.log = vec![last];
                 let snapshot = Some(&checkpoint);
-                let changes = Changes { hard_state, committed, ..Changes::default() };
+                let changes = Changes { state, committed, ..Changes::default() };
                 self.write(Changes { truncate_from, snapshot, ..changes });
             }
         }

@@ -25,7 +25,9 @@ impl World {
         };
         Arc::make_mut(&mut self.actions).push(stamped);
         let cause = self.record(None, What::Acted(action.clone().into()));
-        self.carry_out_action(action, cause)
+        self.carry_out_action(action, cause)?;
+        self.pursue_repairs();
+        Ok(())
     }
 
     /// Carries out an action of load or chaos. It appears in the trace, but not among the run's
@@ -76,6 +78,9 @@ impl World {
             }
             Action::Load { rate } => self.set_load(rate, cause),
             Action::Chaos { strength } => self.set_chaos(strength, cause),
+            Action::Edit { server, .. } if action.repaired().is_some() => {
+                self.request_repair(server, cause);
+            }
             Action::Edit { server, key, value } => self.edit(server, &key, value.as_deref(), cause),
             Action::FillDisk { server } => {
                 let key = match self.nodes[&server].syncing().first() {
@@ -104,6 +109,7 @@ impl World {
             Action::TransferLeadership { to } => self.check_transfer(*to),
             Action::Resume { server } => self.check_stands_still(*server),
             Action::Restart { server } => self.check_is_up(*server, false),
+            Action::Edit { server, .. } if action.repaired().is_some() => self.check_repair(*server),
             Action::Edit { server, key, value } => {
                 let value = value.as_ref().map_or(0, String::len);
                 if key.len() > KEY_LONGEST || value > VALUE_LONGEST {
@@ -227,15 +233,20 @@ impl World {
         Ok(())
     }
 
-    fn edit(&mut self, id: ServerId, key: &str, value: Option<&str>, cause: EventId) {
-        let disk = &mut self.nodes.get_mut(&id).expect("the server was checked").disk;
+    pub(super) fn edit(&mut self, id: ServerId, key: &str, value: Option<&str>, cause: EventId) {
+        let node = self.nodes.get_mut(&id).expect("the server was checked");
+        node.had_state |= node.has_state();
+        let disk = &mut node.disk;
         let result = match value {
             Some(value) => disk.write(key, value),
             None => disk.remove(key),
         };
         if let Err(DiskError::Full { key } | DiskError::Blocked { why: key }) = result {
             self.stop(id, StopReason::DiskFull { key }, Some(cause));
+            self.repairs.remove(&id);
+            return;
         }
+        self.note_order(id, Some(cause));
     }
 }
 

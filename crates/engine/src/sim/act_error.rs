@@ -69,7 +69,7 @@ pub enum ActError {
     /// The groups do not fit this cluster.
     #[error(transparent)]
     Groups(GroupsError),
-    /// The network's settings are out of bounds.
+    /// The network's settings are out of bounds, or the run's engine revision lacks the action.
     #[error("{0}")]
     Network(String),
     /// No disk is edited with so long a key or value.

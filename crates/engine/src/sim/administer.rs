@@ -37,9 +37,10 @@ impl World {
             .map(Server::id)
     }
 
-    /// Whether a planned stop or a membership change was requested and is not complete.
+    /// Whether a planned stop, a repair or a membership change was requested and is not complete.
     pub(super) fn has_pending_administration(&self) -> bool {
         self.wanted_members.is_some()
+            || !self.repairs.is_empty()
             || self.leaders().any(Server::is_changing_membership)
             || self.nodes.values().any(|node| node.is_stopping)
     }

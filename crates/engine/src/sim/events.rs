@@ -47,6 +47,7 @@ impl World {
         self.schedule.now = self.schedule.now.max(at);
         self.schedule.steps += 1;
         self.happen(due);
+        self.pursue_repairs();
         true
     }
 

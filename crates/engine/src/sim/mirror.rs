@@ -4,7 +4,7 @@
 //! server acknowledges anything that the storage does not hold. If the storage refuses a write, the
 //! server's disk counts as full, which enters the run as an action.
 
-use super::{ActError, Action, Chaos, Disks, Simulation, World};
+use super::{ActError, Action, Disks, Simulation, World};
 use crate::base::{ClientId, ServerId, Time};
 use crate::client::Client;
 use crate::disk::layout::{KEY_LONGEST, Key, VALUE_LONGEST, server_prefix};
@@ -55,7 +55,7 @@ impl<D: Disk> Mirror<D> {
         self.take_edits_of(simulation, World::next_restarts);
         let before = simulation.trace().last_id();
         let stepped = simulation.step_by(limit);
-        self.copy_crashed(simulation, before);
+        self.copy_changed(simulation, before);
         self.save_clients(simulation);
         stepped
     }
@@ -65,18 +65,18 @@ impl<D: Disk> Mirror<D> {
     pub fn act(&mut self, simulation: &mut Simulation, action: Action) -> Result<(), ActError> {
         match &action {
             Action::Restart { server } => self.take_edits(simulation, *server)?,
+            Action::Edit { server, .. } if action.repaired().is_some() => {
+                self.take_edits(simulation, *server)?;
+            }
             // Ending chaos restarts the servers that it crashed.
             Action::Chaos { .. } => {
                 self.take_edits_of(simulation, |world| world.restarts_by(Time(u64::MAX)));
             }
             _ => {}
         }
-        let changed = match &action {
-            Action::Crash { server } | Action::Edit { server, .. } => Some(*server),
-            _ => None,
-        };
+        let before = simulation.trace().last_id();
         simulation.act(action)?;
-        changed.into_iter().for_each(|server| self.copy_server(simulation, server));
+        self.copy_changed(simulation, before);
         self.save_clients(simulation);
         Ok(())
     }
@@ -140,15 +140,18 @@ impl<D: Disk> Mirror<D> {
         }
     }
 
-    /// Copies the disks of the servers that chaos has crashed since an event, because some of their
-    /// writes may have arrived.
-    fn copy_crashed(&mut self, simulation: &Simulation, since: EventId) {
-        if simulation.world().chaos() == Chaos::Off {
-            return;
-        }
+    /// Copies the disks that changed without a sync since an event: by an edit, or by a crash, in
+    /// which some writes may have arrived.
+    fn copy_changed(&mut self, simulation: &Simulation, since: EventId) {
         for event in simulation.trace().after(since) {
-            if let What::Crashed { server, .. } = event.what {
-                self.copy_server(simulation, server);
+            match &event.what {
+                What::Crashed { server, .. } => self.copy_server(simulation, *server),
+                What::Acted(action) => {
+                    if let Action::Edit { server, .. } = **action {
+                        self.copy_server(simulation, server);
+                    }
+                }
+                _ => {}
             }
         }
     }

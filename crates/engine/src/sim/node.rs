@@ -3,6 +3,7 @@
 use super::clock::Clock;
 use super::liar::Liar;
 use super::schedule::{Entry, Life, Wake};
+use crate::disk::layout::ServerKey;
 use crate::disk::{MemoryDisk, Write};
 use crate::server::{Batch, Server, Ticket};
 use crate::trace::{EventId, StopReason};
@@ -11,6 +12,8 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug)]
 pub struct Node {
     pub(super) disk: MemoryDisk,
+    /// True if its disk held a term and a vote before somebody edited it.
+    pub(super) had_state: bool,
     pub(super) state: State,
     pub(super) life: Life,
     /// Its clock, which keeps running while the server is down.
@@ -74,6 +77,7 @@ impl Node {
     pub(super) fn new(disk: MemoryDisk) -> Self {
         Self {
             disk,
+            had_state: false,
             state: State::Down(Down::Crashed),
             life: Life::default(),
             clock: Clock::default(),
@@ -115,6 +119,10 @@ impl Node {
 
     pub fn disk(&self) -> &MemoryDisk {
         &self.disk
+    }
+
+    pub(super) fn has_state(&self) -> bool {
+        self.disk.image().contains_key(ServerKey::State.to_string().as_str())
     }
 
     pub(super) fn server_mut(&mut self) -> Option<&mut Server> {

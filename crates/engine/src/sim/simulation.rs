@@ -2,6 +2,7 @@
 
 use super::metrics::Metrics;
 use super::{ActError, Action, Config, Disks, World, WorldError};
+use crate::base::Change;
 use crate::base::Time;
 use crate::check::Judges;
 use crate::server::Setup;
@@ -30,7 +31,11 @@ impl Simulation {
         let world = World::new(config, seed, disks.clone())?;
         let Setup { opening, genesis, membership, work, keys, .. } = world.setup();
         let judges = Judges::new(opening, genesis, membership, work.difficulty);
-        let judges = judges.with_trial(keys.as_ref().map(|keys| keys.verifier.clone()));
+        let mut judges = judges.with_trial(keys.as_ref().map(|keys| keys.verifier.clone()));
+        if world.config().rules.has(Change::RecordLogEnd) {
+            let servers = world.nodes().filter_map(|(_, node)| node.server());
+            judges.allow_damage(servers.filter(|it| it.raft().is_abstaining()).map(|it| it.id()));
+        }
         let trace = Trace::new(TRACE_CAPACITY);
         let initial_disks = Arc::new(disks);
         let metrics = Metrics::default();

@@ -5,18 +5,19 @@ use super::disks::session;
 use super::load::Load;
 use super::network::{Flight, Network};
 use super::node::{Node, State};
+use super::repair::Repair;
 use super::schedule::{Due, Entry, Schedule, Wake};
 use super::stamped::Stamped;
 use super::{Config, Disks};
 use crate::audit::Excerpt;
 use crate::bank::RequestId;
 use crate::base::random::{Rng, stream};
-use crate::base::{ClientId, Endpoint, Map, Membership, ServerId, Set, Time};
+use crate::base::{Change, ClientId, Endpoint, Map, Membership, ServerId, Set, Time};
 use crate::channel::Channel;
 use crate::client::{Client, MAX_FINISHED, Saved};
 use crate::disk::layout::Key;
 use crate::disk::{MemoryDisk, record};
-use crate::server::{Server, Setup};
+use crate::server::{Server, Setup, Unreadable};
 use crate::trace::{Event, EventId, MessageId, StopReason};
 use std::fmt;
 use std::sync::Arc;
@@ -31,6 +32,7 @@ pub struct World {
     pub(super) network: Network,
     /// The members that an administrator has asked for, until the cluster has them.
     pub(super) wanted_members: Option<Membership>,
+    pub(super) repairs: Map<ServerId, Repair>,
     pub(super) load: Load,
     pub(super) chaos: ChaosState,
     /// Draws for what a crash leaves on a disk.
@@ -127,6 +129,7 @@ impl World {
             clients: Map::new(),
             network: Network::new(config.network, seed),
             wanted_members: None,
+            repairs: Map::new(),
             load: Load::new(seed),
             chaos: ChaosState::new(seed),
             crash_rng: stream(seed, "faults"),
@@ -154,13 +157,21 @@ impl World {
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster are booted");
         let rng = stream(self.origin.seed, &format!("{id}, life {}", node.life.0));
         let local = node.clock.local(self.schedule.now);
-        match Server::recover(self.origin.setup.clone(), id, &node.disk, rng, local) {
+        let setup = &self.origin.setup;
+        // An emptied disk looks like a new one, but whoever restarts the server knows better.
+        let is_emptied = node.had_state && node.disk.image().is_empty();
+        let recovered = match is_emptied && setup.rules.has(Change::RecordLogEnd) {
+            true => Err(Unreadable::missing_state()),
+            false => Server::recover(setup.clone(), id, &node.disk, rng, local),
+        };
+        match recovered {
             Ok(server) => {
                 node.state = State::Up(Box::new(server));
                 self.after_server(id, cause);
             }
             Err(unreadable) => self.stop(id, StopReason::Unreadable(unreadable), cause),
         }
+        self.note_order(id, cause);
     }
 
     fn add_client(&mut self, id: ClientId, kept: Option<Arc<str>>) -> Result<(), WorldError> {

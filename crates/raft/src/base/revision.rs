@@ -54,6 +54,11 @@ pub enum Change {
     WideServerIds,
     /// A leader that is stopped hands over to a voter that answers.
     LiveSuccessor,
+    /// A server records where its log ends, abstains from elections if it lost blocks, and can be
+    /// repaired.
+    RecordLogEnd,
+    /// Where servers sign, a voter enters the term of a server that asks for its pre-vote.
+    PreVoteRaisesTerm,
 }
 
 impl Change {
@@ -69,6 +74,7 @@ impl Change {
             | Self::SkipMinedRequests
             | Self::WideServerIds
             | Self::ReportFailedTransfer => Revision(1),
+            Self::RecordLogEnd | Self::PreVoteRaisesTerm => Revision(2),
             Self::LiveSuccessor => Revision(2),
         }
     }

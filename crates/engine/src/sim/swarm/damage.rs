@@ -1,0 +1,126 @@
+//! Damaged disks and their repair, in a quarter of the runs in which all safety rules are on.
+//!
+//! Only damage that a server can notice is drawn: anything else may break any promise. It has random
+//! numbers of its own, so that a seed draws the same faults with and without it.
+
+use super::super::{Action, Config, Down, World};
+use super::{Play, Swarm};
+use crate::base::random::{CERTAIN, Rng, happens, stream};
+use crate::base::{Change, Rule, ServerId, Set, reached_by_quorum};
+use crate::disk::layout::ServerKey;
+use crate::trace::StopReason;
+use rand::RngExt;
+use rand::seq::IndexedRandom;
+
+/// The damage of a run.
+#[derive(Clone, Debug)]
+pub(super) struct Damage {
+    rng: Rng,
+    /// How many servers may be damaged at once.
+    at_once: usize,
+    /// The servers whose disks were damaged, and that have not tried to start since.
+    unnoticed: Set<ServerId>,
+}
+
+impl Damage {
+    pub fn draw(seed: u64, config: &Config) -> Self {
+        let mut rng = stream(seed, "damage");
+        let rules = config.rules.without(Rule::Signatures);
+        let is_on = rules.are_usual() && rules.has(Change::RecordLogEnd);
+        let at_once = *[1, 1, 2, 9].choose(&mut rng).expect("there are choices");
+        let at_once = if is_on && happens(&mut rng, CERTAIN / 4) { at_once } else { 0 };
+        Self { rng, at_once, unnoticed: Set::new() }
+    }
+
+    /// Edits of a disk that holds these keys.
+    fn edits(&mut self, keys: &[ServerKey], may_lose_state: bool) -> Vec<(String, Option<String>)> {
+        let removed = |keys: &[ServerKey]| keys.iter().map(|key| (key.to_string(), None)).collect();
+        let has_state = keys.first() == Some(&ServerKey::State);
+        let log = &keys[usize::from(has_state)..];
+        let choice = if may_lose_state && has_state { keys } else { log };
+        let any = choice.choose(&mut self.rng).copied();
+        let garbage = |key: String| vec![(key, Some("garbage".to_owned()))];
+        match self.rng.random_range(0..8_u8) {
+            0..3 => {
+                let lost = self.rng.random_range(1..=3_u8).into();
+                removed(&log[log.len().saturating_sub(lost)..])
+            }
+            3 => removed(choice),
+            4 => removed(any.as_slice()),
+            5 if has_state && may_lose_state => garbage(ServerKey::State.to_string()),
+            5 => garbage("stray".to_owned()),
+            _ => any.map_or(Vec::new(), |key| garbage(key.to_string())),
+        }
+    }
+}
+
+impl Swarm {
+    /// Now and then damages a disk, or asks for a repair.
+    pub(super) fn damage(&mut self) {
+        if self.damage.at_once == 0 || !happens(&mut self.damage.rng, CERTAIN / 6) {
+            return;
+        }
+        let world = self.play.simulation.world();
+        self.damage.unnoticed.retain(|id| world.server(*id).is_none());
+        let mut damaged = damaged(world);
+        damaged.extend(self.damage.unnoticed.iter().copied());
+        let is_full = damaged.len() >= self.damage.at_once;
+        let servers = self.plan.config.server_ids().filter(|id| !is_full || damaged.contains(id));
+        let servers: Vec<ServerId> = servers.collect();
+        let Some(&server) = servers.choose(&mut self.damage.rng) else { return };
+        if damaged.contains(&server) && happens(&mut self.damage.rng, CERTAIN / 4 * 3) {
+            self.act(Action::repair(server));
+            return;
+        }
+        self.act(Action::Crash { server });
+        let node = self.play.simulation.world().node(server).expect("it is one of the cluster's");
+        let mut keys: Vec<ServerKey> =
+            node.disk().image().keys().filter_map(|key| key.parse().ok()).collect();
+        keys.sort();
+        // Liars may have hidden a term from every other disk.
+        for (key, value) in self.damage.edits(&keys, !self.liars.are_there()) {
+            self.act(Action::Edit { server, key, value });
+        }
+        self.damage.unnoticed.insert(server);
+        // After a power cut, nothing shows that an empty disk was ever used. So that one is repaired.
+        let node = self.play.simulation.world().node(server).expect("it is one of the cluster's");
+        if node.disk().image().is_empty() || happens(&mut self.damage.rng, CERTAIN / 3) {
+            self.act(Action::repair(server));
+        } else if happens(&mut self.damage.rng, CERTAIN / 4 * 3) {
+            self.act(Action::Restart { server });
+        }
+    }
+}
+
+impl Play {
+    /// Asks for the repair of every server that could not start. False if the sound servers may be
+    /// too few for that, so that the bank is right to stay closed.
+    pub(super) fn repair_all(&mut self) -> bool {
+        let world = self.simulation.world();
+        let down = damaged(world).into_iter().filter(|id| world.server(*id).is_none());
+        for server in down.collect::<Vec<_>>() {
+            self.act(Action::repair(server));
+        }
+        let world = self.simulation.world();
+        let damaged = damaged(world);
+        let sound = world.nodes().filter(|(id, _)| !damaged.contains(id));
+        let memberships = sound.filter_map(|(_, node)| node.server()).flat_map(|server| {
+            let raft = server.raft();
+            [raft.membership(), raft.membership_at(raft.commit()).1]
+        });
+        let mut memberships = memberships.chain(&world.wanted_members).peekable();
+        damaged.is_empty()
+            || memberships.peek().is_some()
+                && memberships.all(|members| reached_by_quorum(members, |id| !damaged.contains(&id)))
+    }
+}
+
+/// The servers that cannot start, abstain or are being repaired.
+fn damaged(world: &World) -> Set<ServerId> {
+    let damaged = world.nodes().filter(|(id, node)| {
+        matches!(node.down(), Some(Down::Stopped(StopReason::Unreadable(_))))
+            || node.server().is_some_and(|server| server.raft().is_abstaining())
+            || world.repair_stage(*id).is_some()
+    });
+    damaged.map(|(id, _)| id).collect()
+}
