@@ -119,12 +119,9 @@ mod tests {
 
     #[test]
     fn it_abstains_until_its_log_ends_where_it_did_or_in_a_later_term() {
-        for (term, entries, abstains) in [
-            (2, &[2][..], true),
-            (2, &[2, 2], false),
-            (3, &[1, 1, 1], true),
-            (3, &[3], false),
-        ] {
+        for (term, entries, abstains) in
+            [(2, &[2][..], true), (2, &[2, 2], false), (3, &[1, 1, 1], true), (3, &[3], false)]
+        {
             let mut raft = damaged();
             append(&mut raft, term, entries);
             assert_eq!(raft.is_abstaining(), abstains, "{entries:?}");

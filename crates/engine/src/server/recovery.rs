@@ -256,7 +256,8 @@ impl Kept {
         let (base, signs) = (self.base(setup), setup.rules.is_on(Rule::Signatures));
         let last = self.blocks.last().unwrap_or(base).height();
         let by_end = self.end.and_then(|end| end.loss(base, &self.blocks, signs));
-        let by_commit = gone.map(|it| if it.height > last { Loss::Shortened } else { Loss::Replaced });
+        let by_commit =
+            gone.map(|it| if it.height > last { Loss::Shortened } else { Loss::Replaced });
         let by_repair = (was_cut && self.end.is_none()).then_some(Loss::Shortened);
         let base = base.height();
         self.loss = by_commit.or(by_end).or(by_repair);

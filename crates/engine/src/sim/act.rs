@@ -109,7 +109,9 @@ impl World {
             Action::TransferLeadership { to } => self.check_transfer(*to),
             Action::Resume { server } => self.check_stands_still(*server),
             Action::Restart { server } => self.check_is_up(*server, false),
-            Action::Edit { server, .. } if action.repaired().is_some() => self.check_repair(*server),
+            Action::Edit { server, .. } if action.repaired().is_some() => {
+                self.check_repair(*server)
+            }
             Action::Edit { server, key, value } => {
                 let value = value.as_ref().map_or(0, String::len);
                 if key.len() > KEY_LONGEST || value > VALUE_LONGEST {

@@ -102,7 +102,8 @@ impl World {
     pub(super) fn note_order(&mut self, id: ServerId, cause: Option<EventId>) {
         let node = &self.nodes[&id];
         let order = order_on(self.setup(), node.disk().image());
-        let order = if node.server().is_some() { order.and_then(Order::after_start) } else { order };
+        let order =
+            if node.server().is_some() { order.and_then(Order::after_start) } else { order };
         let cause = self.repairs.remove(&id).map_or(cause, |repair| repair.cause);
         self.repairs.extend(order.map(|order| (id, Repair { order, damage: None, cause })));
     }

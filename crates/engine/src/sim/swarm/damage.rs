@@ -111,7 +111,8 @@ impl Play {
         let mut memberships = memberships.chain(&world.wanted_members).peekable();
         damaged.is_empty()
             || memberships.peek().is_some()
-                && memberships.all(|members| reached_by_quorum(members, |id| !damaged.contains(&id)))
+                && memberships
+                    .all(|members| reached_by_quorum(members, |id| !damaged.contains(&id)))
     }
 }
 

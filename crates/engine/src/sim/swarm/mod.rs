@@ -14,8 +14,8 @@
 //!    the settings allow.
 //!
 //! Deeds come in families, each in a file: [`load`], [`reads`], [`network`], [`hand`],
-//! [`machines`], [`members`], [`leaders`]. There is one for every action that somebody can take, but
-//! for edits of a disk, which may break any promise. Lies are told in runs of their own ([`liars`]),
+//! [`machines`], [`members`], [`leaders`]. There is one for every action that somebody can take.
+//! Disks are damaged in some runs ([`damage`]). Lies are told in runs of their own ([`liars`]),
 //! and where servers sign, an auditor looks at what is left ([`audit`]). Crashes are aimed: a deed may
 //! wait for the moment between a write and its sync, for a miner at work, or for a snapshot that is
 //! being taken or sent, before it strikes.
@@ -25,6 +25,7 @@
 
 mod audit;
 mod bounds;
+mod damage;
 mod hand;
 mod leaders;
 mod liars;
@@ -46,6 +47,7 @@ use super::{Action, Disks, Run, Simulation};
 use crate::base::random::{Rng, span_between, stream};
 use crate::base::{ClientId, Hash, Index, Rule, Rules, ServerId, Span, Time};
 use crate::check::{Judges, Property};
+use damage::Damage;
 use liars::Liars;
 use plan::Deed;
 use rand::RngExt;
@@ -172,6 +174,7 @@ struct Swarm {
     plan: Plan,
     requests: u64,
     liars: Liars,
+    damage: Damage,
     /// The judges when all power went, if it did.
     before: Option<Box<Judges>>,
 }
@@ -185,7 +188,8 @@ impl Swarm {
         let simulation = simulation.expect("a plan draws valid settings");
         let play = Play::new(simulation, options.digest, options.sought);
         let liars = Liars::draw(seed, &plan.config);
-        Self { play, rng, plan, requests: 0, liars, before: None }
+        let damage = Damage::draw(seed, &plan.config);
+        Self { play, rng, plan, requests: 0, liars, damage, before: None }
     }
 
     /// Does one deed after the other until peace comes.
@@ -194,6 +198,7 @@ impl Swarm {
             let pause = span_between(&mut self.rng, Span::us(1), self.plan.pause_max);
             self.play.run_until(self.play.now() + pause)?;
             self.lie();
+            self.damage();
             self.deed()?;
         }
         self.play.audit()

@@ -35,6 +35,9 @@ impl Play {
     pub fn make_peace(&mut self) -> Result<(), Wrong> {
         self.peace_at = Some(self.now());
         self.mend();
+        if !self.repair_all() {
+            return self.run_until(self.now() + self.bounds().election());
+        }
         self.wait("every request is answered", Self::all_answered)?;
         self.wait("all members' logs agree and are committed", Self::is_settled)?;
         if self.bounds().is_steady() {
