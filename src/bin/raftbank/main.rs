@@ -14,6 +14,8 @@ mod lab;
 #[cfg(not(target_arch = "wasm32"))]
 mod replay;
 #[cfg(not(target_arch = "wasm32"))]
+mod search;
+#[cfg(not(target_arch = "wasm32"))]
 #[cfg_attr(not(feature = "page"), path = "no_page.rs")]
 mod serve;
 #[cfg(not(target_arch = "wasm32"))]
@@ -43,6 +45,8 @@ fn main() -> std::process::ExitCode {
         Serve(serve::Arguments),
         /// Looks for bugs in random runs with faults.
         Swarm(swarm::Arguments),
+        /// Finds a short run that breaks a promise with given settings, as the page does.
+        Search(search::Arguments),
         /// Replays a run that was exported, or plays a scenario: a file, or one of the library.
         Run(replay::Arguments),
         /// Reads the logs of a Raft cluster: who led when, what went wrong, and whether it was safe.
@@ -56,6 +60,7 @@ fn main() -> std::process::ExitCode {
     match Arguments::parse().command {
         Command::Serve(arguments) => serve::main(&arguments),
         Command::Swarm(arguments) => swarm::main(&arguments),
+        Command::Search(arguments) => search::main(&arguments),
         Command::Run(arguments) => replay::main(&arguments),
         Command::Check(arguments) => check::main(&arguments),
         Command::Audit(arguments) => audit::main(&arguments),

@@ -62,12 +62,12 @@ pub struct Arguments {
 
 /// Seeds, from the first to before the end.
 #[derive(Clone, Copy)]
-struct Seeds {
-    first: u64,
-    end: u64,
+pub struct Seeds {
+    pub first: u64,
+    pub end: u64,
 }
 
-fn parse_seeds(text: &str) -> Result<Seeds, String> {
+pub fn parse_seeds(text: &str) -> Result<Seeds, String> {
     let (first, end) = text.split_once("..").ok_or("write two numbers, as in 0..200")?;
     let number = |text: &str| {
         text.parse().map_err(|_| format!("'{text}' is no seed: write a number from 0 to 2^64 - 1"))

@@ -3,8 +3,8 @@
 //! A run that fails has hundreds of actions, most of which do not matter. [`shrink`] first leaves out
 //! what is large: the disks of a run before, then load, chaos, and every other kind of action, one
 //! kind after the other. It makes the configuration simpler (fewer servers and clients, a better
-//! network, no work, the usual times), takes out actions in portions ([`ddmin()`]), and begins again
-//! until nothing more can go. Then it rounds the times of what is left. What remains breaks the
+//! network, no work, the usual times), takes out actions in portions ([`ddmin()`]), shortens the pauses
+//! between them, and begins again until nothing more can go. Then it rounds the times of what is left. What remains breaks the
 //! *same* promise; a candidate that breaks another one is refused, since that may be another bug.
 //!
 //! All chance follows from the seed, so a candidate without some action draws other delays after it,
@@ -74,8 +74,44 @@ pub struct Shrunk {
 
 /// Makes a failing run as short as `executions` tries allow.
 pub fn shrink(failure: &Failure, executions: u32) -> Shrunk {
+    let limits = Limits { executions, steps: u64::MAX, steps_per_run: u64::MAX };
+    let heal = failure.wrong.kind.needs_peace().then_some(Play::make_peace as Heal);
+    shrink_with(failure, limits, &SIMPLER, heal, &mut |_, _| {})
+}
+
+/// Shrinks a run that breaks a safety property, and keeps its settings. After each candidate,
+/// `progress` gets the number of actions that are left and the steps made so far.
+pub(super) fn shrink_actions(
+    failure: &Failure,
+    limits: Limits,
+    progress: &mut dyn FnMut(usize, u64),
+) -> Shrunk {
+    shrink_with(failure, limits, &[], None, progress)
+}
+
+/// The most work that shrinking may take.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Limits {
+    /// Candidates played.
+    pub executions: u32,
+    /// Steps of all candidates together.
+    pub steps: u64,
+    pub steps_per_run: u64,
+}
+
+/// Heals a world and checks its liveness. It is a parameter so that the page, which never needs
+/// it, is built without it.
+type Heal = fn(&mut Play) -> Result<(), Wrong>;
+
+fn shrink_with(
+    failure: &Failure,
+    limits: Limits,
+    simpler: &[Simplify],
+    heal: Option<Heal>,
+    progress: &mut dyn FnMut(usize, u64),
+) -> Shrunk {
     let run = &failure.run;
-    let healed = failure.wrong.kind.needs_peace();
+    let healed = heal.is_some();
     let end = failure.peace_at.filter(|_| healed).unwrap_or(run.until);
     let actions = run.actions.iter().filter(|action| action.at <= end);
     let mut actions: Vec<_> = actions.map(|it| (it.at, it.action.clone())).collect();
@@ -93,22 +129,38 @@ pub fn shrink(failure: &Failure, executions: u32) -> Shrunk {
         events: failure.events,
         executions: 0,
     };
-    let mut shrinker = Shrinker { failure, end, best: unshrunk, left: executions, other_seeds: 0 };
+    let mut shrinker = Shrinker {
+        failure,
+        limits,
+        simpler,
+        heal,
+        progress,
+        end,
+        best: unshrunk,
+        executions: 0,
+        steps: 0,
+        other_seeds: 0,
+    };
     if let Some(case) = shrinker.try_case(case) {
         shrinker.minimise(case);
     }
-    let executions = executions - shrinker.left;
-    Shrunk { executions, ..shrinker.best }
+    Shrunk { executions: shrinker.executions, ..shrinker.best }
 }
 
 struct Shrinker<'a> {
     failure: &'a Failure,
+    limits: Limits,
+    /// The ways in which the settings may change.
+    simpler: &'a [Simplify],
+    heal: Option<Heal>,
+    progress: &'a mut dyn FnMut(usize, u64),
     /// How late a run with another seed may fail: as late as this one did.
     end: Time,
     /// The shortest run so far.
     best: Shrunk,
-    /// Executions that may still be made.
-    left: u32,
+    /// The work done so far.
+    executions: u32,
+    steps: u64,
     /// How many other seeds a candidate is given now.
     other_seeds: u64,
 }
@@ -123,18 +175,23 @@ impl Shrinker<'_> {
                 case = self.fewer_kinds(case);
                 case = self.simpler_config(case);
                 case = self.fewer_actions(case);
+                case = self.shorter_pauses(case);
                 if other_seeds > 0 {
                     self.other_seeds = other_seeds.min(OTHER_SEEDS_OF_PAIRS);
                     case = self.fewer_pairs(case);
                 }
                 let same = (case.actions.len(), &case.config) == (before.0, &before.1);
-                if same || self.left == 0 {
+                if same || self.is_spent() {
                     break;
                 }
             }
         }
         self.other_seeds = 0;
         self.rounder_times(case);
+    }
+
+    fn is_spent(&self) -> bool {
+        self.executions >= self.limits.executions || self.steps >= self.limits.steps
     }
 
     /// Begins with empty disks.
@@ -188,7 +245,7 @@ impl Shrinker<'_> {
     /// Takes out any two actions at a time.
     fn fewer_pairs(&mut self, mut case: Case) -> Case {
         let (mut first, mut second) = (0, 1);
-        while first + 1 < case.actions.len() && self.left > 0 {
+        while first + 1 < case.actions.len() && !self.is_spent() {
             if second >= case.actions.len() {
                 (first, second) = (first + 1, first + 2);
                 continue;
@@ -205,13 +262,31 @@ impl Shrinker<'_> {
     }
 
     fn simpler_config(&mut self, mut case: Case) -> Case {
-        for simplify in SIMPLER {
+        for simplify in self.simpler {
             let config = simplify(&case.config);
             if config == case.config || !config.validate().is_empty() {
                 continue;
             }
             if let Some(found) = self.try_case(Case { config, ..case.clone() }) {
                 case = found;
+            }
+        }
+        case
+    }
+
+    /// Halves each long pause for as long as the run still fails. Shorter runs are quicker to watch,
+    /// and to play as candidates.
+    fn shorter_pauses(&mut self, mut case: Case) -> Case {
+        let mut position = 0;
+        while let Some((at, _)) = case.actions.get(position) {
+            let before = position.checked_sub(1).map_or(Time::ZERO, |it| case.actions[it].0);
+            let cut = at.since(before).0 / 2;
+            let mut candidate = Case { until: Time(case.until.0 - cut), ..case.clone() };
+            candidate.actions[position..].iter_mut().for_each(|(at, _)| at.0 -= cut);
+            let is_long = cut >= case.config.election_timeout_min.0 / 2;
+            match is_long.then(|| self.play(candidate)).flatten() {
+                Some(found) => case = found,
+                None => position += 1,
             }
         }
         case
@@ -241,7 +316,10 @@ impl Shrinker<'_> {
 
     /// Plays a candidate with its seed.
     fn play(&mut self, case: Case) -> Option<Case> {
-        self.left = self.left.checked_sub(1)?;
+        if self.is_spent() {
+            return None;
+        }
+        self.executions += 1;
         let Case { config, seed, disks, actions, until } = case;
         let Failure { run, before, sought, .. } = self.failure;
         // What the judges before saw binds a world that goes on from the same disks of theirs.
@@ -251,17 +329,19 @@ impl Shrinker<'_> {
         }
         let simulation = Simulation::new(config, seed, disks.clone()).ok()?;
         let mut play = Play::new(simulation, false, *sought).with_witness(witness);
+        play.steps_max = self.limits.steps_per_run;
         let outcome = guarded(|| carry_out(&mut play, &actions, until));
-        let healed = self.failure.wrong.kind.needs_peace();
         let hostile = play.simulation.world().actions().len();
-        let outcome = match outcome {
-            Ok(()) if healed => guarded(|| play.make_peace()),
-            outcome => outcome,
+        let outcome = match (outcome, self.heal) {
+            (Ok(()), Some(heal)) => guarded(|| heal(&mut play)),
+            (outcome, _) => outcome,
         };
+        self.steps += play.simulation.world().steps();
+        (self.progress)(self.best.run.actions.len(), self.steps);
         let wrong = outcome.err().filter(|wrong| wrong.kind == self.failure.wrong.kind)?;
         let run = play.simulation.to_run();
         let done = run.actions.iter().take(hostile).map(|it| (it.at, it.action.clone()));
-        let until = if healed { until } else { run.until };
+        let until = if self.heal.is_some() { until } else { run.until };
         let config = run.config.clone();
         let found = Case { config, seed, disks, actions: done.collect(), until };
         self.best = Shrunk { run, wrong, events: play.events(), executions: 0 };

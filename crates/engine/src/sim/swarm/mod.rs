@@ -38,6 +38,7 @@ mod plan;
 mod play;
 mod reads;
 mod reload;
+pub mod search;
 
 pub use plan::Plan;
 pub(super) use play::guarded;
@@ -181,8 +182,12 @@ struct Swarm {
 
 impl Swarm {
     fn new(seed: u64, options: &Options) -> Self {
+        Self::with_plan(seed, options, Plan::draw)
+    }
+
+    fn with_plan(seed: u64, options: &Options, draw: impl FnOnce(&mut Rng) -> Plan) -> Self {
         let mut rng = stream(seed, "swarm");
-        let mut plan = Plan::draw(&mut rng);
+        let mut plan = draw(&mut rng);
         plan.config.rules = options.rules;
         let simulation = Simulation::new(plan.config.clone(), seed, Disks::default());
         let simulation = simulation.expect("a plan draws valid settings");

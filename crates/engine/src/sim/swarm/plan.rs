@@ -154,6 +154,16 @@ impl Plan {
         }
     }
 
+    /// The same plan without these deeds.
+    pub(super) fn without(mut self, deeds: &[Deed]) -> Self {
+        for (deed, weight) in Deed::ALL.iter().zip(&mut self.weights) {
+            if deeds.contains(deed) {
+                *weight = 0;
+            }
+        }
+        self
+    }
+
     /// Draws the next deed.
     pub(super) fn deed(&self, rng: &mut Rng) -> Deed {
         let total: u32 = self.weights.iter().sum();

@@ -85,6 +85,8 @@ pub struct Play {
     sought: Option<Property>,
     /// When everything was mended, if it was.
     pub(in crate::sim) peace_at: Option<Time>,
+    /// After so many steps the run is given up as [`Kind::Stuck`].
+    pub(in crate::sim) steps_max: u64,
 }
 
 impl Play {
@@ -99,6 +101,7 @@ impl Play {
             witness: None,
             sought,
             peace_at: None,
+            steps_max: u64::MAX,
         }
     }
 
@@ -129,8 +132,10 @@ impl Play {
 
     /// Goes on to a time, with every event judged.
     pub fn run_until(&mut self, time: Time) -> Result<(), Wrong> {
-        while self.simulation.step_by(time) {
-            self.note_events();
+        while self.step(time) {}
+        if self.is_out_of_steps() {
+            let why = format!("the run takes more than {} steps", self.steps_max);
+            return self.verdict().and(Err(Wrong { kind: Kind::Stuck, why }));
         }
         self.simulation.set_clock(time);
         self.verdict()
@@ -138,9 +143,13 @@ impl Play {
 
     /// Goes on by one event if one is due by `limit`; false if none is.
     pub fn step(&mut self, limit: Time) -> bool {
-        let stepped = self.simulation.step_by(limit);
+        let stepped = !self.is_out_of_steps() && self.simulation.step_by(limit);
         self.note_events();
         stepped
+    }
+
+    pub(super) fn is_out_of_steps(&self) -> bool {
+        self.simulation.world().steps() >= self.steps_max
     }
 
     /// What signatures proved. Whoever heard the world before knows why there are contradictions in

@@ -1,0 +1,272 @@
+//! Searches given settings for a short run that breaks a promise.
+//!
+//! The swarm draws a cluster for each seed. A [`search`] keeps the cluster that it is given, and
+//! draws only what happens to it. A run that fails is shrunk without a change of its settings, and
+//! cut off at the broken promise. The result replays from an empty bank.
+//!
+//! Without a rule several promises may break. The search looks for the one that the rule defends,
+//! and reports another only if no seed breaks that one.
+//!
+//! Only the hostile phase is played, so only safety is checked. Finding nothing proves nothing.
+//!
+//! # What the search changes
+//!
+//! - **Mining takes fewer hashes, and as long as before.** Difficulty and hash rate are halved
+//!   together.
+//! - **Nobody signs while runs are tried**, because signing costs most of a run's time. The shrunk
+//!   run is then played with signatures, if the settings have them. If it still fails, that is the
+//!   result. Otherwise the result is unsigned, which its settings show.
+//! - **No action changes the network's settings or switches load or chaos on.** The first would
+//!   replace the given settings, and the others would hide many faults behind one action.
+//!
+//! # Bounds
+//!
+//! Runs are as long as the settings are slow. Work is bounded in steps, not by a clock, so the same
+//! settings and seeds give the same result on every machine.
+
+use super::plan::Deed;
+use super::{Failure, Kind, Options, Plan, Play, Swarm, Wrong, guarded};
+use crate::base::random::Rng;
+use crate::base::{Rule, Rules, Span, Time};
+use crate::check::{Defence, Property};
+use crate::sim::shrink::{Limits, shrink_actions};
+use crate::sim::{Config, ConfigError, Replay, Run};
+use std::ops::Range;
+
+/// The most steps of one run: about ten times what the default settings take.
+const RUN_STEPS_MAX: u64 = 40_000;
+
+/// The steps for shrinking one failure a little, for finding and comparing failures in all, and
+/// for shrinking the best of them.
+const QUICK_STEPS: u64 = 80_000;
+const COMPARE_STEPS: u64 = 600_000;
+const FINAL_STEPS: u64 = 300_000;
+
+/// With no more actions than these, no other failure is looked for.
+const FEW_ACTIONS: usize = 3;
+
+/// With fewer bits, the time that a block takes would have too few different values.
+const DIFFICULTY_MIN: u8 = 4;
+
+/// The lowest hash rate that is valid.
+const ATTEMPTS_PER_SECOND_MIN: u64 = 100;
+
+/// How far a search is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Progress {
+    /// So many runs have been tried without a result.
+    Searching { tried: u64 },
+    /// A run has failed. So many of its actions are left after this share of the work allowed.
+    Shrinking { actions: usize, percent: u64 },
+}
+
+/// The result of a search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// How many seeds were tried.
+    pub tried: u64,
+    /// How many of them reached the limit of steps before their end.
+    pub cut_short: u64,
+    pub found: Option<Found>,
+}
+
+/// A run that breaks a promise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Found {
+    /// The seed that failed. The shrunk run may have another one.
+    pub seed: u64,
+    pub property: Property,
+    /// How many actions it had before it was shrunk.
+    pub actions_before: usize,
+    /// The shrunk run. Its last turn breaks the promise.
+    pub run: Run,
+}
+
+/// Why a search has no result.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum SearchError {
+    #[error(transparent)]
+    Config(ConfigError),
+    /// A run failed without a broken promise to show, for instance on an assertion.
+    #[error("seed {seed} met a bug in the engine: {wrong}")]
+    Engine { seed: u64, wrong: Wrong },
+}
+
+/// Tries the seeds in order until a run breaks a promise, and makes a short run of it.
+pub fn search(
+    config: &Config,
+    mut seeds: Range<u64>,
+    progress: &mut dyn FnMut(Progress),
+) -> Result<Outcome, SearchError> {
+    if let Some(error) = config.validate().into_iter().next() {
+        return Err(SearchError::Config(error));
+    }
+    let mut search = Search { config: cheaper(config), progress, steps: 0, tried: 0, cut_short: 0 };
+    let found = match search.first_failure(&mut seeds)? {
+        Some(failure) => Some(search.shortest(failure, seeds, config.rules)?),
+        None => None,
+    };
+    Ok(Outcome { tried: search.tried, cut_short: search.cut_short, found })
+}
+
+struct Search<'a> {
+    config: Config,
+    progress: &'a mut dyn FnMut(Progress),
+    /// The steps made since the first failure.
+    steps: u64,
+    tried: u64,
+    cut_short: u64,
+}
+
+impl Search<'_> {
+    /// The first run that breaks the promise that it looks for, or else the first that broke any.
+    fn first_failure(&mut self, seeds: &mut Range<u64>) -> Result<Option<Failure>, SearchError> {
+        let mut other = None;
+        for seed in seeds {
+            (self.progress)(Progress::Searching { tried: self.tried });
+            self.tried += 1;
+            let (failure, play) = self.play(seed, self.sought(seed))?;
+            if failure.is_some() {
+                return Ok(failure);
+            }
+            self.cut_short += u64::from(play.is_out_of_steps());
+            other = other.or(play.simulation.judges().violations().next().map(|_| seed));
+        }
+        other.map_or(Ok(None), |seed| Ok(self.play(seed, None)?.0))
+    }
+
+    /// The promise of a rule that is off. Several such rules take turns.
+    fn sought(&self, seed: u64) -> Option<Property> {
+        let defended = self.config.rules.off().filter_map(|rule| match Defence::of(rule) {
+            Defence::Safety(property) => Some(property),
+            Defence::Liveness(_) | Defence::Accountability => None,
+        });
+        let defended: Vec<Property> = defended.collect();
+        seed.checked_rem(defended.len() as u64).map(|turn| defended[turn as usize])
+    }
+
+    fn play(
+        &self,
+        seed: u64,
+        sought: Option<Property>,
+    ) -> Result<(Option<Failure>, Play), SearchError> {
+        let options = Options { rules: self.config.rules, digest: false, sought };
+        let mut swarm = Swarm::with_plan(seed, &options, |rng| draw_plan(rng, &self.config));
+        swarm.play.steps_max = RUN_STEPS_MAX;
+        let outcome = guarded(|| swarm.hostile().and_then(|()| swarm.play.verdict()));
+        let play = swarm.play;
+        let failure = match outcome {
+            Err(wrong @ Wrong { kind: Kind::Broken(_), .. }) => {
+                let (run, events) = (Box::new(play.simulation.to_run()), play.events());
+                Some(Failure { seed, wrong, run, peace_at: None, events, sought, before: None })
+            }
+            Err(wrong) if !play.is_out_of_steps() => {
+                return Err(SearchError::Engine { seed, wrong });
+            }
+            _ => None,
+        };
+        Ok((failure, play))
+    }
+
+    /// Shrinks the first failure and some later ones a little, and the shortest of them in full.
+    /// How short a run gets depends more on the run than on the work spent on it.
+    fn shortest(
+        &mut self,
+        first: Failure,
+        seeds: Range<u64>,
+        rules: Rules,
+    ) -> Result<Found, SearchError> {
+        let mut actions_before = first.run.actions.len();
+        let mut best = self.shrink(first, QUICK_STEPS, usize::MAX);
+        for seed in seeds {
+            let actions = best.run.actions.len();
+            if actions <= FEW_ACTIONS || self.steps >= COMPARE_STEPS {
+                break;
+            }
+            (self.progress)(shrinking(actions, self.steps));
+            self.tried += 1;
+            let (failure, play) = self.play(seed, self.sought(seed))?;
+            self.steps += play.simulation.world().steps();
+            let Some(failure) = failure else { continue };
+            let before = failure.run.actions.len();
+            let shrunk = self.shrink(failure, QUICK_STEPS, actions);
+            if shrunk.run.actions.len() < actions {
+                (best, actions_before) = (shrunk, before);
+            }
+        }
+        let Failure { seed, wrong, run, .. } = self.shrink(best, FINAL_STEPS, usize::MAX);
+        if let Kind::Broken(property) = wrong.kind
+            && let Some(run) = with_rules(*run, rules, property)
+        {
+            return Ok(Found { seed, property, actions_before, run });
+        }
+        Err(SearchError::Engine { seed, wrong })
+    }
+
+    /// Shrinks within so many steps. `best` is the fewest actions that another failure has.
+    fn shrink(&mut self, failure: Failure, steps: u64, best: usize) -> Failure {
+        let limits = Limits { executions: u32::MAX, steps, steps_per_run: RUN_STEPS_MAX };
+        let before = self.steps;
+        let shrunk = shrink_actions(&failure, limits, &mut |actions, steps| {
+            self.steps = before + steps;
+            (self.progress)(shrinking(actions.min(best), self.steps));
+        });
+        Failure { run: Box::new(shrunk.run), wrong: shrunk.wrong, ..failure }
+    }
+}
+
+fn shrinking(actions: usize, steps: u64) -> Progress {
+    Progress::Shrinking { actions, percent: (steps * 100 / (COMPARE_STEPS + FINAL_STEPS)).min(100) }
+}
+
+/// The settings with less hashing and no signatures.
+fn cheaper(config: &Config) -> Config {
+    let mut config = Config { rules: config.rules.without(Rule::Signatures), ..config.clone() };
+    while config.difficulty > DIFFICULTY_MIN
+        && config.attempts_per_second / 2 >= ATTEMPTS_PER_SECOND_MIN
+    {
+        config.difficulty -= 1;
+        config.attempts_per_second /= 2;
+    }
+    config
+}
+
+/// Draws a plan for these settings. Its times grow with the time that an election or a block takes.
+fn draw_plan(rng: &mut Rng, config: &Config) -> Plan {
+    let block_us = (1_000_000 << config.difficulty) / config.attempts_per_second;
+    let pace_us = config.election_timeout_max.0.max(block_us);
+    let usual_us = Config::default().election_timeout_max.0;
+    let scaled = |us: u64| us * pace_us / usual_us;
+    let mut plan = Plan::draw(rng).without(&[Deed::Network, Deed::Load, Deed::Chaos]);
+    plan.config = config.clone();
+    plan.hostile_until = Time(scaled(plan.hostile_until.0));
+    plan.pause_max = Span(scaled(plan.pause_max.0));
+    plan
+}
+
+/// The run up to its violation: with these rules if it fails with them too, or else as it is.
+fn with_rules(run: Run, rules: Rules, property: Property) -> Option<Run> {
+    let mut signed = run.clone();
+    signed.config.rules = rules;
+    up_to_violation(signed.replay().ok()?.by_times(), property)
+        .or_else(|| up_to_violation(run.replay().ok()?, property))
+}
+
+/// The run up to the turn that breaks this promise, if one does.
+fn up_to_violation(mut replay: Replay, property: Property) -> Option<Run> {
+    let mut has_ended = false;
+    while !replay.simulation().judges().violations().any(|it| it.property == property) {
+        if has_ended {
+            return None;
+        }
+        has_ended = replay.advance_once().ok()?;
+    }
+    Some(replay.simulation().to_run())
+}
+
+#[cfg(test)]
+mod tests;
