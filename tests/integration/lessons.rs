@@ -2,6 +2,7 @@
 
 mod truth;
 
+use raftbank::base::Revision;
 use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank::scenario::{PreparedLesson, Scenario, Statement, play, prepare_lesson};
 use raftbank::sim::run::link;
@@ -47,6 +48,9 @@ fn told(scenario: &Scenario) -> Result<PreparedLesson, String> {
 fn every_lesson_is_true_and_complete() {
     each(|entry, scenario| {
         let told = told(scenario)?;
+        if told.runs().iter().any(|it| it.run.config.rules.revision != Revision::CURRENT) {
+            return Err("it plays only on an older engine".to_owned());
+        }
         let is_challenge = entry.chapter == Chapter::Challenges;
         if is_challenge != told.challenge().is_some() || is_challenge == told.know().is_some() {
             return Err("a challenge has a goal; all others end with 'know'".to_owned());

@@ -16,6 +16,7 @@ mod log_helpers;
 mod manual;
 mod own_raft;
 mod released;
+mod repair;
 mod rules;
 mod same_everywhere;
 mod scenarios;

@@ -55,7 +55,10 @@ fn played(file: &Path, update: bool) -> Result<(), String> {
     let at =
         |error: ScenarioError| format!("{name}:{}:{}: {}", error.line, error.column, error.message);
     let scenario = Scenario::parse(&text).map_err(at)?;
-    let (outputs, _) = play(&scenario).map_err(at)?;
+    let (outputs, simulation) = play(&scenario).map_err(at)?;
+    if simulation.world().config().rules != scenario.opening().config.rules {
+        return Err(format!("{name}: it plays only on an older engine"));
+    }
     let printed = scenario.print(&outputs);
     if printed == text {
         return Ok(());

@@ -1,6 +1,6 @@
 //! Who leads, who the members are, and who reaches a majority.
 
-use crate::{ClusterView, LinkFault, ServerView, Tally};
+use crate::{ClusterView, LinkFault, ServerView, Status, Tally};
 use raftbank_raft::Role;
 use raftbank_raft::base::{Membership, ServerId, Term};
 
@@ -106,10 +106,38 @@ impl ClusterView {
             .then(|| Tally::of(members, reaches))
     }
 
-    /// The running voters that are known to reach a quorum. Only these can be elected.
+    /// The running voters that are known to reach a quorum of servers that vote. Only these can be
+    /// elected.
     pub fn connected_voters(&self) -> Vec<ServerId> {
+        self.connected_among(|id| !self.abstains(id))
+    }
+
+    /// The voters that abstain, if nobody can be elected only because they do.
+    pub fn blocking_abstainers(&self) -> Vec<ServerId> {
+        let is_blocked =
+            self.connected_voters().is_empty() && !self.connected_among(|_| true).is_empty();
+        let members = self.members().filter(|_| is_blocked).into_iter();
+        members.flat_map(|members| Tally::of(members, |id| self.abstains(id)).counted).collect()
+    }
+
+    /// The voters whose disks are not known to be damaged. Without a quorum of them, nobody is elected.
+    pub fn sound_voters(&self) -> Option<Tally> {
+        let is_damaged =
+            |it: &ServerView| it.abstains || matches!(it.status, Some(Status::Unreadable(_)));
+        Some(Tally::of(self.members()?, |id| !self.server(id).is_some_and(is_damaged)))
+    }
+
+    fn abstains(&self, id: ServerId) -> bool {
+        self.server(id).is_some_and(|server| server.abstains)
+    }
+
+    fn connected_among(&self, counts: impl Fn(ServerId) -> bool) -> Vec<ServerId> {
+        let is_quorum = |mut reach: Tally| {
+            reach.counted.retain(|id| counts(*id));
+            reach.is_quorum()
+        };
         let is_connected =
-            |id| self.is_running(id) && self.reach(id).is_some_and(|it| it.is_quorum());
+            |id| counts(id) && self.is_running(id) && self.reach(id).is_some_and(is_quorum);
         self.members()
             .into_iter()
             .flat_map(|members| Tally::of(members, is_connected).counted)

@@ -54,6 +54,8 @@ pub struct ServerView {
     pub members: Option<Membership>,
     pub commit: Option<Index>,
     pub log: LogView,
+    /// True if it is known to stay out of elections, because it lost entries.
+    pub abstains: bool,
     /// A leader's match index and next index for each follower.
     pub progress: Map<ServerId, (Index, Index)>,
 }
@@ -132,9 +134,23 @@ impl ClusterView {
 impl ServerView {
     /// A server of which only the name is known.
     pub fn new(id: ServerId, name: String) -> Self {
-        let (status, role, term, vote, leader, votes, members, commit, log, progress) =
+        let (status, role, term, vote, leader, votes, members, commit, log, abstains, progress) =
             Default::default();
-        Self { id, name, status, role, term, vote, leader, votes, members, commit, log, progress }
+        Self {
+            id,
+            name,
+            status,
+            role,
+            term,
+            vote,
+            leader,
+            votes,
+            members,
+            commit,
+            log,
+            abstains,
+            progress,
+        }
     }
 
     pub fn is_up(&self) -> bool {

@@ -182,6 +182,9 @@ pub fn deed_name(action: &Action) -> String {
         Action::Delay { .. } => "A message is late".to_owned(),
         Action::Duplicate { .. } => "A message comes twice".to_owned(),
         Action::Nudge { server } => format!("{server} asks for votes"),
+        Action::Edit { server, .. } if action.repair_step().is_some() => {
+            format!("{server} is repaired")
+        }
         Action::Edit { server, .. } => format!("{server}’s disk is edited"),
         Action::FillDisk { server } => format!("{server}’s disk is full"),
         Action::Lie { server, trick: Some(_) } => format!("{server} lies"),

@@ -10,6 +10,7 @@ pub mod logs;
 pub mod membership;
 pub mod messages;
 pub mod promises;
+pub mod repair;
 pub mod rules;
 pub mod words;
 

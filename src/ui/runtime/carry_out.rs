@@ -1,5 +1,6 @@
 //! Commands, carried out.
 
+use super::scene::Undo;
 use super::{Inner, Runtime, arrive, course};
 use crate::base::{ServerId, Time};
 use crate::sim::history::Moment;
@@ -218,7 +219,11 @@ impl Inner {
         journal::attempt(self.simulation(), &action);
         let is_switch = matches!(action, Action::Load { .. } | Action::Chaos { .. });
         let name = branch_name(&action, self.simulation().world().now());
+        let unrepaired = action.repaired().map(|_| Box::new(self.simulation().clone()));
         let done = self.scene.branches.act(action, &mut self.scene.mirror);
+        if let (Some(before), Ok(_)) = (unrepaired, &done) {
+            self.undo = Some(Undo::Repaired(self.scene.branches.viewed().id(), before));
+        }
         match &done {
             Ok(Some(branch)) => self.begin_branch(*branch, &name),
             // What is done elsewhere, in the past or in another branch, leaves the story alone.

@@ -297,12 +297,15 @@ impl Inner {
     fn banners(&self) -> Vec<Banner> {
         let mut banners = self.scene.lasting.clone();
         banners.extend(self.shows_stale_bank().then_some(Banner::Superseded));
+        let world = self.simulation().world();
         let banner = |(server, node): (ServerId, &Node)| match Condition::stopped(node) {
             Condition::DiskFull => Some(Banner::Full),
-            Condition::Unreadable => Some(Banner::Damaged { server }),
+            Condition::Unreadable => {
+                Some(Banner::Damaged { server, can_repair: world.can_repair(server) })
+            }
             _ => None,
         };
-        banners.extend(self.simulation().world().nodes().filter_map(banner));
+        banners.extend(world.nodes().filter_map(banner));
         banners
     }
 }

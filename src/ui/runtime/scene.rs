@@ -9,10 +9,11 @@ use super::script::Script;
 use super::storage::Storage;
 use super::travel::Seeking;
 use crate::chain::forge::Forgery;
-use crate::sim::history::{Branch, BranchId, Branches, History, NAME_MAX};
-use crate::sim::{Config, Mirror};
+use crate::sim::history::{Branch, BranchError, BranchId, Branches, History, NAME_MAX};
+use crate::sim::{Config, Mirror, Simulation};
 use crate::ui::clock::interest::Pace;
 use crate::ui::clock::lag::LagMeter;
+use crate::ui::command::Travel;
 use crate::ui::journal;
 use crate::ui::story::banner::Banner;
 use crate::ui::story::guest::Guest;
@@ -91,6 +92,8 @@ pub(super) enum Undo {
     MadeLive(BranchId),
     /// A branch was dropped.
     Dropped(Box<Branch>),
+    /// A repair was asked for in this branch, just after this moment.
+    Repaired(BranchId, Box<Simulation>),
 }
 
 impl Undo {
@@ -102,6 +105,7 @@ impl Undo {
             Self::Adopted(..) => "This is your bank now. Your old one is kept.",
             Self::MadeLive(_) => "The browser keeps this branch from now on.",
             Self::Dropped(_) => "The branch is dropped.",
+            Self::Repaired(..) => "You asked for a repair. The damaged disk is kept.",
         }
     }
 }
@@ -198,7 +202,23 @@ impl Inner {
                 self.settle(made);
             }
             Some(Undo::Dropped(branch)) => self.scene.branches.restore(*branch),
+            Some(Undo::Repaired(branch, before)) => {
+                let undone = self.undo_repair(branch, *before);
+                self.settle(undone);
+            }
         }
         self.play(self.scene.playing);
+    }
+
+    /// Goes on from the moment before a repair. What happened since stays in its branch.
+    fn undo_repair(&mut self, repaired: BranchId, before: Simulation) -> Result<(), BranchError> {
+        self.scene.branches.view(repaired)?;
+        let branch = self.scene.branches.branch_from(before)?;
+        self.begin_branch(branch, "Without the repair");
+        if self.scene.branches.live().id() == repaired {
+            self.travel(Travel::GoOn(branch));
+            self.undo = None;
+        }
+        Ok(())
     }
 }

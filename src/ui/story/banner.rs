@@ -4,9 +4,11 @@
 use super::{Deed, Foot, Tone, Voice, Way, WayLook};
 use crate::base::ServerId;
 use crate::scenario::library::Entry;
+use crate::sim::Action;
 use crate::ui::command::{Command, Download};
 use crate::ui::kit::Icon;
 use crate::ui::look::Selection;
+use crate::ui::reading::repair::REPAIR;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Banner {
@@ -31,7 +33,7 @@ pub enum Banner {
     /// Servers stopped, because there is no room left to keep more.
     Full,
     /// A server does not start from what is on its disk.
-    Damaged { server: ServerId },
+    Damaged { server: ServerId, can_repair: bool },
     /// The server has a newer version of the page than the one that is shown.
     NewVersion,
     /// The lesson that was wanted could not be fetched, or there is none of this name.
@@ -61,11 +63,13 @@ pub fn refused(banners: &[Banner]) -> Option<Voice> {
 /// What can wait, as the column's foot.
 pub fn news(banners: &[Banner]) -> Option<Foot> {
     let news = banners.iter().find_map(|banner| match banner {
-        Banner::Damaged { server } => Some((
-            format!("The disk of {server} is damaged, so it doesn’t start."),
-            "Show it",
-            Command::Select(Some(Selection::Server(*server))),
-        )),
+        Banner::Damaged { server, can_repair } => {
+            let says = format!("The disk of {server} is damaged, so it doesn’t start.");
+            Some(match can_repair {
+                true => (says, REPAIR, Command::Act(Action::repair(*server))),
+                false => (says, "Show it", Command::Select(Some(Selection::Server(*server)))),
+            })
+        }
         Banner::NewVersion => Some((
             "A new version of Raftbank is ready. Your bank stays.".to_owned(),
             "Load it",
@@ -248,7 +252,9 @@ fn removed(keys: &[String]) -> String {
         more => format!(" and {more} more"),
     };
     let named = keys[..keys.len().min(NAMED)].join(", ");
-    format!("While the page was closed, somebody removed {named}{more}. The bank goes on without.")
+    format!(
+        "While the page was closed, somebody removed {named}{more}. A server that lost blocks doesn’t vote until it has them again."
+    )
 }
 
 #[cfg(test)]
@@ -257,9 +263,9 @@ mod tests {
     fn a_few_keys_are_named_and_the_others_counted() {
         let keys: Vec<String> = (1..=9).map(|height| format!("S1/block/{height}")).collect();
         for (count, says) in [
-            (1, "removed S1/block/1. The bank"),
-            (3, "block/2, S1/block/3. The bank"),
-            (9, "block/3 and 6 more. The bank"),
+            (1, "removed S1/block/1. A server"),
+            (3, "block/2, S1/block/3. A server"),
+            (9, "block/3 and 6 more. A server"),
         ] {
             let told = super::removed(&keys[..count]);
             assert!(told.contains(says), "{told}");

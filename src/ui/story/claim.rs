@@ -3,10 +3,13 @@
 //! A claim is data: names and numbers that can be held against the world. Its sentences are made
 //! from nothing else, so what is true of the claim is true of what people read.
 
+use super::repair;
 use super::words::{block, by, count, moment, more_copies, number, share};
 use crate::bank::RequestId;
 use crate::base::{AccountId, Endpoint, Index, ServerId, Time};
+use crate::sim::RepairStage;
 use crate::ui::kit::words::{capital, list};
+use crate::ui::reading::repair::repair_sentence;
 use crate::why::Question;
 
 /// Something that is so at a moment. What each means stands in its sentence: see [`Claim::now`].
@@ -17,6 +20,8 @@ pub enum Claim {
     FewUp { up: Vec<ServerId>, needed: usize, of: usize },
     NoGroup { needed: usize, of: usize },
     Stuck,
+    TooDamaged { servers: Vec<ServerId> },
+    Abstain { servers: Vec<ServerId> },
     Rivals { candidates: Vec<ServerId>, open: Option<ServerId>, nobody_leads: bool },
     SplitVote { candidates: Vec<ServerId> },
     Candidate { server: ServerId, share: Option<(usize, usize)>, nobody_leads: bool },
@@ -36,6 +41,8 @@ pub enum Claim {
     Told { request: RequestId, balance: u64 },
     Snapshot { from: ServerId, to: ServerId },
     MembersChange,
+    Refill { server: ServerId, leader: ServerId },
+    Repair { server: ServerId, stage: RepairStage },
     // So many copies are missing until the block is final.
     Copying { leader: ServerId, height: Index, cargo: Cargo, missing: Option<usize> },
     Mining { leader: ServerId, height: Index, cargo: Cargo },
@@ -121,6 +128,12 @@ impl Claim {
                 share(*needed, *of)
             ),
             Self::Stuck => "Too few servers can talk with each other, so nobody can lead.".to_owned(),
+            Self::TooDamaged { servers } => repair::too_damaged(servers),
+            Self::Abstain { servers } => repair::abstain(servers),
+            Self::Repair { server, stage } => repair_sentence(*server, *stage),
+            Self::Refill { server, leader } => {
+                format!("{server} has lost blocks and can’t vote. {leader} sends them again.")
+            }
             Self::Rivals { candidates, open, nobody_leads } => {
                 let (who, both) = (list(candidates), by(candidates.len() - 1, "both", "all"));
                 let nobody = if *nobody_leads { "Nobody leads: " } else { "" };
@@ -317,6 +330,8 @@ impl Claim {
             | Self::Paused { server, .. }
             | Self::Behind { server, .. }
             | Self::Learner { server }
+            | Self::Refill { server, .. }
+            | Self::Repair { server, .. }
             | Self::Alone { server }
             | Self::Stranded { leader: server, .. }
             | Self::Unanswered { leader: server }
@@ -349,7 +364,8 @@ impl Claim {
 const PAST: &str = "is was, are were, has had, have had, hasn’t hadn’t, can could, can’t couldn’t, \
     leads led, leaves left, ask asked, asks asked, wants wanted, answer answered, follow followed, \
     holds held, says said, needs needed, keeps kept, passes passed, thinks thought, sends sent, \
-    carries carried, voted had voted, loses lost, decides decided, fall fell, falls fell, now then";
+    carries carried, voted had voted, loses lost, decides decided, fall fell, falls fell, gets got, waits waited, \
+    now then";
 
 /// The first sentence of a text in the past tense, to stand within another one.
 fn past(text: &str) -> String {

@@ -20,8 +20,15 @@ pub const DEEDS_MAX: usize = 3;
 pub fn of(world: &World, claim: &Claim, looks_back: bool) -> Vec<Deed> {
     let sight = Sight::of(world);
     let sight = &sight;
-    let is_closed = matches!(claim, Claim::AllDown { .. } | Claim::FewUp { .. });
+    let is_closed = matches!(
+        claim,
+        Claim::AllDown { .. }
+            | Claim::FewUp { .. }
+            | Claim::TooDamaged { .. }
+            | Claim::Abstain { .. }
+    );
     let mut deeds: Vec<Deed> = hold_back(sight, claim).into_iter().collect();
+    deeds.extend(super::repair::deeds(sight, claim));
     deeds.extend(heal(sight));
     deeds.extend(restart(sight).into_iter().take(if is_closed { DEEDS_MAX } else { 1 }));
     deeds.extend(resume(sight));
@@ -149,7 +156,8 @@ fn quiet(world: &World) -> Option<Deed> {
 fn nudge(sight: &Sight, claim: &Claim) -> Option<Deed> {
     let Claim::Timers { first, .. } = claim else { return None };
     let may = |server: ServerId| server != *first && sight.runs(server);
-    let server = sight.up.iter().map(|server| server.id()).find(|id| may(*id))?;
+    let voting = sight.up.iter().filter(|server| !server.raft().is_abstaining());
+    let server = voting.map(|server| server.id()).find(|id| may(*id))?;
     let about = format!("before {first}’s timer runs out");
     let name = format!("Let {server} ask for votes");
     Some(deed(Icon::Lead, name, about, Action::Nudge { server }))

@@ -18,6 +18,7 @@ mod now;
 pub mod promise;
 pub mod reader;
 pub mod receipt;
+mod repair;
 mod review;
 mod rules;
 mod sight;

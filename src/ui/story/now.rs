@@ -4,6 +4,7 @@
 //! work, step by step; and where time passes too quickly to follow steps, how much is done.
 
 use super::claim::{Claim, Gone, Why};
+use super::repair;
 use super::sight::Sight;
 use super::work;
 use crate::base::{Endpoint, ServerId, Span, Term};
@@ -58,6 +59,9 @@ pub fn claims(simulation: &Simulation, tempo: Tempo) -> Vec<Claim> {
 fn not_led(sight: &Sight, steps: bool) -> Vec<Claim> {
     let (needed, of) = (sight.needed(), sight.voters());
     let joint = sight.members.is_joint();
+    if let Some(claim) = repair::no_election(sight) {
+        return vec![claim];
+    }
     if sight.world.nodes().all(|(_, node)| node.server().is_none()) {
         return vec![Claim::AllDown { servers: of, needed }];
     }
@@ -154,7 +158,7 @@ fn may_win(sight: &Sight, candidate: &Server) -> bool {
 /// True if a server still has its vote of a term.
 fn is_free(server: &Server, term: Term) -> bool {
     let raft = server.raft();
-    raft.term() < term || (raft.term() == term && raft.vote().is_none())
+    !raft.is_abstaining() && (raft.term() < term || (raft.term() == term && raft.vote().is_none()))
 }
 
 /// True if a server that has its vote gives it to this candidate, if it is asked.
@@ -205,6 +209,7 @@ fn led(simulation: &Simulation, sight: &Sight, leader: &Server, tempo: Tempo) ->
     if let Some(to) = leader.raft().transferee() {
         claims.push(Claim::HandsOver { from: id, to });
     }
+    claims.extend(repair::progress(sight, id));
     claims.extend(work::elected(simulation, sight, leader, tempo));
     let is_busy = sight.world.load().is_on();
     if steps || !is_busy {

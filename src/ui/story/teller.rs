@@ -283,6 +283,10 @@ fn suggestion(claim: &Claim) -> Option<Foot> {
         Claim::Without { .. } | Claim::Behind { .. } => {
             ("How does a server catch up?", "a_follower_catches_up")
         }
+        Claim::TooDamaged { .. }
+        | Claim::Abstain { .. }
+        | Claim::Refill { .. }
+        | Claim::Repair { .. } => ("Why can’t a damaged server vote?", "a_damaged_disk"),
         Claim::Lossy { .. } => ("What if a payment is sent twice?", "paid_twice"),
         Claim::Copying { .. } | Claim::Mining { .. } | Claim::Paid { .. } => {
             ("Follow one payment from the click to the end.", "a_payments_journey")

@@ -25,7 +25,7 @@ pub struct Preparation {
     max_steps: u64,
     /// How far the first attempt came. Progress never goes back.
     min_progress: f64,
-    /// How the first attempt ended, while the scenario is tried on the oldest engine.
+    /// How the first attempt ended, while the scenario is tried on older engines.
     first_failure: Option<Box<(ScenarioError, Option<Player>)>>,
 }
 
@@ -52,20 +52,20 @@ impl Preparation {
     /// Advances by about this many steps; true once everything is played. The result does not
     /// depend on the size of the portions.
     ///
-    /// Like [`play`](super::play), it tries a text that fails on the oldest engine too.
+    /// Like [`play`](super::play), it tries a text that fails on older engines too.
     pub fn advance(&mut self, steps: u64) -> Result<bool, ScenarioError> {
         self.advance_attempt(steps).or_else(|mut error| {
-            if let Some(first) = self.first_failure.take() {
-                (error, self.player) = *first;
-                return Err(error);
-            }
             let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
-            let Some(older) = self.scenario.for_oldest_engine(&error).filter(|_| !is_too_long)
+            let Some(older) = self.scenario.for_older_engine(&error).filter(|_| !is_too_long)
             else {
+                if let Some(first) = self.first_failure.take() {
+                    (error, self.player) = *first;
+                }
                 return Err(error);
             };
             let min_progress = self.progress();
-            let first_failure = Some(Box::new((error, self.player.take())));
+            let first_failure =
+                self.first_failure.take().or_else(|| Some(Box::new((error, self.player.take()))));
             *self = Self { first_failure, min_progress, ..Self::new(older, self.max_steps) };
             self.advance(steps)
         })

@@ -39,10 +39,10 @@ pub struct Player {
 /// It fails if an action is not possible, a wait takes too long, an expectation is not met, or a
 /// judge finds a violation. The message then ends with the transcript of that block so far.
 ///
-/// A text that fails, and that may have been written for the oldest engine, is tried on that one too.
+/// A text that fails, and that may have been written for an older engine, is tried on that one too.
 pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
     play_once(scenario).or_else(|error| {
-        scenario.for_oldest_engine(&error).and_then(|older| play_once(&older).ok()).ok_or(error)
+        scenario.for_older_engine(&error).and_then(|older| play(&older).ok()).ok_or(error)
     })
 }
 

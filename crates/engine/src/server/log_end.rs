@@ -88,6 +88,17 @@ pub(super) struct StateWrites {
 }
 
 impl Server {
+    /// True while its disk holds another chain than the one that it saved. It then refuses the
+    /// leader's blocks, and needs a repair.
+    pub fn has_foreign_chain(&self) -> bool {
+        self.raft.is_abstaining() && matches!(self.loss, Some((Loss::Replaced, _)))
+    }
+
+    /// Whether it abstained, since its last start, while its log ended here.
+    pub(crate) fn abstained_at(&self, last: Position) -> bool {
+        self.loss.is_some_and(|(_, end)| last < end)
+    }
+
     /// Decides when `state` is written along with these writes, and notes what it will hold.
     pub(super) fn plan_state_writes(
         &mut self,

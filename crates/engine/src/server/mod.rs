@@ -89,9 +89,9 @@ use crate::bank::{Ledger, RequestId};
 use crate::base::{Change, Endpoint, Hash, Index, Map, Membership, ServerId, Term, Time};
 use crate::chain::Block;
 use crate::disk::Write;
-use crate::raft::{ChangeRefused, Raft, ReadId, Role, TransferRefused};
+use crate::raft::{ChangeRefused, Position, Raft, ReadId, Role, TransferRefused};
 use ledgers::Ledgers;
-use log_end::Recorded;
+use log_end::{Loss, Recorded};
 use replication::Unsynced;
 use requests::Reads;
 use signing::Signing;
@@ -127,6 +127,8 @@ pub struct Server {
     /// Which blocks the disk has been given.
     stored: Stored,
     recorded: Recorded,
+    /// What it had lost when it started, and where its log must end before it votes.
+    loss: Option<(Loss, Position)>,
     /// The ledgers after blocks that were just verified or built, under the blocks' hashes, until
     /// the log's change has been noted.
     verified: Map<Hash, Ledger>,

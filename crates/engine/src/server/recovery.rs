@@ -69,7 +69,7 @@ impl Server {
         let mut kept =
             Kept::read(&setup, disk).map_err(|error| damage::for_revision(error, setup.rules))?;
         let (unfinished, lost_end) = (kept.take_unfinished(&setup), kept.lost_end(&setup));
-        let Kept { hard_state, checkpoint, blocks, voted_for, certificate, end, .. } = kept;
+        let Kept { hard_state, checkpoint, blocks, voted_for, certificate, end, loss, .. } = kept;
         let checkpoint = checkpoint.map(Arc::new);
         let base = checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.height());
         let stored = Stored { base, last: Index(base.0 + blocks.len() as u64) };
@@ -110,6 +110,7 @@ impl Server {
             last_ticket: output.batches.len() as Ticket,
             checkpoint,
             stored,
+            loss: loss.zip(lost_end),
             recorded: Recorded { hard_state, end, is_lost, below_snapshot: None },
             verified: Map::new(),
             signing: setup.keys.as_ref().map(|keys| {

@@ -80,6 +80,12 @@ impl World {
         }
     }
 
+    /// True if this run's engine repairs servers, and no request for this one is waiting.
+    pub fn can_repair(&self, id: ServerId) -> bool {
+        let is_waiting = self.repairs.get(&id).is_some_and(|it| it.order.step == Step::Requested);
+        !is_waiting && self.check_repair(id).is_ok()
+    }
+
     pub(super) fn check_repair(&self, id: ServerId) -> Result<(), ActError> {
         self.check_server(id)?;
         if !self.config().rules.has(Change::RecordLogEnd) {

@@ -73,6 +73,8 @@ pub enum Decision {
     AlreadyVoted(ServerId),
     /// The receiver's log, which ends here, is more up to date.
     LogIsNewer(Position),
+    /// The receiver lost entries, and votes for nobody until it has them again.
+    Abstains,
     /// The receiver lacks the entry before the new ones. It has one of this term there, or none; the
     /// outer `None` means that the trace cannot tell which.
     LogMismatch(Option<Option<Term>>),
@@ -265,6 +267,7 @@ impl Receiver<'_> {
             Some(Denial::HeardLeader { leader, .. }) => Decision::LeaderIsAlive(leader),
             Some(Denial::VotedFor(other, _)) => Decision::AlreadyVoted(other),
             Some(Denial::LogIsNewer(own)) => Decision::LogIsNewer(own),
+            Some(Denial::Abstains) => Decision::Abstains,
             None => Decision::Unknown,
         }
     }

@@ -24,6 +24,8 @@ pub enum Denial {
     VotedFor(ServerId, EventId),
     /// Its own log, which ended here, was more up to date.
     LogIsNewer(Position),
+    /// It had lost blocks.
+    Abstains,
 }
 
 /// The reason for a refusal that is known to have been given; `None` if the trace cannot tell.
@@ -44,7 +46,9 @@ pub fn find(
     let is_restricted = scene.is_on(Rule::ElectionRestriction);
     let newer = past.log.filter(|log| is_restricted && request.last_log < *log);
     let other = voted.map(|(_, other, event)| Denial::VotedFor(other, event));
+    let abstained = past.log.and_then(|last| past::abstained(scene, voter, arrival, last));
     let other = other.or(newer.map(Denial::LogIsNewer));
+    let other = other.or((abstained == Some(true)).then_some(Denial::Abstains));
     // A voter that stays with its leader ignores a later term, and any other voter enters it.
     let entered_term = scene
         .caused_by(arrival)
@@ -54,7 +58,7 @@ pub fn find(
     }
     let Some((leader, since)) = past.leader else { return other };
     let ignored_term = !request.pre_vote && request.term > term;
-    let is_only_reason = ignored_term || (other.is_none() && past.log.is_some());
+    let is_only_reason = ignored_term || (other.is_none() && abstained.is_some());
     let local = past::clock(scene, voter);
     let silence = |event: &Event| local(arrival.at).since(local(event.at));
     let patience = scene.world.config().election_timeout_min;

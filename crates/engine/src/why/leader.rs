@@ -1,5 +1,6 @@
 //! Explains why there is no leader.
 
+use super::damage;
 use super::scene::{Scene, is_quorum};
 use super::server;
 use super::vote::{self, Ballot, State};
@@ -78,7 +79,8 @@ fn there_is_none(scene: &Scene<'_>) -> Answer {
 pub fn now(scene: &Scene<'_>, members: &Membership) -> (String, Vec<Reason>) {
     let running: Vec<&Server> = running_voters(scene, members).collect();
     if scene.view.connected_voters().is_empty() {
-        return no_majority(scene, members, &running);
+        let damage = damage::no_election(scene);
+        return damage.unwrap_or_else(|| no_majority(scene, members, &running));
     }
     let term = scene.latest_term();
     let campaigns = |role: Role| {
@@ -322,7 +324,7 @@ pub fn remedies(scene: &Scene<'_>, members: &Membership, whose: &Set<ServerId>) 
         remedies.push(Remedy::new("Heal the network.", Action::Heal));
     }
     let down = voters.iter().filter(|voter| scene.server(**voter).is_none());
-    remedies.extend(down.map(|voter| server::remedy(scene, *voter)));
+    remedies.extend(down.filter_map(|voter| server::remedy(scene, *voter)));
     let paused = voters.iter().filter(|voter| scene.is_paused(**voter));
     remedies.extend(paused.map(|voter| Remedy::resume(*voter)));
     remedies

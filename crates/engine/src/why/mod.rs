@@ -32,6 +32,7 @@
 mod answer;
 mod block;
 mod committed;
+mod damage;
 mod delivery;
 mod denial;
 mod fate;

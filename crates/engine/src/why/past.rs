@@ -147,6 +147,18 @@ pub fn clock(scene: &Scene<'_>, server: ServerId) -> impl Fn(Time) -> Time + use
     move |time| periods[periods.partition_point(|(since, _)| *since <= time) - 1].1.local(time)
 }
 
+/// Whether a server abstained from elections at an event, while its log ended at `last`. `None` if the
+/// trace cannot tell, because its disk was edited and it has gone down since.
+pub fn abstained(scene: &Scene<'_>, id: ServerId, at: &Event, last: Position) -> Option<bool> {
+    if unchanged(scene, id, at.id, |_| false).is_some() {
+        return scene.server(id).map(|server| server.abstained_at(last));
+    }
+    let mut earlier = scene.world.actions().iter().take_while(|stamped| stamped.at <= at.at);
+    let was_edited =
+        earlier.any(|it| matches!(it.action, Action::Edit { server, .. } if server == id));
+    (!was_edited).then_some(false)
+}
+
 /// A server's Raft as it is now, if it has reported no such change since an event.
 fn unchanged<'a>(
     scene: &Scene<'a>,

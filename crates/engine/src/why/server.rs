@@ -1,5 +1,6 @@
 //! Explains the state of a server.
 
+use super::damage;
 use super::leader::{self, asks, deposed, hardly_leads, remedies, stands};
 use super::letter::{Fate, between};
 use super::scene::{Scene, is_leader};
@@ -7,12 +8,10 @@ use super::vote;
 use super::words::{leader_of, moment, took};
 use super::{Answer, Claim, Reason, Remedy};
 use crate::base::{Membership, ServerId, Set};
-use crate::disk::layout::ServerKey;
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Action, Down, Node};
 use crate::trace::{Event, Passage, StopReason, What};
-use std::sync::Arc;
 
 /// Explains why a server leads, follows, campaigns, waits or is down.
 pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
@@ -35,6 +34,11 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
         }
         None => answer,
     };
+    let repair = damage::remedy(scene, id).filter(|_| server.has_foreign_chain());
+    let answer = answer
+        .because(damage::abstains(server))
+        .because(damage::repair_stage(scene, id))
+        .try_this(repair);
     match scene.halted(id) {
         None => answer,
         Some(paused) => {
@@ -99,42 +103,20 @@ fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {
     let answer = Answer::new(headline, Claim::Down { server: id }).because(how);
     let answer =
         if ended.is_none() { answer.lacking("When it went down", scene.trace) } else { answer };
-    answer.try_this([remedy(scene, id)])
+    answer.because(damage::repair_stage(scene, id)).try_this(remedy(scene, id))
 }
 
 /// What brings a server back that is down.
-pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Remedy {
+pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Option<Remedy> {
     let down = scene.world.node(id).and_then(Node::down);
     match down {
-        Some(Down::Stopped(StopReason::DiskFull { .. })) => Remedy {
+        Some(Down::Stopped(StopReason::DiskFull { .. })) => Some(Remedy {
             text: format!("Make room on the disk of {id}, then restart it."),
             ..Remedy::restart(id)
-        },
-        Some(Down::Stopped(StopReason::Unreadable(what))) => without(scene, id, &what.key),
-        _ => Remedy::restart(id),
+        }),
+        Some(Down::Stopped(StopReason::Unreadable(_))) => damage::remedy(scene, id),
+        _ => Some(Remedy::restart(id)),
     }
-}
-
-/// Removes from a disk what cannot be read. The others send again what is missing then.
-fn without(scene: &Scene<'_>, server: ServerId, key: &str) -> Remedy {
-    let bad = match key.parse() {
-        Ok(ServerKey::Block(height)) => Some(height),
-        _ => None,
-    };
-    let goes = |key: &str| match (key.parse(), bad) {
-        (Ok(ServerKey::Block(height)), Some(bad)) => height >= bad,
-        (_, bad) => bad.is_none(),
-    };
-    let image = scene.world.node(server).map(|node| node.disk().image());
-    let keys = image.into_iter().flat_map(|image| image.keys()).filter(|key| goes(key));
-    let remove = |key: &Arc<str>| Action::Edit { server, key: key.to_string(), value: None };
-    let text = match bad {
-        Some(height) => {
-            format!("Remove block {height} and all after it from {server}'s disk, then restart it.")
-        }
-        None => format!("Empty the disk of {server}, then restart it."),
-    };
-    Remedy { text, actions: keys.map(remove).chain([Action::Restart { server }]).collect() }
 }
 
 fn leads(scene: &Scene<'_>, server: &Server) -> Answer {

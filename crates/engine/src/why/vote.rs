@@ -266,6 +266,12 @@ fn denial(
             ),
             past.log_moment,
         ),
+        Some(Denial::Abstains) => (
+            format!(
+                "{no}: it had lost blocks, and votes for nobody until a leader has refilled it."
+            ),
+            past.log_moment,
+        ),
         None => (format!("{no}; why is no longer in the trace."), None),
     };
     Reason::new(text).at([arrival.id]).at(shown_by.filter(|event| *event != arrival.id))

@@ -63,7 +63,13 @@ fn vote(voter: ServerId, candidate: ServerId, claim: &Claim) -> String {
 }
 
 fn nobody_leads(world: &World) -> String {
-    let (up, members) = (voters_up(world), members(world));
+    let (up, members, view) = (voters_up(world), members(world), world.view());
+    if view.sound_voters().is_some_and(|sound| !sound.is_quorum()) {
+        return "Nobody leads because too many disks are damaged.".to_owned();
+    }
+    if let abstaining @ [_, ..] = &view.blocking_abstainers()[..] {
+        return format!("Nobody leads because {} lost blocks and can't vote.", list(abstaining));
+    }
     if !Tally::of(&members, |id| world.server(id).is_some()).is_quorum() {
         let (are, needed) = (by(up.len(), "is", "are"), needed(&members));
         let up = number(up.len());
@@ -71,7 +77,7 @@ fn nobody_leads(world: &World) -> String {
             "Nobody leads because only {up} of the servers {are} up. It takes {needed}."
         );
     }
-    if world.view().connected_voters().is_empty() {
+    if view.connected_voters().is_empty() {
         return "Nobody leads because no server can reach a majority.".to_owned();
     }
     let candidates = up.iter().filter(|server| !server.raft().votes().is_empty());

@@ -8,6 +8,7 @@ use crate::ui::command::Command;
 use crate::ui::inspect::Deed;
 use crate::ui::reading::isolation::{is_cut_off, rejoin};
 use crate::ui::reading::membership::with;
+use crate::ui::reading::repair::{REPAIR, needs_repair};
 use crate::ui::reading::{can_talk, leader};
 
 /// The deeds that the world would accept, those first that people do most.
@@ -19,6 +20,9 @@ pub fn of_server(world: &World, id: ServerId) -> Vec<Deed> {
         None => Deed::act("Restart", vec![Action::Restart { server: id }]).best(),
     }];
     deeds[0].key = Some("C");
+    if needs_repair(world, id) {
+        deeds.insert(0, Deed::act(REPAIR, vec![Action::repair(id)]).best());
+    }
     deeds.extend((world.nodes().count() > 1).then(|| cut_off(world, id)));
     deeds.extend(server.and_then(|server| leadership(world, server)));
     let pause = match is_paused {
@@ -60,6 +64,9 @@ fn cut_off(world: &World, id: ServerId) -> Deed {
 
 fn leadership(world: &World, server: &Server) -> Option<Deed> {
     let id = server.id();
+    if server.raft().is_abstaining() {
+        return None;
+    }
     let hand_to = |to: ServerId| Action::TransferLeadership { to };
     if server.raft().role() != Role::Leader {
         let lead = Deed::act("Let it lead", vec![hand_to(id)]);
@@ -70,7 +77,8 @@ fn leadership(world: &World, server: &Server) -> Option<Deed> {
     let matched = |peer: ServerId| server.raft().progress(peer).map(|it| it.match_index());
     let voters = server.raft().membership().voters().iter().copied();
     let heirs = voters.filter(|peer| *peer != id && can_talk(world, id, *peer));
-    let heirs = heirs.filter(|peer| world.server(*peer).is_some());
+    let heirs =
+        heirs.filter(|peer| world.server(*peer).is_some_and(|it| !it.raft().is_abstaining()));
     let heir = heirs.max_by_key(|peer| (matched(*peer), std::cmp::Reverse(*peer)))?;
     Some(Deed::act("Hand over leadership", vec![hand_to(heir)]))
 }

@@ -8,6 +8,7 @@ use crate::trace::{Event, StopReason, Trace, What};
 use crate::ui::kit::prose::needed;
 use crate::ui::kit::prose::{number, share};
 use crate::ui::kit::words::list;
+use crate::ui::reading::repair::repair_sentence;
 use crate::ui::reading::{can_talk, leader, members};
 use crate::view::Obstacle;
 
@@ -59,9 +60,16 @@ pub fn say(
     node: &Node,
     elected: Option<&Elected>,
 ) -> String {
-    let Some(server) = node.server() else { return down(id, node) };
+    let stage = world.repair_stage(id).map(|stage| repair_sentence(id, stage));
+    let Some(server) = node.server() else {
+        let waiting = stage.filter(|_| !world.can_repair(id));
+        return waiting.unwrap_or_else(|| down(id, node));
+    };
     if node.is_paused() {
         return format!("{id} is paused. Whatever reaches it waits until it goes on.");
+    }
+    if let Some(says) = stage.or_else(|| abstains(server)) {
+        return says;
     }
     match server.raft().role() {
         Role::Leader => leads(world, server, elected),
@@ -71,6 +79,14 @@ pub fn say(
         }
         Role::Follower => follows(world, server),
     }
+}
+
+fn abstains(server: &Server) -> Option<String> {
+    let id = server.id();
+    server.raft().is_abstaining().then(|| match server.has_foreign_chain() {
+        true => format!("{id} has other blocks than it saved. It can't vote until it is repaired."),
+        false => format!("{id} has lost blocks. It can't vote until a leader has sent them again."),
+    })
 }
 
 fn down(id: ServerId, node: &Node) -> String {

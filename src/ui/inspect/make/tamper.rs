@@ -12,6 +12,7 @@ use crate::ui::kit::prose::{by, number};
 use crate::ui::kit::words::{list, thousands};
 use crate::ui::reading::logs::Logs;
 use crate::ui::reading::members;
+use crate::ui::reading::repair::{REPAIR, needs_repair};
 use crate::ui::tamper::{Link, TamperCommand, Tampering};
 use crate::view::Tally;
 
@@ -153,6 +154,8 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
     let node = simulation.world().node(server);
     let restart = Deed::act(format!("Restart {server}"), vec![Action::Restart { server }]);
     let undo = deed("Undo", TamperCommand::Undo);
+    let repair = needs_repair(simulation.world(), server)
+        .then(|| Deed::act(REPAIR, vec![Action::repair(server)]));
     let own = logs.get(server).and_then(|log| logs.at(log, height).block());
     let (say, next, deeds) = match node.and_then(|node| node.down()) {
         Some(Down::Stopped(StopReason::Unreadable(_))) => (
@@ -160,7 +163,7 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
             Some(format!(
                 "A server never mends its own disk. Undo puts the real block {height} back."
             )),
-            vec![undo.best()],
+            [undo.best()].into_iter().chain(repair).collect(),
         ),
         Some(_) => (
             format!("Your edit is on {server}'s disk. {server} reads it when it starts."),
@@ -173,7 +176,7 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
         None => (
             format!("{server} believes your block {height}, because its work is done."),
             Some(format!("{server} and the others refuse each other's blocks from now on.")),
-            vec![undo.best()],
+            [undo.best()].into_iter().chain(repair).collect(),
         ),
     };
     let is_up = node.is_some_and(|node| node.server().is_some());

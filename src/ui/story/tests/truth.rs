@@ -76,6 +76,25 @@ impl Truth<'_> {
                 Ok(())
             }
             Claim::Stuck | Claim::Leaderless => self.nobody_leads(),
+            Claim::TooDamaged { servers } => {
+                let is_damaged = |id: &ServerId| match self.world.node(*id).unwrap().down() {
+                    Some(down) => matches!(down, Down::Stopped(StopReason::Unreadable(_))),
+                    None => self.raft(*id).is_ok_and(|raft| raft.is_abstaining()),
+                };
+                so(!servers.is_empty() && servers.iter().all(is_damaged), "one of them is sound")?;
+                self.nobody_leads()
+            }
+            Claim::Abstain { servers } => {
+                self.nobody_leads()?;
+                servers.iter().try_for_each(|id| so(self.raft(*id)?.is_abstaining(), "it votes"))
+            }
+            Claim::Refill { server, leader } => {
+                self.leads(*leader)?;
+                so(self.raft(*server)?.is_abstaining() && self.talk(*leader, *server), "no refill")
+            }
+            Claim::Repair { server, stage } => {
+                so(self.world.repair_stage(*server) == Some(*stage), "it is at another stage")
+            }
             Claim::Rivals { candidates, open, nobody_leads } => {
                 let term = self.stand(candidates)?;
                 so(*nobody_leads == self.leaders().is_empty(), "whether somebody leads")?;

@@ -15,6 +15,7 @@ mod paper;
 mod random;
 mod recovery;
 mod released;
+mod repair;
 mod share;
 mod storage;
 mod workspace;
@@ -120,6 +121,8 @@ pub const TESTS: &[Test] = tests![
     recovery::an_unanswered_request_survives_a_reload,
     recovery::a_killed_browser_loses_nothing,
     recovery::a_bug_loses_nothing,
+    repair::a_repair_can_be_undone,
+    repair::a_server_without_its_vote_comes_back_as_a_learner,
     storage::what_cannot_be_read_is_named,
     storage::what_is_deleted_is_missed,
     storage::a_storage_that_fails_is_told_of,

@@ -104,6 +104,9 @@ pub const LIBRARY: &[Entry] = lessons! {
         "a_power_cut": "A power cut",
             "When the power fails everywhere, everything final is still there afterwards.",
             "outage blackout durable recovery";
+        "a_damaged_disk": "A damaged disk",
+            "A server that lost a block stays out of elections until the others have repaired it.",
+            "repair corruption recovery amnesia lost data learner";
         "restart_them_all": "Restart them all",
             "All servers can restart one after the other while the bank stays open.",
             "rolling restart upgrade maintenance handover leadership transfer";

@@ -236,6 +236,16 @@ impl Branches {
         Ok(Some(self.begin(history)))
     }
 
+    /// Begins a branch at an earlier moment of the viewed one, without an action, and views it.
+    pub fn branch_from(&mut self, moment: Simulation) -> Result<BranchId, BranchError> {
+        if self.all.len() >= BRANCHES_MAX {
+            return Err(BranchError::TooMany);
+        }
+        let history = self.viewed().history.fork(moment.clone());
+        self.viewed_mut().past = Some(Box::new(moment));
+        Ok(self.begin(history))
+    }
+
     /// A new branch from the world that is viewed, in which somebody has just acted.
     fn begin(&mut self, history: History) -> BranchId {
         let shown = self.shown();

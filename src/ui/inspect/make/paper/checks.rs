@@ -173,6 +173,13 @@ impl List<'_> {
                 self.step(question, "not asked", Some("This rule is switched off.".to_owned()))
             }
         }
+        if *decision == Decision::Abstains {
+            let refusal = "I lost some, so I vote for nobody until a leader has sent them again.";
+            self.ask(
+                "Do I have all entries that I saved? (Not in Figure 2.)",
+                Some(refusal.to_owned()),
+            );
+        }
         if *decision == Decision::Accepted {
             self.decide(format!(
                 "So I {} for {from}.",

@@ -38,6 +38,7 @@ pub fn refusal(delivery: &Delivery) -> Option<String> {
         Decision::LeaderIsAlive(leader) => format!("it has just heard from {leader}"),
         Decision::AlreadyVoted(other) => format!("its vote went to {other}"),
         Decision::LogIsNewer(_) => "its own log is more up to date".to_owned(),
+        Decision::Abstains => "it has lost blocks".to_owned(),
         Decision::LogMismatch(own) => {
             let Packet::Raft(Message::AppendEntries(append), _) = &*delivery.passage.packet else {
                 return None;

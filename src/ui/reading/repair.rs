@@ -1,0 +1,36 @@
+//! Which servers the page offers to repair, and what it says of a repair.
+
+use crate::base::ServerId;
+use crate::sim::view::status;
+use crate::sim::{RepairStage, World};
+use crate::view::Status;
+
+/// The name of the action, wherever it is offered.
+pub const REPAIR: &str = "Repair from the others";
+
+/// True if only a repair brings a server back, and nobody has asked for one yet.
+pub fn needs_repair(world: &World, id: ServerId) -> bool {
+    let is_damaged = world.node(id).is_some_and(|node| match node.server() {
+        Some(server) => server.has_foreign_chain(),
+        None => matches!(status(node), Status::Unreadable(_)),
+    });
+    is_damaged && world.can_repair(id)
+}
+
+/// What a repair is doing.
+pub fn repair_sentence(server: ServerId, stage: RepairStage) -> String {
+    match stage {
+        RepairStage::Leaving => {
+            format!(
+                "{server} has lost its term and vote. Its repair first takes it out of the bank."
+            )
+        }
+        RepairStage::Learning => {
+            format!(
+                "{server} is back with an empty disk. It copies the chain as a learner, without a vote."
+            )
+        }
+        RepairStage::Promoting => format!("{server} has caught up, and gets its vote back."),
+        _ => format!("{server} waits for its repair. That takes a leader among the others."),
+    }
+}

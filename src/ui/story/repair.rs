@@ -1,0 +1,65 @@
+//! What the column says and offers while disks are damaged.
+
+use super::Deed;
+use super::claim::Claim;
+use super::sight::Sight;
+use super::words::by;
+use crate::base::ServerId;
+use crate::sim::{Action, RepairStage};
+use crate::ui::command::Command;
+use crate::ui::kit::Icon;
+use crate::ui::kit::words::list;
+use crate::ui::reading::repair::{REPAIR, needs_repair};
+
+/// Why damage keeps the servers from electing a leader, if it does.
+pub fn no_election(sight: &Sight) -> Option<Claim> {
+    let sound = sight.view.sound_voters().filter(|_| sight.leader.is_none())?;
+    if !sound.is_quorum() {
+        return Some(Claim::TooDamaged { servers: sound.absent().into_iter().collect() });
+    }
+    let servers = sight.view.blocking_abstainers();
+    (!servers.is_empty()).then_some(Claim::Abstain { servers })
+}
+
+/// The first repair that a leader is carrying out.
+pub fn progress(sight: &Sight, leader: ServerId) -> Option<Claim> {
+    sight.world.nodes().find_map(|(server, node)| {
+        let is_reached = sight.runs(server) && sight.talk(leader, server);
+        match sight.world.repair_stage(server) {
+            Some(stage @ RepairStage::Leaving) => Some(Claim::Repair { server, stage }),
+            Some(stage) if is_reached => Some(Claim::Repair { server, stage }),
+            _ if needs_repair(sight.world, server) || !sight.members.contains(server) => None,
+            _ => (is_reached && node.server()?.raft().is_abstaining())
+                .then_some(Claim::Refill { server, leader }),
+        }
+    })
+}
+
+pub fn too_damaged(servers: &[ServerId]) -> String {
+    let disks = by(servers.len(), "has a damaged disk", "have damaged disks");
+    format!("{} {disks}. Too few sound copies remain, so the bank stays closed.", list(servers))
+}
+
+pub fn abstain(servers: &[ServerId]) -> String {
+    let have = by(servers.len(), "has", "have");
+    format!(
+        "{} {have} lost blocks and can’t vote. The others are too few to elect a leader.",
+        list(servers)
+    )
+}
+
+/// The repairs to ask for; or a new start, once nothing else can open the bank.
+pub fn deeds(sight: &Sight, claim: &Claim) -> Vec<Deed> {
+    let world = sight.world;
+    let damaged = world.nodes().map(|(id, _)| id).filter(|id| needs_repair(world, *id));
+    let repair = |server| {
+        let command = Command::Act(Action::repair(server));
+        Deed::new(Icon::Restart, REPAIR, format!("and bring {server} back"), command)
+    };
+    let mut deeds: Vec<Deed> = damaged.take(1).map(repair).collect();
+    if deeds.is_empty() && matches!(claim, Claim::TooDamaged { .. }) {
+        let reset = Command::Reset { seed: world.seed() };
+        deeds.push(Deed::new(Icon::Restart, "Start a new bank", "you can undo that", reset));
+    }
+    deeds
+}

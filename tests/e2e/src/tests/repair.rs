@@ -1,0 +1,67 @@
+//! A damaged server is repaired from the others.
+
+use e2e::Page;
+use serde_json::json;
+
+const READ: &str = "return localStorage.getItem(arguments[0])";
+
+/// Crashes a follower, damages a key of its disk in the browser's storage, and restarts it.
+async fn damage(page: &Page, key: &str) -> (&'static str, String) {
+    page.at_full_speed().await;
+    let server = if page.leader().await == "S2" { "S3" } else { "S2" };
+    page.pay("Alice", "Bob", 30).await;
+    let key = format!("raftbank/{server}/{key}");
+    page.wait_until("it is saved", async || !page.run(READ, vec![json!(key)]).await.is_null())
+        .await;
+    let script = "const [server, key] = arguments; raftbank.act(`crash ${server}`); \
+                  localStorage.setItem(key, 'garbage'); raftbank.act(`restart ${server}`)";
+    page.run(script, vec![json!(server), json!(key)]).await;
+    page.region("Story").shows("is damaged, so it doesn’t start").await;
+    (server, key)
+}
+
+async fn follows(page: &Page, server: &str) {
+    page.named(&format!("Server {server}, follower")).appears().await;
+    let order = json!(format!("raftbank/{server}/repair"));
+    let is_over = async || page.run(READ, vec![order.clone()]).await.is_null();
+    page.wait_until("the repair is over", is_over).await;
+}
+
+/// The banner repairs a damaged block. Undo brings the damaged disk back, in the storage too.
+pub async fn a_repair_can_be_undone(page: &Page) {
+    let (server, key) = damage(page, "block/2").await;
+    let story = page.region("Story");
+    story.button("Repair from the others").click().await;
+    follows(page, server).await;
+    let is_refilled = async || {
+        page.run(READ, vec![json!(key)])
+            .await
+            .as_str()
+            .is_some_and(|it| it.contains("\"amount\":30"))
+    };
+    page.wait_until("the block is back", is_refilled).await;
+    page.is_safe().await;
+
+    story.button("Undo").click().await;
+    page.named(&format!("Server {server}, unreadable")).appears().await;
+    assert_eq!(page.run(READ, vec![json!(key)]).await, json!("garbage"));
+}
+
+/// The inspector repairs a server without its term and vote. A reload in the middle does no harm.
+pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
+    let (server, _) = damage(page, "state").await;
+    page.button("Pause").click().await;
+    page.server(server).click().await;
+    let inspector = page.region("Inspector");
+    inspector.button("Repair from the others").click().await;
+    inspector.shows("Its repair first takes it out of the bank").await;
+
+    page.reload().await;
+    page.at_full_speed().await;
+    follows(page, server).await;
+    let stored = page.run("return Object.values(localStorage).join()", vec![]).await;
+    let as_learner = format!("\"learners\":[\"{server}\"]");
+    assert!(stored.as_str().is_some_and(|it| it.contains(&as_learner)), "{stored}");
+    assert_eq!(page.balance("Bob").await, Some(130));
+    page.is_safe().await;
+}

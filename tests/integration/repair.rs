@@ -1,0 +1,247 @@
+//! Damaged disks: no payment is lost, servers come back, and no repaired server is convicted.
+
+use raftbank::base::{AccountId, Index, Membership, Revision, Rule, Rules, ServerId, Span};
+use raftbank::chain::forge::Forgery;
+use raftbank::disk::{Disk, MemoryDisk};
+use raftbank::scenario::parse_action;
+use raftbank::server::Fact;
+use raftbank::sim::{Action, Config, Disks, Mirror, RepairStage, Run, Simulation};
+use raftbank::trace::What;
+use raftbank::why::{self, Question};
+
+const SIGNED: Rules = Rules::ALL_ON.with(Rule::Signatures);
+
+/// Edits of S2's disk, which holds a snapshot of height 2 and the blocks 3 and 4.
+const BLOCK_DAMAGE: [&str; 7] = [
+    "block/4 removed",
+    "block/3 removed",
+    "block/3 'garbage'",
+    "snapshot removed",
+    "snapshot '{}'",
+    "change 'garbage'",
+    "stray 'garbage'",
+];
+const STATE_DAMAGE: [&str; 3] = [
+    "state removed",
+    "state 'garbage'",
+    "state removed, edit S2 snapshot removed, edit S2 block/3 removed, edit S2 block/4 removed",
+];
+
+fn id(number: u8) -> ServerId {
+    ServerId::new(number).unwrap()
+}
+
+struct Bank(Simulation);
+
+impl Bank {
+    /// Three servers that S1 leads. Alice has paid Bob 10 three times, in the blocks 2 to 4.
+    fn new(rules: Rules) -> Self {
+        let config = Config { servers: 3, difficulty: 2, rules, ..Config::default() };
+        let mut bank = Self(Simulation::new(config, 1, Disks::default()).unwrap());
+        bank.act("nudge S1").run(500).act("Alice: transfer Bob 10").run(500).act("snapshot S2");
+        bank.act("Alice: transfer Bob 10").run(500).act("Alice: transfer Bob 10").run(500);
+        assert_eq!(bank.0.world().leader(), Some(id(1)));
+        bank
+    }
+
+    fn act(&mut self, actions: &str) -> &mut Self {
+        for text in actions.split(", ") {
+            let done = self.0.act(parse_action(text).unwrap());
+            done.unwrap_or_else(|error| panic!("{text}: {error}"));
+        }
+        self
+    }
+
+    fn run(&mut self, ms: u64) -> &mut Self {
+        self.0.run_until(self.0.world().now() + Span::ms(ms));
+        self
+    }
+
+    /// What is left after a power cut.
+    fn reloaded(&self, rules: Rules) -> Self {
+        let world = self.0.world();
+        let config = Config { rules, ..world.config().clone() };
+        Self(Simulation::new(config, world.seed(), world.disks()).unwrap())
+    }
+
+    fn abstains(&self, server: u8) -> bool {
+        self.0.world().server(id(server)).unwrap().raft().is_abstaining()
+    }
+
+    fn why(&self, question: Question) -> String {
+        why::answer(self.0.world(), self.0.trace(), question).to_string()
+    }
+
+    /// All three vote again, with the same chain, and nobody is blamed.
+    fn assert_whole(&self, bob: u64, case: &str) {
+        let world = self.0.world();
+        let leader = world.leader().unwrap_or_else(|| panic!("{case}: nobody leads"));
+        for (server, node) in world.nodes() {
+            let up = node.server().unwrap_or_else(|| panic!("{case}: {server} is down"));
+            let balance = up.committed_ledger().balance(AccountId::new(2).unwrap());
+            assert_eq!(balance, Some(bob), "{case}: {server}");
+            assert_eq!(up.tip(), world.server(leader).unwrap().tip(), "{case}: {server}");
+            assert_eq!(*up.raft().membership(), Membership::of(ServerId::first(3)), "{case}");
+            assert!(!up.raft().is_abstaining(), "{case}: {server}");
+            assert_eq!(world.repair_stage(server), None, "{case}");
+            assert!(!node.disk().image().contains_key("repair"), "{case}: {server}");
+        }
+        assert_eq!(self.0.judges().violations().next(), None, "{case}");
+        if let Some(trial) = self.0.judges().trial() {
+            assert_eq!((trial.lies().count(), trial.liars().len()), (0, 0), "{case}");
+        }
+    }
+
+    /// The memberships that S1 has had, without the joint ones.
+    fn memberships(&self) -> Vec<String> {
+        let changes = self.0.trace().iter().filter_map(|event| match &event.what {
+            What::Server(server, Fact::MembershipChanged(it)) if *server == id(1) => Some(it),
+            _ => None,
+        });
+        changes.filter(|it| !it.is_joint()).map(ToString::to_string).collect()
+    }
+}
+
+#[test]
+fn every_kind_of_damage_is_repaired_and_the_server_then_counts_again() {
+    for rules in [Rules::ALL_ON, SIGNED] {
+        for damage in BLOCK_DAMAGE.iter().chain(&STATE_DAMAGE) {
+            let mut bank = Bank::new(rules);
+            bank.act(&format!("crash S2, edit S2 {damage}, restart S2"));
+            let is_noticed = bank.0.world().server(id(2)).is_none() || bank.abstains(2);
+            assert!(is_noticed, "{damage}");
+            bank.act("repair S2").run(5_000).assert_whole(130, damage);
+            let expected = match STATE_DAMAGE.contains(damage) {
+                true => &["S1-S3", "S1-S3 learners S2", "S1-S2-S3"][..],
+                false => &[],
+            };
+            assert_eq!(bank.memberships(), expected, "{damage}");
+            bank.act("crash S1, Alice: transfer Bob 1").run(5_000).act("restart S1").run(2_000);
+            bank.assert_whole(131, damage);
+        }
+    }
+}
+
+#[test]
+fn a_lost_block_counts_although_nobody_knew_that_it_was_committed() {
+    for rules in [Rules::ALL_ON, SIGNED] {
+        let mut bank = Bank::new(rules);
+        bank.act("isolate S3, Alice: transfer Bob 1 via S1");
+        while bank.0.world().server(id(2)).unwrap().raft().durable() < Index(5) {
+            bank.0.step();
+        }
+        // Its acknowledgement is in flight, and commits the block after the loss.
+        bank.act("crash S2, edit S2 block/5 removed").run(100);
+        assert_eq!(bank.0.judges().committed().height(), Index(5));
+        bank.act("crash S1, heal, restart S2").run(3_000);
+        // A restart does not end the abstention.
+        bank.act("crash S2, restart S2").run(3_000);
+        assert!(bank.abstains(2) && bank.0.world().leader().is_none());
+        let why = bank.why(Question::NoLeader);
+        assert!(why.contains("S2 lost blocks and may not vote"), "{why}");
+        let why = bank.why(Question::Vote { voter: id(2), candidate: id(3) });
+        assert!(why.contains("it had lost blocks"), "{why}");
+        bank.act("restart S1").run(5_000).assert_whole(131, "in flight");
+    }
+}
+
+#[test]
+fn a_disk_of_the_previous_revision_is_not_trusted_after_a_loss() {
+    let mut older = Rules::ALL_ON;
+    older.revision = Revision::UNSTATED;
+    for damage in ["block/4 removed", "block/4 'garbage'"] {
+        let mut bank = Bank::new(older);
+        bank.act(&format!("crash S2, edit S2 {damage}"));
+        let refused = bank.0.act(Action::repair(id(2))).unwrap_err().to_string();
+        assert!(refused.contains("older engine"), "{refused}");
+        let mut bank = bank.reloaded(Rules::ALL_ON);
+        assert!(bank.0.world().server(id(2)).is_none() || bank.abstains(2), "{damage}");
+        assert!(!bank.abstains(1) && !bank.abstains(3));
+        bank.act("repair S2").run(5_000).assert_whole(130, damage);
+    }
+}
+
+#[test]
+fn with_too_few_sound_copies_the_bank_stays_closed_and_nothing_is_removed() {
+    for damage in ["block/3 'garbage'", "state 'garbage'"] {
+        let mut bank = Bank::new(Rules::ALL_ON);
+        bank.act(&format!("crash S2, crash S3, edit S2 {damage}, edit S3 {damage}")).run(2_000);
+        let mut before = bank.0.world().disks();
+        bank.act("restart S2, restart S3, repair S2, repair S3").run(10_000);
+        assert_eq!(bank.0.world().leader(), None);
+        assert_eq!(bank.0.world().repair_stage(id(2)), Some(RepairStage::NeedsLeader));
+        let why = bank.why(Question::NoLeader);
+        assert!(why.contains("S2 and S3 have damaged disks, and too few sound copies"), "{why}");
+        let disk = before.servers.get_mut(&id(2)).unwrap();
+        disk.insert("repair".into(), "requested".into());
+        assert_eq!(bank.0.world().disks().servers[&id(2)], *disk);
+    }
+}
+
+#[test]
+fn damage_that_costs_no_block_is_repaired_without_a_leader() {
+    let mut bank = Bank::new(Rules::ALL_ON);
+    bank.act("crash S1, crash S2, crash S3");
+    for server in ["S1", "S2", "S3"] {
+        bank.act(&format!("edit {server} stray 'garbage', repair {server}"));
+    }
+    bank.run(3_000).assert_whole(130, "stray keys");
+}
+
+#[test]
+fn a_server_with_a_forged_chain_abstains_until_it_is_repaired() {
+    let mut bank = Bank::new(Rules::ALL_ON);
+    let (setup, server) = (bank.0.world().setup(), bank.0.world().server(id(3)).unwrap());
+    let mut blocks: Vec<_> =
+        (1..=4).map(|it| server.block_at(Index(it)).unwrap().clone()).collect();
+    let mut payment = blocks[1].body().transactions[0];
+    payment.amount = 11;
+    blocks[1] = raftbank::chain::forge::edit(&blocks[1], 0, payment);
+    let mut forgery = Forgery::begin(&setup.genesis, &setup.opening, blocks);
+    while !forgery.attempt(1_000) {}
+    bank.act("crash S3");
+    for block in forgery.blocks() {
+        let (key, value) = (format!("block/{}", block.height()), Some(block.text().to_string()));
+        bank.0.act(Action::Edit { server: id(3), key, value }).unwrap();
+    }
+    bank.act("restart S3, crash S3, restart S3, nudge S3");
+    assert!(bank.0.world().server(id(3)).unwrap().has_foreign_chain());
+    assert!(bank.why(Question::Server(id(3))).contains("Repair S3 from the others"));
+    bank.act("repair S3").run(3_000);
+    let world = bank.0.world();
+    assert_eq!(world.server(id(3)).unwrap().tip(), world.server(id(1)).unwrap().tip());
+    assert!(!bank.abstains(3));
+}
+
+#[test]
+fn a_repair_is_saved_at_every_step_and_survives_a_power_cut() {
+    for (rules, damage) in [(Rules::ALL_ON, "block/3"), (Rules::ALL_ON, "state"), (SIGNED, "state")]
+    {
+        let mut bank = Bank::new(rules);
+        bank.act(&format!("crash S2, edit S2 {damage} 'garbage'"));
+        let mut mirror = Mirror::new(MemoryDisk::new());
+        mirror.copy_all(&mut bank.0).unwrap();
+        mirror.act(&mut bank.0, Action::repair(id(2))).unwrap();
+        let (end, mut saved) = (bank.0.world().now() + Span::secs(3), Disks::default());
+        while mirror.step_by(&mut bank.0, end) {
+            let disks = bank.0.world().disks();
+            assert_eq!(Disks::load(mirror.storage() as &dyn Disk).unwrap(), disks);
+            if std::mem::replace(&mut saved, disks) != saved {
+                bank.reloaded(rules).run(5_000).assert_whole(130, damage);
+            }
+        }
+        bank.assert_whole(130, damage);
+    }
+}
+
+#[test]
+fn a_run_with_a_repair_replays_exactly() {
+    let mut bank = Bank::new(SIGNED);
+    bank.act("crash S2, edit S2 state removed, repair S2").run(3_000);
+    let text = bank.0.to_run().to_json();
+    assert!(text.contains("\"repair S2\""), "{text}");
+    let mut replay = Run::from_json(&text).unwrap().replay().unwrap();
+    while !replay.advance(1_000).unwrap() {}
+    let events = |it: &Simulation| it.trace().iter().map(ToString::to_string).collect::<Vec<_>>();
+    assert_eq!(events(replay.simulation()), events(&bank.0));
+}
