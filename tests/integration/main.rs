@@ -12,6 +12,7 @@ mod judges;
 mod lab;
 mod lessons;
 mod live_etcd;
+mod liveness;
 mod log_helpers;
 mod manual;
 mod own_raft;

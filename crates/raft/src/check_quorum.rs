@@ -31,7 +31,7 @@ impl<E: Entry> Raft<E> {
     }
 
     /// If this server leads: the latest time since which a quorum has answered. It counts itself.
-    fn quorum_heard(&self, leader: &Leader, now: Time) -> Time {
+    fn quorum_heard(&self, leader: &Leader<E>, now: Time) -> Time {
         let heard = |server| match leader.progress.get(&server) {
             Some(progress) => progress.heard(),
             None if server == self.config.id => now,

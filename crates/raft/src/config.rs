@@ -23,7 +23,7 @@ pub struct Config {
     /// The most bytes of entries that one append carries, by [`Entry::size`](super::Entry::size);
     /// but one entry always travels, however large.
     pub max_append_bytes: usize,
-    /// The most appends that are on their way to one follower, unanswered.
+    /// The most appends, or parts of a snapshot, that are on their way to one follower, unanswered.
     pub max_inflight_appends: usize,
     /// The most bytes of a snapshot that one message carries.
     pub snapshot_chunk_bytes: usize,

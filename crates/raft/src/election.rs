@@ -158,6 +158,8 @@ impl<E: Entry> Raft<E> {
             round: Round(1),
             reads: Reads::default(),
             transfer: None,
+            handover: None,
+            retained: None,
         }));
         self.follow_membership();
     }
@@ -182,7 +184,7 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Changes the role. Reads in progress are lost.
-    fn become_other(&mut self, state: State) {
+    fn become_other(&mut self, state: State<E>) {
         match mem::replace(&mut self.state, state) {
             State::Leader(deposed) => self.aborted_reads.extend(deposed.reads.abort()),
             State::Follower(follower) => {

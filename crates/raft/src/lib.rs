@@ -60,11 +60,12 @@
 //! # Beyond the minute
 //! - A server asks whether it would win before it stands (`election`), and helps nobody to depose
 //!   a leader that it hears; a leader that no quorum answers steps down (`check_quorum`).
-//! - A leader can hand over to a server of one's choice (`transfer`).
+//! - A leader can hand over to a server of one's choice (`transfer`), or to the first that answers
+//!   (`handover`).
 //! - Reads are confirmed by rounds of heartbeats, and take no place in the log; a follower has its
 //!   own confirmed by the leader (`read`).
 //! - What is applied can be replaced by a snapshot, which is sent to those too far behind
-//!   (`snapshot`).
+//!   (`snapshot`). A leader can keep the entries that such a follower needs next (`retention`).
 //! - A server that lost entries stays out of elections until a leader has refilled it (`refill`).
 //! - Entries may change the membership, through two majorities at once (`membership`).
 //! - Each rule of [`Rule`](crate::base::Rule) that is the core's can be switched off.
@@ -76,7 +77,12 @@
 //!   heartbeat, overtakes a write that was wanted before it. Writing and sending side by side
 //!   (dissertation §10.2.1) would save a delay.
 //! - Candidates ask once an election. A lost request or vote is made up for by the next election.
-//! - A snapshot travels one part at a time, and is held in memory at both ends.
+//! - A snapshot is held in memory at both ends. When a part is lost, those behind it that are
+//!   unanswered are sent again too.
+//! - A follower refuses an append that has overtaken another. On a link that reorders, expect one
+//!   append a round trip to get through, and choose [`Config::max_append_entries`] for that.
+//! - A follower that stays more than [`MAX_RETAINED_ENTRIES`] behind the leader's snapshot is sent one
+//!   snapshot after another. A new leader has retained nothing.
 //! - A new voter is not made to catch up before it counts (dissertation §4.2.1): make it a learner
 //!   first, and look at its [`Progress`].
 //! - A server that was removed, and did not hear that its removal is committed, asks now and then
@@ -89,6 +95,7 @@ mod conflict;
 mod drive;
 mod durability;
 mod election;
+mod handover;
 mod inspect;
 mod log;
 mod membership;
@@ -99,6 +106,7 @@ mod ready;
 mod refill;
 mod refusal;
 mod replication;
+mod retention;
 mod snapshot;
 mod stored;
 mod transfer;
@@ -116,12 +124,14 @@ pub use progress::{Flow, InFlight, Progress};
 pub use read::{Incarnation, ReadId, ReadStage};
 pub use ready::{HardState, Held, Outbox, Ready, Writes};
 pub use refusal::{ChangeRefused, NotLeader, ProposeError, TransferRefused};
+pub use retention::MAX_RETAINED_ENTRIES;
 pub use snapshot::Snapshot;
 pub use stored::Stored;
 
 use crate::base::random::Rng;
 use crate::base::{Index, Map, Membership, ServerId, Span, Term, Time};
 use durability::Durability;
+use handover::Handover;
 use membership::Memberships;
 use rand::RngExt;
 use read::{PassedOn, Reads};
@@ -155,7 +165,7 @@ pub struct Raft<E> {
     commit: Index,
     /// How far it has been given out to be applied.
     applied: Index,
-    state: State,
+    state: State<E>,
     /// A leader's snapshot, as far as it is here.
     incoming: Option<Incoming>,
     durability: Durability,
@@ -193,11 +203,11 @@ pub struct Timer {
 
 /// What a server knows beyond its log, by role.
 #[derive(Clone, Debug)]
-enum State {
+enum State<E> {
     Follower(Follower),
     PreCandidate(Asking),
     Candidate(Asking),
-    Leader(Leader),
+    Leader(Leader<E>),
 }
 
 #[derive(Clone, Debug)]
@@ -224,7 +234,7 @@ struct Asking {
 }
 
 #[derive(Clone, Debug)]
-struct Leader {
+struct Leader<E> {
     /// All others that belong to the cluster.
     progress: Map<ServerId, Progress>,
     heartbeat_timer: Timer,
@@ -236,6 +246,9 @@ struct Leader {
     round: Round,
     reads: Reads,
     transfer: Option<Transfer>,
+    handover: Option<Handover>,
+    /// The log with some compacted entries before it, while a follower needs those.
+    retained: Option<Log<E>>,
 }
 
 impl Follower {
@@ -246,7 +259,7 @@ impl Follower {
     }
 }
 
-impl State {
+impl<E> State<E> {
     fn election_timer(&self) -> Option<Timer> {
         match self {
             Self::Follower(follower) => Some(follower.election_timer),
@@ -353,6 +366,7 @@ impl<E: Entry> Raft<E> {
     /// Time has passed: does what is due by `now`. Coming too early is harmless.
     pub fn wake(&mut self, now: Time) {
         self.check_quorum(now);
+        self.expire_handover(now);
         match &mut self.state {
             State::Leader(leader) => {
                 if leader.heartbeat_timer.deadline <= now {

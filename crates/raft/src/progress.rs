@@ -5,7 +5,7 @@ use super::config::Config;
 use super::log::Log;
 use super::message::Round;
 use super::snapshot::Snapshot;
-use crate::base::{Index, Rule, Term, Time};
+use crate::base::{Change, Index, Rule, Term, Time};
 use std::collections::VecDeque;
 
 /// An append counts as lost once a message of so many rounds later was answered and it was not.
@@ -22,6 +22,8 @@ pub struct Progress {
     match_index: Index,
     next_index: Index,
     flow: Flow,
+    /// While a snapshot is sent: the unanswered parts, the oldest first.
+    parts: VecDeque<SentPart>,
     acknowledged_round: Round,
     matched_in: Round,
     heard: Time,
@@ -42,16 +44,16 @@ pub enum Flow {
         /// The unanswered appends, the oldest first.
         in_flight: VecDeque<InFlight>,
     },
-    /// The follower needs entries that the leader has no more. It is sent a snapshot, one part at
-    /// a time. The leader may compact its log again meanwhile; what it has begun to send, it
+    /// The follower needs entries that the leader has no more. It is sent a snapshot, several
+    /// parts at a time. The leader may compact its log again meanwhile; what has begun to arrive, it
     /// sends to the end, or a slow follower would never see one whole.
     Snapshot {
         snapshot: Snapshot,
-        /// Where the next part begins.
+        /// How many bytes the follower is known to have, from the beginning.
         offset: u64,
         /// The leader's newest round when `offset` last changed.
         moved_in: Round,
-        /// The round in which a part was sent that is still unanswered.
+        /// The round in which the oldest part was sent that is still unanswered.
         sent_in: Option<Round>,
     },
 }
@@ -63,6 +65,13 @@ pub struct InFlight {
     pub last: Index,
     /// The round in which it was sent.
     pub sent_in: Round,
+}
+
+/// A part of a snapshot that was sent and not answered yet.
+#[derive(Clone, Copy, Debug)]
+struct SentPart {
+    offset: u64,
+    sent_in: Round,
 }
 
 /// What to send next.
@@ -88,6 +97,7 @@ impl Progress {
             match_index: Index::ZERO,
             next_index: last_index.next(),
             flow: Flow::Probe { sent_in: None },
+            parts: VecDeque::new(),
             acknowledged_round: Round(0),
             matched_in: Round(0),
             heard: now,
@@ -124,6 +134,29 @@ impl Progress {
         self.heard = self.heard.max(now);
     }
 
+    /// True if the follower has answered within the longest election timeout before `now`.
+    pub(super) fn is_live(&self, now: Time, config: &Config) -> bool {
+        now < self.heard + config.election_timeout_max
+    }
+
+    /// After which index the follower may still need the entries of a log that begins after `base`.
+    /// Nothing if that log begins too late for it anyway.
+    pub(super) fn needs_entries_after(&self, base: Index) -> Option<Index> {
+        match &self.flow {
+            Flow::Snapshot { snapshot, .. } => Some(snapshot.last.index).filter(|it| *it >= base),
+            _ => (self.next_index > base).then(|| self.match_index.max(base)),
+        }
+    }
+
+    /// Replaces a snapshot of which nothing has arrived by the newest. Otherwise a follower that was
+    /// down for long would first install the one that was the newest when it fell behind.
+    pub(super) fn renew_snapshot(&mut self, newest: Option<&Snapshot>) {
+        if let (Flow::Snapshot { snapshot, offset: 0, .. }, Some(newest)) = (&mut self.flow, newest)
+        {
+            snapshot.clone_from(newest);
+        }
+    }
+
     /// The next append or part of a snapshot that the leader of `term` may send now, if any; it then
     /// counts as sent in `round`.
     pub(super) fn take_send<E: Entry>(
@@ -155,9 +188,22 @@ impl Progress {
                 self.next_index = last.next();
                 Some(Send::Append(Batch { previous, last }))
             }
-            Flow::Snapshot { snapshot, offset, sent_in, .. } if sent_in.is_none() => {
-                *sent_in = Some(round);
-                Some(Send::Chunk(snapshot.clone(), *offset))
+            Flow::Snapshot { snapshot, offset, sent_in, .. } => {
+                if sent_in.is_none() {
+                    self.parts.clear();
+                }
+                let part_bytes = config.snapshot_chunk_bytes as u64;
+                let next = self
+                    .parts
+                    .back()
+                    .map_or(*offset, |last| last.offset.saturating_add(part_bytes));
+                if self.parts.len() >= snapshot_window(config) || next >= snapshot.data.len() as u64
+                {
+                    return None;
+                }
+                self.parts.push_back(SentPart { offset: next, sent_in: round });
+                sent_in.get_or_insert(round);
+                Some(Send::Chunk(snapshot.clone(), next))
             }
             _ => None,
         }
@@ -218,7 +264,7 @@ impl Progress {
     /// The follower has so many bytes of the snapshot that ends at `last`, says its answer to a
     /// message of `round`. `now` is the leader's newest round.
     ///
-    /// Only what is news sends the next part. If each copy of an answer did, one that the network
+    /// Only what is news sends further parts. If each copy of an answer did, one that the network
     /// doubles would have all parts behind it sent twice.
     pub(super) fn received(&mut self, last: Index, received: u64, round: Round, now: Round) {
         let Flow::Snapshot { snapshot, offset, moved_in, sent_in } = &mut self.flow else { return };
@@ -232,9 +278,10 @@ impl Progress {
         if received == total {
             self.accepted(last, now);
         } else if received > *offset || has_lost_some {
+            self.parts.retain(|part| !has_lost_some && part.offset >= received);
             *offset = received;
             *moved_in = now;
-            *sent_in = None;
+            *sent_in = sent_in.and(self.parts.front()).map(|oldest| oldest.sent_in);
         }
     }
 
@@ -278,6 +325,11 @@ impl Progress {
             );
         }
     }
+}
+
+/// How many parts of a snapshot may be unanswered.
+pub(super) fn snapshot_window(config: &Config) -> usize {
+    if config.rules.has(Change::SnapshotWindow) { config.max_inflight_appends } else { 1 }
 }
 
 /// The last entry of a batch after `previous`: as many as the limits allow, one at least.

@@ -11,13 +11,14 @@ use super::message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, InstallSnapshot, MAX_INDEX, Message, Round,
 };
 use super::progress::{Batch, Send};
-use super::{Entry, Raft, Role, Snapshot, State};
+use super::{Entry, Leader, Raft, Role, Snapshot, State};
 use crate::base::{Change, Index, Rule, ServerId, Term, Time, reached_by_quorum};
 
 impl<E: Entry> Raft<E> {
     /// If this server leads: begins a round if one is due, and sends each follower what it may
     /// have.
     pub(super) fn lead(&mut self) {
+        self.trim_retained();
         let has_own_commit = self.has_committed_in_own_term();
         let State::Leader(leader) = &mut self.state else { return };
         let round_begins = leader.heartbeat_due || (has_own_commit && leader.reads.want_round());
@@ -30,7 +31,7 @@ impl<E: Entry> Raft<E> {
         }
         let sender = Sender {
             term: self.hard_state.term,
-            log: &self.log,
+            log: leader.retained.as_ref().unwrap_or(&self.log),
             commit: self.commit,
             sends_whole_commit: self.config.rules.has(Change::CumulativeMatch),
             round: leader.round,
@@ -38,8 +39,12 @@ impl<E: Entry> Raft<E> {
         for (peer, progress) in leader.progress.iter_mut() {
             let sent_before = self.messages.len();
             let snapshot = self.snapshot.as_ref();
+            let is_live = progress.is_live(leader.heartbeat_timer.armed, &self.config);
+            if !is_live && self.config.rules.has(Change::SnapshotWindow) {
+                progress.renew_snapshot(snapshot);
+            }
             while let Some(send) =
-                progress.take_send(&self.log, snapshot, &self.config, (sender.term, leader.round))
+                progress.take_send(sender.log, snapshot, &self.config, (sender.term, leader.round))
             {
                 let message = match send {
                     Send::Append(batch) => sender.append(batch),
@@ -142,6 +147,9 @@ impl<E: Entry> Raft<E> {
         let in_order = entry.term() >= self.last_term() || !self.config.rules.all_on();
         assert!(in_order, "terms must not fall along a log");
         self.memberships.note(self.last_index().next(), &entry);
+        if let State::Leader(Leader { retained: Some(retained), .. }) = &mut self.state {
+            retained.push(entry.clone());
+        }
         self.log.push(entry)
     }
 
@@ -181,23 +189,25 @@ impl<E: Entry> Raft<E> {
             AppendOutcome::Rejected { prev_index, last_match }
                 if prev_index > Index::ZERO && prev_index <= last_index =>
             {
+                let log = leader.retained.as_ref().unwrap_or(&self.log);
                 let agreement = match self.config.rules.has(Change::LastMatchHint) {
-                    true => self.log.last_agreement(prev_index, last_match),
-                    false => Conflict::from_hint(last_match).retry_after(&self.log, prev_index),
+                    true => log.last_agreement(prev_index, last_match),
+                    false => Conflict::from_hint(last_match).retry_after(log, prev_index),
                 };
                 progress.rejected(prev_index, agreement, reply.round);
             }
             _ => return,
         }
         progress.answered(reply.round);
-        self.progress_made(now);
+        self.progress_made(from, now);
     }
 
-    /// A follower has come further.
-    pub(super) fn progress_made(&mut self, now: Time) {
+    /// A follower has answered, and may have come further.
+    pub(super) fn progress_made(&mut self, from: ServerId, now: Time) {
         self.advance_commit(now);
         self.confirm_reads();
-        self.continue_transfer();
+        self.continue_transfer(now);
+        self.continue_handover(from, now);
     }
 
     /// If this server leads: commits what a quorum has durably.

@@ -2,10 +2,12 @@
 //!
 //! Every server compacts its own log when its caller finds it long enough: what is applied is in
 //! the caller's state, and that state, as bytes, replaces the entries. A leader that needs entries
-//! it has no more sends its snapshot instead, in parts, each after the answer to the one before. A
-//! part that is lost, or whose answer is, is sent again after two rounds, as probes are.
+//! it has no more sends its snapshot instead, in parts, of which as many may be unanswered as
+//! appends may. Each answer says how many bytes have arrived without a gap. If the oldest unanswered
+//! part is overdue by two rounds, the leader sends again from there, as it does with probes.
 //!
-//! A follower gathers the parts in memory. Whole, the snapshot takes the place of its log. There is
+//! A follower gathers the parts in memory, in whatever order they come, so that any of them may be
+//! the one that completes the snapshot. Whole, the snapshot takes the place of its log. There is
 //! no suffix to keep (paper, figure 13, step 6): where the follower's log has the snapshot's last
 //! entry, it lacks nothing before, so that it takes the snapshot as word that it is committed up to
 //! there, and needs none of its bytes.
@@ -13,8 +15,9 @@
 use super::log::Position;
 use super::membership::Memberships;
 use super::message::{InstallSnapshot, InstallSnapshotReply, MAX_SNAPSHOT_BYTES, Message};
+use super::progress::snapshot_window;
 use super::{Entry, Raft, State};
-use crate::base::{Index, Membership, Rule, ServerId, Time};
+use crate::base::{Index, Map, Membership, Rule, ServerId, Time};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -29,34 +32,74 @@ pub struct Snapshot {
     pub data: Arc<[u8]>,
 }
 
-/// The beginning of a snapshot that is on its way here.
+/// What has arrived of a snapshot.
 #[derive(Clone, Debug)]
 pub(super) struct Incoming {
     last: Position,
     membership: Membership,
     total: u64,
+    /// Its beginning, without a gap.
     data: Vec<u8>,
+    /// Parts that have overtaken another, by their offsets.
+    early: Map<u64, Arc<[u8]>>,
 }
 
 impl Incoming {
     fn begin(part: &InstallSnapshot) -> Self {
-        let InstallSnapshot { last, membership, total, .. } = part;
-        Self { last: *last, membership: membership.clone(), total: *total, data: Vec::new() }
-    }
-
-    /// True if the part is of this snapshot and comes next.
-    fn continues_with(&self, part: &InstallSnapshot) -> bool {
-        self.is_of(part) && self.data.len() as u64 == part.offset
+        let (last, membership, total) = (part.last, part.membership.clone(), part.total);
+        Self { last, membership, total, data: Vec::new(), early: Map::new() }
     }
 
     fn is_of(&self, part: &InstallSnapshot) -> bool {
         (self.last, self.total) == (part.last, part.total) && self.membership == part.membership
     }
+
+    fn received(&self) -> u64 {
+        self.data.len() as u64
+    }
+
+    /// What a part adds to the beginning: itself and the early parts that follow it without a gap,
+    /// or nothing if it does not come next.
+    fn continuation(&self, part: &InstallSnapshot) -> Vec<u8> {
+        if part.offset != self.received() {
+            return Vec::new();
+        }
+        let mut bytes = part.data.to_vec();
+        while let Some(next) = self.early.get(&(part.offset + bytes.len() as u64)) {
+            bytes.extend_from_slice(next);
+        }
+        bytes
+    }
+
+    /// The whole snapshot, if this part is all that it lacks.
+    fn completed_by(&self, part: &InstallSnapshot) -> Option<Snapshot> {
+        let rest = self.continuation(part);
+        (self.received() + rest.len() as u64 == self.total).then(|| Snapshot {
+            last: self.last,
+            membership: self.membership.clone(),
+            data: [self.data.as_slice(), &rest].concat().into(),
+        })
+    }
+
+    /// Keeps a part. Of those that come early, it keeps `max_early` at most.
+    fn add(&mut self, part: &InstallSnapshot, max_early: usize) {
+        let rest = self.continuation(part);
+        // A part that completes the snapshot is installed or refused, and never kept.
+        if self.received() + (rest.len() as u64) < self.total {
+            self.data.extend(rest);
+        }
+        let received = self.received();
+        self.early.retain(|offset, _| *offset > received);
+        if part.offset > received && self.early.len() < max_early {
+            self.early.insert(part.offset, part.data.clone());
+        }
+    }
 }
 
 impl<E: Entry> Raft<E> {
     /// The log's entries up to `at` are in the caller's state, whose bytes are `data`. The log
-    /// begins after `at` from now on.
+    /// begins after `at` from now on, and a follower that needs more is sent the snapshot. Under
+    /// load, prefer [`Raft::compact_retaining`].
     ///
     /// Where logs never go back ([`Rule::Signatures`]), the entry at `at` must have been committed by
     /// a leader of its own term. Then no log that conflicts with the snapshot ends above it, and any
@@ -72,6 +115,9 @@ impl<E: Entry> Raft<E> {
         assert!(data.len() as u64 <= MAX_SNAPSHOT_BYTES, "a snapshot that no follower would take");
         let membership = self.memberships.at(at).1.clone();
         self.log.compact(at);
+        if let State::Leader(leader) = &mut self.state {
+            leader.retained = None;
+        }
         self.memberships.compact(at);
         self.snapshot = Some(Snapshot { last: self.log.base(), membership, data });
         self.durability.compacted();
@@ -84,18 +130,16 @@ impl<E: Entry> Raft<E> {
         let would_go_back = self.must_not_end_at(part.last);
         let may_lead = part.term > self.term()
             || (part.term == self.term() && self.leader().is_none_or(|leader| leader == from));
-        if !may_lead || !part.is_last() || !self.needs_snapshot(part.last) || would_go_back {
+        if !may_lead || !self.needs_snapshot(part.last) || would_go_back {
             return None;
         }
-        let begun = match &self.incoming {
-            Some(incoming) if part.term == self.term() && incoming.continues_with(part) => {
-                incoming.data.as_slice()
+        match &self.incoming {
+            Some(incoming) if part.term == self.term() && incoming.is_of(part) => {
+                incoming.completed_by(part)
             }
-            _ if part.offset == 0 => &[],
-            _ => return None,
-        };
-        let data = begun.iter().chain(part.data.iter()).copied().collect();
-        Some(Snapshot { last: part.last, membership: part.membership.clone(), data })
+            _ => None,
+        }
+        .or_else(|| Incoming::begin(part).completed_by(part))
     }
 
     /// A leader of the current term sends a part of its snapshot.
@@ -152,7 +196,7 @@ impl<E: Entry> Raft<E> {
         progress.hear(now);
         progress.received(reply.last.index, reply.received, reply.round, leader.round);
         progress.answered(reply.round);
-        self.progress_made(now);
+        self.progress_made(from, now);
     }
 
     /// True unless the log holds, or has replaced by a snapshot of its own, what ends at `last`.
@@ -160,18 +204,17 @@ impl<E: Entry> Raft<E> {
         last.index > self.commit && !self.log.agrees_at(last)
     }
 
-    /// Keeps a part if it comes next, and says which part should.
+    /// Keeps a part, and says how many bytes of its snapshot are here without a gap.
     fn gather(&mut self, part: &InstallSnapshot) -> u64 {
-        if part.offset == 0 && !self.incoming.as_ref().is_some_and(|incoming| incoming.is_of(part))
-        {
+        let max_early = snapshot_window(&self.config) - 1;
+        let is_other = self.incoming.as_ref().is_none_or(|incoming| !incoming.is_of(part));
+        let is_newer = self.incoming.as_ref().is_none_or(|incoming| incoming.last < part.last);
+        if is_other && (part.offset == 0 || (is_newer && max_early > 0)) {
             self.incoming = Some(Incoming::begin(part));
         }
-        let Some(incoming) = &mut self.incoming else { return 0 };
-        // A part that ends the snapshot completes it, and is installed rather than kept.
-        if incoming.continues_with(part) && !part.is_last() {
-            incoming.data.extend_from_slice(&part.data);
-        }
-        if incoming.is_of(part) { incoming.data.len() as u64 } else { 0 }
+        let Some(incoming) = self.incoming.as_mut().filter(|it| it.is_of(part)) else { return 0 };
+        incoming.add(part, max_early);
+        incoming.received()
     }
 
     /// Puts a leader's snapshot in place of the log, none of which agrees with it.
@@ -248,6 +291,32 @@ mod tests {
         assert_eq!(completes(&raft, 1, other), None, "another membership's");
         let data = raft.completes(id(1), &part(2, 5, 4, 10)).expect("both parts").data;
         assert_eq!(*data, (0..10).collect::<Vec<u8>>());
+    }
+
+    #[test]
+    fn the_part_that_closes_the_last_gap_completes_a_snapshot() {
+        let parts = [part(2, 5, 0, 4), part(2, 5, 4, 8), part(2, 5, 8, 10)];
+        for order in [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]] {
+            let mut raft = follower();
+            let [first, second, last] = order.map(|number| parts[number].clone());
+            for part in [first.clone(), second, first] {
+                assert_eq!(raft.completes(id(1), &part), None, "{order:?}");
+                raft.handle_install_snapshot(id(1), part, Time::ZERO);
+            }
+            raft.handle_install_snapshot(id(1), last, Time::ZERO);
+            let installed = raft.snapshot().expect("all parts have come");
+            assert_eq!(*installed.data, (0..10).collect::<Vec<u8>>(), "{order:?}");
+        }
+    }
+
+    #[test]
+    fn a_follower_keeps_no_more_early_parts_than_a_window_has() {
+        let mut raft = follower();
+        raft.config.max_inflight_appends = 3;
+        for offset in 1..10 {
+            assert_eq!(raft.gather(&part(2, 5, offset, offset + 1)), 0);
+        }
+        assert_eq!(raft.gather(&part(2, 5, 0, 1)), 3);
     }
 
     #[test]

@@ -17,8 +17,15 @@ pub(super) struct Transfer {
     pub to: ServerId,
     /// When it is abandoned.
     pub timer: Timer,
-    /// The successor was told to start an election.
-    told: bool,
+    /// When the successor was told to start an election.
+    told: Option<Time>,
+}
+
+impl Transfer {
+    /// Since when the leader has been waiting: for the successor to catch up, or to stand.
+    pub fn last_step(self) -> Time {
+        self.told.unwrap_or(self.timer.armed)
+    }
 }
 
 impl<E: Entry> Raft<E> {
@@ -41,9 +48,9 @@ impl<E: Entry> Raft<E> {
         }
         if leading.transfer.is_none_or(|transfer| transfer.to != to) {
             let timer = Timer::new(now, self.config.election_timeout_max);
-            leading.transfer = Some(Transfer { to, timer, told: false });
+            leading.transfer = Some(Transfer { to, timer, told: None });
         }
-        self.continue_transfer();
+        self.continue_transfer(now);
         Ok(())
     }
 
@@ -56,14 +63,14 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Tells the successor to stand for election, if its log is complete.
-    pub(super) fn continue_transfer(&mut self) {
+    pub(super) fn continue_transfer(&mut self, now: Time) {
         let last_index = self.log.last_index();
         let State::Leader(leader) = &mut self.state else { return };
         let Some(transfer) = &mut leader.transfer else { return };
         let progress = leader.progress.get(&transfer.to);
         let is_complete = progress.is_some_and(|progress| progress.match_index() == last_index);
-        if is_complete && !transfer.told {
-            transfer.told = true;
+        if is_complete && transfer.told.is_none() {
+            transfer.told = Some(now);
             let to = transfer.to;
             self.send_timeout_now(to);
         }

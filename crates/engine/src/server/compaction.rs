@@ -1,8 +1,12 @@
 //! Log compaction: taking snapshots, and installing a leader's (paper §7).
 //!
 //! At each multiple of [`Limits::compact_after`](super::Limits::compact_after), a server remembers
-//! its accounts. It drops the blocks up to there only after it has applied as many again, so that
-//! followers that are slightly behind still find what they need in the log.
+//! its accounts. It drops the blocks up to there only after it has applied
+//! [`Limits::keep_behind`](super::Limits::keep_behind) more, so that followers that are slightly
+//! behind still find what they need in the log. For live followers that are further behind, a leader
+//! keeps the dropped blocks in memory, up to
+//! [`MAX_RETAINED_ENTRIES`](crate::raft::MAX_RETAINED_ENTRIES). Its disk is compacted all the same.
+//! A snapshot that an administrator asks for keeps nothing.
 //!
 //! Where servers sign, a snapshot needs the signatures of a majority for its own last block. So it may
 //! be a few blocks later.
@@ -10,9 +14,13 @@
 use super::signing::Signing;
 use super::{Checkpoint, CheckpointProof, Fact, Server};
 use crate::audit::ELECTIONS_KEPT;
-use crate::base::{ServerId, Time};
+use crate::base::{Change, Index, ServerId, Time};
 use crate::chain::Block;
+use crate::raft::Raft;
 use std::sync::Arc;
+
+/// [`Raft::compact`] or [`Raft::compact_retaining`].
+type CompactLog = fn(&mut Raft<Block>, Index, Arc<[u8]>);
 
 impl Server {
     /// Takes a snapshot of the applied state now. False if it already has one.
@@ -25,7 +33,7 @@ impl Server {
             return false;
         }
         self.remembered = None;
-        self.compact(self.checkpoint_of(block));
+        self.compact(self.checkpoint_of(block), Raft::compact);
         self.settle(now);
         true
     }
@@ -50,7 +58,8 @@ impl Server {
             applied >= checkpoint.height().0.saturating_add(behind)
         };
         if let Some(checkpoint) = self.remembered.take_if(is_due) {
-            self.compact(checkpoint);
+            let retains = self.setup.rules.has(Change::RetainedLog);
+            self.compact(checkpoint, if retains { Raft::compact_retaining } else { Raft::compact });
         }
     }
 
@@ -97,9 +106,9 @@ impl Server {
         Some(CheckpointProof { commit, elections, changes })
     }
 
-    fn compact(&mut self, checkpoint: Arc<Checkpoint>) {
+    fn compact(&mut self, checkpoint: Arc<Checkpoint>, compact_log: CompactLog) {
         let snapshot = checkpoint.to_snapshot();
-        self.raft.compact(checkpoint.height(), snapshot.data);
+        compact_log(&mut self.raft, checkpoint.height(), snapshot.data);
         let members = self.raft.snapshot().map(|snapshot| &snapshot.membership);
         assert_eq!(members, Some(&checkpoint.membership), "both follow the log's memberships");
         self.output.facts.push(Fact::SnapshotTaken(checkpoint.clone()));

@@ -250,8 +250,15 @@ impl Server {
     pub fn transfer_leadership(&mut self, to: ServerId, now: Time) -> Result<(), TransferRefused> {
         self.raft.transfer_leadership(to, now)?;
         self.output.facts.push(Fact::TransferBegan(to));
+        self.reported.transferee = Some(to);
         self.settle(now);
         Ok(())
+    }
+
+    /// Asks this server, if it leads, to hand over to a voter that answers. See [`Raft::hand_over`].
+    pub(crate) fn hand_over(&mut self, now: Time) {
+        self.raft.hand_over(now);
+        self.settle(now);
     }
 
     /// Call this when all batches up to `ticket` are durable.
@@ -394,10 +401,13 @@ impl Server {
             });
         }
         let leads_on = is.role == Role::Leader && is.term == was.term;
-        let given_up = was.transferee.filter(|_| leads_on && is.transferee.is_none());
+        let given_up = was.transferee.filter(|_| leads_on && is.transferee != was.transferee);
         if self.setup.rules.has(Change::ReportFailedTransfer) {
             facts.extend(given_up.map(Fact::TransferGivenUp));
         }
+        facts.extend(
+            is.transferee.filter(|to| was.transferee != Some(*to)).map(Fact::TransferBegan),
+        );
         if is.commit != was.commit {
             facts.push(Fact::Committed(is.commit));
         }

@@ -30,10 +30,14 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// Blocks that one append carries at most, and appends that are under way to one follower.
-const MAX_APPEND_BLOCKS: usize = 16;
+/// On a link that reorders, about one append gets through in a round trip, so one must be able to
+/// carry all that is mined in that time.
+const MAX_APPEND_BLOCKS: usize = 256;
 const MAX_INFLIGHT_APPENDS: usize = 8;
-/// Bytes of blocks that one append carries at most; it takes full blocks to get there.
-const MAX_APPEND_BYTES: usize = 32 * 1024;
+/// Bytes of blocks that one append carries at most.
+const MAX_APPEND_BYTES: usize = 128 * 1024;
+/// The most blocks and bytes before [`Change::LargeAppends`].
+const SMALL_APPENDS: (usize, usize) = (16, 32 * 1024);
 /// Bytes of a snapshot that one message carries. A young bank's takes one or two messages, so that
 /// what can go wrong between two goes wrong in small runs too.
 const SNAPSHOT_CHUNK_BYTES: usize = 1024;
@@ -126,6 +130,10 @@ impl Server {
 }
 
 fn raft_config(setup: &Setup, id: ServerId) -> Config {
+    let (max_append_entries, max_append_bytes) = match setup.rules.has(Change::LargeAppends) {
+        true => (MAX_APPEND_BLOCKS, MAX_APPEND_BYTES),
+        false => SMALL_APPENDS,
+    };
     Config {
         id,
         membership: setup.membership.clone(),
@@ -133,8 +141,8 @@ fn raft_config(setup: &Setup, id: ServerId) -> Config {
         election_timeout_min: setup.timing.election_timeout_min,
         election_timeout_max: setup.timing.election_timeout_max,
         heartbeat_interval: setup.timing.heartbeat_interval,
-        max_append_entries: MAX_APPEND_BLOCKS,
-        max_append_bytes: MAX_APPEND_BYTES,
+        max_append_entries,
+        max_append_bytes,
         max_inflight_appends: MAX_INFLIGHT_APPENDS,
         snapshot_chunk_bytes: match setup.keys {
             Some(_) => SIGNED_SNAPSHOT_CHUNK_BYTES,

@@ -110,15 +110,18 @@ impl World {
     /// Stops a server in order: a leader hands over first, and the writes under way reach the disk.
     pub(super) fn stop_in_order(&mut self, id: ServerId, cause: EventId) {
         self.nodes.get_mut(&id).expect("the server was checked").is_stopping = true;
-        if let Some(successor) = self.successor(id) {
-            let now = self.local(id);
+        let now = self.local(id);
+        if self.config().rules.has(Change::LiveSuccessor) {
+            self.up(id).hand_over(now);
+        } else if let Some(successor) = self.successor(id) {
             // If the leader refuses, there is nobody to hand over to, and it stops as it is.
             let _ = self.up(id).transfer_leadership(successor, now);
         }
         self.after_server(id, Some(cause));
     }
 
-    /// The voter whose log is closest to the leader's.
+    /// The successor before [`Change::LiveSuccessor`]: the voter whose log is closest to the
+    /// leader's, whether it answers or not.
     fn successor(&self, leader: ServerId) -> Option<ServerId> {
         let raft = self.up_ref(leader).raft();
         let others = raft.membership().voters().iter().filter(|voter| **voter != leader);
@@ -132,7 +135,7 @@ impl World {
     pub(super) fn stop_if_done(&mut self, id: ServerId, cause: Option<EventId>) {
         let node = &self.nodes[&id];
         let Some(server) = node.server().filter(|_| node.is_stopping) else { return };
-        if server.raft().transferee().is_none() && node.batches.is_empty() {
+        if !server.raft().is_handing_over() && node.batches.is_empty() {
             let node = self.nodes.get_mut(&id).expect("the server was just seen");
             node.end_life(Down::Stopped(StopReason::Planned));
             self.release_waiting(id);

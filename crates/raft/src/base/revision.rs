@@ -59,6 +59,12 @@ pub enum Change {
     RecordLogEnd,
     /// Where servers sign, a voter enters the term of a server that asks for its pre-vote.
     PreVoteRaisesTerm,
+    /// A leader keeps the compacted blocks that a live follower needs.
+    RetainedLog,
+    /// A snapshot's parts are sent without waiting for each answer, and may arrive in any order.
+    SnapshotWindow,
+    /// An append carries up to 256 blocks, and not 16.
+    LargeAppends,
 }
 
 impl Change {
@@ -75,6 +81,7 @@ impl Change {
             | Self::WideServerIds
             | Self::ReportFailedTransfer => Revision(1),
             Self::RecordLogEnd | Self::PreVoteRaisesTerm => Revision(2),
+            Self::RetainedLog | Self::SnapshotWindow | Self::LargeAppends => Revision(2),
             Self::LiveSuccessor => Revision(2),
         }
     }

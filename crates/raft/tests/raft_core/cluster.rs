@@ -234,7 +234,7 @@ impl Cluster {
     }
 
     /// A server replaces what it has applied, but for the last `keep` entries, by a snapshot.
-    pub fn compact(&mut self, id: ServerId, keep: u64) {
+    pub fn compact(&mut self, id: ServerId, keep: u64, retain: bool) {
         let Some(raft) = self.raft(id) else { return };
         let at = Index(raft.applied().0.saturating_sub(keep));
         let at = if self.signs() { self.judge.last_committed_in_its_term(at) } else { at };
@@ -243,7 +243,8 @@ impl Cluster {
         }
         let data = state_as_bytes(self.servers[&id].state.iter().take(at.0 as usize));
         self.story.push(format!("{id} compacts its log up to {at}"));
-        self.input(id, |raft, _| raft.compact(at, data));
+        let compact = if retain { Raft::compact_retaining } else { Raft::compact };
+        self.input(id, |raft, _| compact(raft, at, data));
     }
 
     /// A server that leads takes the first step towards another membership.
@@ -268,6 +269,11 @@ impl Cluster {
     /// A server that leads hands over.
     pub fn transfer(&mut self, id: ServerId, to: ServerId) -> Result<(), TransferRefused> {
         self.input(id, |raft, now| raft.transfer_leadership(to, now)).unwrap_or(Ok(()))
+    }
+
+    /// A server that leads hands over to whoever answers.
+    pub fn hand_over(&mut self, id: ServerId) {
+        self.input(id, |raft, now| raft.hand_over(now));
     }
 
     /// A message that no server sent reaches a server.

@@ -141,7 +141,8 @@ impl goldenscript::Runner for Player {
             Command::Change(id, target) => cluster.change(*id, &target.0)?,
             Command::Complete(id) => cluster.complete_change(*id),
             Command::Transfer(id, to) => cluster.transfer(*id, *to)?,
-            Command::Compact { server, keep } => cluster.compact(*server, *keep),
+            Command::HandOver(id) => cluster.hand_over(*id),
+            Command::Compact { server, keep, retain } => cluster.compact(*server, *keep, *retain),
             Command::Deliver { numbers, from, to } => {
                 let taken = self.take(numbers, *from, *to);
                 taken.into_iter().for_each(|envelope| self.cluster.deliver(envelope));

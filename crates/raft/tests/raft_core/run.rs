@@ -33,6 +33,7 @@ pub enum Step {
     Compact {
         server: u8,
         keep: u64,
+        retain: bool,
     },
     /// The servers whose bits are set shall vote, and learn.
     Change {
@@ -50,6 +51,7 @@ pub enum Step {
         leader: u8,
         to: u8,
     },
+    HandOver(u8),
     Disk(u8, Pace),
     Sync(u8, usize),
     Crash {
@@ -100,7 +102,8 @@ pub fn honest_step() -> impl Strategy<Value = Step> {
             .prop_map(|(leader, count, bytes)| Step::Propose { leader, count, bytes }),
         4 => any::<u8>().prop_map(Step::Read),
         3 => any::<u8>().prop_map(Step::ReadAnywhere),
-        2 => (any::<u8>(), 0..4_u64).prop_map(|(server, keep)| Step::Compact { server, keep }),
+        2 => (any::<u8>(), 0..4_u64, any::<bool>())
+            .prop_map(|(server, keep, retain)| Step::Compact { server, keep, retain }),
         1 => (any::<u8>(), any::<u8>(), any::<u8>(), any::<u8>()).prop_map(
             |(leader, voters, some, more)| Step::Change { leader, voters, learners: some & more }
         ),
@@ -108,6 +111,7 @@ pub fn honest_step() -> impl Strategy<Value = Step> {
             .prop_map(|(leader, server)| Step::ChangeOne { leader, server }),
         4 => any::<u8>().prop_map(Step::CompleteChange),
         1 => (any::<u8>(), any::<u8>()).prop_map(|(leader, to)| Step::Transfer { leader, to }),
+        1 => any::<u8>().prop_map(Step::HandOver),
         2 => (any::<u8>(), pace()).prop_map(|(server, pace)| Step::Disk(server, pace)),
         6 => (any::<u8>(), 1..4_usize).prop_map(|(server, count)| Step::Sync(server, count)),
         1 => (any::<u8>(), 0..4_usize).prop_map(|(server, keep)| Step::Crash { server, keep }),
@@ -300,7 +304,9 @@ impl Run {
                 // It may know of no leader.
                 self.cluster.read(server, ReadId(self.steps)).unwrap_or_default();
             }
-            Step::Compact { server, keep } => self.cluster.compact(self.server(server), keep),
+            Step::Compact { server, keep, retain } => {
+                self.cluster.compact(self.server(server), keep, retain)
+            }
             Step::Change { leader, voters, learners } => {
                 if let Some(leader) = self.leader(leader) {
                     self.change(leader, self.servers(voters), self.servers(learners));
@@ -322,6 +328,7 @@ impl Run {
                     self.cluster.transfer(leader, self.server(to)).unwrap_or_default();
                 }
             }
+            Step::HandOver(number) => self.cluster.hand_over(self.server(number)),
             Step::Disk(number, pace) => self.cluster.set_pace(self.server(number), pace),
             Step::Sync(number, count) => self.cluster.sync(self.server(number), count),
             Step::Crash { server, keep } => self.cluster.crash(self.server(server), keep),

@@ -52,11 +52,16 @@ pub enum Command {
     Complete(ServerId),
     /// A leader is to hand over to another server.
     Transfer(ServerId, ServerId),
+    /// A leader is to hand over to whoever answers.
+    HandOver(ServerId),
     /// A snapshot takes the place of what a server has applied, but for the last so many entries.
     Compact {
         server: ServerId,
         #[arg(key, optional)]
         keep: u64,
+        /// A leader retains what live followers need: compact S1 retain=true
+        #[arg(key, optional)]
+        retain: bool,
     },
     /// Delivers what is under way now, once: all, by numbers, or by from and to.
     Deliver {

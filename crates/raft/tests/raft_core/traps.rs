@@ -378,7 +378,7 @@ fn a_snapshot_that_is_lost_is_sent_again() {
     for name in ["one", "two", "three", "four", "five"] {
         propose(&mut cluster, 1, name);
     }
-    cluster.compact(id(1), 0);
+    cluster.compact(id(1), 0, false);
     cluster.start(id(3));
     let mut lost = 0;
     for _ in 0..20 {
