@@ -69,7 +69,7 @@ impl Bank {
     }
 
     fn why(&self, question: Question) -> String {
-        why::answer(self.0.world(), self.0.trace(), question).to_string()
+        why::answer(self.0.world(), self.0.trace(), &question).to_string()
     }
 
     /// All three vote again, with the same chain, and nobody is blamed.
