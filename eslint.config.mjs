@@ -10,6 +10,7 @@ export default [
     files: ["www/log-worker.js"],
     languageOptions: { sourceType: "script", globals: { ...globals.worker, wasm_bindgen: "readonly" } },
   },
+  { files: ["www/search-worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["xtask/*.mjs"], languageOptions: { globals: globals.node } },
   {
     // The tests append the code that calls these functions.

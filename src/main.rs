@@ -4,8 +4,10 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    let app = web_sys::window()
-        .and_then(|window| window.document())
+    // The worker that searches for a failure runs this module too, and has no window.
+    let Some(window) = web_sys::window() else { return };
+    let app = window
+        .document()
         .and_then(|document| document.get_element_by_id("app"))
         .expect("index.html has an element for the page to mount in");
     wasm_bindgen_futures::spawn_local(async move {

@@ -42,6 +42,7 @@ pub enum Command {
     },
     /// Runs this run again with these rules.
     Rules(Rules),
+    Search(SearchCommand),
     /// Brings back what the last deed that can be undone took away.
     Undo,
     /// The promise that this event broke has been read of, or the lie that it proved.
@@ -121,6 +122,26 @@ pub enum Command {
     Print(bool),
     /// The window has more or less room than before.
     Resized,
+}
+
+/// *Find a failure*.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SearchCommand {
+    Start,
+    /// Cancels the search, or drops its result.
+    Close,
+    Open(SearchTab),
+    /// Plays the result that is shown from its beginning.
+    Watch,
+}
+
+/// The runs that can be shown once a failure was found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SearchTab {
+    Own,
+    Failure,
+    /// The same actions with all rules on.
+    Retry,
 }
 
 /// Looking at the past, and at the branches that came of acting there.

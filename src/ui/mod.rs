@@ -1,7 +1,7 @@
 //! The page: Yew components over view models.
 //!
 //! Each feature has a folder: the picture ([`stage`]), the column ([`story`], [`inspect`]), the clock
-//! ([`clock`]), [`palette`], [`settings`], the course ([`learn`]), the Log [`lab`] and the workspace ([`dock`]); `app` puts
+//! ([`clock`]), [`palette`], [`settings`], the [`search`] for a failure, the course ([`learn`]), the Log [`lab`] and the workspace ([`dock`]); `app` puts
 //! them together. A folder's components are in `component` and exist in a browser
 //! alone. Everything else there are plain values, made from the world by pure functions, compiled
 //! natively and tested there.
@@ -41,6 +41,7 @@ pub mod palette;
 pub mod reading;
 #[cfg(target_arch = "wasm32")]
 mod runtime;
+pub mod search;
 pub mod settings;
 pub mod share;
 pub mod share_options;

@@ -14,7 +14,7 @@ use crate::ui::settings::component::SettingsPanel;
 use crate::ui::share::component as share;
 use crate::ui::story::Foot;
 use crate::ui::story::component::{self, Speaker};
-use crate::ui::{address, browser};
+use crate::ui::{address, browser, search};
 use yew::prelude::*;
 
 pub fn view(now: &Shown, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
@@ -75,6 +75,9 @@ fn story(now: &Shown, send: &Callback<Command>) -> Html {
                 { ways_on(&now.voice.foot, send) }
             </>
         };
+    }
+    if let Some(view) = &now.search {
+        return search::component::column(view, now.time, send);
     }
     html! {
         <>

@@ -4,8 +4,8 @@ mod film;
 
 pub use film::FilmView;
 
-use super::{Clock, SPEEDS};
-use crate::ui::command::{Command, Travel};
+use super::{Clock, RunTab, SPEEDS, Tab};
+use crate::ui::command::{Command, SearchCommand, Travel};
 use crate::ui::kit::decimal::{tenths, whole};
 use crate::ui::kit::press::press;
 use crate::ui::kit::{Icon, icon_button};
@@ -72,24 +72,42 @@ fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
     let other = tabs.iter().find(|tab| tab.is_live && !tab.is_shown);
     let other = other.or(tabs.iter().rev().find(|tab| !tab.is_shown)).map(|tab| tab.id);
     let shown = tabs.iter().find(|tab| tab.is_shown);
+    let branch =
+        |tab: &Tab| view_tab(&tab.name, tab.is_shown, !tab.is_live, travel(Travel::View(tab.id)));
+    // A run that has branches shows them in the place of its own tab.
+    let run = |run: &RunTab| match run.is_shown && !tabs.is_empty() {
+        true => tabs.iter().map(branch).collect(),
+        false => {
+            let open = Command::Search(SearchCommand::Open(run.tab));
+            vec![view_tab(run.name, run.is_shown, false, press(send, open))]
+        }
+    };
+    let all: Html = match clock.runs.is_empty() {
+        true => tabs.iter().map(branch).collect(),
+        false => clock.runs.iter().flat_map(run).collect(),
+    };
     html! {
         <div class="branches">
-            <div role="tablist" aria-label="Branches">
-                { for tabs.iter().map(|tab| html! {
-                    <button key={format!("{:?}", tab.id)} role="tab" aria-selected={tab.is_shown.to_string()} onclick={travel(Travel::View(tab.id))}>
-                        if !tab.is_live {
-                            { Icon::Branch.view() }
-                        }
-                        <span title={tab.name.to_string()}>{ &*tab.name }</span>
-                    </button>
-                }) }
-            </div>
-            <button class="beside" onclick={travel(Travel::Compare(other))}>{ "Side by side" }</button>
+            <div role="tablist" aria-label="Branches">{ all }</div>
+            if other.is_some() {
+                <button class="beside" onclick={travel(Travel::Compare(other))}>{ "Side by side" }</button>
+            }
             if let Some(tab) = shown.filter(|tab| !tab.is_live) {
                 <button class="beside" title="The browser keeps this branch from now on" onclick={travel(Travel::GoOn(tab.id))}>{ "Go on with this one" }</button>
                 <button class="beside" onclick={travel(Travel::Delete(tab.id))}>{ "Drop it" }</button>
             }
         </div>
+    }
+}
+
+fn view_tab(name: &str, is_shown: bool, is_fork: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button role="tab" aria-selected={is_shown.to_string()} {onclick}>
+            if is_fork {
+                { Icon::Branch.view() }
+            }
+            <span title={name.to_owned()}>{ name.to_owned() }</span>
+        </button>
     }
 }
 

@@ -14,7 +14,7 @@ const NEAR: f64 = 0.004;
 impl Clock {
     /// Whether the branches have tabs. Two that are compared are named above their pictures instead.
     pub fn has_tabs(&self) -> bool {
-        !self.branches.is_empty() && !self.is_pair
+        !(self.is_pair || self.branches.is_empty() && self.runs.is_empty())
     }
 
     /// Time in the branch that is looked at. On the way to a moment it shows that already.
@@ -30,6 +30,7 @@ impl Clock {
             is_past,
             film: Film::of(branches, now, is_past),
             branches: Rc::new(tabs(branches)),
+            runs: Vec::new(),
             is_pair: branches.compared().is_some(),
         }
     }

@@ -20,6 +20,7 @@ use crate::bank::Operation;
 use crate::base::{Span, Time};
 use crate::sim::Action;
 use crate::sim::history::BranchId;
+use crate::ui::command::SearchTab;
 use crate::ui::workspace::axis::Window;
 use std::rc::Rc;
 
@@ -61,7 +62,16 @@ pub struct Clock {
     pub is_past: bool,
     pub film: Film,
     pub branches: Rc<Vec<Tab>>,
+    /// The visitor's own run and a search's results, once there are any.
+    pub runs: Vec<RunTab>,
     pub is_pair: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunTab {
+    pub tab: SearchTab,
+    pub name: &'static str,
+    pub is_shown: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -80,6 +90,8 @@ pub struct Film {
     pub commits: Vec<f64>,
     pub cuts: Vec<(f64, f64)>,
     pub signs: Vec<(f64, Sign)>,
+    /// Numbered actions, in order.
+    pub pins: Vec<(f64, usize)>,
     pub head: f64,
     pub end: f64,
     /// The times at the film's left and right edges.
@@ -140,9 +152,47 @@ impl Film {
 
     /// Where a stretch of time stands on the film, as far as it has room there.
     pub fn stretch(&self, window: &Window) -> (f64, f64) {
+        (self.place(window.from), self.place(window.to))
+    }
+
+    pub fn place(&self, at: Time) -> f64 {
         let whole = self.scale.since(self.begin).0.max(1) as f64;
-        let part = |at: Time| (at.since(self.begin).0 as f64 / whole).min(1.0);
-        (part(window.from), part(window.to))
+        (at.since(self.begin).0 as f64 / whole).min(1.0)
+    }
+
+    /// The pins on a film of this width, in pixels. Those that would overlap become one, such as `2–4`.
+    pub fn pin_labels(&self, width: f64) -> Vec<Pin> {
+        let mut pins: Vec<Pin> = Vec::new();
+        for (place, number) in &self.pins {
+            let mut pin = Pin { x: place * width, first: *number, last: *number };
+            while let Some(before) =
+                pins.pop_if(|before| pin.x - before.x < (before.width() + pin.width()) / 2.0)
+            {
+                pin = Pin { x: (before.x + pin.x) / 2.0, first: before.first, ..pin };
+            }
+            pins.push(pin);
+        }
+        pins
+    }
+}
+
+/// The numbers of one or more actions on the film.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pin {
+    /// Its middle.
+    pub x: f64,
+    first: usize,
+    last: usize,
+}
+
+impl Pin {
+    pub fn text(&self) -> String {
+        let Self { first, last, .. } = self;
+        if first == last { first.to_string() } else { format!("{first}–{last}") }
+    }
+
+    pub fn width(&self) -> f64 {
+        (8.0 * self.text().chars().count() as f64 + 8.0).max(22.0)
     }
 }
 

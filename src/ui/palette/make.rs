@@ -6,7 +6,7 @@ use crate::channel::Groups;
 use crate::scenario::library::LIBRARY;
 use crate::sim::{Action, LoadRate, World};
 use crate::ui::address::Display;
-use crate::ui::command::{Command, Download};
+use crate::ui::command::{Command, Download, SearchCommand};
 use crate::ui::kit::{Icon, input};
 use crate::ui::look::{Panel, Selection};
 use crate::ui::reading::isolation::is_cut_off;
@@ -96,6 +96,9 @@ fn common(world: &World) -> Vec<Entry> {
     ] {
         all.push(entry(Group::Do, icon, name, about, command));
     }
+    let (about, search) = ("try random runs with your settings", SearchCommand::Start);
+    let search = entry(Group::Do, Icon::Find, "Find a failure", about, Command::Search(search));
+    all.push(Entry { also: "search swarm fuzz bug counterexample", ..search });
     all
 }
 

@@ -191,7 +191,7 @@ pub(super) async fn finish(
 
 /// Works in portions, between which the browser has its turn. `advance` does some of the work and says how
 /// much is done, or nothing at the end; `noted` is told of that, and says whether somebody waits.
-async fn in_portions(
+pub(super) async fn in_portions(
     mut advance: impl FnMut() -> Result<Option<f64>, RunError>,
     noted: impl Fn(f64) -> bool,
 ) -> Result<(), Ended> {

@@ -71,6 +71,7 @@ impl Inner {
             }
             Command::SlowDown(slows) => self.scene.slows = slows.then(Pace::default),
             Command::Reset { seed } => self.reset(seed),
+            Command::Search(command) => self.search_command(command, runtime),
             Command::Undo => self.take_back(),
             Command::HearPromise(event) => self.screen.teller.hear(event),
             Command::CheckLie(step) => self.screen.teller.checked = step,

@@ -5,7 +5,7 @@ use crate::base::ServerId;
 use crate::sim::Action;
 use crate::ui::address::Display;
 use crate::ui::clock::SPEEDS;
-use crate::ui::command::{Command, Travel, Wish};
+use crate::ui::command::{Command, SearchCommand, Travel, Wish};
 use crate::ui::dock::{Ask, Tab};
 use crate::ui::keys::Deed;
 use crate::ui::look::{Panel, Selection};
@@ -103,6 +103,7 @@ impl Inner {
             () if look.selection.is_some() => Command::Select(None),
             () if self.screen.display == Display::Lecture => Command::Display(Display::Page),
             () if look.workspace => Command::Work(false),
+            () if self.search_view().is_some() => Command::Search(SearchCommand::Close),
             () => return None,
         })
     }

@@ -32,6 +32,8 @@ mod run_for;
 mod scene;
 mod screen;
 mod script;
+mod search;
+mod search_worker;
 mod share;
 mod show;
 mod stage;
@@ -90,6 +92,7 @@ pub(super) struct Inner {
     stories: Stories,
     opening: arrive::Opening,
     sharing: Option<share::Sharing>,
+    search: Option<search::Session>,
     /// Counts the links that were made.
     tickets: u64,
     /// True once another tab has taken the bank over.
@@ -138,6 +141,7 @@ impl Runtime {
             stories: Stories { progress: story::kept_progress(), ..Stories::default() },
             opening: arrive::Opening::default(),
             sharing: None,
+            search: None,
             tickets: 0,
             is_superseded: false,
         };
@@ -175,6 +179,7 @@ impl Runtime {
             inner.abandon();
             (inner.scene.seeking, inner.scene.forgery, inner.sharing) = (None, None, None);
             inner.scene.script.rushes_to = None;
+            inner.search = None;
             inner.screen.owes_paint = false;
             inner.screen.turn.all_is_made();
             inner.frame = None;
@@ -254,7 +259,7 @@ impl Inner {
         } else if played {
             self.scene.remainder = exact.fract();
             let from = self.simulation().world().now();
-            self.run_to(from + Span::us(exact as u64));
+            self.play_to(from + Span::us(exact as u64));
             let covered = self.simulation().world().now().since(from);
             self.scene.lag.record(self.chosen_speed(), at - before, covered);
             self.ends_beat();

@@ -35,9 +35,23 @@ impl Inner {
         pace.factor()
     }
 
+    /// Lets the world go on to a time, or to the scene's pause if that comes first.
+    pub(super) fn play_to(&mut self, target: Time) {
+        let (now, branches) = (self.simulation().world().now(), &self.scene.branches);
+        let is_live = branches.viewed().id() == branches.live().id();
+        let Some(pause) = self.scene.pauses_at.filter(|at| is_live && now < *at) else {
+            return self.run_to(target);
+        };
+        self.run_to(target.min(pause));
+        if self.simulation().world().now() >= pause {
+            self.rest_here();
+            self.play(false);
+        }
+    }
+
     /// Lets the world go on to a time. While time passes quicker than was chosen, it stops where
     /// something of interest begins: the next frame shows that at the chosen speed.
-    pub(super) fn run_to(&mut self, target: Time) {
+    fn run_to(&mut self, target: Time) {
         let hurries = self.scene.slows.is_some_and(|pace| pace.factor() > 1.0);
         for _ in 0..STEPS_MAX {
             if !hurries || !self.step_by(target) {

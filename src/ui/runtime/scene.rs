@@ -8,6 +8,7 @@ use super::Inner;
 use super::script::Script;
 use super::storage::Storage;
 use super::travel::Seeking;
+use crate::base::Time;
 use crate::chain::forge::Forgery;
 use crate::sim::history::{Branch, BranchError, BranchId, Branches, History, NAME_MAX};
 use crate::sim::{Config, Mirror, Simulation};
@@ -37,6 +38,8 @@ pub(super) struct Scene {
     pub(super) speed: usize,
     /// The turn from which time passes until something worth a look has happened.
     pub(super) beat_from: Option<u64>,
+    /// Where time stops by itself: the end of a search's result.
+    pub(super) pauses_at: Option<Time>,
     /// How much quicker than that time passes, if it follows interest.
     pub(super) slows: Option<Pace>,
     /// Virtual time that passed in parts of a microsecond.
@@ -60,6 +63,7 @@ impl Scene {
             playing: false,
             speed,
             beat_from: None,
+            pauses_at: None,
             slows: None,
             remainder: 0.0,
             lag: LagMeter::default(),
@@ -121,6 +125,7 @@ impl Inner {
         journal::begin(scene.branches.viewed().history().tip());
         self.stories.on_its_way = None;
         self.undo = None;
+        self.cancel_search();
         self.screen.look_anew();
         let mut before = std::mem::replace(&mut self.scene, scene);
         (before.seeking, before.forgery) = (None, None);

@@ -5,6 +5,7 @@
 
 use super::Inner;
 use super::scene::Undo;
+use crate::base::Time;
 use crate::sim::Config;
 use crate::ui::address::{Display, Tool};
 use crate::ui::branches::Contrast;
@@ -14,6 +15,7 @@ use crate::ui::inspect::Inspector;
 use crate::ui::kit::form::Form;
 use crate::ui::learn::Learn;
 use crate::ui::look::{Selection, Watch};
+use crate::ui::search;
 use crate::ui::settings::ThisRun;
 use crate::ui::share::paper::Paper;
 use crate::ui::share::{self, Share};
@@ -49,6 +51,10 @@ pub struct Shown {
     pub config: Rc<Config>,
     /// What the column says.
     pub voice: Rc<Voice>,
+    /// A search for a failure, while the column shows it.
+    pub search: Option<Rc<search::View>>,
+    /// The moment that is shown.
+    pub time: Time,
     /// What is said aloud.
     pub said: Rc<str>,
     /// The course, while it is open.
@@ -190,7 +196,7 @@ impl Inner {
             inspector,
             views,
             controls: Rc::new(controls),
-            clock: Rc::new(Clock::of(&self.scene.branches, self.goes_to())),
+            clock: Rc::new(self.with_search(Clock::of(&self.scene.branches, self.goes_to()))),
             contrast: Contrast::of(&self.scene.branches).map(Rc::new),
             watch: self.screen.watch.clone(),
             playing: self.scene.playing,
@@ -205,6 +211,8 @@ impl Inner {
             share: self.shared(&voice.says),
             paper,
             voice,
+            search: self.search_view(),
+            time: self.simulation().world().now(),
             said: self.screen.said.clone(),
             learn: self.learn().map(Rc::new),
             notice: self.screen.notice.clone(),
@@ -226,12 +234,12 @@ impl Inner {
         self.put(shown);
     }
 
-    /// Shows how far what is opened or sealed is, and everything else as it was.
+    /// Shows how far what is opened, sealed or searched is, and everything else as it was.
     pub(super) fn show_how_far(&mut self) {
         if let Some(shown) = self.screen.shown.clone() {
             let voice = self.voice();
             let share = self.shared(&voice.says);
-            self.put(Shown { voice, share, ..(*shown).clone() });
+            self.put(Shown { voice, share, search: self.search_view(), ..(*shown).clone() });
         }
     }
 

@@ -6,7 +6,7 @@ use super::ThisRun;
 use super::form::{Errors, Form};
 use crate::base::{Rule, Rules};
 use crate::sim::{Action, Chaos, Config, LoadRate};
-use crate::ui::command::Command;
+use crate::ui::command::{Command, SearchCommand};
 use crate::ui::kit::press::{on, press, value_of};
 use crate::ui::kit::{Icon, choices, close_button, input};
 use crate::ui::look::Panel;
@@ -148,6 +148,9 @@ fn switch(rule: Rule, rules: Rules, send: &Callback<Command>) -> Html {
             </button>
             if let Some(story) = story {
                 <button class="why" onclick={press(send, Command::Lesson(story.name))}>{ "See it break" }</button>
+            }
+            if !is_on && rule.is_on_by_default() {
+                <button class="why" onclick={press(send, Command::Search(SearchCommand::Start))}>{ "Find a failure" }</button>
             }
         </li>
     }

@@ -27,6 +27,8 @@ pub enum Origin {
     Lab,
     /// A bug, before which the visitor went back.
     Bug,
+    /// A search for a failure.
+    Search,
 }
 
 impl Guest {
@@ -37,6 +39,7 @@ impl Guest {
             Origin::Lesson => "A lesson",
             Origin::Lab => "Log lab",
             Origin::Bug => "The run before the bug",
+            Origin::Search => "From the search",
         }
     }
 }

@@ -70,7 +70,8 @@ fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
     (link == back).then(|| (2, format!("The link {}–{} {verb}", link.0, link.1)))
 }
 
-fn describe(action: &Action) -> String {
+/// One action as a sentence without its full stop.
+pub fn describe(action: &Action) -> String {
     match action {
         Action::Submit { client, operation, via } => {
             let via = via.map_or(String::new(), |server| format!(" via {server}"));

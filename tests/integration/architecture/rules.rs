@@ -37,7 +37,7 @@ const PAGE: &[&str] = &[
     "command",
     "clock palette settings stage",
     "dock lab learn story",
-    "branches inspect own_raft",
+    "branches inspect own_raft search",
     "share",
     "runtime",
     "api",

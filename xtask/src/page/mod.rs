@@ -19,6 +19,9 @@ use std::path::Path;
 /// The program that is the page.
 const PROGRAM: &str = "raftbank-page";
 
+/// The script in `www` that runs that program in a Web Worker.
+const SEARCH_WORKER: &str = "search-worker.js";
+
 /// The profile of the published page.
 pub const PUBLISHED: &str = "page";
 
@@ -84,9 +87,11 @@ pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), Str
     };
     let lessons = File::named_by_digest("lessons", ".json", lessons::texts(workshop)?.into_bytes());
     let (script, wasm) = log_worker::files(workshop, profile)?;
+    let search_worker = read(&workshop.root.join("www").join(SEARCH_WORKER))?;
     // What the page's scripts fetch later, by the names that they have there.
     let on_demand = [
         (lessons::FILE, lessons),
+        (SEARCH_WORKER, File::named_by_digest("search-worker", ".js", search_worker)),
         (log_worker::SCRIPT, File::named_by_digest(log_worker::PROGRAM.1, ".js", script)),
         (log_worker::WASM, File::named_by_digest(log_worker::PROGRAM.1, "_bg.wasm", wasm)),
     ];
@@ -94,13 +99,14 @@ pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), Str
         let text = read_text(&workshop.root.join(name))?;
         Ok(on_demand.iter().fold(text, |text, (plain, file)| text.replace(plain, &file.name)))
     };
-    let page = assemble(&source("index.html")?, &code, source)?;
+    let page = assemble(&read_text(&workshop.root.join("index.html"))?, &code, source)?;
 
     // Made beside the old one, which is served until the new one is whole.
     let new = dist.with_extension("new");
     empty(&new)?;
-    for name in page.copies {
-        let from = workshop.root.join(&name);
+    // Trunk copies the search worker as it is. Here it has a digest in its name.
+    for name in page.copies.iter().filter(|name| !name.ends_with(SEARCH_WORKER)) {
+        let from = workshop.root.join(name);
         write(&new.join(from.file_name().unwrap_or_default()), &read(&from)?)?;
     }
     for file in on_demand.iter().map(|(_, file)| file).chain([&code.script, &code.wasm]) {

@@ -1,6 +1,6 @@
 //! The film: drawn in the pixels that it has, below a slider that nobody sees but everybody can use.
 
-use crate::ui::clock::{Film, Label, Reign, Seek, Sign};
+use crate::ui::clock::{Film, Label, Pin, Reign, Seek, Sign};
 use crate::ui::kit::decimal::tenths;
 use crate::ui::kit::size::use_size;
 use crate::ui::reading::term_tint;
@@ -67,6 +67,7 @@ pub fn FilmView(props: &Props) -> Html {
     };
     let at = |part: f64| part * *width;
     let x = |part: f64| tenths(at(part)).to_string();
+    let pins = film.pin_labels(*width);
     html! {
         <div ref={place} class="film">
             <input type="range" aria-label="Moment" min="0" max={PLACES.to_string()} step="1"
@@ -76,7 +77,7 @@ pub fn FilmView(props: &Props) -> Html {
                     <rect class="window" x={x(from)} y="0" width={x(to - from)} height="52" rx="6" />
                 }
                 <path class="base" d={lines(&film.leaderless, &at, TOP + HEIGHT / 2.0, 6.0)} />
-                { for film.reigns.iter().map(|reign| view_reign(reign, &at)) }
+                { for film.reigns.iter().map(|reign| view_reign(reign, &pins, &at)) }
                 if film.head < film.end {
                     <rect class="ahead" x={x(film.head)} y={TOP.to_string()} width={x(film.end - film.head)} height={HEIGHT.to_string()} />
                 }
@@ -84,6 +85,7 @@ pub fn FilmView(props: &Props) -> Html {
                 <path class="tick" d={ticks(&film.commits, &at)} />
                 <path class="cutspan" d={lines(&film.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
                 { for film.signs.iter().map(|(part, sign)| view_sign(*sign, at(*part))) }
+                { pins.iter().map(view_pin).collect::<Html>() }
                 <path class="head-line" d={format!("M{} 2V50", x(film.head))} />
                 <circle class="head" cx={x(film.head)} cy="46" r="6" />
             </svg>
@@ -91,12 +93,15 @@ pub fn FilmView(props: &Props) -> Html {
     }
 }
 
-fn view_reign(reign: &Reign, at: &dyn Fn(f64) -> f64) -> Html {
+fn view_reign(reign: &Reign, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html {
     let (from, until) = (at(reign.from), at(reign.until));
     let wide = (until - from).max(1.0);
     let high = HEIGHT / reign.rows as f64 - if reign.rows > 1 { 0.5 } else { 0.0 };
     let y = TOP + reign.row as f64 * HEIGHT / reign.rows as f64;
-    let has_room = |name: &&String| LETTER * name.len() as f64 + 18.0 < wide;
+    let has_room = |name: &&String| {
+        let needed = LETTER * name.len() as f64 + 18.0;
+        needed < wide && !pins.iter().any(|pin| (from..from + needed).contains(&pin.x))
+    };
     let px = |length: f64| tenths(length).to_string();
     html! {
         <g class={term_tint(reign.term)}>
@@ -128,6 +133,16 @@ fn view_label(label: &Label, at: &dyn Fn(f64) -> f64) -> Option<Html> {
                 </g>
             })
         }
+    }
+}
+
+fn view_pin(pin: &Pin) -> Html {
+    let px = |length: f64| tenths(length).to_string();
+    html! {
+        <g class="pin">
+            <rect x={px(pin.x - pin.width() / 2.0)} y={px(TOP)} width={px(pin.width())} height={px(HEIGHT)} rx="11" />
+            <text x={px(pin.x)} y="23.5">{ pin.text() }</text>
+        </g>
     }
 }
 

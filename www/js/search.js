@@ -1,0 +1,22 @@
+// Starts the worker that searches for a failure. See src/ui/runtime/search_worker.rs.
+window.raftbankSearch = (module, request, listener) => {
+  // Both builds of the page preload wasm-bindgen's glue, under a name with its digest.
+  const glue = /** @type {HTMLLinkElement} */ (document.querySelector("link[rel=modulepreload]")).href;
+  const worker = new Worker("search-worker.js", { type: "module" });
+  worker.onmessage = ({ data }) => listener(data);
+  worker.onerror = (event) => {
+    event.preventDefault();
+    listener(null);
+  };
+  const terminate = () => {
+    worker.onmessage = worker.onerror = null;
+    worker.terminate();
+  };
+  try {
+    worker.postMessage({ glue, module, request });
+  } catch (error) {
+    terminate();
+    throw error;
+  }
+  return terminate;
+};
