@@ -65,6 +65,9 @@ pub struct MeasureOptions {
     /// Another build of the page, to compare the speed with.
     #[arg(long, value_name = "FOLDER")]
     pub peer: Option<PathBuf>,
+    /// Measures only this part. Can be given several times.
+    #[arg(long, value_parser = ["paint", "speed", "frames", "search", "memory"])]
+    pub only: Vec<String>,
 }
 
 fn step_names() -> PossibleValuesParser {

@@ -25,6 +25,13 @@ pub fn measure(mut workshop: Workshop, options: &MeasureOptions) -> Result<(), S
     if let Some(peer) = &options.peer {
         command.arg("--peer").arg(peer);
     }
+    for part in &options.only {
+        command.args(["--only", part]);
+    }
+    if options.only.is_empty() || options.only.iter().any(|part| part == "search") {
+        run(workshop.cargo().args(["build", "--release", "--bin", "raftbank"]))?;
+        command.arg("--native").arg(workshop.target.join("release").join("raftbank"));
+    }
     the_browser(&workshop).name_to(&mut command);
     run(&mut command)
 }

@@ -27,6 +27,27 @@ impl Page {
         self.run("document.activeElement.blur()", vec![]).await;
     }
 
+    /// Starts the bank again, paused, with so many servers and these rules off.
+    pub async fn start_with(&self, servers: u8, rules_off: &[&str]) {
+        const START: &str = "
+            const { version, config, seed } = raftbank.export();
+            const [servers, off] = arguments;
+            // The list has the rules that differ from the default, so signatures are on.
+            const run = { version, config: { ...config, servers, rules: [...off, 'signatures'] }, seed };
+            return raftbank.load({ ...run, actions: [], steps: 0, until: 0 }).then(() => null)";
+        self.state().await;
+        self.run(START, vec![servers.into(), rules_off.into()]).await;
+    }
+
+    /// Starts a search from the palette.
+    pub async fn find_a_failure(&self) {
+        self.state().await;
+        self.run("document.activeElement.blur()", vec![]).await;
+        self.type_keys("/").await;
+        self.dialog().appears().await;
+        self.type_keys(&format!("find a failure{}", char::from(Key::Enter))).await;
+    }
+
     /// Waits until there is exactly one leader among the servers that are up, and gives its name.
     pub async fn leader(&self) -> String {
         self.wait_for("one server leads", async || {

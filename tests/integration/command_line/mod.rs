@@ -8,6 +8,7 @@ mod lab;
 mod lessons;
 mod logs;
 mod parsers;
+mod search;
 
 use raftbank::bank::Operation;
 use raftbank::base::{ClientId, Rule, Rules, ServerId, Span, Time};

@@ -16,6 +16,7 @@ mod random;
 mod recovery;
 mod released;
 mod repair;
+mod search;
 mod share;
 mod storage;
 mod workspace;
@@ -48,6 +49,7 @@ pub const FOR_EVERY_BROWSER: &[&str] = &[
     "the_past_can_be_branched",
     "a_link_cut_one_way_is_seen",
     "back_and_forward_stay_on_the_site",
+    "a_failure_is_found_beside_the_bank",
 ];
 
 /// These run in Firefox too. WebKit cannot be told to resolve a name to loopback.
@@ -116,6 +118,12 @@ pub const TESTS: &[Test] = tests![
     own_raft::several_logs_are_diagnosed_and_kept,
     own_raft::unread_lines_get_a_pattern,
     own_raft::logs_are_taken_from_the_command_line,
+    search::a_failure_is_found_beside_the_bank,
+    search::a_search_is_cancelled,
+    search::a_search_that_finds_nothing_says_so,
+    search::a_failure_is_found_without_a_network,
+    search::a_search_that_cannot_run_says_why,
+    search::a_search_is_accessible,
     recovery::nothing_is_lost_by_a_slip,
     recovery::the_bank_survives_a_reload,
     recovery::an_unanswered_request_survives_a_reload,

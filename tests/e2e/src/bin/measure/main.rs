@@ -9,6 +9,7 @@
 mod frames;
 mod memory;
 mod paint;
+mod search;
 mod speed;
 
 use clap::Parser;
@@ -70,12 +71,18 @@ struct Arguments {
     /// Another build, to compare the speed with.
     #[arg(long)]
     peer: Option<PathBuf>,
-    #[arg(long, value_parser = ["paint", "speed", "frames", "memory"])]
+    /// The program `raftbank`, to compare the search with.
+    #[arg(long, default_value = "target/release/raftbank")]
+    native: PathBuf,
+    /// How often a failure is searched for each rule.
+    #[arg(long, default_value_t = 5)]
+    searches: usize,
+    #[arg(long, value_parser = ["paint", "speed", "frames", "search", "memory"])]
     only: Vec<String>,
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let Arguments { page, hours, peer, only } = Arguments::parse();
+    let Arguments { page, hours, peer, native, searches, only } = Arguments::parse();
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let (server, peer) = (serve(&page)?, peer.as_deref().map(serve).transpose()?);
     let mut bench =
@@ -88,6 +95,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     part("paint", &paint::measure);
     part("speed", &|bench| speed::measure(bench, peer.as_ref()));
     part("frames", &frames::measure);
+    part("search", &|bench| search::measure(bench, &native, searches));
     part("memory", &|bench| memory::measure(bench, hours));
 
     println!("\n{:<62} {:>12}  limit", "all figures", "measured");

@@ -1,0 +1,176 @@
+//! *Find a failure*: seeds a second, frames meanwhile, and the time to a shrunk failure.
+//!
+//! For the rate, all rules are on, so that every seed is played. The page and `raftbank search`
+//! take turns, on the same settings and seeds. Both times include the start of the worker or process.
+//! Frames are counted in a search of their own, while the bank plays.
+//!
+//! The time to a failure runs from the start of the worker until the result is on the page. A search
+//! that finds nothing counts as endless.
+
+use crate::{Bench, percentile};
+use e2e::Page;
+use serde_json::Value;
+use std::path::Path;
+use std::process::Command;
+use std::time::Instant;
+use std::{env, fs};
+
+const RATE_ROUNDS: usize = 3;
+
+/// The seeds of one search in the page.
+const SEEDS: u64 = 2_000;
+
+/// The page may be three times as slow as one native job.
+const SLOWDOWN_LIMIT: f64 = 3.0;
+
+const FAILURE_LIMIT_S: f64 = 10.0;
+
+const SAFETY_RULES: [&str; 12] = [
+    "election-restriction",
+    "commit-current-term",
+    "append-consistency",
+    "persistent-vote",
+    "persistent-log",
+    "step-down",
+    "term-increase",
+    "read-confirmation",
+    "exactly-once",
+    "receipts-in-log",
+    "verification",
+    "joint-consensus",
+];
+
+/// Records each search's request and duration.
+const PROBE: &str = "
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message) {
+      const [start, search] = [performance.now(), window.search = { request: message.request }];
+      const observer = new MutationObserver(() => {
+        if (document.querySelector('.search progress')) return;
+        search.says = document.querySelector('.search .say')?.textContent;
+        search.seconds = (performance.now() - start) / 1000;
+        search.actions = raftbank.export().actions.length;
+        observer.disconnect();
+      });
+      observer.observe(document.querySelector('.story'), { childList: true, subtree: true });
+      post.call(this, message);
+    };";
+
+/// The intervals between the frames of three seconds.
+const FRAMES: &str = "
+    return (async () => {
+      const times = [await new Promise(requestAnimationFrame)];
+      while (times.at(-1) - times[0] < 3000) times.push(await new Promise(requestAnimationFrame));
+      return times.slice(1).map((time, place) => time - times[place]);
+    })()";
+
+/// `rounds` is the number of searches for each rule.
+pub fn measure(bench: &mut Bench, native: &Path, rounds: usize) {
+    rate(bench, native);
+    frames(bench);
+    for rule in SAFETY_RULES {
+        time_to_failure(bench, rule, rounds);
+    }
+}
+
+fn rate(bench: &mut Bench, native: &Path) {
+    let (mut in_page, mut natively) = (Vec::new(), Vec::new());
+    in_page_with(bench, &[], async |page| {
+        for _ in 0..RATE_ROUNDS {
+            let search = search(page).await;
+            assert!(says(&search, "No failure in 2,000 runs"), "{search}");
+            in_page.push(SEEDS as f64 / number(&search["seconds"]));
+            let request = search["request"].as_str().expect("the probe keeps the request");
+            natively.push(SEEDS as f64 / native_seconds(native, request));
+        }
+    });
+    let (in_page, natively) = (percentile(in_page, 0.5), percentile(natively, 0.5));
+    bench.note("search, seeds a second in the page", in_page, "/s", None);
+    bench.note("       in one native job", natively, "/s", None);
+    bench.note("       native against the page", natively / in_page, "×", Some(SLOWDOWN_LIMIT));
+}
+
+fn native_seconds(native: &Path, request: &str) -> f64 {
+    let run: Value = serde_json::from_str(request).expect("the request is a run");
+    let first = run["seed"].as_u64().expect("first seeds are small enough for a JSON number");
+    let file = env::temp_dir().join(format!("raftbank-search-{first}.json"));
+    fs::write(&file, request).expect("there is room for it");
+    let mut command = Command::new(native);
+    command.arg("search").arg(&file).arg("--seeds").arg(format!("{first}..{}", first + SEEDS));
+    let start = Instant::now();
+    let output = command.output().expect("the native program starts");
+    let seconds = start.elapsed().as_secs_f64();
+    fs::remove_file(file).expect("it can be removed");
+    assert!(output.status.success(), "{output:?}");
+    seconds
+}
+
+fn frames(bench: &mut Bench) {
+    let measured = in_page_with(bench, &[], async |page| {
+        page.button("Play").click().await;
+        let without = page.run(FRAMES, vec![]).await;
+        page.find_a_failure().await;
+        page.button("Play").click().await;
+        let during = page.run(FRAMES, vec![]).await;
+        assert!(page.button("Cancel").is_there().await, "the search ended before the frames");
+        [("without a search", without), ("during a search", during)]
+    });
+    for (when, intervals) in measured {
+        let intervals: Vec<f64> = intervals.as_array().into_iter().flatten().map(number).collect();
+        let rate = 1000.0 * intervals.len() as f64 / intervals.iter().sum::<f64>();
+        bench.note(format!("frames a second {when}"), rate, "/s", None);
+        bench.note("       interval, 95th percentile", percentile(intervals, 0.95), "ms", None);
+    }
+}
+
+fn time_to_failure(bench: &mut Bench, rule: &str, rounds: usize) {
+    let (mut seconds, mut actions) = (Vec::new(), Vec::new());
+    in_page_with(bench, &[rule], async |page| {
+        for _ in 0..rounds {
+            let search = search(page).await;
+            if says(&search, "Found one.") {
+                seconds.push(number(&search["seconds"]));
+                actions.push(number(&search["actions"]));
+            } else {
+                assert!(says(&search, "No failure"), "{search}");
+                seconds.push(f64::INFINITY);
+            }
+        }
+    });
+    let (found, actions) = (actions.len(), percentile(actions, 0.5));
+    let what = format!("failure, median: {rule} ({found} of {rounds}, {actions} actions)");
+    bench.note(what, percentile(seconds, 0.5), "s", Some(FAILURE_LIMIT_S));
+}
+
+/// Works with a new visitor's bank, paused and with these rules off.
+fn in_page_with<T>(bench: &Bench, rules_off: &[&str], work: impl AsyncFnOnce(&Page) -> T) -> T {
+    bench.in_new_browser(async |page| {
+        page.before_each_load(PROBE).await;
+        page.go(bench.server.address()).await;
+        page.start_with(5, rules_off).await;
+        work(page).await
+    })
+}
+
+/// Searches to the end, however long that takes, and returns what the probe has recorded.
+async fn search(page: &Page) -> Value {
+    const WAIT: &str = "
+        return new Promise((resolve) => setTimeout(() => resolve(window.search ?? {}), 500))";
+    page.run("window.search = undefined", vec![]).await;
+    page.find_a_failure().await;
+    loop {
+        let search = page.run(WAIT, vec![]).await;
+        assert!(search["request"].is_string(), "no search has started");
+        if search["seconds"].is_number() {
+            return search;
+        }
+    }
+}
+
+fn says(search: &Value, beginning: &str) -> bool {
+    search["says"].as_str().is_some_and(|says| says.starts_with(beginning))
+}
+
+fn number(value: &Value) -> f64 {
+    value.as_f64().expect("the probe returns a number")
+}
