@@ -63,7 +63,8 @@
 //! - The argument is about one run. Keys are simulated, so a branch or a replay signs with the same keys,
 //!   and honest servers of two runs look like one liar. No file can prove which run it is from.
 //! - It proves lies, not silence: nobody can prove that a server kept a payment out.
-//! - A server that lost its disk, or whose disk was edited, is convicted as well. To forget is to lie.
+//! - A server that forgets without noticing is convicted as well. To forget is to lie. One that notices
+//!   abstains until it is repaired, and is not (`sim::repair`).
 //! - *Two blocks* of different heights take the headers between them. Where these are missing, the audit
 //!   says that it cannot tell.
 //! - To convict somebody, the audit needs the votes for the first leader after the term of the earlier block.

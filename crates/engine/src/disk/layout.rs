@@ -4,10 +4,11 @@
 //! |---|---|
 //! | `raftbank/format` | the version of this layout and of its records |
 //! | `raftbank/cluster` | the cluster's configuration |
-//! | `raftbank/S1/state` | the server's term and vote, and the last block that it knows as committed |
+//! | `raftbank/S1/state` | the server's term and vote, its log's end, and the last block that it knows as committed |
 //! | `raftbank/S1/snapshot` | the server's ledger, and the last block that is in it |
 //! | `raftbank/S1/change` | blocks that are taking the place of others, for a moment |
 //! | `raftbank/S1/block/7` | the server's block at height 7 |
+//! | `raftbank/S1/repair` | the next step of a repair, while there is one; it is no [`ServerKey`] |
 //! | `raftbank/Alice/requests` | the client's next number and unanswered requests |
 //! | `raftbank/Alice/damaged` | what was there instead and could not be read, for whoever wants to look |
 //!
