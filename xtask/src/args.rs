@@ -1,5 +1,6 @@
 //! The command line.
 
+use crate::planted;
 use crate::steps::STEPS;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Parser, value_parser};
@@ -35,6 +36,8 @@ pub enum Task {
     },
     /// Measures the page's weight, loading time, speed, frames and memory.
     Measure(MeasureOptions),
+    /// Plants bugs in a copy of the engine, and reports the first seed of the swarm that finds each.
+    Planted(PlantedOptions),
     /// Puts the lessons beside the page that trunk builds.
     #[command(hide = true)]
     Lessons,
@@ -70,6 +73,19 @@ pub struct MeasureOptions {
     pub only: Vec<String>,
 }
 
+#[derive(Debug, Args)]
+pub struct PlantedOptions {
+    /// How many seeds to try for each bug, from 0 on.
+    #[arg(long, default_value_t = 2000, value_parser = value_parser!(u64).range(1..))]
+    pub seeds: u64,
+    /// Tries only this bug. Can be given several times.
+    #[arg(long, value_name = "BUG", value_parser = PossibleValuesParser::new(planted::names()))]
+    pub only: Vec<String>,
+    /// Another checkout, whose swarm is measured instead.
+    #[arg(long, value_name = "FOLDER")]
+    pub sources: Option<PathBuf>,
+}
+
 fn step_names() -> PossibleValuesParser {
     STEPS.iter().map(|step| PossibleValue::new(step.name).help(step.about)).into()
 }
@@ -85,6 +101,8 @@ mod tests {
             ("xtask build --debug out", true),
             ("xtask measure --hours 2 --built", true),
             ("xtask test --only fmt --only e2e", true),
+            ("xtask planted --seeds 10 --only none --only read-before-apply", true),
+            ("xtask planted --only no-such-bug", false),
             ("xtask serve --port 65536", false),
             ("xtask measure --hours 0", false),
             ("xtask test --only everything", false),

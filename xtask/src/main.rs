@@ -14,6 +14,7 @@ mod dist;
 mod measure;
 mod packages;
 mod page;
+mod planted;
 mod serve;
 mod steps;
 mod tally;
@@ -50,6 +51,7 @@ fn run(task: Task) -> Result<(), Box<dyn Error>> {
         Task::LogWorker => page::log_worker::for_trunk(workshop)?,
         Task::Serve(options) => serve::serve(workshop, &options)?,
         Task::Measure(options) => measure::measure(workshop, &options)?,
+        Task::Planted(options) => planted::planted(&workshop, &options)?,
         Task::Test { only } => test::test(workshop, &only)?,
     }
     Ok(())

@@ -1,0 +1,220 @@
+//! The bugs that are planted.
+
+/// A change of one place in the sources.
+pub struct Bug {
+    pub name: &'static str,
+    /// The runs in which it is looked for.
+    pub mode: Mode,
+    /// The path below `crates`.
+    pub file: &'static str,
+    /// A text that occurs exactly once in the file.
+    pub old: &'static str,
+    /// Its replacement. `OLD` stands for the old text, and `BUG` for an expression that is true if
+    /// this bug is active. While that is false, the code must behave as before.
+    pub new: &'static str,
+}
+
+#[derive(Clone, Copy)]
+pub enum Mode {
+    /// As `raftbank swarm`.
+    Plain,
+    /// As `raftbank swarm --signatures`.
+    Signed,
+}
+
+impl Mode {
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Plain => "plain",
+            Self::Signed => "signed",
+        }
+    }
+}
+
+pub const BUGS: &[Bug] = &[
+    // Checks of certificates.
+    Bug {
+        name: "commit-signatures-unchecked",
+        mode: Mode::Signed,
+        file: "engine/src/server/certificate.rs",
+        old: "certificate.verify(&signing.verifier).is_ok()",
+        new: "BUG || OLD",
+    },
+    Bug {
+        name: "commit-counts-learners",
+        mode: Mode::Signed,
+        file: "engine/src/sign/certificate.rs",
+        old: "reached_by_quorum(members, |server| have.contains(&server))",
+        new: "(OLD || BUG && !members.is_joint() && have.len() * 2 > members.voters().len())",
+    },
+    Bug {
+        name: "election-without-majority",
+        mode: Mode::Signed,
+        file: "engine/src/sign/certificate.rs",
+        old: "false => Err(CertificateError::NoMajority),",
+        new: "false if BUG => Ok(()), OLD",
+    },
+    Bug {
+        name: "snapshot-certificate-of-any-block",
+        mode: Mode::Signed,
+        file: "engine/src/server/checkpoint.rs",
+        old: "self.commit.commits([(block.id(), members)]).is_some()",
+        new: "BUG || OLD",
+    },
+    Bug {
+        name: "change-signatures-unchecked",
+        mode: Mode::Signed,
+        file: "engine/src/server/certificate.rs",
+        old: "change.verify(&signing.verifier)\
+            .map_err(|error| format!(\"its certificate: {error}\"))?;",
+        new: "if !BUG { OLD }",
+    },
+    // Bugs that show only while somebody lies.
+    Bug {
+        name: "vote-for-another-log-counts",
+        mode: Mode::Signed,
+        file: "engine/src/server/signing.rs",
+        old: "signing.last_voted_for(term) == Some(*last)",
+        new: "BUG || OLD",
+    },
+    Bug {
+        name: "parent-hash-unchecked",
+        mode: Mode::Signed,
+        file: "engine/src/chain/verify.rs",
+        old: "(parent.hash(), block.header().parent)",
+        new: "if BUG { (parent.hash(), parent.hash()) } else { OLD }",
+    },
+    // The commit record.
+    Bug {
+        name: "commit-record-ahead-of-blocks",
+        mode: Mode::Plain,
+        file: "raft/src/drive.rs",
+        old: "let known = self.commit.min(self.durable());",
+        new: "OLD let known = if BUG { self.commit } else { known };",
+    },
+    Bug {
+        name: "commit-record-never-catches-up",
+        mode: Mode::Plain,
+        file: "raft/src/drive.rs",
+        old: "known == self.last_index()",
+        new: "!BUG && OLD",
+    },
+    // Bugs that need a fault at one exact moment.
+    Bug {
+        name: "read-joins-earlier-round",
+        mode: Mode::Plain,
+        file: "raft/src/read.rs",
+        old: "self.waiting.push(Reader::Own(id));",
+        new: "match self.in_round.back().copied().filter(|_| BUG) { \
+            Some(read) => self.in_round.push_back(InRound { reader: Reader::Own(id), ..read }), \
+            None => { OLD } }",
+    },
+    Bug {
+        name: "truncation-ignores-pending-write",
+        mode: Mode::Plain,
+        file: "raft/src/durability.rs",
+        old: "ready.last_index = ready.last_index.min(kept);",
+        new: "if !BUG { OLD }",
+    },
+    Bug {
+        name: "removed-leader-never-campaigns",
+        mode: Mode::Plain,
+        file: "raft/src/membership.rs",
+        old: "self.memberships.in_question(self.commit)\
+            .any(|members| members.is_voter(self.config.id))",
+        new: "if BUG { self.membership().is_voter(self.config.id) } else { OLD }",
+    },
+    // Bugs that can take the simulation down with them.
+    Bug {
+        name: "leader-forgets-requested-members",
+        mode: Mode::Plain,
+        file: "engine/src/server/mod.rs",
+        old: "self.target = Some(target);",
+        new: "if !BUG { OLD }",
+    },
+    Bug {
+        name: "quorum-timer-not-rearmed",
+        mode: Mode::Plain,
+        file: "raft/src/check_quorum.rs",
+        old: "leader.quorum_timer = if timer.deadline > now { timer } else { later };",
+        new: "if !BUG { OLD }",
+    },
+    // Common mistakes in Raft and its storage. The swarm was not tuned to these.
+    Bug {
+        name: "vote-compares-length-only",
+        mode: Mode::Plain,
+        file: "raft/src/election.rs",
+        old: "request.last_log >= self.log.last()",
+        new: "(if BUG { request.last_log.index >= self.last_index() } else { OLD })",
+    },
+    Bug {
+        name: "vote-survives-new-term",
+        mode: Mode::Plain,
+        file: "raft/src/election.rs",
+        old: "HardState { term, vote: None, ..self.hard_state }",
+        new: "if BUG { HardState { term, ..self.hard_state } } else { OLD }",
+    },
+    Bug {
+        name: "own-vote-counts-before-sync",
+        mode: Mode::Plain,
+        file: "raft/src/election.rs",
+        old: "!self.hard_state.promises_other_than(&self.durability.hard_state())",
+        new: "BUG || OLD",
+    },
+    Bug {
+        name: "follower-commits-beyond-match",
+        mode: Mode::Plain,
+        file: "raft/src/replication.rs",
+        old: "leader_commit.min(follower.matched)",
+        new: "if BUG { leader_commit.min(self.log.last_index()) } else { OLD }",
+    },
+    Bug {
+        name: "read-before-first-commit",
+        mode: Mode::Plain,
+        file: "raft/src/replication.rs",
+        old: "let has_own_commit = self.has_committed_in_own_term();",
+        new: "OLD let has_own_commit = BUG || has_own_commit;",
+    },
+    Bug {
+        name: "read-before-apply",
+        mode: Mode::Plain,
+        file: "raft/src/drive.rs",
+        old: "read.1 <= applied",
+        new: "BUG || OLD",
+    },
+    Bug {
+        name: "read-answer-of-earlier-life",
+        mode: Mode::Plain,
+        file: "raft/src/read.rs",
+        old: "reply.incarnation != self.incarnation",
+        new: "(!BUG && OLD)",
+    },
+    Bug {
+        name: "members-survive-truncation",
+        mode: Mode::Plain,
+        file: "raft/src/replication.rs",
+        old: "self.memberships.truncate(from);",
+        new: "if !BUG { OLD }",
+    },
+    Bug {
+        name: "change-before-first-commit",
+        mode: Mode::Plain,
+        file: "raft/src/membership.rs",
+        old: "!self.has_committed_in_own_term()",
+        new: "!BUG && OLD",
+    },
+    Bug {
+        name: "snapshot-keeps-old-members",
+        mode: Mode::Plain,
+        file: "raft/src/snapshot.rs",
+        old: "Memberships::new(snapshot.membership.clone(), &self.log)",
+        new: "if BUG { Memberships::new(self.membership().clone(), &self.log) } else { OLD }",
+    },
+    Bug {
+        name: "blocks-removed-upwards",
+        mode: Mode::Plain,
+        file: "engine/src/server/storage.rs",
+        old: "(first.0..=stored.last.0).rev()",
+        new: "OLD.map(|height| if BUG { first.0 + stored.last.0 - height } else { height })",
+    },
+];

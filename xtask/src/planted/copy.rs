@@ -1,0 +1,119 @@
+//! Makes a workspace of the engine alone, with the bugs and the driver in it.
+
+use super::bugs::{BUGS, Bug};
+use super::{PlantedError, SWITCH, io_error};
+use std::path::Path;
+use std::{fs, io};
+
+/// The engine and the crates that it depends on.
+const CRATES: [&str; 4] = ["engine", "input", "raft", "view"];
+
+/// The start of the copy's manifest. The profile has all checks on, and panics unwind.
+const MANIFEST: &str = r#"[workspace]
+members = ["crates/*"]
+resolver = "3"
+
+[profile.release]
+opt-level = 2
+debug-assertions = true
+overflow-checks = true
+
+[profile.release.package.sha2]
+debug-assertions = false
+
+"#;
+
+const DRIVER: &str = include_str!("driver.rs");
+
+/// Copies the engine of the checkout `sources` to `folder`, and plants all bugs there.
+pub fn plant(sources: &Path, folder: &Path) -> Result<(), PlantedError> {
+    let crates = folder.join("crates");
+    if crates.exists() {
+        fs::remove_dir_all(&crates).map_err(io_error(&crates))?;
+    }
+    for name in CRATES {
+        let from = sources.join("crates").join(name);
+        copy_folder(&from, &crates.join(name)).map_err(io_error(&from))?;
+    }
+    let shared = workspace_tables(&read(&sources.join("Cargo.toml"))?);
+    write(&folder.join("Cargo.toml"), &format!("{MANIFEST}{shared}"))?;
+    write(&folder.join("Cargo.lock"), &read(&sources.join("Cargo.lock"))?)?;
+    write(&crates.join("engine/src/bin/driver.rs"), DRIVER)?;
+    BUGS.iter().try_for_each(|bug| {
+        let path = crates.join(bug.file);
+        write(&path, &with_bug(&read(&path)?, bug)?)
+    })
+}
+
+/// The text of a source file with a bug in it.
+fn with_bug(source: &str, bug: &Bug) -> Result<String, PlantedError> {
+    let Bug { name, file, old, new, .. } = bug;
+    let count = source.matches(old).count();
+    if count != 1 {
+        return Err(PlantedError::Stale { bug: name, file, count });
+    }
+    let switch = format!(
+        "std::convert::identity({{ static ON: std::sync::LazyLock<bool> = std::sync::LazyLock::new(|| \
+         std::env::var({SWITCH:?}).is_ok_and(|bug| bug == {name:?})); *ON }})"
+    );
+    Ok(source.replace(old, &new.replace("BUG", &switch).replace("OLD", old)))
+}
+
+/// The tables `[workspace.*]` of a manifest, from which the crates inherit.
+fn workspace_tables(manifest: &str) -> String {
+    let mut is_wanted = false;
+    let lines = manifest.split_inclusive('\n').filter(|line| {
+        if line.starts_with('[') {
+            is_wanted = line.starts_with("[workspace.");
+        }
+        is_wanted
+    });
+    lines.collect()
+}
+
+fn copy_folder(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        let target = to.join(entry.file_name());
+        match entry.file_type()?.is_dir() {
+            true => copy_folder(&entry.path(), &target)?,
+            false => _ = fs::copy(entry.path(), target)?,
+        }
+    }
+    Ok(())
+}
+
+fn read(path: &Path) -> Result<String, PlantedError> {
+    fs::read_to_string(path).map_err(io_error(path))
+}
+
+fn write(path: &Path, text: &str) -> Result<(), PlantedError> {
+    let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
+    folder.and_then(|()| fs::write(path, text)).map_err(io_error(path))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::workshop::Workshop;
+
+    #[test]
+    fn every_bug_replaces_a_text_that_occurs_once_in_the_sources() {
+        let folder = tempfile::tempdir().unwrap();
+        plant(&Workshop::open().root, folder.path()).unwrap_or_else(|error| panic!("{error}"));
+        for Bug { name, file, .. } in BUGS {
+            let planted = read(&folder.path().join("crates").join(file)).unwrap();
+            assert!(planted.contains(&format!("bug == {name:?}")), "{name} has no switch");
+        }
+    }
+
+    #[test]
+    fn a_text_that_is_missing_or_ambiguous_is_an_error() {
+        let bug = &BUGS[0];
+        for times in [0, 2] {
+            let planted = with_bug(&bug.old.repeat(times), bug);
+            assert!(matches!(planted, Err(PlantedError::Stale { count, .. }) if count == times));
+        }
+    }
+}

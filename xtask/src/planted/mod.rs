@@ -1,0 +1,121 @@
+//! `cargo xtask planted`: measures the swarm by the bugs that it finds.
+//!
+//! The engine is copied to `target/planted`, with all [`BUGS`] in it, each behind a switch that an
+//! environment variable sets. So one build serves them all. For each bug, a small driver then runs
+//! seeds until one fails. Control runs without a bug come first: they must pass.
+
+mod bugs;
+mod copy;
+
+use crate::args::PlantedOptions;
+use crate::child::run_with_signs_of_life;
+use crate::workshop::Workshop;
+use bugs::{BUGS, Mode};
+use std::io::{self, BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::time::Duration;
+use std::{env, fmt, thread};
+
+/// The environment variable that names the active bug.
+const SWITCH: &str = "RAFTBANK_PLANTED";
+
+/// The name under which `--only` selects the control runs.
+const CONTROL: &str = "none";
+
+/// A seed takes milliseconds. After this long it counts as hanging.
+const SEED_TIMEOUT: Duration = Duration::from_secs(20);
+
+#[derive(Debug, thiserror::Error)]
+pub enum PlantedError {
+    #[error("{}: {source}", path.display())]
+    Io { path: PathBuf, source: io::Error },
+    #[error("the text that '{bug}' replaces occurs {count} times in {file}, and must occur once")]
+    Stale { bug: &'static str, file: &'static str, count: usize },
+    #[error("{0}")]
+    Build(String),
+    #[error("the swarm fails without a bug")]
+    Control,
+}
+
+/// What running the seeds led to.
+#[derive(Debug)]
+enum Outcome {
+    Missed,
+    Found { seed: String, failure: String },
+    Crashed { seed: String },
+    Hung { seed: String },
+}
+
+/// The values of `--only`.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    std::iter::once(CONTROL).chain(BUGS.iter().map(|bug| bug.name))
+}
+
+/// Prints a table with a row for each bug. A missed bug is a measurement, and no error.
+pub fn planted(workshop: &Workshop, options: &PlantedOptions) -> Result<(), PlantedError> {
+    let folder = workshop.target.join("planted");
+    copy::plant(options.sources.as_ref().unwrap_or(&workshop.root), &folder)?;
+    let mut build = workshop.cargo();
+    build.current_dir(&folder).args(["build", "--release", "--target-dir", "target"]);
+    run_with_signs_of_life(&mut build, "the engine with its bugs").map_err(PlantedError::Build)?;
+    let driver = folder.join(format!("target/release/driver{}", env::consts::EXE_SUFFIX));
+
+    println!("| bug | mode | first seed of {} | failure |\n|---|---|---|---|", options.seeds);
+    let controls = [(CONTROL, Mode::Plain), (CONTROL, Mode::Signed)];
+    let all = controls.into_iter().chain(BUGS.iter().map(|bug| (bug.name, bug.mode)));
+    let is_chosen = |name| options.only.is_empty() || options.only.iter().any(|it| it == name);
+    for (name, mode) in all.filter(|(name, _)| is_chosen(*name)) {
+        let outcome = search(&driver, name, mode, options.seeds).map_err(io_error(&driver))?;
+        println!("| {name} | {} | {outcome} |", mode.name());
+        if name == CONTROL && !matches!(outcome, Outcome::Missed) {
+            return Err(PlantedError::Control);
+        }
+    }
+    Ok(())
+}
+
+/// Runs the driver, which prints each seed before it runs it, and then the failure if there is one.
+fn search(driver: &Path, bug: &str, mode: Mode, seeds: u64) -> io::Result<Outcome> {
+    let mut command = Command::new(driver);
+    command.args([mode.name(), "0", &seeds.to_string()]).env(SWITCH, bug);
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
+    let output = BufReader::new(child.stdout.take().expect("its output is piped"));
+    let (sender, lines) = channel();
+    thread::spawn(move || output.lines().map_while(Result::ok).try_for_each(|it| sender.send(it)));
+    let (mut seed, mut failure) = (String::new(), None);
+    loop {
+        match lines.recv_timeout(SEED_TIMEOUT) {
+            Ok(line) if line.parse::<u64>().is_ok() => seed = line,
+            Ok(line) => _ = failure.get_or_insert(line),
+            Err(RecvTimeoutError::Disconnected) => break,
+            Err(RecvTimeoutError::Timeout) => {
+                child.kill()?;
+                child.wait()?;
+                return Ok(Outcome::Hung { seed });
+            }
+        }
+    }
+    Ok(match (child.wait()?.success(), failure) {
+        (_, Some(failure)) => Outcome::Found { seed, failure },
+        (true, None) => Outcome::Missed,
+        (false, None) => Outcome::Crashed { seed },
+    })
+}
+
+fn io_error(path: &Path) -> impl FnOnce(io::Error) -> PlantedError {
+    move |source| PlantedError::Io { path: path.to_owned(), source }
+}
+
+/// The last two cells of a row.
+impl fmt::Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Missed => write!(f, "none |"),
+            Self::Found { seed, failure } => write!(f, "{seed} | {failure}"),
+            Self::Crashed { seed } => write!(f, "{seed} | unreported: the process crashed"),
+            Self::Hung { seed } => write!(f, "{seed} | unreported: the process hung"),
+        }
+    }
+}
