@@ -429,6 +429,8 @@ impl Standing {
 }
 
 #[cfg(test)]
+mod certificate_tests;
+#[cfg(test)]
 mod cluster_tests;
 #[cfg(test)]
 mod rules_tests;

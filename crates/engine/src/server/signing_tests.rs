@@ -8,15 +8,15 @@ use crate::raft::{AppendEntries, AppendEntriesReply, AppendOutcome, Message, Pos
 use crate::raft::{RequestVote, RequestVoteReply, Round};
 use crate::sign::{Answer, BlockId, CommitCertificate, ElectionCertificate, Signature, Text};
 
-const SIGNED: Rules = Rules::ALL_ON.with(Rule::Signatures);
+pub(super) const SIGNED: Rules = Rules::ALL_ON.with(Rule::Signatures);
 
-fn sign(setup: &Setup, server: u8, text: &Text) -> Signature {
+pub(super) fn sign(setup: &Setup, server: u8, text: &Text) -> Signature {
     let keys = setup.keys.as_ref().expect("servers sign");
     keys.signer(Endpoint::Server(id(server))).sign(text)
 }
 
 /// Blocks of term 1, each with these members if there are any, by S2, whom S3 elected.
-fn chain(setup: &Setup, members: &[Option<Membership>]) -> Vec<Block> {
+pub(super) fn chain(setup: &Setup, members: &[Option<Membership>]) -> Vec<Block> {
     let last = setup.genesis.id();
     let vote = Text::Vote { term: Term(1), candidate: id(2), last };
     let votes = [2, 3].map(|voter| (id(voter), sign(setup, voter, &vote))).into();
@@ -39,7 +39,7 @@ fn chain(setup: &Setup, members: &[Option<Membership>]) -> Vec<Block> {
 }
 
 /// S2 sends S1 these blocks as the first of its term.
-fn send(follower: &mut Driven, blocks: &[Block], proof: MessageProof) {
+pub(super) fn send(follower: &mut Driven, blocks: &[Block], proof: MessageProof) {
     let append = AppendEntries {
         term: Term(1),
         prev_log: Position::default(),

@@ -1,0 +1,164 @@
+//! S1 is sent certificates of every kind, each with every flaw. S2 leads S1, S2 and S3; S4 is no member.
+
+use super::signing_tests::{SIGNED, chain, send, sign};
+use super::testing::{Driven, id};
+use super::*;
+use crate::chain::BlockProof;
+use crate::raft::{InstallSnapshot, Message, Round, Snapshot};
+use crate::sign::{Answer, BlockId, CommitCertificate, ElectionCertificate, Text};
+
+/// In whose name each signature stands, and who made it.
+type Signers = &'static [(u8, u8)];
+
+const MAJORITY: Signers = &[(2, 2), (3, 3)];
+const FORGED: Signers = &[(2, 2), (3, 2)];
+const TOO_FEW: Signers = &[(2, 2)];
+const WITH_STRANGER: Signers = &[(2, 2), (4, 4)];
+
+fn follower() -> (Driven, Setup) {
+    let follower = Driven::new(3, SIGNED);
+    let setup = follower.server.setup().clone();
+    (follower, setup)
+}
+
+fn commit(setup: &Setup, signers: Signers, block: BlockId) -> Arc<CommitCertificate> {
+    let answers = signers.iter().map(|(name, signer)| {
+        let signature = sign(setup, *signer, &Text::Answer(block));
+        (id(*name), Answer { height: block.height, hash: block.hash, signature })
+    });
+    Arc::new(CommitCertificate { term: block.term, answers: answers.collect() })
+}
+
+/// Commit certificates that do not prove `block`.
+fn flawed_commits(setup: &Setup, block: BlockId) -> Vec<Arc<CommitCertificate>> {
+    let other = BlockId { hash: Hash::ZERO, ..block };
+    let later = BlockId { term: block.term.next(), ..block };
+    let mut relabelled = CommitCertificate::clone(&commit(setup, MAJORITY, other));
+    relabelled.answers.values_mut().for_each(|answer| answer.hash = block.hash);
+    let wrong_signers = [FORGED, TOO_FEW, WITH_STRANGER, &[]].map(|it| commit(setup, it, block));
+    let wrong_blocks = [other, later].map(|block| commit(setup, MAJORITY, block));
+    wrong_signers.into_iter().chain(wrong_blocks).chain([Arc::new(relabelled)]).collect()
+}
+
+fn election(setup: &Setup, signers: Signers, term: u64, last: BlockId) -> Arc<ElectionCertificate> {
+    let (term, candidate) = (Term(term), id(2));
+    let vote = Text::Vote { term, candidate, last };
+    let votes = signers.iter().map(|(name, signer)| (id(*name), sign(setup, *signer, &vote)));
+    Arc::new(ElectionCertificate { term, candidate, last, maker: None, votes: votes.collect() })
+}
+
+fn with_proof(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
+    let mut proof = block.proof().expect("it is signed").clone();
+    change(&mut proof);
+    block.with_proof(proof)
+}
+
+fn refusal(follower: &Driven) -> Option<String> {
+    follower.facts.iter().find_map(|fact| match fact {
+        Fact::BlockRefused { why, .. } | Fact::SnapshotRefused { why, .. } => Some(why.clone()),
+        _ => None,
+    })
+}
+
+#[test]
+fn a_flawed_commit_certificate_commits_nothing_even_if_it_comes_before_its_block() {
+    let (_, setup) = follower();
+    let blocks = chain(&setup, &[None]);
+    for is_early in [false, true] {
+        let commits = |certificate| {
+            let (mut follower, _) = follower();
+            let sent = if is_early { &[] } else { blocks.as_slice() };
+            send(&mut follower, sent, MessageProof::Commit(certificate));
+            send(&mut follower, &blocks, MessageProof::None);
+            assert_eq!(follower.server.raft().last_index(), Index(1));
+            follower.server.raft().commit() == Index(1)
+        };
+        assert!(commits(commit(&setup, MAJORITY, blocks[0].id())));
+        for flawed in flawed_commits(&setup, blocks[0].id()) {
+            assert!(!commits(flawed.clone()), "{flawed:?}");
+        }
+    }
+}
+
+#[test]
+fn an_opening_block_with_a_flawed_election_certificate_is_refused() {
+    let (_, setup) = follower();
+    let (block, genesis) = (&chain(&setup, &[None])[0], setup.genesis.id());
+    let other = BlockId { hash: Hash::ZERO, ..genesis };
+    let of = |signers, term, last| Some(election(&setup, signers, term, last));
+    for (election, expected) in [
+        (of(MAJORITY, 1, genesis), None),
+        (of(FORGED, 1, genesis), Some("the signature of S3 is wrong")),
+        (of(TOO_FEW, 1, genesis), Some("those who signed are no majority")),
+        (of(WITH_STRANGER, 1, genesis), Some("those who signed are no majority")),
+        (of(MAJORITY, 2, genesis), Some("its votes are for S2 in term 2")),
+        (of(MAJORITY, 1, other), Some("its votes are for a log that ends with")),
+        (None, Some("nothing proves that S2 was elected")),
+    ] {
+        let (mut follower, _) = follower();
+        let block = with_proof(block, |proof| proof.election = election);
+        send(&mut follower, &[block], MessageProof::None);
+        assert_eq!(follower.server.raft().last_index() == Index(1), expected.is_none());
+        let why = refusal(&follower).unwrap_or_default();
+        assert!(why.contains(expected.unwrap_or_default()), "{why}");
+    }
+}
+
+#[test]
+fn a_change_of_members_with_a_flawed_certificate_for_the_one_before_is_refused() {
+    let (_, setup) = follower();
+    let with_learner = Membership::new(setup.membership.voters().clone(), [id(4)].into());
+    let blocks = chain(&setup, &[None, with_learner.ok(), Some(setup.membership.clone())]);
+    let refusal_of = |certificate| {
+        let (mut follower, _) = follower();
+        let last = with_proof(&blocks[2], |proof| proof.change = Some(certificate));
+        send(&mut follower, &[&blocks[..2], &[last]].concat(), MessageProof::None);
+        let why = refusal(&follower);
+        assert_eq!(follower.server.raft().last_index() == Index(3), why.is_none());
+        why
+    };
+    assert_eq!(refusal_of(commit(&setup, MAJORITY, blocks[1].id())), None);
+    let too_old = commit(&setup, MAJORITY, blocks[0].id());
+    for flawed in flawed_commits(&setup, blocks[1].id()).into_iter().chain([too_old]) {
+        let why = refusal_of(flawed.clone());
+        assert!(why.is_some_and(|why| why.starts_with("its certificate")), "{flawed:?}");
+    }
+}
+
+#[test]
+fn a_snapshot_with_a_flawed_certificate_is_refused() {
+    let (_, setup) = follower();
+    let block = &chain(&setup, &[None])[0];
+    let refusal_of = |proof: Option<CheckpointProof>| {
+        let (ledger, membership) = (setup.opening.clone(), setup.membership.clone());
+        let checkpoint =
+            Checkpoint { block: block.clone(), ledger, membership, proof: proof.map(Arc::new) };
+        let Snapshot { last, membership, data } = checkpoint.to_snapshot();
+        let (term, total, round) = (Term(1), data.len() as u64, Round(1));
+        let part = InstallSnapshot { term, last, membership, total, offset: 0, data, round };
+        let (mut follower, _) = follower();
+        follower.hear(2, Message::InstallSnapshot(part));
+        let why = refusal(&follower);
+        assert_eq!(follower.server.base() == Index(1), why.is_none());
+        why.unwrap_or_default()
+    };
+    let votes = |signers, term| vec![election(&setup, signers, term, setup.genesis.id())];
+    let valid = CheckpointProof {
+        commit: commit(&setup, MAJORITY, block.id()),
+        elections: votes(MAJORITY, 1),
+        changes: Vec::new(),
+    };
+    assert_eq!(refusal_of(Some(valid.clone())), "");
+    assert_eq!(refusal_of(None), "nobody has signed it");
+    for commit in flawed_commits(&setup, block.id()) {
+        let why = refusal_of(Some(CheckpointProof { commit, ..valid.clone() }));
+        assert_eq!(why, "nothing proves that its block is committed");
+    }
+    for (elections, why) in [
+        (votes(FORGED, 1), "votes of term 1 are forged"),
+        (votes(MAJORITY, 2), "nothing proves who led term 1"),
+        (Vec::new(), "nothing proves who led term 1"),
+    ] {
+        assert_eq!(refusal_of(Some(CheckpointProof { elections, ..valid.clone() })), why);
+    }
+}
