@@ -13,7 +13,8 @@ pub enum Trick {
     VoteForAll,
     /// It answers for blocks that it does not keep.
     ForgetBlocks,
-    /// As candidate, it says that its log is longer than it is.
+    /// As candidate, it says that its log is longer than it is. It also forges certificates: of
+    /// its election, and as leader of blocks that are not committed.
     ClaimMore,
     /// It ignores payments.
     IgnorePayments,

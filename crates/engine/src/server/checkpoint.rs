@@ -103,7 +103,7 @@ impl Checkpoint {
     }
 
     /// As Raft keeps it and sends it.
-    pub(super) fn to_snapshot(&self) -> Snapshot {
+    pub(crate) fn to_snapshot(&self) -> Snapshot {
         let (last, membership) = (self.position(), self.membership.clone());
         Snapshot { last, membership, data: self.encode().into() }
     }

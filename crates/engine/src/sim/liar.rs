@@ -2,7 +2,8 @@
 //!
 //! A liar is an honest server whose owner alters what it hears and says, and who has its key. So all
 //! that it does not lie about, it does as any other server. What each [`Trick`] does to others, and
-//! what remains of it as proof, shows in `tests/scenarios/lie_*.txt`.
+//! what remains of it as proof, shows in `tests/scenarios/lie_*.txt`. Forged certificates are
+//! made in [`forger`](super::forger).
 //!
 //! To make two chains in one term, the owner runs the server twice. Both were elected by the same votes.
 //! One other server and half of the clients hear from its twin, which has no disk and is gone when the
@@ -10,10 +11,11 @@
 //! of the two makes a block with payments, the other makes an empty one.
 
 use super::Node;
+use super::forger::Forger;
 use super::node::State;
 use crate::action::Trick;
 use crate::bank::{Operation, Request, RequestId, Transaction};
-use crate::base::{ClientId, Endpoint, Hash, Index, ServerId, Set, Time};
+use crate::base::{Change, ClientId, Endpoint, Hash, Index, ServerId, Set, Time};
 use crate::chain::{Block, BlockProof, Candidate, Miner};
 use crate::raft::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Message, Position, RequestVote,
@@ -34,6 +36,7 @@ pub(super) struct Liar {
     tricks: Set<Trick>,
     /// The server once more, while it leads.
     twin: Option<Box<Server>>,
+    forger: Forger,
     /// What it says beside its server.
     says: Vec<(Endpoint, Packet)>,
 }
@@ -95,7 +98,16 @@ impl Liar {
         self.tricks.contains(&trick)
     }
 
+    fn forges(&self, server: &Server) -> bool {
+        self.does(Trick::ClaimMore) && server.setup().rules.has(Change::ForgedCertificates)
+    }
+
     fn receive(&mut self, server: &mut Server, from: Endpoint, packet: &Packet, now: Time) {
+        if let Endpoint::Server(sender) = from
+            && self.forges(server)
+        {
+            self.says.extend(self.forger.hear(server, sender, packet).map(|forged| (from, forged)));
+        }
         let is_payment =
             |request: &Request| matches!(request.operation, Operation::Transfer { .. });
         match (from, packet) {
@@ -179,6 +191,9 @@ impl Liar {
         if self.does(Trick::ClaimMore) {
             output.sends.iter_mut().for_each(|(_, packet)| claim_more(server, packet));
         }
+        if self.forges(server) {
+            self.says.extend(self.forger.accompany(server, &output));
+        }
         let has_mined = output.facts.iter().any(|fact| matches!(fact, Fact::Mined { .. }));
         if has_mined && self.does(Trick::InventPayments) {
             self.invent(server);
@@ -260,9 +275,21 @@ fn hears_twin(liar: ServerId, other: Endpoint) -> bool {
     }
 }
 
-fn sign(server: &Server, text: &Text) -> Signature {
+pub(super) fn sign(server: &Server, text: &Text) -> Signature {
     let keys = server.setup().keys.as_ref().expect("only who signs can lie");
     keys.signer(Endpoint::Server(server.id())).sign(text)
+}
+
+/// The hash of the last block that a liar claims to have.
+pub(super) fn phantom_hash() -> Hash {
+    Hash::of(b"a block that nobody has")
+}
+
+/// Mines a block at once, unless the work is too hard.
+pub(super) fn mine(candidate: Candidate) -> Option<Block> {
+    let mut miner = Miner::new(candidate);
+    let found = miner.attempt(ATTEMPTS_MAX)?;
+    Some(miner.into_block(found.nonce))
 }
 
 /// If this asks for votes: names a last block that does not exist.
@@ -272,7 +299,7 @@ fn claim_more(server: &Server, packet: &mut Packet) {
     request.last_log.term = request.last_log.term.max(server.raft().last_term());
     request.last_log.index.0 += CLAIMED;
     let Position { term: last_term, index: height } = request.last_log;
-    let last = BlockId { term: last_term, height, hash: Hash::of(b"a block that nobody has") };
+    let last = BlockId { term: last_term, height, hash: phantom_hash() };
     if let MessageProof::Vote(..) = proof {
         *proof = MessageProof::Vote(last, sign(server, &Text::Vote { term, candidate, last }));
     }
@@ -290,9 +317,7 @@ fn invented(server: &Server) -> Option<Block> {
     let payment = Transaction { id, lowest_unanswered: number, to, amount: (*amount).max(1) };
     let difficulty = server.setup().work.difficulty;
     let candidate = Candidate::build(tip, server.raft().term(), difficulty, &ledger, [payment]);
-    let mut miner = Miner::new(candidate);
-    let found = miner.attempt(ATTEMPTS_MAX)?;
-    let block = miner.into_block(found.nonce);
+    let block = mine(candidate)?;
     let signature = sign(server, &Text::Block(block.id()));
     let forged = sign(server, &payment.text());
     Some(block.with_proof(BlockProof {

@@ -40,6 +40,7 @@ mod config;
 mod disks;
 mod events;
 mod fault;
+mod forger;
 #[doc(hidden)]
 pub mod given_logs;
 pub mod history;

@@ -52,6 +52,8 @@ pub enum Change {
     ReportFailedTransfer,
     /// The error for a malformed server id on a disk names S25 as the last id, and not S9.
     WideServerIds,
+    /// A liar that claims more than it has also forges certificates.
+    ForgedCertificates,
     /// A leader that is stopped hands over to a voter that answers.
     LiveSuccessor,
     /// A server records where its log ends, abstains from elections if it lost blocks, and can be
@@ -80,6 +82,7 @@ impl Change {
             | Self::SkipMinedRequests
             | Self::WideServerIds
             | Self::ReportFailedTransfer => Revision(1),
+            Self::ForgedCertificates => Revision(2),
             Self::RecordLogEnd | Self::PreVoteRaisesTerm => Revision(2),
             Self::RetainedLog | Self::SnapshotWindow | Self::LargeAppends => Revision(2),
             Self::LiveSuccessor => Revision(2),

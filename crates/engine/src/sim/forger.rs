@@ -1,0 +1,241 @@
+//! Forged certificates, which a liar sends beside its real messages ([`Trick::ClaimMore`]).
+//!
+//! A liar has only its own key, and the signatures that others sent it. From these it makes:
+//!
+//! - as leader, a commit certificate for blocks that are not committed yet;
+//! - as leader, a snapshot of a block that it has only just mined, or its real snapshot with forged
+//!   votes in it;
+//! - as leader, a change of members with a forged certificate for the change before it;
+//! - as a candidate that cannot win, an opening block with a forged election certificate.
+//!
+//! Each has one [`Flaw`], taken in turn. None is ever valid, so none can break a promise unless a
+//! check is missing. That is why a liar that is a quorum by itself forges nothing.
+//!
+//! [`Trick::ClaimMore`]: crate::action::Trick::ClaimMore
+
+use super::liar::{mine, phantom_hash, sign};
+use crate::base::{Endpoint, Map, Membership, ServerId, Term, reached_by_quorum};
+use crate::chain::{Block, BlockProof, Candidate};
+use crate::raft::{AppendEntries, InstallSnapshot, Message, Position, Role, Round, Snapshot};
+use crate::server::{Checkpoint, CheckpointProof, Fact, MessageProof, Output, Packet, Server};
+use crate::sign::{Answer, BlockId, CommitCertificate, ElectionCertificate, Signature, Text};
+use std::sync::Arc;
+
+/// What a liar has collected to forge with.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Forger {
+    /// The latest answer of each follower, with its term.
+    answers: Map<ServerId, (Term, Answer)>,
+    /// The votes that it got for the log that it only claims to have, in its latest term.
+    votes: Map<(Term, ServerId), Signature>,
+    /// How many of each kind it has made.
+    made: [usize; 4],
+}
+
+#[derive(Clone, Copy)]
+enum Forgery {
+    Commit,
+    Snapshot,
+    Change,
+    Election,
+}
+
+/// What is wrong with a forged certificate.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Flaw {
+    /// The liar has signed in the name of all members.
+    Signatures,
+    /// All signatures are real, but only the liar and servers without a vote have signed.
+    Signers,
+    /// All signatures are real, but for another block.
+    Block,
+}
+
+impl Forger {
+    /// Keeps the signature in a message to the liar. A vote may be answered with a forged block.
+    pub fn hear(&mut self, server: &Server, from: ServerId, packet: &Packet) -> Option<Packet> {
+        match packet {
+            Packet::Raft(Message::AppendEntriesReply(reply), MessageProof::Answer(answer)) => {
+                self.answers.insert(from, (reply.term, *answer));
+                None
+            }
+            Packet::Raft(Message::RequestVoteReply(reply), MessageProof::Vote(last, signature))
+                if last.hash == phantom_hash() && reply.term == server.raft().term() =>
+            {
+                self.votes.retain(|(term, _), _| *term == reply.term);
+                self.votes.insert((reply.term, from), *signature);
+                self.opening_block(server, *last)
+            }
+            _ => None,
+        }
+    }
+
+    /// The forgeries that go with what a leader has just done.
+    pub fn accompany(&mut self, server: &Server, output: &Output) -> Vec<(Endpoint, Packet)> {
+        let raft = server.raft();
+        if raft.role() != Role::Leader || is_quorum_alone(server, raft.membership()) {
+            return Vec::new();
+        }
+        let mut forged = Vec::new();
+        for (to, packet) in &output.sends {
+            if let Packet::Raft(Message::AppendEntries(append), _) = packet
+                && append.term == raft.term()
+            {
+                let copy =
+                    self.false_change(server, append).or_else(|| self.early_commit(server, append));
+                forged.extend(copy.map(|copy| (*to, copy)));
+            }
+        }
+        let has_mined = output.facts.iter().any(|fact| matches!(fact, Fact::Mined { .. }));
+        if let Some(packet) = has_mined.then(|| self.snapshot(server)).flatten() {
+            let others = raft.membership().all().filter(|member| *member != server.id());
+            forged.extend(others.map(|member| (Endpoint::Server(member), packet.clone())));
+        }
+        forged
+    }
+
+    /// A copy of an append, which says that its last block is committed.
+    fn early_commit(&mut self, server: &Server, append: &AppendEntries<Block>) -> Option<Packet> {
+        let (raft, last) = (server.raft(), append.entries.last()?.id());
+        // While members change, servers without a vote may be a real quorum for an earlier block.
+        let is_stable = raft.membership_index() <= raft.commit();
+        if !is_stable || last.term != raft.term() || last.height <= raft.commit() {
+            return None;
+        }
+        let flaw = self.next_flaw(Forgery::Commit);
+        let mut certificate = self.commit(server, last, raft.membership(), flaw);
+        // The real answers for other blocks would be no lie here, so they are relabelled.
+        if flaw == Flaw::Block {
+            for answer in certificate.answers.values_mut() {
+                (answer.height, answer.hash) = (last.height, last.hash);
+            }
+        }
+        let append = AppendEntries { leader_commit: last.height, ..append.clone() };
+        let proof = MessageProof::Commit(Arc::new(certificate));
+        Some(Packet::Raft(Message::AppendEntries(append), proof))
+    }
+
+    /// A copy of an append that changes the members, without proof of the change before.
+    fn false_change(&mut self, server: &Server, append: &AppendEntries<Block>) -> Option<Packet> {
+        let place = append.entries.iter().rposition(|it| it.body().membership.is_some())?;
+        let block = &append.entries[place];
+        let parent = server.block_at(block.height().previous()?)?;
+        let (begin, members) = server.raft().membership_at(parent.height());
+        if begin <= server.base() || is_quorum_alone(server, members) {
+            return None;
+        }
+        let change = match self.next_flaw(Forgery::Change) {
+            Flaw::Block => server.block_at(begin)?.proof()?.change.clone(),
+            flaw => Some(Arc::new(self.commit(server, parent.id(), members, flaw))),
+        };
+        let mut append = append.clone();
+        append.entries[place] = block.with_proof(BlockProof { change, ..block.proof()?.clone() });
+        Some(Packet::Raft(Message::AppendEntries(append), MessageProof::None))
+    }
+
+    /// A snapshot of the tip, which nobody else has yet. Every fourth time it is the real one
+    /// instead, with forged votes.
+    fn snapshot(&mut self, server: &Server) -> Option<Packet> {
+        let flaw = self.next_flaw(Forgery::Snapshot);
+        let checkpoint = match self.made[Forgery::Snapshot as usize] % 4 {
+            0 => with_forged_votes(server)?,
+            _ => self.checkpoint_of_tip(server, flaw)?,
+        };
+        let Snapshot { last, membership, data } = checkpoint.to_snapshot();
+        let (term, total, round) = (server.raft().term(), data.len() as u64, Round(1));
+        let part = InstallSnapshot { term, last, membership, total, offset: 0, data, round };
+        Some(Packet::Raft(Message::InstallSnapshot(part), MessageProof::None))
+    }
+
+    fn checkpoint_of_tip(&self, server: &Server, flaw: Flaw) -> Option<Checkpoint> {
+        let (block, membership) = (server.tip().clone(), server.raft().membership().clone());
+        let chain = server.excerpt()?;
+        let mut elections = chain.elections;
+        let proofs = chain.blocks.iter().skip(1).filter_map(Block::proof);
+        elections.extend(proofs.filter_map(|proof| proof.election.clone()));
+        let commit = Arc::new(self.commit(server, block.id(), &membership, flaw));
+        let proof = Some(Arc::new(CheckpointProof { commit, elections, changes: Vec::new() }));
+        Some(Checkpoint { block, ledger: server.pending_ledger(), membership, proof })
+    }
+
+    /// The first block of a term that this candidate cannot win: its votes are for `claimed`.
+    fn opening_block(&mut self, server: &Server, claimed: BlockId) -> Option<Packet> {
+        let (raft, tip, id) = (server.raft(), server.tip(), server.id());
+        if raft.role() != Role::Candidate || is_quorum_alone(server, raft.membership()) {
+            return None;
+        }
+        let (term, flaw) = (raft.term(), self.next_flaw(Forgery::Election));
+        let last = if flaw == Flaw::Block { claimed } else { tip.id() };
+        let own = sign(server, &Text::Vote { term, candidate: id, last });
+        let mut votes: Map<ServerId, Signature> = match flaw {
+            Flaw::Signatures => raft.membership().all().map(|member| (member, own)).collect(),
+            Flaw::Signers => Map::new(),
+            Flaw::Block => self.votes.iter().map(|((_, voter), vote)| (*voter, *vote)).collect(),
+        };
+        votes.insert(id, own);
+        let maker = tip.proof().map(|proof| (proof.leader, proof.signature));
+        let election = ElectionCertificate { term, candidate: id, last, maker, votes };
+        let difficulty = server.setup().work.difficulty;
+        let block = mine(Candidate::build(tip, term, difficulty, &server.pending_ledger(), []))?;
+        let block = block.with_proof(BlockProof {
+            leader: id,
+            signature: sign(server, &Text::Block(block.id())),
+            election: Some(Arc::new(election)),
+            change: None,
+            transfers: Vec::new(),
+        });
+        let append = AppendEntries {
+            term,
+            prev_log: Position { term: tip.term(), index: tip.height() },
+            entries: vec![block],
+            leader_commit: raft.commit(),
+            round: Round(1),
+        };
+        Some(Packet::Raft(Message::AppendEntries(append), MessageProof::None))
+    }
+
+    /// A certificate that does not prove that `members` have committed `block`.
+    fn commit(
+        &self,
+        server: &Server,
+        block: BlockId,
+        members: &Membership,
+        flaw: Flaw,
+    ) -> CommitCertificate {
+        let own = own_answer(server, block);
+        let heard = self.answers.iter().filter(|(_, (term, _))| *term == block.term);
+        let heard = heard.map(|(signer, (_, answer))| (*signer, *answer));
+        let mut answers: Map<ServerId, Answer> = match flaw {
+            Flaw::Signatures => members.all().map(|member| (member, own)).collect(),
+            Flaw::Signers => heard.filter(|(signer, _)| !members.is_voter(*signer)).collect(),
+            Flaw::Block => heard.filter(|(_, answer)| answer.height < block.height).collect(),
+        };
+        answers.insert(server.id(), own);
+        CommitCertificate { term: block.term, answers }
+    }
+
+    fn next_flaw(&mut self, forgery: Forgery) -> Flaw {
+        let made = &mut self.made[forgery as usize];
+        *made += 1;
+        [Flaw::Block, Flaw::Signatures, Flaw::Signers][*made % 3]
+    }
+}
+
+/// The liar's snapshot, in whose last election it has signed for all other servers.
+fn with_forged_votes(server: &Server) -> Option<Checkpoint> {
+    let mut checkpoint = Checkpoint::clone(server.checkpoint()?);
+    let proof = Arc::make_mut(checkpoint.proof.as_mut()?);
+    let election = Arc::make_mut(proof.elections.last_mut()?);
+    let own = sign(server, &election.text());
+    election.votes = ServerId::first(server.setup().servers).map(|voter| (voter, own)).collect();
+    Some(checkpoint)
+}
+
+fn own_answer(server: &Server, block: BlockId) -> Answer {
+    let signature = sign(server, &Text::Answer(block));
+    Answer { height: block.height, hash: block.hash, signature }
+}
+
+fn is_quorum_alone(server: &Server, members: &Membership) -> bool {
+    reached_by_quorum(members, |member| member == server.id())
+}
