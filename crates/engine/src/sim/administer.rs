@@ -78,12 +78,21 @@ impl World {
             return;
         }
         match self.up_ref(id).raft().plan_change(wanted) {
-            Ok(_) => {
-                let membership = wanted.clone();
-                self.act_by_itself(Action::Members { membership }, cause);
-            }
+            Ok(_) => self.ask_again(id, wanted.clone(), cause),
             Err(ChangeRefused::Unchanged) => self.wanted_members = None,
             Err(_) => {}
+        }
+    }
+
+    /// Asks a leader for the wanted members. Its output does not lead back to
+    /// [`Self::pursue_members`], so a leader that forgets the request is asked once a step at most.
+    fn ask_again(&mut self, leader: ServerId, membership: Membership, cause: Option<EventId>) {
+        let action = Action::Members { membership: membership.clone() };
+        let cause = self.record(cause, What::Acted(action.into()));
+        let now = self.local(leader);
+        if self.up(leader).change_membership(membership, now).is_ok() {
+            let output = self.machine(leader).take_output(now);
+            self.dispatch(leader, output, Some(cause));
         }
     }
 

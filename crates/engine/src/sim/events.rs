@@ -195,6 +195,17 @@ impl World {
     }
 
     fn carry_out(&mut self, id: ServerId, output: Output, cause: Option<EventId>) {
+        let cause = self.dispatch(id, output, cause);
+        self.pursue_members(id, cause);
+    }
+
+    /// Records, stages and sends a server's output. Returns the cause of what follows from it.
+    pub(super) fn dispatch(
+        &mut self,
+        id: ServerId,
+        output: Output,
+        cause: Option<EventId>,
+    ) -> Option<EventId> {
         let mut cause = cause;
         for fact in output.facts {
             let event = self.record(cause, What::Server(id, fact));
@@ -207,7 +218,7 @@ impl World {
         }
         self.stop_if_done(id, cause);
         self.arrange(id);
-        self.pursue_members(id, cause);
+        cause
     }
 
     /// Schedules the server's next wake-up and the end of its next sync.
@@ -303,7 +314,7 @@ impl World {
         self.nodes[&id].clock.local(self.schedule.now)
     }
 
-    fn machine(&mut self, id: ServerId) -> &mut Node {
+    pub(super) fn machine(&mut self, id: ServerId) -> &mut Node {
         self.nodes.get_mut(&id).expect("only servers of the cluster have inputs")
     }
 
