@@ -1,5 +1,6 @@
 //! What came of random runs, as lines for people and for machines, and failing runs as files.
 
+use crate::seed_thread::with_seed;
 use crate::terminal::{errln, outln};
 use raftbank::base::Rule;
 use raftbank::scenario::to_text;
@@ -81,8 +82,8 @@ pub fn tell(outcome: &Outcome, as_json: bool, out: &Path, executions: u32) {
         Outcome::Passed(report) if as_json => outln!("{}", passed(report)),
         Outcome::Passed(_) => {}
         Outcome::Failed(failure) => {
-            let shrunk = shrink(failure, executions);
-            let files = save(out, failure, &shrunk);
+            let shrunk = with_seed(failure.seed, || shrink(failure, executions));
+            let files = with_seed(failure.seed, || save(out, failure, &shrunk));
             if as_json {
                 outln!("{}", failed(failure, &shrunk, files.as_deref()));
             } else {
@@ -163,7 +164,7 @@ pub fn row(rule: Rule, from: u64, tried: u64, found: Option<&Failure>, execution
     match found {
         None => format!("| {rule} | none of {tried} | | | | |"),
         Some(failure) => {
-            let shrunk = shrink(failure, executions);
+            let shrunk = with_seed(failure.seed, || shrink(failure, executions));
             format!(
                 "| {rule} | {} | {} | {} | {} | {} |",
                 failure.seed - from + 1,

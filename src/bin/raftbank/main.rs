@@ -16,6 +16,8 @@ mod replay;
 #[cfg(not(target_arch = "wasm32"))]
 mod search;
 #[cfg(not(target_arch = "wasm32"))]
+mod seed_thread;
+#[cfg(not(target_arch = "wasm32"))]
 #[cfg_attr(not(feature = "page"), path = "no_page.rs")]
 mod serve;
 #[cfg(not(target_arch = "wasm32"))]

@@ -3,17 +3,15 @@
 #![expect(clippy::disallowed_types, reason = "people wait for it, by their own clocks")]
 
 use crate::findings::{self, Outcome};
+use crate::seed_thread::{report_panics, with_seed};
 use crate::terminal::{errln, outln};
 use clap::Args;
 use raftbank::base::{Rule, Rules};
 use raftbank::check::Defence;
 use raftbank::sim::shrink;
 use raftbank::sim::swarm::{self, Failure, Options};
-use std::collections::BTreeSet;
-use std::panic;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{Sender, channel};
 use std::thread;
@@ -82,22 +80,9 @@ pub fn parse_seeds(text: &str) -> Result<Seeds, String> {
 /// Runs the seeds; the exit code is 1 if one of them failed, or, with `--prove`, if a rule was
 /// not found out.
 pub fn main(arguments: &Arguments) -> ExitCode {
-    tell_of_each_place_once();
+    report_panics(arguments.json);
     let fine = if arguments.prove { prove(arguments) } else { look(arguments) };
     if fine { ExitCode::SUCCESS } else { ExitCode::FAILURE }
-}
-
-/// Shrinking a run that breaks an assertion breaks it hundreds of times: where it is, is said once.
-fn tell_of_each_place_once() {
-    let told = Mutex::new(BTreeSet::new());
-    let tell = panic::take_hook();
-    panic::set_hook(Box::new(move |panic| {
-        let place = panic.location().map(|place| (place.file().to_owned(), place.line()));
-        let is_new = told.lock().map(|mut told| told.insert(place));
-        if is_new.unwrap_or(true) {
-            tell(panic);
-        }
-    }));
 }
 
 fn look(arguments: &Arguments) -> bool {
@@ -202,7 +187,7 @@ fn work(
         if seed >= end {
             return;
         }
-        let outcome = match swarm::run_with(seed, options) {
+        let outcome = match with_seed(seed, || swarm::run_with(seed, options)) {
             Ok(report) => Outcome::Passed(report),
             Err(failure) => Outcome::Failed(failure),
         };
