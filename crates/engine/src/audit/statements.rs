@@ -114,6 +114,11 @@ impl Statements {
         }
     }
 
+    /// The highest block of a term that a server has answered for.
+    pub(crate) fn answer(&self, server: ServerId, term: Term) -> Option<BlockId> {
+        self.said.get(&server)?.answers.get(&term).map(|(block, _)| *block)
+    }
+
     /// Whether one block is the other, or before it on its chain. None if blocks between them are
     /// unknown.
     pub fn is_before(&self, one: &BlockId, other: &BlockId) -> Option<bool> {

@@ -85,8 +85,8 @@ pub(super) fn claimed(
 ) -> bool {
     let known = committed.height().min(height);
     let agrees = is_agreed(committed, &replica.log, known);
-    let holds = agrees && replica.log.last() >= height && replica.committed <= height;
-    docket.check(StateMachineSafety, holds, || {
+    let is_consistent = replica.log.last() >= height && replica.committed <= height;
+    docket.check_with_excuse(StateMachineSafety, agrees && is_consistent, is_consistent, || {
         let Replica { id, log, committed: former, .. } = replica;
         if !agrees {
             let differing = first_difference(committed, log, known);
@@ -106,7 +106,7 @@ pub(super) fn claimed(
 /// A server removes its log from a height on: it must not be known there as committed.
 pub(super) fn truncated(docket: &mut Docket, replica: &Replica, from: Index) {
     let Replica { id, committed, .. } = replica;
-    docket.check(StateMachineSafety, from > *committed, || {
+    docket.check_with_excuse(StateMachineSafety, from > *committed, false, || {
         format!(
             "{id} dropped its blocks from height {from} on, after it knew height {committed} as \
              committed"
@@ -128,7 +128,8 @@ pub(super) fn applied(
     // What is kept no longer is compared by its prefix, once the log reaches what is.
     let is_agreed = height < committed.base()
         || committed.block(height).is_some_and(|agreed| is_same(agreed, block));
-    docket.check(StateMachineSafety, in_order && is_own && is_agreed, || {
+    let is_consistent = in_order && is_own;
+    docket.check_with_excuse(StateMachineSafety, is_consistent && is_agreed, is_consistent, || {
         let Replica { id, applied, .. } = replica;
         if !in_order {
             format!("{id} applied height {height} directly after {applied}")

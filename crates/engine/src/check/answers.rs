@@ -156,7 +156,7 @@ pub(super) fn replied(
         Verdict::Refused { height, refusal } => (height, Outcome::Refused(refusal)),
         Verdict::Balance { committed: held, pending, height } => {
             let expected = pending_balance(&replica.log, id.client.account(), held, height);
-            docket.check(NoPhantoms, expected == i128::from(pending), || {
+            docket.check_with_excuse(NoPhantoms, expected == i128::from(pending), false, || {
                 format!(
                     "{server} replied to {id} that its balance will be {pending}, but its log \
                      leads from {held} at height {height} to {expected}"

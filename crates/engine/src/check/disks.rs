@@ -106,6 +106,27 @@ impl Disks {
         }
     }
 
+    /// A server's disk says that a block is committed, and so all before it. Its next life will
+    /// believe that. So the block must be on that disk by now, or behind its snapshot, and the server
+    /// must have said so itself, which is judged elsewhere.
+    pub fn says_committed(
+        &self,
+        docket: &mut Docket,
+        replica: &Replica,
+        (height, hash): (Index, Hash),
+    ) {
+        let (id, known) = (replica.id, replica.committed);
+        let holds_it = |disk: &Disk| height < disk.base() || disk.hash_at(height) == Some(hash);
+        let is_there = self.disks.get(&id).is_none_or(holds_it);
+        docket.check_with_excuse(Durability, height <= known && is_there, false, || {
+            let says = format!("the disk of {id} says that height {height} is committed");
+            match is_there {
+                true => format!("{says}; it knew {known}"),
+                false => format!("{says}, with a block {} that it does not hold", hash.short()),
+            }
+        });
+    }
+
     /// A sync of a server's disk has ended. What a snapshot replaces is removed along with it; a
     /// full disk may stop amid a sync, but then the server stops as well.
     pub fn synced(&mut self, docket: &mut Docket, server: ServerId) {
@@ -178,21 +199,6 @@ impl Disks {
     }
 }
 
-/// A server's disk says that a block is committed, and so all before it. Its next life will believe
-/// that, so it must be what the server has said itself, which is judged elsewhere.
-pub(super) fn says_committed(
-    docket: &mut Docket,
-    replica: &Replica,
-    (height, hash): (Index, Hash),
-) {
-    let (id, known) = (replica.id, replica.committed);
-    let is_its_own = replica.log.at(height).is_none_or(|entry| entry.block.hash() == hash);
-    docket.check(Durability, height <= known && is_its_own, || match is_its_own {
-        true => format!("the disk of {id} says that height {height} is committed; it knew {known}"),
-        false => format!("the disk of {id} says that block {hash} is committed, which it has not"),
-    });
-}
-
 impl Disk {
     /// The height that its log begins after.
     fn base(&self) -> Index {
@@ -202,6 +208,14 @@ impl Disk {
     /// The height of its last block, or of its snapshot.
     fn last(&self) -> Index {
         self.blocks.last_key_value().map_or(self.base(), |(height, _)| *height)
+    }
+
+    /// The hash of its block at a height, which may be the last one of its snapshot.
+    fn hash_at(&self, height: Index) -> Option<Hash> {
+        match self.snapshot {
+            Some((base, hash)) if base == height => Some(hash),
+            _ => self.blocks.get(&height).copied(),
+        }
     }
 
     fn write(&mut self, docket: &mut Docket, server: ServerId, write: Kept) {
@@ -295,18 +309,15 @@ impl Disk {
     /// Follows the committed chain from where it is known to agree. Each block is compared once.
     fn compare(&mut self, committed: &Committed) {
         let hash = |height| committed.block(height).map(Block::hash);
-        let at = |disk: &Self, height| match disk.snapshot {
-            Some((base, hash)) if base == height => Some(hash),
-            _ => disk.blocks.get(&height).copied(),
-        };
         let base = self.base();
         // What came before is stood for by the snapshot, or is not to be had.
         for start in [committed.base(), base] {
-            if self.held < start && at(self, start).is_some_and(|own| hash(start) == Some(own)) {
+            if self.held < start && self.hash_at(start).is_some_and(|own| hash(start) == Some(own))
+            {
                 self.held = start;
             }
         }
-        while let Some(own) = at(self, self.held.next()) {
+        while let Some(own) = self.hash_at(self.held.next()) {
             if hash(self.held.next()) != Some(own) {
                 break;
             }

@@ -38,6 +38,8 @@ pub(super) struct Docket {
     /// The event that is being judged.
     moment: Moment,
     cases: [Case; Property::ALL.len()],
+    /// Whether a lie was told that can break promises.
+    has_excuse: bool,
 }
 
 /// An event's number and time.
@@ -52,6 +54,8 @@ struct Case {
     checked: u64,
     violations: u64,
     first: Option<Violation>,
+    /// The first one that no lie excuses.
+    unexcused: Option<Violation>,
 }
 
 impl Docket {
@@ -63,7 +67,18 @@ impl Docket {
     /// Records that a property was checked, and whether it held. `what` describes the first
     /// violation.
     pub fn check(&mut self, property: Property, holds: bool, what: impl FnOnce() -> String) {
-        self.judge(property, None, holds, what);
+        self.judge(property, None, holds, property.needs_honesty(), what);
+    }
+
+    /// The same, where it is not the property that decides whether a lie can excuse a violation.
+    pub fn check_with_excuse(
+        &mut self,
+        property: Property,
+        holds: bool,
+        is_excusable: bool,
+        what: impl FnOnce() -> String,
+    ) {
+        self.judge(property, None, holds, is_excusable, what);
     }
 
     /// The same, for a promise about one request.
@@ -74,7 +89,7 @@ impl Docket {
         holds: bool,
         what: impl FnOnce() -> String,
     ) {
-        self.judge(property, Some(id), holds, what);
+        self.judge(property, Some(id), holds, property.needs_honesty(), what);
     }
 
     fn judge(
@@ -82,16 +97,38 @@ impl Docket {
         property: Property,
         request: Option<RequestId>,
         holds: bool,
+        is_excusable: bool,
         what: impl FnOnce() -> String,
     ) {
         let Moment { event, at } = self.moment;
         let case = &mut self.cases[property as usize];
         case.checked += 1;
-        if !holds {
-            case.violations += 1;
-            let found = || Violation { property, event, at, request, what: what() };
-            case.first.get_or_insert_with(found);
+        if holds {
+            return;
         }
+        case.violations += 1;
+        let found = || Violation { property, event, at, request, what: what() };
+        if is_excusable && self.has_excuse {
+            case.first.get_or_insert_with(found);
+        } else {
+            let unexcused = case.unexcused.get_or_insert_with(found);
+            case.first.get_or_insert_with(|| unexcused.clone());
+        }
+    }
+
+    /// A lie was told. Later violations are still recorded, but those that it can cause are no
+    /// sign of a bug.
+    pub fn excuse_from_now(&mut self) {
+        self.has_excuse = true;
+    }
+
+    pub fn has_excuse(&self) -> bool {
+        self.has_excuse
+    }
+
+    /// Of each property, the first violation that no lie excuses.
+    pub fn unexcused(&self) -> impl Iterator<Item = &Violation> {
+        self.cases.iter().filter_map(|case| case.unexcused.as_ref())
     }
 
     pub fn rulings(&self) -> impl Iterator<Item = Ruling<'_>> {

@@ -37,8 +37,11 @@ impl Elections {
         let former = self.leaders.get(term).copied();
         let votes = self.votes.get(id).filter(|(of, _)| of == term);
         let voted = |voter| voter == *id || votes.is_some_and(|(_, them)| them.contains(&voter));
-        let holds = former.is_none() && is_quorum(log.membership(), voted);
-        docket.check(ElectionSafety, holds, || match former {
+        let is_elected = is_quorum(log.membership(), voted);
+        let holds = former.is_none() && is_elected;
+        // False votes can elect a second server, but only by arriving.
+        let is_excusable = is_elected && former != Some(*id);
+        docket.check_with_excuse(ElectionSafety, holds, is_excusable, || match former {
             Some(former) if former != *id => {
                 format!("{id} was elected in term {term}, which {former} had won already")
             }

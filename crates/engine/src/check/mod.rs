@@ -34,6 +34,12 @@
 //! A server that is further behind than what is kept is not judged by what it says of heights
 //! below; but its log is compared, whole, once it reaches them.
 //!
+//! # Where servers lie
+//!
+//! Every violation is recorded, whoever caused it. But a lie excuses only what comes after it, only if it
+//! can endanger safety at all ([`lies`]), and only promises about several servers together
+//! ([`Property::needs_honesty`]). The [`Trial`] adds what signatures promise.
+//!
 //! # Caveats
 //!
 //! - A server reports that its commit index rose *before* it reports the blocks that the same
@@ -53,13 +59,16 @@
 mod agreement;
 mod answers;
 mod blocks;
+mod certificates;
 mod committed;
 mod damage;
 mod defence;
 mod disks;
 mod docket;
 mod elections;
+mod forks;
 pub mod history;
+mod lies;
 mod matching;
 mod money;
 mod progress;
@@ -89,6 +98,7 @@ use disks::Disks;
 use docket::{Docket, Moment};
 use elections::Elections;
 use history::Live;
+use lies::Tricks;
 use matching::Holdings;
 use replica::{Log, Prefix, Replica, Role};
 
@@ -122,6 +132,7 @@ pub struct Judges {
     live: Live,
     /// Where servers sign.
     trial: Option<Trial>,
+    tricks: Tricks,
 }
 
 /// A server's word that its log is committed up to a height.
@@ -155,6 +166,7 @@ impl Judges {
             answers: Answers::default(),
             live: Live::new(opening),
             trial: None,
+            tricks: Tricks::default(),
         }
     }
 
@@ -174,6 +186,7 @@ impl Judges {
         self.docket.hear(event.into());
         if let Some(trial) = &mut self.trial {
             trial.observe(event);
+            self.observe_lies(event);
         }
         match &event.what {
             What::Server(server, fact) => self.observe_fact(*server, fact, event.into()),
@@ -296,10 +309,10 @@ impl Judges {
     fn written(&mut self, server: ServerId, writes: &[Kept]) {
         self.replica(server);
         let Self { docket, committed, disks, replicas, .. } = self;
-        disks.written(docket, committed, server, writes);
         for write in writes {
+            disks.written(docket, committed, server, &[*write]);
             if let Kept::State { committed: Some(last), .. } = write {
-                disks::says_committed(docket, &replicas[&server], *last);
+                disks.says_committed(docket, &replicas[&server], *last);
             }
         }
     }

@@ -95,7 +95,7 @@ impl Replay {
             let former = self.place(id);
             // What is over has taken effect, or was no transfer, or never was to.
             let is_new = former.is_none() && !self.is_over(id);
-            docket.check(ExactlyOnce, is_new, || match former {
+            docket.check_with_excuse(ExactlyOnce, is_new, false, || match former {
                 Some(former) => {
                     format!("{id} takes effect at height {former}, and again at height {height}")
                 }

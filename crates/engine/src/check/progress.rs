@@ -30,7 +30,8 @@ pub(super) fn vote_told(passage: &Passage) -> Option<(ServerId, Term, ServerId)>
 /// A server tells somebody of its vote. A vote that nobody heard of may be lost in a crash.
 pub(super) fn voted(docket: &mut Docket, replica: &mut Replica, term: Term, candidate: ServerId) {
     let told = replica.vote_told.filter(|(told_in, _)| *told_in == term);
-    docket.check(OneVote, told.is_none_or(|(_, former)| former == candidate), || {
+    let holds = told.is_none_or(|(_, former)| former == candidate);
+    docket.check_with_excuse(OneVote, holds, replica.has_lied, || {
         let (id, former) = (replica.id, told.map_or(candidate, |(_, former)| former));
         format!("{id} votes for {candidate} in term {term}, after it voted for {former}")
     });
@@ -43,7 +44,7 @@ pub(super) fn voted(docket: &mut Docket, replica: &mut Replica, term: Term, cand
 pub(super) fn recovered(docket: &mut Docket, replica: &Replica, term: Term) {
     let Replica { id, .. } = replica;
     let told = replica.vote_told.map_or(Term(0), |(term, _)| term);
-    docket.check(NothingGoesBack, term >= told, || {
+    docket.check_with_excuse(NothingGoesBack, term >= told, replica.has_lied, || {
         format!("{id} recovers in term {term}, after it told of its vote in term {told}")
     });
 }

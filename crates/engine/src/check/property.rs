@@ -75,6 +75,32 @@ impl Property {
         Self::SoundDisk,
     ];
 
+    /// Whether a lie can break it. The others are about one server or one chain, and hold whatever
+    /// liars do. Single checks differ from their property: see `Docket::check_with_excuse`.
+    pub(super) fn needs_honesty(self) -> bool {
+        match self {
+            Self::ElectionSafety
+            | Self::LogMatching
+            | Self::LeaderCompleteness
+            | Self::StateMachineSafety
+            | Self::ExactlyOnce
+            | Self::AcknowledgedStays
+            | Self::Linearizability
+            | Self::TrueSnapshot
+            | Self::NoPhantoms
+            | Self::Durability => true,
+            Self::LeaderAppendOnly
+            | Self::ValidChain
+            | Self::Conservation
+            | Self::NoOverdraft
+            | Self::ReplicaAgreement
+            | Self::OneVote
+            | Self::NothingGoesBack
+            | Self::OrderedHeights
+            | Self::SoundDisk => false,
+        }
+    }
+
     /// Its name for people.
     pub fn name(self) -> &'static str {
         match self {

@@ -53,13 +53,16 @@ pub(super) struct Replica {
     pub applied: Index,
     /// The last vote that it told anybody of, in whatever life.
     pub vote_told: Option<(Term, ServerId)>,
+    /// Whether it has told a lie that can break promises, in whatever life.
+    pub has_lied: bool,
 }
 
 impl Replica {
     pub fn new(id: ServerId, genesis: &Block, membership: &Membership) -> Self {
         let log = Log::after(genesis.clone(), Prefix::of(genesis), membership.clone());
         let (committed, applied, vote_told) = (Index::ZERO, Index::ZERO, None);
-        Self { id, role: Role::Down, term: Term(0), log, committed, applied, vote_told }
+        let (role, term) = (Role::Down, Term(0));
+        Self { id, role, term, log, committed, applied, vote_told, has_lied: false }
     }
 
     /// Begins a new life. Nothing is known to be committed but what its snapshot stands for, and
@@ -105,6 +108,11 @@ impl Log {
     /// The membership in force: the last one in it, committed or not (dissertation §4.1).
     pub fn membership(&self) -> &Membership {
         self.changes.back().map_or(&self.founders, |(_, membership)| membership)
+    }
+
+    /// The height of the last block in it that changes the members.
+    pub fn last_change(&self) -> Option<Index> {
+        self.changes.back().map(|(height, _)| *height)
     }
 
     /// The height of the block that it begins after.

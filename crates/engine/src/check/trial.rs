@@ -1,10 +1,12 @@
 //! Who lies, as far as signatures prove it. There is a trial only where servers sign.
 //!
-//! It hears every text that a server signs and sends, and promises three things, however many servers
+//! It hears every text that a server signs and sends, and promises four things, however many servers
 //! lie, all of them included:
 //!
 //! - No honest server lets anybody pay who has not signed the payment.
-//! - If honest servers commit blocks that contradict each other, some lie is proved by then.
+//! - No honest server accepts a forged certificate ([`certificates`]).
+//! - If honest servers commit blocks that contradict each other, some lie is proved by then, and a lie
+//!   explains this very fork ([`forks`](super::forks)).
 //! - No honest server is ever proved to lie.
 //!
 //! Who lies, the trial knows from the trace: whoever somebody made lie, or whose disk somebody edited
@@ -13,8 +15,10 @@
 //! Only the last [`BLOCKS_KEPT`] heights stay in memory. What is forgotten can hide a liar, but convict
 //! nobody.
 
-use super::BLOCKS_KEPT;
 use super::damage::Edits;
+use super::forks::{Evidence, Forks};
+use super::replica::Replica;
+use super::{BLOCKS_KEPT, certificates};
 use crate::action::Action;
 use crate::audit::{Conviction, Lie, Pair, Statements};
 use crate::base::{Endpoint, Hash, Index, Map, ServerId, Set};
@@ -38,6 +42,7 @@ pub struct Trial {
     /// Where servers can notice that they lost blocks.
     pub(super) edits: Option<Edits>,
     statements: Statements,
+    forks: Forks,
     /// Of each liar, the first lie of each kind, and the event that proved it.
     lies: Map<(ServerId, Pair), (EventId, Conviction)>,
     /// The event that is being looked at.
@@ -58,6 +63,7 @@ impl Trial {
             liars: Set::new(),
             edits: None,
             statements: Statements::default(),
+            forks: Forks::default(),
             lies: Map::new(),
             event: EventId(0),
             committed: Map::new(),
@@ -90,6 +96,9 @@ impl Trial {
     /// Looks at the next event.
     pub fn observe(&mut self, event: &Event) {
         self.event = event.id;
+        if let What::Server(_, fact) = &event.what {
+            self.learn_blocks(fact);
+        }
         self.liars.extend(self.edits.as_mut().and_then(|edits| edits.observe(&event.what)));
         let objection = match &event.what {
             What::Acted(action) => {
@@ -115,6 +124,47 @@ impl Trial {
             },
             _ => None,
         };
+        self.object(event, objection);
+    }
+
+    /// Checks the certificates that a server has taken from another. `replica` is the server as it was
+    /// before the fact. Without a liar there are no forgeries, and the work is saved.
+    pub(super) fn check_certificates(&mut self, event: &Event, replica: &Replica, fact: &Fact) {
+        let Replica { id, log, .. } = replica;
+        if self.liars.is_empty() || self.liars.contains(id) || replica.leads() {
+            return;
+        }
+        let objection = match fact {
+            Fact::Appended(block) => certificates::block_flaw(&self.verifier, log, block)
+                .map(|flaw| format!("{id} accepts {block}, although {flaw}")),
+            Fact::SnapshotInstalled { checkpoint, .. } => {
+                certificates::snapshot_flaw(&self.verifier, checkpoint)
+                    .map(|flaw| format!("{id} installs {checkpoint}, although {flaw}"))
+            }
+            _ => None,
+        };
+        self.object(event, objection);
+    }
+
+    /// Notes the blocks that have entered a log.
+    fn learn_blocks(&mut self, fact: &Fact) {
+        match fact {
+            Fact::Appended(block) => {
+                self.forks.learn(block);
+                let height = block.height().0;
+                if height.is_multiple_of(FORGETS_EVERY) {
+                    let oldest = Index(height.saturating_sub(BLOCKS_KEPT as u64));
+                    self.statements.forget_below(oldest);
+                    self.forks.forget_below(oldest);
+                }
+            }
+            Fact::SnapshotInstalled { checkpoint, .. } => self.forks.learn(&checkpoint.block),
+            Fact::Recovered { blocks, .. } => blocks.iter().for_each(|it| self.forks.learn(it)),
+            _ => {}
+        }
+    }
+
+    fn object(&mut self, event: &Event, objection: Option<String>) {
         if let (Some(objection), None) = (objection, &self.broken) {
             self.broken = Some(format!("at {} (event {}): {objection}", event.at, event.id.0));
         }
@@ -155,10 +205,6 @@ impl Trial {
             return None;
         }
         self.statements.learn(block.hash(), block.height(), block.header().parent);
-        let height = block.height().0;
-        if height.is_multiple_of(FORGETS_EVERY) {
-            self.statements.forget_below(Index(height.saturating_sub(BLOCKS_KEPT as u64)));
-        }
         let proof = block.proof()?;
         let made = self.add(proof.leader, Text::Block(block.id()), &proof.signature);
         let elected = proof.election.as_ref().and_then(|election| self.hear_election(election));
@@ -196,6 +242,7 @@ impl Trial {
         }
         let conviction = self.statements.add_signed(server, text, *signature)?;
         let lie = conviction.lie;
+        self.forks.note_lie(&lie);
         self.lies.entry((server, lie.pair)).or_insert((self.event, conviction));
         (!self.liars.contains(&server)).then(|| format!("{server} is honest, yet {lie}"))
     }
@@ -221,12 +268,17 @@ impl Trial {
         while self.committed.len() > BLOCKS_KEPT {
             self.committed.pop_first();
         }
-        let is_explained = hash == block.hash() || !self.lies.is_empty();
-        (!is_explained).then(|| {
-            format!(
-                "{first} and {server} have committed different blocks at height {height}, and nobody \
-                 is proved to lie"
-            )
-        })
+        if hash == block.hash() {
+            return None;
+        }
+        let evidence = Evidence { statements: &self.statements, liars: &self.liars };
+        let why = match self.forks.is_explained(height, [hash, block.hash()], evidence) {
+            _ if self.lies.is_empty() => "nobody is proved to lie",
+            Some(false) => "no lie explains that",
+            Some(true) | None => return None,
+        };
+        Some(format!(
+            "{first} and {server} have committed different blocks at height {height}, and {why}"
+        ))
     }
 }

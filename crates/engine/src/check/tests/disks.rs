@@ -128,6 +128,21 @@ fn a_disk_that_says_that_more_is_committed_breaks_durability() {
 }
 
 #[test]
+fn a_commit_record_must_not_reach_the_disk_before_its_block() {
+    for is_first in [true, false] {
+        let (mut story, first) = Story::told(&[], OPENING);
+        let (height, term, hash) = (first.height(), first.term(), first.hash());
+        let state = |committed| Kept::State { term, vote: None, committed };
+        let mut writes = [Kept::Block { height, term, hash }, state(Some((height, hash)))];
+        if is_first {
+            writes.reverse();
+        }
+        story.writes(3, &[state(None)]).appends(3, &[&first]).commits(3, 1).writes(3, &writes);
+        story.breaks(if is_first { &[Durability] } else { &[] });
+    }
+}
+
+#[test]
 fn a_snapshot_may_be_lost_until_it_is_on_the_disk() {
     for durable in [false, true] {
         let mut story = Story::new();

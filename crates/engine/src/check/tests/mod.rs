@@ -6,6 +6,7 @@ mod chain;
 mod consensus;
 mod disks;
 mod earlier_run;
+mod lies;
 mod money;
 mod progress;
 mod snapshots;

@@ -7,7 +7,7 @@ use crate::sign::{Keyring, Signer, Text, Verifier};
 use crate::trace::{MessageId, Passage, What};
 
 /// Three servers that sign.
-fn signed() -> Story {
+pub(super) fn signed() -> Story {
     let mut story = Story::new();
     let verifier = Verifier::new(Keyring::new(1), story.genesis.hash());
     story.judges = story.judges.clone().with_trial(Some(verifier));
@@ -20,7 +20,7 @@ fn lets_lie(story: &mut Story, liar: u8) {
 }
 
 /// A server votes for another in term 1, and signs that.
-fn votes(story: &mut Story, voter: u8, candidate: u8) {
+pub(super) fn votes(story: &mut Story, voter: u8, candidate: u8) {
     let (term, last, genesis) = (Term(1), story.genesis.id(), story.genesis.hash());
     let [from, to] = [voter, candidate].map(|id| Endpoint::Server(server(id)));
     let text = Text::Vote { term, candidate: server(candidate), last };
@@ -31,7 +31,7 @@ fn votes(story: &mut Story, voter: u8, candidate: u8) {
 }
 
 /// What is wrong, and how many lies are proved.
-fn verdict(story: &Story) -> (Option<&str>, usize) {
+pub(super) fn verdict(story: &Story) -> (Option<&str>, usize) {
     let trial = story.judges.trial().expect("servers sign");
     (trial.broken(), trial.lies().count())
 }

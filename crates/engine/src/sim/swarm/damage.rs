@@ -32,6 +32,10 @@ impl Damage {
         Self { rng, at_once, unnoticed: Set::new() }
     }
 
+    pub fn is_on(&self) -> bool {
+        self.at_once > 0
+    }
+
     /// Edits of a disk that holds these keys.
     fn edits(&mut self, keys: &[ServerKey], may_lose_state: bool) -> Vec<(String, Option<String>)> {
         let removed = |keys: &[ServerKey]| keys.iter().map(|key| (key.to_string(), None)).collect();

@@ -1,6 +1,7 @@
 //! Liars, in half of the runs in which servers sign: one of the servers, some, or all of them.
 //!
 //! They have random numbers of their own, so that a seed draws the same faults with and without them.
+//! In half of these runs they keep to tricks that cannot break safety, so that every promise must hold.
 //! Such a run ends without peace: nobody can promise that a bank works while its servers lie.
 
 use super::super::{Action, Config, Trick};
@@ -9,11 +10,16 @@ use crate::base::random::{CERTAIN, Rng, happens, stream};
 use crate::base::{Rule, ServerId};
 use rand::RngExt;
 
+/// The tricks that honest servers see through. The one that forges certificates is drawn most often.
+const HARMLESS: &[Trick] =
+    &[Trick::ClaimMore, Trick::ClaimMore, Trick::InventPayments, Trick::IgnorePayments];
+
 /// Who lies in a run.
 #[derive(Clone, Debug)]
 pub(super) struct Liars {
     rng: Rng,
     servers: Vec<ServerId>,
+    tricks: &'static [Trick],
 }
 
 impl Liars {
@@ -29,7 +35,8 @@ impl Liars {
             let chosen = rng.random_range(0..servers.len() as u64);
             servers.remove(chosen as usize);
         }
-        Self { rng, servers }
+        let is_harmless = happens(&mut stream(seed, "tricks"), CERTAIN / 2);
+        Self { rng, servers, tricks: if is_harmless { HARMLESS } else { &Trick::ALL } }
     }
 
     pub fn are_there(&self) -> bool {
@@ -43,8 +50,8 @@ impl Liars {
         }
         let mut below = |count: usize| self.rng.random_range(0..count as u64) as usize;
         let (server, trick) =
-            (self.servers[below(self.servers.len())], below(Trick::ALL.len() + 1));
-        Some(Action::Lie { server, trick: Trick::ALL.get(trick).copied() })
+            (self.servers[below(self.servers.len())], below(self.tricks.len() + 1));
+        Some(Action::Lie { server, trick: self.tricks.get(trick).copied() })
     }
 }
 

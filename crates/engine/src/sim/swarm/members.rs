@@ -68,7 +68,7 @@ impl Swarm {
         Some((leader, Membership::new(voters, learners).ok()?))
     }
 
-    fn members_of(&self, server: ServerId) -> Membership {
+    pub(super) fn members_of(&self, server: ServerId) -> Membership {
         let server = self.play.simulation.world().server(server);
         server.expect("a leader is up").raft().membership().clone()
     }

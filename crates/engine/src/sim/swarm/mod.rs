@@ -7,7 +7,7 @@
 //! 1. **Hostile.** Anything may happen. The judges watch every event: nothing may be *wrong*.
 //!    In a third of all runs everything but the disks is lost at the end of it, those of the clients
 //!    included, and a second hostile phase begins from what they hold ([`reload`]). The same judges
-//!    watch on.
+//!    watch on. Some runs then set up one of the [`races`].
 //! 2. **Healed.** Links are mended, clocks set right, servers restarted, nothing is lost any more.
 //!    Now things must also go *right*, as [`peace`] says: every request is answered, all members of
 //!    the cluster hold the same committed log, and from then on whatever is asked happens as soon as
@@ -36,6 +36,7 @@ mod network;
 mod peace;
 mod plan;
 mod play;
+mod races;
 mod reads;
 mod reload;
 pub mod search;
@@ -116,7 +117,11 @@ pub fn run_with(seed: u64, options: &Options) -> Result<Report, Failure> {
     let outcome = guarded(|| {
         swarm.hostile()?;
         swarm.reload()?;
-        if swarm.liars.are_there() { Ok(()) } else { swarm.play.make_peace() }
+        if swarm.liars.are_there() {
+            return Ok(());
+        }
+        swarm.race()?;
+        swarm.play.make_peace()
     });
     let Swarm { play, plan, requests, before, .. } = swarm;
     match outcome {
@@ -136,7 +141,7 @@ pub fn run_with(seed: u64, options: &Options) -> Result<Report, Failure> {
     }
 }
 
-/// The run that a seed draws without a reload, the healed phase included, whatever the judges say
+/// The run that a seed draws without a reload or a race, the healed phase included, whatever the judges say
 /// of it.
 pub fn sample(seed: u64, rules: Rules) -> Run {
     let mut swarm = Swarm::new(seed, &Options { rules, digest: false, sought: None });

@@ -8,6 +8,7 @@
 //! - Whichever member is asked, it answers in time, or has the leader answer.
 //! - What an administrator asks for is accepted, and happens: another leader, other members.
 //! - If the leader crashes, there is another one.
+//! - Every disk says how much is committed.
 //! - Nothing is left over: no server keeps a request that nobody waits for, or anything on its disk
 //!   that is not its log, and what clients have saved is what they know.
 //!
@@ -17,12 +18,12 @@ use super::super::{Action, Chaos, Config, Down, LoadRate, Node, TRUE_RATE};
 use super::bounds::Bounds;
 use super::{Kind, Play, Wrong};
 use crate::bank::Operation;
-use crate::base::{AccountId, ClientId, Index, Membership, ServerId, Set, Span};
+use crate::base::{AccountId, Change, ClientId, Index, Membership, ServerId, Set, Span};
 use crate::channel::Settings;
 use crate::disk::layout::ServerKey;
 use crate::disk::record;
 use crate::server::Server;
-use crate::trace::StopReason;
+use crate::trace::{Kept, StopReason};
 
 /// How long a healed cluster may take to come to itself.
 const PATIENCE: Span = Span::secs(120);
@@ -49,11 +50,12 @@ impl Play {
             self.change_members()?;
             self.lose_the_leader()?;
         }
+        self.wait("the disks say how much is committed", Self::are_commits_recorded)?;
         self.run_until(self.now() + self.bounds().clearance())?;
         self.left_over().map_or(Ok(()), |why| Err(Wrong { kind: Kind::LeftOver, why }))
     }
 
-    fn mend(&mut self) {
+    pub(super) fn mend(&mut self) {
         let network = self.config().network;
         let calm = Settings { loss: 0, duplication: 0, corruption: 0, ..network };
         let world = self.simulation.world();
@@ -245,6 +247,18 @@ impl Play {
             })
     }
 
+    /// True if every server that has committed all its blocks has that on its disk. Its disk may say
+    /// less only while more blocks are to come.
+    fn are_commits_recorded(&self) -> bool {
+        let is_recorded = |node: &Node| {
+            let at_rest =
+                node.server().map(Server::raft).filter(|it| it.commit() == it.last_index());
+            at_rest.is_none_or(|raft| records_commit(node, raft.commit()))
+        };
+        !self.config().rules.has(Change::DurableCommit)
+            || self.simulation.world().nodes().all(|(_, node)| is_recorded(node))
+    }
+
     /// What somebody keeps although it is over.
     fn left_over(&self) -> Option<String> {
         let world = self.simulation.world();
@@ -287,6 +301,18 @@ fn kept_by(server: &Server) -> Option<String> {
         .or_else(|| (unconfirmed > 0).then(|| format!("{unconfirmed} reads that wait for a round")))
 }
 
+/// Whether the commit record or the snapshot on a disk says that this height is committed.
+fn records_commit(node: &Node, height: Index) -> bool {
+    let read = |key: ServerKey| Kept::read(key, node.disk().image().get(&*key.to_string())?);
+    let recorded = |key| match read(key) {
+        Some(Kept::State { committed: Some((height, _)), .. } | Kept::Snapshot { height, .. }) => {
+            height
+        }
+        _ => Index::ZERO,
+    };
+    recorded(ServerKey::State) >= height || recorded(ServerKey::Snapshot) >= height
+}
+
 /// A key on a disk that is not of the server's log, or one that is missing.
 fn kept_on_disk(node: &Node) -> Option<String> {
     let server = node.server()?;
@@ -304,15 +330,5 @@ fn kept_on_disk(node: &Node) -> Option<String> {
 }
 
 #[cfg(test)]
-mod tests {
-    use crate::sim::swarm;
-
-    #[test]
-    fn checks_wait_for_a_pending_stop_or_membership_change() {
-        for seed in [900_142, 911_606, 922_168, 1_798_240_342] {
-            if let Err(failure) = swarm::run(seed) {
-                panic!("seed {seed}: {}", failure.wrong);
-            }
-        }
-    }
-}
+#[path = "peace_tests.rs"]
+mod tests;

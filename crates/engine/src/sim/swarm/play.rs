@@ -7,6 +7,10 @@ use crate::trace::{EventId, RunDigest};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+/// So many steps at one time are taken for an endless loop. If nine paused servers resume at once with
+/// all that can wait for them, they make fewer than 5,000.
+const STEPS_AT_ONCE_MAX: u32 = 20_000;
+
 /// What went wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wrong {
@@ -29,7 +33,7 @@ pub enum Kind {
     Late,
     /// In the end, somebody keeps what is over.
     LeftOver,
-    /// The engine broke one of its own assertions.
+    /// The engine broke one of its own assertions, or goes on without time passing.
     Assertion,
 }
 
@@ -77,6 +81,8 @@ pub struct Play {
     /// The events' hash, if anybody wants it: it costs as much as the run itself.
     digest: Option<RunDigest>,
     seen: EventId,
+    /// How many steps in a row have taken no time.
+    steps_at_once: u32,
     /// Events and time of the world before, whose disks this one began with.
     former: (u64, Span),
     /// The judges of that world, who judge on: they know what it had promised.
@@ -97,6 +103,7 @@ impl Play {
             simulation,
             digest,
             seen: EventId(0),
+            steps_at_once: 0,
             former: (0, Span::ZERO),
             witness: None,
             sought,
@@ -137,15 +144,25 @@ impl Play {
             let why = format!("the run takes more than {} steps", self.steps_max);
             return self.verdict().and(Err(Wrong { kind: Kind::Stuck, why }));
         }
-        self.simulation.set_clock(time);
+        if !self.is_livelocked() {
+            self.simulation.set_clock(time);
+        }
         self.verdict()
     }
 
-    /// Goes on by one event if one is due by `limit`; false if none is.
+    /// Goes on by one event if one is due by `limit`; false if none is, or if time has stopped passing.
     pub fn step(&mut self, limit: Time) -> bool {
-        let stepped = !self.is_out_of_steps() && self.simulation.step_by(limit);
+        let before = self.now();
+        if self.is_out_of_steps() || self.is_livelocked() || !self.simulation.step_by(limit) {
+            return false;
+        }
+        self.steps_at_once = if self.now() == before { self.steps_at_once + 1 } else { 0 };
         self.note_events();
-        stepped
+        true
+    }
+
+    fn is_livelocked(&self) -> bool {
+        self.steps_at_once >= STEPS_AT_ONCE_MAX
     }
 
     pub(super) fn is_out_of_steps(&self) -> bool {
@@ -158,18 +175,23 @@ impl Play {
         self.witness.as_deref().unwrap_or(self.simulation.judges()).trial()
     }
 
-    /// The first objection of the judges, by the order of events. Where servers lie, only those
-    /// promises count that signatures make.
+    /// The first objection of the judges, by the order of events, that no lie excuses.
     pub fn verdict(&self) -> Result<(), Wrong> {
+        if self.is_livelocked() {
+            let why = format!("time stands still at {} for {STEPS_AT_ONCE_MAX} steps", self.now());
+            return Err(Wrong { kind: Kind::Assertion, why });
+        }
         if let Some(why) = self.trial().and_then(Trial::broken) {
             return Err(Wrong { kind: Kind::Unjust, why: why.to_owned() });
         }
-        if self.trial().is_some_and(|trial| !trial.liars().is_empty()) {
-            return Ok(());
-        }
-        let witness = self.witness.iter().flat_map(|judges| judges.violations());
-        let violations = self.simulation.judges().violations().chain(witness);
-        let first = violations
+        // The judges of this world know nothing of lies in the one before.
+        let witness = self.witness.as_deref();
+        let own =
+            Some(self.simulation.judges()).filter(|_| !witness.is_some_and(Judges::has_heard_lie));
+        let first = own
+            .into_iter()
+            .chain(witness)
+            .flat_map(Judges::unexcused)
             .filter(|violation| self.seeks(violation.property))
             .min_by_key(|violation| violation.event);
         first.map_or(Ok(()), |violation| {

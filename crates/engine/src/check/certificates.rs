@@ -1,0 +1,67 @@
+//! No honest server takes a forged certificate from another, however many servers lie.
+//!
+//! The signers are counted here once more, so that a check that the engine lacks does not hide itself.
+//! Each function returns what is wrong, if anything is.
+
+use super::replica::{Log, is_quorum};
+use crate::base::{Endpoint, Membership};
+use crate::chain::Block;
+use crate::server::Checkpoint;
+use crate::sign::{BlockId, CommitCertificate, ElectionCertificate, Text, Verifier};
+
+/// A block from another server is about to be appended to `log`.
+pub(super) fn block_flaw(verifier: &Verifier, log: &Log, block: &Block) -> Option<&'static str> {
+    let Some(proof) = block.proof() else { return Some("nobody has signed it") };
+    let (parent, members) = (&log.tip().block, log.membership());
+    if block.term() > parent.term() {
+        let vote = Text::Vote { term: block.term(), candidate: proof.leader, last: parent.id() };
+        let has_voted = |voter| {
+            let signature = proof.election.as_ref().and_then(|it| it.votes.get(&voter));
+            signature.is_some_and(|it| verifier.verify(Endpoint::Server(voter), &vote, it))
+        };
+        if !is_quorum(members, has_voted) {
+            return Some("no quorum has elected its leader");
+        }
+    }
+    // A change below the log's base was proved by the snapshot.
+    let begin = log.last_change().filter(|_| block.body().membership.is_some())?;
+    let is_since_change = |answered: BlockId| {
+        let entry = log.get(answered.height).filter(|_| answered.height >= begin);
+        entry.is_some_and(|entry| entry.block.id() == answered)
+    };
+    let is_proved = |it| is_answered_by_quorum(verifier, it, members, is_since_change);
+    let is_proved = proof.change.as_deref().is_some_and(is_proved);
+    (!is_proved).then_some("no quorum has answered for the change of members before it")
+}
+
+/// A snapshot from another server was installed.
+pub(super) fn snapshot_flaw(verifier: &Verifier, checkpoint: &Checkpoint) -> Option<&'static str> {
+    let Some(proof) = &checkpoint.proof else { return Some("nobody has signed it") };
+    let is_its_block = |answered| answered == checkpoint.block.id();
+    if !is_answered_by_quorum(verifier, &proof.commit, &checkpoint.membership, is_its_block) {
+        return Some("no quorum has answered for its block");
+    }
+    let is_forged = proof.elections.iter().any(|election| has_forged_vote(verifier, election));
+    is_forged.then_some("it holds forged votes")
+}
+
+fn is_answered_by_quorum(
+    verifier: &Verifier,
+    certificate: &CommitCertificate,
+    members: &Membership,
+    counts: impl Fn(BlockId) -> bool,
+) -> bool {
+    is_quorum(members, |server| {
+        certificate.answers.get(&server).is_some_and(|answer| {
+            let block = certificate.block(answer);
+            let text = Text::Answer(block);
+            counts(block) && verifier.verify(Endpoint::Server(server), &text, &answer.signature)
+        })
+    })
+}
+
+fn has_forged_vote(verifier: &Verifier, election: &ElectionCertificate) -> bool {
+    let text = election.text();
+    let mut votes = election.votes.iter();
+    votes.any(|(voter, signature)| !verifier.verify(Endpoint::Server(*voter), &text, signature))
+}

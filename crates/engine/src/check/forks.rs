@@ -1,0 +1,128 @@
+//! Whether a lie explains a fork. A lie about other blocks or other terms excuses nothing.
+//!
+//! Two committed blocks of one height lie on two branches, which begin after the last block that their
+//! chains share. By the argument in [`audit`](crate::audit), one of two things holds then:
+//!
+//! - Both branches have blocks of one term. So its leader made two chains, or somebody voted twice in it.
+//! - A server answered in a term of one branch, and then voted for less: for a leader that opened a
+//!   later term on the other branch.
+//!
+//! Only blocks that some log has held count, so refused blocks belong to no branch.
+
+use crate::audit::{Lie, Statements};
+use crate::base::{Hash, Index, Map, ServerId, Set, Term};
+use crate::chain::Block;
+use crate::sign::{BlockId, Text};
+
+/// The tree of all blocks that were in some log.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Forks {
+    blocks: Map<(Index, Hash), Block>,
+    /// The terms in which two votes or two blocks of one server are proved.
+    equivocations: Set<Term>,
+}
+
+/// What is known of the servers' signatures.
+#[derive(Clone, Copy)]
+pub(super) struct Evidence<'a> {
+    pub statements: &'a Statements,
+    pub liars: &'a Set<ServerId>,
+}
+
+impl Forks {
+    pub fn learn(&mut self, block: &Block) {
+        self.blocks.entry((block.height(), block.hash())).or_insert_with(|| block.clone());
+    }
+
+    pub fn note_lie(&mut self, lie: &Lie) {
+        match lie.texts {
+            [Text::Vote { term, .. }, Text::Vote { .. }] => _ = self.equivocations.insert(term),
+            [Text::Block(block), Text::Block(_)] => _ = self.equivocations.insert(block.term),
+            _ => {}
+        }
+    }
+
+    pub fn forget_below(&mut self, height: Index) {
+        self.blocks.forget_below(&(height, Hash::ZERO));
+        let oldest = self.blocks.values().map(Block::term).min().unwrap_or_default();
+        self.equivocations.retain(|term| *term >= oldest);
+    }
+
+    /// Whether a lie explains that two blocks of this height are both committed. `None` if blocks
+    /// between them and their common ancestor are unknown.
+    pub fn is_explained(
+        &self,
+        height: Index,
+        hashes: [Hash; 2],
+        evidence: Evidence,
+    ) -> Option<bool> {
+        let [one, other] = self.roots(height, hashes)?.map(|root| self.branch(root));
+        Some(
+            self.share_a_term(&one, &other, evidence)
+                || voted_for_less(&one, &other, evidence)
+                || voted_for_less(&other, &one, evidence),
+        )
+    }
+
+    /// The first blocks in which the chains of two blocks differ.
+    fn roots(&self, mut height: Index, mut hashes: [Hash; 2]) -> Option<[&Block; 2]> {
+        loop {
+            let [one, other] = hashes.map(|hash| self.blocks.get(&(height, hash)));
+            let blocks = [one?, other?];
+            hashes = blocks.map(|block| block.header().parent);
+            if hashes[0] == hashes[1] {
+                return Some(blocks);
+            }
+            height = height.previous()?;
+        }
+    }
+
+    /// A block, and all its descendants after it.
+    fn branch<'a>(&'a self, root: &'a Block) -> Vec<&'a Block> {
+        let (mut branch, mut hashes) = (vec![root], Set::from([root.hash()]));
+        for (_, block) in self.blocks.range((root.height().next(), Hash::ZERO)..) {
+            if hashes.contains(&block.header().parent) {
+                hashes.insert(block.hash());
+                branch.push(block);
+            }
+        }
+        branch
+    }
+
+    /// Both branches have a block of one term, and a lie in that term accounts for it. A leader that
+    /// lies may never have sent its signatures for both.
+    fn share_a_term(&self, one: &[&Block], other: &[&Block], evidence: Evidence) -> bool {
+        let (terms, others) = (terms(one), terms(other));
+        let is_shared =
+            |block: &&&Block| terms.contains(&block.term()) && others.contains(&block.term());
+        one.iter().chain(other).filter(is_shared).any(|block| {
+            self.equivocations.contains(&block.term())
+                || maker(block).is_some_and(|maker| evidence.liars.contains(&maker))
+        })
+    }
+}
+
+/// A liar had a block in a term of the branch `left`, and helped to elect a leader of the branch
+/// `elected` whose log ended below that block. Whoever made a block had it.
+fn voted_for_less(left: &[&Block], elected: &[&Block], evidence: Evidence) -> bool {
+    let (terms, first) = (terms(left), left[0].height());
+    let mut elections = elected.iter().filter_map(|block| block.proof()?.election.as_ref());
+    elections.any(|election| {
+        let is_more = |had: BlockId| {
+            had.height >= first && had.term < election.term && had.place() > election.last.place()
+        };
+        election.votes.keys().filter(|voter| evidence.liars.contains(voter)).any(|liar| {
+            let answered = terms.iter().filter_map(|term| evidence.statements.answer(*liar, *term));
+            let made = left.iter().filter(|block| maker(block) == Some(*liar));
+            answered.chain(made.map(|block| block.id())).any(is_more)
+        })
+    })
+}
+
+fn terms(branch: &[&Block]) -> Set<Term> {
+    branch.iter().map(|block| block.term()).collect()
+}
+
+fn maker(block: &Block) -> Option<ServerId> {
+    block.proof().map(|proof| proof.leader)
+}

@@ -1,0 +1,156 @@
+//! Races that take several faults at exact moments, which chance hardly ever brings together.
+//!
+//! Each needs a cluster that works. So one run in four is healed after its hostile phase, and then goes
+//! through one of them.
+
+use super::super::{Action, RATE_SLOWEST, World};
+use super::machines::in_flight;
+use super::{Swarm, Wrong};
+use crate::bank::Operation;
+use crate::base::random::{CERTAIN, happens};
+use crate::base::{Endpoint, Membership, ServerId, Span, Time};
+use crate::disk::Write;
+use crate::server::{PacketKind, Server};
+use rand::RngExt;
+
+/// How many election timeouts a race waits for each of its preconditions.
+const TIMEOUTS_MAX: u64 = 4;
+
+impl Swarm {
+    /// In a third of the runs with sound disks: heals the cluster, and sets up one race around its leader.
+    pub(super) fn race(&mut self) -> Result<(), Wrong> {
+        if self.damage.is_on() || !happens(&mut self.rng, CERTAIN / 3) {
+            return Ok(());
+        }
+        self.play.mend();
+        let Some(leader) = self.established_leader() else { return self.play.verdict() };
+        match self.rng.random_range(0..3u32) {
+            0 => self.read_during_round(leader)?,
+            1 => self.truncate_during_write(leader)?,
+            _ => self.strand_removal(leader)?,
+        }
+        self.play.verdict()
+    }
+
+    /// The answers to a round of heartbeats are delayed until another leader has committed a transfer.
+    /// A read that reaches the former leader just before them must not be confirmed by them.
+    fn read_during_round(&mut self, former: ServerId) -> Result<(), Wrong> {
+        let Some(next) = self.other_voter(former) else { return Ok(()) };
+        let config = &self.plan.config;
+        let delay = self.play.simulation.world().channel().settings().delay_max;
+        // At half speed it believes that it leads for two of the longest election timeouts.
+        let release = self.play.now() + Span(config.election_timeout_max.0 / 4 * 7);
+        let answered = self.play.now() + delay.times(2) + config.disk_sync.times(2);
+        self.act(Action::Clock { server: former, rate: RATE_SLOWEST });
+        self.inquire_of(former);
+        while self.play.step(answered) {
+            self.delay_answers(former, release);
+        }
+        self.act(Action::Isolate { server: former });
+        self.let_lead(next)?;
+        self.play.run_until(Time(release.0.saturating_sub(delay.0 + 2)))?;
+        for client in self.plan.config.client_ids() {
+            self.submit(client, Operation::Balance, Some(former));
+        }
+        self.play.run_until(Time(release.0 - 1))?;
+        self.act(Action::Heal);
+        self.play.run_until(release + delay)
+    }
+
+    /// Lets the answers to appends that are on their way to a leader arrive no earlier than `until`.
+    fn delay_answers(&mut self, leader: ServerId, until: Time) {
+        let answers = in_flight(self.play.simulation.world(), PacketKind::AppendReply);
+        let early = answers
+            .filter(|(_, flight)| {
+                flight.to == Endpoint::Server(leader) && flight.arrives_at < until
+            })
+            .map(|(message, flight)| Action::Delay { message, by: until.since(flight.arrives_at) });
+        for delay in early.collect::<Vec<_>>() {
+            self.act(delay);
+        }
+    }
+
+    /// A leader makes blocks that nobody else gets. The append that replaces them arrives while it
+    /// writes a snapshot. In half of the cases it then crashes while it removes them.
+    fn truncate_during_write(&mut self, server: ServerId) -> Result<(), Wrong> {
+        self.act(Action::Isolate { server });
+        for ahead in 1..=self.rng.random_range(1..=4u64) {
+            let client = self.any_client();
+            self.submit_transfer(client, Some(server));
+            self.wait_for(self.plan.config.election_timeout_min, |world| {
+                let raft = world.server(server).map(Server::raft);
+                raft.is_none_or(|raft| raft.last_index().0 >= raft.commit().0 + ahead)
+            });
+        }
+        self.wait_long(|world| world.leader().is_some_and(|leader| leader != server));
+        self.act(Action::Heal);
+        let arrival = |world: &World| {
+            let appends = in_flight(world, PacketKind::Append).map(|(_, flight)| flight);
+            appends.filter(|it| it.to == Endpoint::Server(server)).map(|it| it.arrives_at).min()
+        };
+        self.wait_long(|world| arrival(world).is_some());
+        let Some(arrival) = arrival(self.play.simulation.world()) else { return Ok(()) };
+        self.play.run_until(Time(arrival.0 - 1))?;
+        self.act(Action::Snapshot { server });
+        self.play.run_until(arrival)?;
+        let mut staged = self.play.simulation.world().nodes[&server].disk().staged();
+        let is_removing = staged.any(|write| matches!(write, Write::Remove { .. }));
+        drop(staged);
+        if is_removing && happens(&mut self.rng, CERTAIN / 2) {
+            self.act(Action::Crash { server });
+            self.act(Action::Restart { server });
+        }
+        Ok(())
+    }
+
+    /// A leader is cut off when it alone has the block that removes it, and loses its office. If it
+    /// was one of two voters, nobody else can be elected (dissertation, figure 4.6).
+    fn strand_removal(&mut self, server: ServerId) -> Result<(), Wrong> {
+        let Some(other) = self.other_voter(server) else { return Ok(()) };
+        if happens(&mut self.rng, CERTAIN / 4 * 3) {
+            self.act(Action::Members { membership: Membership::of([server, other]) });
+            if self.established_leader() != Some(server) {
+                return Ok(());
+            }
+        }
+        let members = self.members_of(server);
+        let others = members.voters().iter().copied().filter(|voter| *voter != server);
+        if !self.act(Action::Members { membership: Membership::of(others.chain([other])) }) {
+            return Ok(());
+        }
+        self.wait_long(|world| {
+            world.server(server).is_none_or(|it| !it.raft().membership().is_voter(server))
+        });
+        self.act(Action::Isolate { server });
+        self.wait_on(server, |it| it.raft().durable() == it.raft().last_index());
+        if happens(&mut self.rng, CERTAIN / 2) {
+            self.act(Action::Crash { server });
+        } else {
+            self.wait_long(|world| world.leader() != Some(server));
+        }
+        Ok(())
+    }
+
+    /// Waits for a leader that has committed all that it has, and was asked for nothing else.
+    fn established_leader(&mut self) -> Option<ServerId> {
+        let established = |world: &World| {
+            let raft = world.server(world.leader()?)?.raft();
+            let is_idle = raft.last_term() == raft.term() && raft.commit() == raft.last_index();
+            let is_stable = !raft.membership().is_joint() && !world.has_pending_administration();
+            (is_idle && is_stable).then_some(raft.id())
+        };
+        self.wait_long(|world| established(world).is_some());
+        established(self.play.simulation.world())
+    }
+
+    fn other_voter(&mut self, leader: ServerId) -> Option<ServerId> {
+        let members = self.members_of(leader);
+        let others: Vec<_> = members.voters().iter().filter(|it| **it != leader).collect();
+        let chosen = self.rng.random_range(0..others.len().max(1) as u64);
+        others.get(chosen as usize).map(|voter| **voter)
+    }
+
+    fn wait_long(&mut self, done: impl Fn(&World) -> bool) {
+        self.wait_for(self.plan.config.election_timeout_max.times(TIMEOUTS_MAX), done);
+    }
+}
