@@ -120,8 +120,7 @@ pub const BUGS: &[Bug] = &[
         name: "removed-leader-never-campaigns",
         mode: Mode::Plain,
         file: "raft/src/membership.rs",
-        old: "self.memberships.in_question(self.commit)\
-            .any(|members| members.is_voter(self.config.id))",
+        old: "members.is_voter(self.config.id)",
         new: "if BUG { self.membership().is_voter(self.config.id) } else { OLD }",
     },
     // Bugs that can take the simulation down with them.
