@@ -83,7 +83,7 @@ fn exported_runs_end_with_their_balances() {
                     balances(replay.simulation()),
                     expected(release)["runs"][name]["balances"]
                 );
-                assert_eq!(replay.engine_note().is_some(), release == "bef1916");
+                assert!(replay.engine_note().is_some_and(|it| it.contains("plays as it did")));
             }
         }
     }
@@ -166,4 +166,15 @@ fn saved_banks_start_with_all_their_money() {
         assert!(simulation.world().nodes().all(|(_, node)| node.server().is_some()));
         assert_eq!(balances(&simulation), expected(release)["balances"]);
     }
+}
+
+/// Both releases wrote every setting into a run's text, but no revision.
+#[test]
+fn the_text_of_a_released_run_plays_on_its_engine() {
+    let run = Run::from_json(&read("fa2ac1b/faults.run.json")).unwrap();
+    let text = raftbank::scenario::to_text(&run, "A claim.").unwrap();
+    assert!(!text.contains("revision="), "{text}");
+    let (_, played) = raftbank::scenario::play(&Scenario::parse(&text).unwrap()).unwrap();
+    assert_eq!(played.world().config().rules, run.config.rules);
+    assert_eq!(played.world().steps(), run.steps);
 }

@@ -253,7 +253,9 @@ fn useless(world: &World, remedy: &Remedy) -> Option<String> {
         Action::Heal => channel.groups().is_some() || channel.cuts().next().is_some(),
         Action::Restart { server } => after.server(*server).is_some(),
         Action::Resume { server } => after.node(*server).is_some_and(|node| !node.is_paused()),
-        _ => false,
+        action => action.repaired().is_some_and(|server| {
+            after.server(server).is_some() || after.repair_stage(server).is_some()
+        }),
     };
     (!helps).then(|| "it does not help".to_owned())
 }

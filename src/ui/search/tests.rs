@@ -91,7 +91,9 @@ fn a_promise_that_breaks_with_the_rule_on_is_reported() {
         act(&mut simulation, &format!("crash {server}"));
         let disk = simulation.world().disks().servers.remove(&server).unwrap();
         for key in disk.into_keys() {
-            simulation.act(crate::sim::Action::Edit { server, key: key.to_string(), value: None }).unwrap();
+            simulation
+                .act(crate::sim::Action::Edit { server, key: key.to_string(), value: None })
+                .unwrap();
         }
         act(&mut simulation, &format!("restart {server}"));
     }

@@ -6,7 +6,7 @@
 //! writes it, and [`parse_action`] reads it back. Only the world knows whether an action is
 //! possible.
 //!
-//! The enum is released, so it cannot gain a variant. [`repair`](mod@repair) shows how to add an
+//! The enum is released, so it cannot gain a variant. [`Action::repair`] shows how to add an
 //! action all the same.
 
 mod chaos;
@@ -16,7 +16,7 @@ mod json;
 mod load_rate;
 pub(crate) mod parse;
 mod print;
-pub(crate) mod repair;
+mod repair;
 mod trick;
 pub(crate) mod values;
 

@@ -1,42 +1,8 @@
-//! Repairs. An administrator gives a server its orders in a key on its disk, so that they survive a
-//! power cut. Asking for a repair is therefore an [`Action::Edit`], with a text form of its own.
+//! Asking for a repair is an [`Action::Edit`] that leaves an order on a disk. It has a text of its own.
 
 use super::Action;
-use crate::base::{Index, ServerId, Term};
-use std::fmt;
-
-/// The key that holds a server's [`Order`].
-pub(crate) const ORDER_KEY: &str = "repair";
-
-const REQUESTED: &str = "requested";
-
-/// How far a repair has come.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Order {
-    pub step: Step,
-    /// What the server was before the repair removed it from the members.
-    pub rejoin: Option<Seat>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
-    /// Nothing is decided yet.
-    Requested,
-    /// Remove what cannot be read, and keep the rest.
-    Salvage,
-    /// Keep only the term and the vote.
-    Discard,
-    /// Keep nothing. Begin in this term, and abstain until the log has reached this height in it.
-    Reset(Term, Index),
-    /// The disk is sound again.
-    Rejoin,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Seat {
-    Voter,
-    Learner,
-}
+use crate::base::ServerId;
+use crate::disk::order::{ORDER_KEY, Order, Step};
 
 impl Action {
     /// Repairs a server's disk from the other servers: `repair S2`. A server that is up crashes first.
@@ -62,49 +28,8 @@ impl Action {
 }
 
 impl Order {
-    pub fn parse(text: &str) -> Option<Self> {
-        let (step, rejoin) = match text.split_once(" as ") {
-            Some((step, "voter")) => (step, Some(Seat::Voter)),
-            Some((step, "learner")) => (step, Some(Seat::Learner)),
-            _ => (text, None),
-        };
-        let step = match step.split(' ').collect::<Vec<_>>()[..] {
-            [REQUESTED] => Step::Requested,
-            ["salvage"] => Step::Salvage,
-            ["discard"] => Step::Discard,
-            ["reset", "term", term, "height", height] => {
-                Step::Reset(Term(term.parse().ok()?), Index(height.parse().ok()?))
-            }
-            ["rejoin"] => Step::Rejoin,
-            _ => return None,
-        };
-        Some(Self { step, rejoin })
-    }
-
     pub fn to_action(self, server: ServerId) -> Action {
         Action::Edit { server, key: ORDER_KEY.to_owned(), value: Some(self.to_string()) }
-    }
-
-    /// What is left to do once the server has started.
-    pub fn after_start(self) -> Option<Self> {
-        self.rejoin.map(|_| Self { step: Step::Rejoin, ..self })
-    }
-}
-
-impl fmt::Display for Order {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.step {
-            Step::Requested => f.write_str(REQUESTED)?,
-            Step::Salvage => f.write_str("salvage")?,
-            Step::Discard => f.write_str("discard")?,
-            Step::Reset(term, height) => write!(f, "reset term {term} height {height}")?,
-            Step::Rejoin => f.write_str("rejoin")?,
-        }
-        f.write_str(match self.rejoin {
-            Some(Seat::Voter) => " as voter",
-            Some(Seat::Learner) => " as learner",
-            None => "",
-        })
     }
 }
 
@@ -112,8 +37,6 @@ impl fmt::Display for Order {
 mod tests {
     use super::*;
     use crate::action::parse_action;
-    use proptest::prelude::*;
-    use proptest::test_runner::RngSeed;
 
     #[test]
     fn a_repair_is_an_edit_with_a_text_of_its_own() {
@@ -123,21 +46,6 @@ mod tests {
         assert_eq!(Action::repair(server).repaired(), Some(server));
         for other in ["edit S2 repair 'salvage'", "edit S2 state 'requested'", "restart S2"] {
             assert_eq!(parse_action(other).unwrap().repaired(), None, "{other}");
-        }
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
-
-        #[test]
-        fn orders_parse_as_they_are_printed(step in 0..5_usize, seat in 0..3_usize, at: (u64, u64)) {
-            let reset = Step::Reset(Term(at.0), Index(at.1));
-            let step = [Step::Requested, Step::Salvage, Step::Discard, reset, Step::Rejoin][step];
-            let order = Order { step, rejoin: [None, Some(Seat::Voter), Some(Seat::Learner)][seat] };
-            let text = order.to_string();
-            prop_assert_eq!(Order::parse(&text), Some(order));
-            prop_assert_eq!(Order::parse(&format!("{text} as")), None);
-            prop_assert_eq!(Order::parse(&text[1..]), None);
         }
     }
 }

@@ -5,9 +5,9 @@
 
 use super::Judges;
 use crate::action::Action;
-use crate::action::repair::Step;
 use crate::base::{ServerId, Set};
 use crate::disk::layout::ServerKey;
+use crate::disk::order::Step;
 use crate::server::Fact;
 use crate::trace::{Kept, What};
 

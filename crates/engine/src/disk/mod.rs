@@ -34,6 +34,7 @@ pub mod layout;
 #[cfg(target_arch = "wasm32")]
 mod local_storage;
 mod memory;
+pub(crate) mod order;
 mod partial;
 pub mod record;
 

@@ -21,6 +21,10 @@ const SETTINGS: &str = "servers=, clients=, seed=, leader=, an account's opening
                         Alice=10, balance=, history=, difficulty=, attempts=, block=, mempool=, \
                         delay=, loss=, duplication=, corruption=, election=, heartbeat=, \
                         timeout=, sync=, quota=, spares=, compact=, revision=, identity=, off= or on=";
+
+/// The settings that a run's text always names, and that nobody writes all by hand.
+const EXPORTED: &str = "servers spares clients seed balance difficulty attempts block mempool compact \
+                        election heartbeat timeout sync";
 const A_NUMBER: &str = "a whole number";
 
 /// Reads what follows the word `cluster`. Settings that are not named stay as in
@@ -29,7 +33,8 @@ const A_NUMBER: &str = "a whole number";
 ///
 /// `history=Alice,Bob,4;Bob,Carol,2` stands for the lines of a history; `off=pre-vote,check-quorum`
 /// switches rules off, and `on=signatures` switches on what is off by default. `revision=` and
-/// `identity=` give the engine's revision and the bank's identity, as in a run file.
+/// `identity=` give the engine's revision and the bank's identity, as in a run file. Without the
+/// first, a text that was exported from a run has the revision that such a run file would have.
 pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError> {
     let start = cursor.at();
     let mut opening = Opening { config: Config::default(), seed: 1, leader: None };
@@ -45,8 +50,12 @@ pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError>
         take_over(&mut opening, &setting, cursor)?;
     }
     let config = &mut opening.config;
+    let is_written = |key: &str| written.contains(&key.to_owned());
+    if EXPORTED.split(' ').all(is_written) && !is_written("revision") {
+        config.rules.revision = Revision::UNSTATED;
+    }
     let named = config.opening_exceptions.keys().map(|account| account.number()).max();
-    if let (Some(named), false) = (named, written.contains(&"clients".to_owned())) {
+    if let (Some(named), false) = (named, is_written("clients")) {
         config.clients = named;
     }
     if let Some(error) = config.validate_new().first() {

@@ -7,10 +7,10 @@ use super::log_end::{LogEnd, Loss};
 use super::recovery::{Kept, unreadable};
 use super::storage::State;
 use super::{Batch, Server, Setup, Unreadable};
-use crate::action::repair::{ORDER_KEY, Order, Step};
 use crate::base::{Change, Index, Term, Time};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
+use crate::disk::order::{ORDER_KEY, Order, Step};
 use crate::disk::{Image, Write, record};
 use crate::raft::Position;
 

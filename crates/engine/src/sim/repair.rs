@@ -32,9 +32,9 @@
 //! or later. This bound needs the pre-vote rule, and voters that tell the truth about their term.
 
 use super::{ActError, Action, World};
-use crate::action::repair::{ORDER_KEY, Order, Seat, Step};
 use crate::base::{Change, Index, Membership, ServerId, Set, Term};
 use crate::chain::Block;
+use crate::disk::order::{ORDER_KEY, Order, Seat, Step};
 use crate::raft::ChangeRefused;
 use crate::server::Server;
 use crate::server::repair::{Damage, order_on, term_on};

@@ -152,20 +152,25 @@ impl World {
         Ok(world)
     }
 
-    /// Starts a server from its disk.
-    pub(super) fn boot(&mut self, id: ServerId, cause: Option<EventId>) {
-        let node = self.nodes.get_mut(&id).expect("only servers of the cluster are booted");
+    /// What would start from a server's disk now.
+    pub(crate) fn recover(&self, id: ServerId) -> Result<Server, Unreadable> {
+        let node = &self.nodes[&id];
         let rng = stream(self.origin.seed, &format!("{id}, life {}", node.life.0));
         let local = node.clock.local(self.schedule.now);
         let setup = &self.origin.setup;
         // An emptied disk looks like a new one, but whoever restarts the server knows better.
         let is_emptied = node.had_state && node.disk.image().is_empty();
-        let recovered = match is_emptied && setup.rules.has(Change::RecordLogEnd) {
+        match is_emptied && setup.rules.has(Change::RecordLogEnd) {
             true => Err(Unreadable::missing_state()),
             false => Server::recover(setup.clone(), id, &node.disk, rng, local),
-        };
-        match recovered {
+        }
+    }
+
+    /// Starts a server from its disk.
+    pub(super) fn boot(&mut self, id: ServerId, cause: Option<EventId>) {
+        match self.recover(id) {
             Ok(server) => {
+                let node = self.nodes.get_mut(&id).expect("only servers of the cluster are booted");
                 node.state = State::Up(Box::new(server));
                 self.after_server(id, cause);
             }

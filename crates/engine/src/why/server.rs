@@ -110,11 +110,11 @@ fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {
 pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Option<Remedy> {
     let down = scene.world.node(id).and_then(Node::down);
     match down {
+        Some(_) if scene.world.recover(id).is_err() => damage::remedy(scene, id),
         Some(Down::Stopped(StopReason::DiskFull { .. })) => Some(Remedy {
             text: format!("Make room on the disk of {id}, then restart it."),
             ..Remedy::restart(id)
         }),
-        Some(Down::Stopped(StopReason::Unreadable(_))) => damage::remedy(scene, id),
         _ => Some(Remedy::restart(id)),
     }
 }
