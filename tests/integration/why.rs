@@ -122,7 +122,24 @@ fn wrong(simulation: &Simulation, answer: &Answer, ruled: bool) -> Option<String
     untrue(simulation, &answer.claim)
         .filter(|_| ruled)
         .or_else(|| answer.reasons.iter().find_map(|reason| baseless(simulation.trace(), reason)))
+        .or_else(|| blames_what_is_over(simulation.world(), &answer.to_string()))
         .or_else(|| (!answer.headline.ends_with('.')).then(|| "no sentence".to_owned()))
+}
+
+/// A fault of the network that an answer tells as present, although there is none of its kind.
+fn blames_what_is_over(world: &World, text: &str) -> Option<String> {
+    let channel = world.channel();
+    let (is_divided, has_cuts) = (channel.groups().is_some(), channel.cuts().next().is_some());
+    let phrases = [
+        ("a partition lies between", is_divided),
+        ("the link is cut,", is_divided || has_cuts),
+        ("is cut off from", is_divided || has_cuts),
+        ("messages do not reach", is_divided || has_cuts),
+        ("Heal the network", is_divided || has_cuts),
+        (" 0 % of", false),
+    ];
+    let blamed = phrases.iter().find(|(phrase, is_so)| !is_so && text.contains(phrase));
+    blamed.map(|(phrase, _)| format!("'{phrase}' is not so"))
 }
 
 fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {

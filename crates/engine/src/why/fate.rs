@@ -4,7 +4,7 @@ use super::committed::durable;
 use super::replication::missing;
 use super::scene::Scene;
 use super::words::{leader_of, list, moment};
-use super::{Answer, Claim, Reason, vote};
+use super::{Answer, Claim, Reason, lag, removal, vote};
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::Block;
 use crate::raft::Message;
@@ -35,11 +35,21 @@ pub fn absent(scene: &Scene<'_>, server: &Server, height: Index) -> Answer {
 fn not_there(scene: &Scene<'_>, server: &Server, height: Index, last: Index) -> Answer {
     let id = server.id();
     let leader = scene.leader().filter(|leader| leader.id() != id);
-    let theirs = leader.and_then(|leader| Some((leader, leader.block_at(height)?)));
+    let theirs = leader.and_then(|leader| {
+        Some((leader, leader.block_at(height).or(leader.raft().retained_log().get(height))?))
+    });
+    let removal = removal::removal(scene, id);
     let Some((leader, block)) = theirs else {
         let headline = format!("{id} has no block {height}: its log ends at height {last}.");
-        return Answer::nothing(headline).lacking("Whether it had one", scene.trace);
+        let compacted = leader.filter(|leader| height < leader.base());
+        let lag = compacted.and_then(|leader| Some(lag::lag(scene, leader, id)?.reason));
+        let answer = Answer::nothing(headline).because(removal).because(lag);
+        return answer.lacking("Whether it had one", scene.trace);
     };
+    if removal.is_some() {
+        let headline = format!("{id} has no block {height}: it was removed from the members.");
+        return Answer::nothing(headline).because(removal);
+    }
     let headline = format!(
         "{id} has no block {height} yet, which {} has.",
         leader_of(leader.id(), leader.raft().term())
@@ -57,21 +67,19 @@ fn refused(
 ) -> Answer {
     let headline = format!("{id} refused block {height} that {from} sent: {why}.");
     let arrival = scene.cause(event);
-    let tampered = arrival.and_then(|arrival| scene.cause(arrival));
-    let tampered = tampered.filter(|event| matches!(event.what, What::Tampered(_)));
-    let altered = tampered.map(|event| {
-        Reason::new(format!("Somebody altered it on its way, at {}.", moment(event.at)))
-            .at([event.id])
-    });
     let came =
         Reason::new(format!("It came at {}, and was never put into the log.", moment(event.at)))
             .at(arrival.map(|arrival| arrival.id))
             .at([event.id])
-            .because(altered);
+            .because(lag::altered(scene, event));
     let leader = scene.leader().filter(|leader| leader.id() != id);
     let again = leader.and_then(|leader| missing(scene, leader, id, leader.block_at(height)?));
     let again = again.filter(|again| !again.moments.contains(&event.id));
-    Answer::new(headline, Claim::Refused { server: id, height }).because([came]).because(again)
+    let fork = leader.and_then(|leader| lag::fork(scene, leader, id));
+    Answer::new(headline, Claim::Refused { server: id, height })
+        .because([came])
+        .because(fork)
+        .because(again)
 }
 
 /// Explains why a server dropped a block.

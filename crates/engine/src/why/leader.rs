@@ -1,11 +1,9 @@
 //! Explains why there is no leader.
 
-use super::damage;
 use super::scene::{Scene, is_quorum};
-use super::server;
 use super::vote::{self, Ballot, State};
 use super::words::{are, count, have, list, moment, took};
-use super::{Answer, Claim, Reason, Remedy};
+use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, server};
 use crate::base::{Membership, ServerId, Set, Term};
 use crate::raft::{Position, Role};
 use crate::server::{Fact, Server};
@@ -26,15 +24,39 @@ fn there_is_one(scene: &Scene<'_>, leader: &Server) -> Answer {
     let claim = Claim::Leads { server: id, term };
     let hardly = hardly_leads(scene, leader).or_else(|| deposed(scene, leader));
     let headline = match &hardly {
-        None => format!("There is a leader: {id} leads term {term}."),
+        None => held_up(scene, leader)
+            .unwrap_or_else(|| format!("There is a leader: {id} leads term {term}.")),
         Some(_) => format!("{id} leads term {term}, but can commit nothing."),
     };
     let remedies = remedies(scene, leader.raft().membership(), &Set::from([id]));
     let remedies = if hardly.is_some() { remedies } else { Vec::new() };
     Answer::new(headline, claim)
         .because(hardly)
+        .because(hindrances(scene, leader))
         .because(vote::won(scene, id, term))
         .try_this(remedies)
+}
+
+/// The headline for a leader that reaches a majority and yet gets nothing done.
+pub fn held_up(scene: &Scene<'_>, leader: &Server) -> Option<String> {
+    let (id, raft) = (leader.id(), leader.raft());
+    let leads = format!("{id} leads term {}", raft.term());
+    if let Some(clause) = handover::stalled(scene, leader) {
+        return Some(format!("{leads}, but mines nothing: it {clause}."));
+    }
+    let reached = scene.reach(leader).counted;
+    let (refusing, willing): (Set<ServerId>, Set<ServerId>) =
+        reached.into_iter().partition(|voter| lag::refusal(scene, leader, *voter).is_some());
+    (!refusing.is_empty() && !is_quorum(raft.membership(), &willing)).then(|| {
+        format!("{leads}, but commits nothing: its blocks are refused by {}.", list(&refusing))
+    })
+}
+
+/// A leader's handover, and the followers that refuse its blocks.
+pub fn hindrances(scene: &Scene<'_>, leader: &Server) -> Vec<Reason> {
+    let followers = leader.raft().membership().all();
+    let refusals = followers.filter_map(|id| Some(lag::refusal(scene, leader, id)?.reason));
+    handover::under_way(scene, leader).into_iter().chain(refusals).collect()
 }
 
 /// Why a server is paused or reaches no quorum; `None` if neither is so.
@@ -82,6 +104,17 @@ pub fn now(scene: &Scene<'_>, members: &Membership) -> (String, Vec<Reason>) {
         let damage = damage::no_election(scene);
         return damage.unwrap_or_else(|| no_majority(scene, members, &running));
     }
+    let (text, reasons) = next_election(scene, &running);
+    match handover::failed(scene) {
+        Some((clause, reason)) => {
+            (format!("{clause}; {text}"), [reason].into_iter().chain(reasons).collect())
+        }
+        None => (text, reasons),
+    }
+}
+
+/// How far voters that reach a majority are from electing a leader.
+fn next_election(scene: &Scene<'_>, running: &[&Server]) -> (String, Vec<Reason>) {
     let term = scene.latest_term();
     let campaigns = |role: Role| {
         let of_role = move |server: &&&Server| {
@@ -94,7 +127,7 @@ pub fn now(scene: &Scene<'_>, members: &Membership) -> (String, Vec<Reason>) {
     if !candidates.is_empty() {
         return election(scene, term, &candidates);
     }
-    let hopeless = behind(scene, &running);
+    let hopeless = behind(scene, running);
     let askers = campaigns(Role::PreCandidate);
     if let Some(asker) = askers.first() {
         let mut reasons: Vec<Reason> = askers.iter().map(|asker| asks(scene, asker)).collect();
@@ -284,17 +317,32 @@ fn place(position: Position) -> String {
     super::words::end(position)
 }
 
+/// The server that was elected last, if it leads no more, and the events that began and ended that.
+pub fn last_term_led<'a>(scene: &Scene<'a>) -> Option<(ServerId, &'a Event, &'a Event)> {
+    if scene.leader().is_some() {
+        return None;
+    }
+    let won = scene.newest(|what| matches!(what, What::Server(_, Fact::BecameLeader(_))))?;
+    let id = won.what.server()?;
+    Some((id, won, scene.trace.after(won.id).find(|event| ends(event, id))?))
+}
+
 /// The last leader, and how its leadership ended.
 fn last_leader(scene: &Scene<'_>) -> Option<Reason> {
-    let won = scene.newest(|what| matches!(what, What::Server(_, Fact::BecameLeader(_))))?;
-    let What::Server(id, Fact::BecameLeader(term)) = won.what else { return None };
-    let ended = scene.trace.after(won.id).find(|event| ends(event, id))?;
+    let (id, won, ended) = last_term_led(scene)?;
+    let What::Server(_, Fact::BecameLeader(term)) = won.what else { return None };
+    // A leader that checks its quorum steps down at a timer, one that is removed at an answer or a sync.
+    let is_removed = scene
+        .cause(ended)
+        .is_some_and(|cause| matches!(cause.what, What::Arrived(_) | What::Persisted(..)))
+        && !scene.members().is_voter(id);
     let how = match &ended.what {
         What::Crashed { .. } => "it crashed".to_owned(),
         What::Stopped(_, reason) => format!("it stopped, {reason}"),
         What::Server(_, Fact::BecameFollower(later, _)) if *later > term => {
             format!("it heard of term {later}")
         }
+        _ if is_removed => "it was removed from the voters".to_owned(),
         _ => "no majority had answered it for an election timeout".to_owned(),
     };
     let text = format!("{id} led term {term} until {}: {how}.", moment(ended.at));

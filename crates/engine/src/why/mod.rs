@@ -14,7 +14,11 @@
 //! missing, the request was not sent, is in flight, was dropped or was refused, or the same is true
 //! of its answer ([`vote`]). If a voter lacks a block, the same is true of an append
 //! ([`replication`]). A dropped message leads to the link, and the link to the action that cut it
-//! ([`reach`]).
+//! ([`reach`]). A fault that is over is told in the past tense, with the action that ended it
+//! ([`links`]), and only as long as nothing newer explains the absence.
+//!
+//! Some causes are no lost message: a leadership transfer ([`handover`]), a follower that needs a
+//! snapshot or refuses blocks ([`lag`]), and a server that was removed ([`removal`]).
 //!
 //! # What is known, and by whom
 //!
@@ -37,12 +41,16 @@ mod delivery;
 mod denial;
 mod fate;
 mod follow;
+mod handover;
+mod lag;
 mod leader;
 mod letter;
+mod links;
 mod past;
 mod question;
 mod reach;
 mod read;
+mod removal;
 mod replication;
 mod reply;
 mod request;
@@ -105,6 +113,5 @@ pub fn stuck_request(world: &World, trace: &Trace) -> Option<RequestId> {
 pub fn cut_off(world: &World, trace: &Trace, server: ServerId) -> Option<EventId> {
     let view = world.view();
     let scene = Scene::new(world, trace, &view);
-    let action = scene.cut_off_by(server, world.now())?;
-    scene.acted(action).map(|event| event.id)
+    scene.cut_off_by(server, None)?.event
 }

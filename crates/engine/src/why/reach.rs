@@ -1,12 +1,13 @@
 //! Explains which servers can reach each other, and why not.
 
 use super::Reason;
-use super::scene::{Scene, is_quorum};
+use super::links::{Link, LinkChange};
+use super::scene::Scene;
 use super::words::{moment, percent};
 use crate::action::Action;
-use crate::base::{Endpoint, ServerId, Set, Time};
+use crate::base::{Endpoint, ServerId, Time};
 use crate::channel::DropReason;
-use crate::sim::{Down, Stamped};
+use crate::sim::Down;
 use crate::trace::{Event, EventId, What};
 
 impl<'a> Scene<'a> {
@@ -40,89 +41,10 @@ impl<'a> Scene<'a> {
     /// caused it.
     fn gap(&self, from: Endpoint, to: Endpoint) -> Option<(Endpoint, String, Option<EventId>)> {
         let reason = self.world.channel().passes(from, to).err()?;
-        let (why, at) = self.severed(from, to, reason, self.now());
-        Some((from, why, at))
-    }
-
-    /// Why a link was severed at a time, with the action that did it.
-    fn severed(
-        &self,
-        from: Endpoint,
-        to: Endpoint,
-        reason: DropReason,
-        until: Time,
-    ) -> (String, Option<EventId>) {
-        match self.severed_by(from, to, reason, until) {
-            Some(stamped) => {
-                let event = self.acted(stamped).map(|event| event.id);
-                (format!("since `{}` at {}.", stamped.action, moment(stamped.at)), event)
-            }
-            None => match self.severed_by_chaos(from, to, reason, until) {
-                Some((words, event)) => (words, Some(event)),
-                None => (format!("because {reason}."), None),
-            },
-        }
-    }
-
-    /// Does the same for a link that chaos severed, whose actions are only in the trace.
-    fn severed_by_chaos(
-        &self,
-        from: Endpoint,
-        to: Endpoint,
-        reason: DropReason,
-        until: Time,
-    ) -> Option<(String, EventId)> {
-        let mut events = self.trace.iter().rev().filter(|event| event.at <= until);
-        events.find_map(|event| match &event.what {
-            What::Acted(action)
-                if event.cause.is_some() && severs(action, from, to, reason) == Some(true) =>
-            {
-                let words = format!("since chaos did `{action}` at {}.", moment(event.at));
-                Some((words, event.id))
-            }
-            _ => None,
+        Some(match self.link_history().severed_by((from, to), reason, None) {
+            Some(change) => (from, format!("since {change}."), change.event),
+            None => (from, format!("because {reason}."), None),
         })
-    }
-
-    /// The action that began to keep a server from its majority, if one did at this time.
-    pub fn cut_off_by(&self, id: ServerId, at: Time) -> Option<&'a Stamped> {
-        let members = self.members();
-        let own = Endpoint::Server(id);
-        let mut reached = Set::from([id]);
-        let mut first: Option<&Stamped> = None;
-        for other in members.all().filter(|other| *other != id) {
-            let end = Endpoint::Server(other);
-            let barriers = [
-                (own, end, DropReason::Partition),
-                (own, end, DropReason::Cut),
-                (end, own, DropReason::Cut),
-            ];
-            let mut barriers = barriers.into_iter();
-            match barriers.find_map(|(from, to, reason)| self.severed_by(from, to, reason, at)) {
-                Some(action) => first = first.or(Some(action)),
-                None => _ = reached.insert(other),
-            }
-        }
-        first.filter(|_| !is_quorum(&members, &reached))
-    }
-
-    /// The action that severed a link: the first since it was last whole.
-    fn severed_by(
-        &self,
-        from: Endpoint,
-        to: Endpoint,
-        reason: DropReason,
-        until: Time,
-    ) -> Option<&'a Stamped> {
-        let mut since = None;
-        for stamped in self.world.actions().iter().take_while(|stamped| stamped.at <= until) {
-            match severs(&stamped.action, from, to, reason) {
-                Some(true) => since = since.or(Some(stamped)),
-                Some(false) => since = None,
-                None => {}
-            }
-        }
-        since
     }
 
     /// Why a server is not running: it is down or paused.
@@ -175,19 +97,9 @@ impl<'a> Scene<'a> {
         let mut moments = vec![event.id];
         let why = match reason {
             DropReason::Cut | DropReason::Partition => {
-                let (why, at) = self.severed(from, to, reason, event.at);
-                moments.extend(at);
-                let what = if reason == DropReason::Cut {
-                    "the link is cut"
-                } else {
-                    "a partition lies between"
-                };
-                format!("{what}, {}", why.trim_end_matches('.'))
+                return self.why_severed(event, (from, to), reason).at(moments);
             }
-            DropReason::Loss => {
-                let rate = percent(self.world.channel().link(from, to).loss);
-                format!("the network loses {rate} of all messages, by chance")
-            }
+            DropReason::Loss => return self.why_lost(event, (from, to)).at(moments),
             DropReason::TargetDown => {
                 let ended = self.before(event.id).find(|earlier| match &earlier.what {
                     What::Crashed { server, .. } | What::Stopped(server, _) => {
@@ -204,49 +116,50 @@ impl<'a> Scene<'a> {
                 moments.extend(event.cause);
                 "somebody took it off the link".to_owned()
             }
-            DropReason::Backlog | DropReason::Corrupted => reason.to_string(),
+            DropReason::Backlog => format!("{to} was paused, and its buffer was full"),
+            DropReason::Corrupted => reason.to_string(),
         };
         Reason::new(why).at(moments)
     }
-}
 
-/// What an action does to a link in one direction: `true` if it severs the link for this reason,
-/// `false` if it removes the reason.
-fn severs(action: &Action, from: Endpoint, to: Endpoint, reason: DropReason) -> Option<bool> {
-    let divided = reason == DropReason::Partition;
-    let is_it = |sender: &Endpoint, receiver: &Endpoint| (*sender, *receiver) == (from, to);
-    match action {
-        Action::Heal => Some(false),
-        Action::Partition { groups } => divided.then(|| !groups.connect(from, to)),
-        Action::Unite => divided.then_some(false),
-        Action::Cut { from, to } => (!divided && is_it(from, to)).then_some(true),
-        Action::Mend { from, to } => (!divided && is_it(from, to)).then_some(false),
-        Action::Isolate { server } => {
-            let between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
-            let concerns = [from, to].contains(&Endpoint::Server(*server));
-            (!divided && between_servers && concerns).then_some(true)
-        }
-        Action::Crash { .. }
-        | Action::Restart { .. }
-        | Action::Submit { .. }
-        | Action::Network { .. }
-        | Action::Link { .. }
-        | Action::Tamper { .. }
-        | Action::Pause { .. }
-        | Action::Resume { .. }
-        | Action::Clock { .. }
-        | Action::Members { .. }
-        | Action::TransferLeadership { .. }
-        | Action::Stop { .. }
-        | Action::Snapshot { .. }
-        | Action::Drop { .. }
-        | Action::Delay { .. }
-        | Action::Duplicate { .. }
-        | Action::Nudge { .. }
-        | Action::Edit { .. }
-        | Action::Load { .. }
-        | Action::Chaos { .. }
-        | Action::FillDisk { .. }
-        | Action::Lie { .. } => None,
+    /// What kept a message from passing a link, and whether that is over.
+    fn why_severed(&self, dropped: &Event, link: Link, reason: DropReason) -> Reason {
+        let history = self.link_history();
+        let began = history.severed_by(link, reason, Some(dropped));
+        let since = |change: Option<LinkChange<'_>>| {
+            change.map_or(String::new(), |change| format!(" since {change}"))
+        };
+        let is_whole = self.world.channel().passes(link.0, link.1).is_ok();
+        let (text, ended) = match history.mended_by(link, reason, dropped) {
+            _ if is_whole => {
+                let ended = history.whole_since(link);
+                (format!("the link was broken then, but has worked again{}", since(ended)), ended)
+            }
+            Some(ended) => (
+                format!("the link was broken then, by a fault that lasted until {ended}"),
+                Some(ended),
+            ),
+            None if began.is_some() => (format!("{reason},{}", since(began)), None),
+            None => (reason.to_string(), None),
+        };
+        Reason::new(text).at([began, ended].into_iter().filter_map(|change| change?.event))
+    }
+
+    /// How lossy a link was when it lost a message, and whether that has changed.
+    fn why_lost(&self, dropped: &Event, link: Link) -> Reason {
+        let initial = self.world.config().network.loss;
+        let (rate, changed) = self.link_history().loss(link, initial, dropped);
+        let now = self.world.channel().link(link.0, link.1).loss;
+        let text = match changed {
+            Some(change) if rate > 0 => {
+                format!("the link lost {} of its messages by chance, until {change}", percent(rate))
+            }
+            None if rate == now => {
+                format!("the network loses {} of all messages, by chance", percent(rate))
+            }
+            // The trace has forgotten what chaos had set.
+            _ => "it was lost by chance".to_owned(),
+        };
+        Reason::new(text).at(changed.and_then(|change| change.event))
     }
 }

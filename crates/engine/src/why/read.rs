@@ -5,7 +5,7 @@ use super::letter::{Letter, between};
 use super::request::Place;
 use super::scene::{Scene, is_leader};
 use super::words::list;
-use super::{Reason, leader};
+use super::{Reason, leader, removal};
 use crate::base::{Index, ServerId, Set};
 use crate::raft::{Message, ReadId, ReadStage, Round};
 use crate::server::{Packet, Server};
@@ -13,6 +13,11 @@ use crate::server::{Packet, Server};
 /// The state of a read that a server has accepted.
 pub fn place(scene: &Scene<'_>, server: &Server, read: ReadId) -> Place {
     let id = server.id();
+    if let Some(removal) = removal::removal(scene, id) {
+        let text =
+            format!("{id} has it, but was removed from the members and is not kept up to date.");
+        return Place::new(text).because([removal]);
+    }
     match server.raft().read_stage(read) {
         Some(ReadStage::PassedOn(leader)) => passed_on(scene, server, leader, read),
         Some(ReadStage::Confirmed(index)) => confirmed(server, index),

@@ -1,9 +1,9 @@
 //! Explains why a voter does not count for a block yet.
 
-use super::Reason;
 use super::letter::{Fate, Letter, between};
 use super::scene::Scene;
 use super::words::took;
+use super::{Reason, lag};
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::Block;
 use crate::disk::Write;
@@ -66,9 +66,18 @@ pub fn missing(
     if let Some(halted) = scene.halted(voter) {
         return Some(halted);
     }
+    if let Some(lag) = lag::lag(scene, leader, voter) {
+        return Some(lag.reason);
+    }
     let letter = scene
         .newest_letter(|passage| between(passage, id, voter) && carries(passage, leader, block));
-    let Some(letter) = letter else { return Some(unsent(scene, leader, voter)) };
+    // Once the leader has gone back to earlier blocks, an old attempt explains nothing.
+    let letter = letter.filter(|letter| {
+        progress.next_index() > height
+            || matches!(letter.fate, Fate::OnItsWay(..))
+            || !has_sent_blocks_since(scene, letter)
+    });
+    let Some(letter) = letter else { return Some(unsent(scene, leader, voter, block)) };
     let before = format!("{id}'s append with it to ");
     Some(match (letter.fate, scene.not_arrived_there(&letter, before)) {
         (Fate::Arrived(_), _) | (_, None) => received(scene, leader, voter, block, &letter),
@@ -76,7 +85,20 @@ pub fn missing(
             let again = format!("After an answer to a heartbeat, {id} sends it again to ");
             reason.because([Reason::of(again, voter, ".".to_owned())])
         }
-        (_, Some(reason)) => reason,
+        (_, Some(reason)) => reason.because(lag::slow_link(scene, id, voter)),
+    })
+}
+
+/// True if the sender of an append has sent its receiver other blocks or a snapshot since.
+fn has_sent_blocks_since(scene: &Scene<'_>, append: &Letter<'_>) -> bool {
+    let link = (append.passage.from, append.passage.to);
+    scene.trace.after(append.sent.id).any(|event| match &event.what {
+        What::Sent(passage) if (passage.from, passage.to) == link => match &*passage.packet {
+            Packet::Raft(Message::AppendEntries(append), _) => !append.is_heartbeat(),
+            Packet::Raft(Message::InstallSnapshot(_), _) => true,
+            _ => false,
+        },
+        _ => false,
     })
 }
 
@@ -130,37 +152,29 @@ fn unheard(scene: &Scene<'_>, leader: &Server, voter: ServerId, height: Index) -
 }
 
 /// No append with the block was sent.
-fn unsent(scene: &Scene<'_>, leader: &Server, voter: ServerId) -> Reason {
+fn unsent(scene: &Scene<'_>, leader: &Server, voter: ServerId, block: &Block) -> Reason {
     let id = leader.id();
     let flow = leader.raft().progress(voter).map(|progress| progress.flow().clone());
-    let (text, behind) = match flow {
-        _ if leader.raft().durable() < leader.raft().last_index() => {
-            (format!("{id} sends it to {voter} once its own disk has it."), None)
+    let link = scene.link_broken(id, voter).or_else(|| lag::slow_link(scene, id, voter));
+    match flow {
+        _ if leader.raft().durable() < block.height() => {
+            Reason::new(format!("{id} sends it to {voter} once its own disk has it."))
         }
-        Some(Flow::Snapshot { snapshot, offset, .. }) => {
-            let text = format!(
-                "{voter} needs blocks first that {id} has no more: it is being sent the snapshot \
-                 of height {}, of which it has {offset} of {} bytes.",
-                snapshot.last.index,
-                snapshot.data.len(),
-            );
-            (text, scene.link_broken(id, voter))
-        }
+        Some(Flow::Snapshot { snapshot, .. }) => Reason::new(format!(
+            "{voter} has the snapshot of height {}. {id} sends what follows once it hears that.",
+            snapshot.last.index,
+        )),
         Some(Flow::Probe { .. }) => {
             let after = ": it waits for an answer that says where their logs agree.".to_owned();
-            return Reason::of(format!("{id} has not sent it to "), voter, after)
-                .because(scene.link_broken(id, voter));
+            Reason::of(format!("{id} has not sent it to "), voter, after)
         }
-        Some(Flow::Replicate { in_flight }) => {
-            let text = format!(
-                "{id} has not sent it to {voter}: {} appends before it are not answered.",
-                in_flight.len()
-            );
-            (text, scene.link_broken(id, voter))
-        }
-        None => (format!("{id} does not send to {voter}."), None),
-    };
-    Reason::new(text).because(behind)
+        Some(Flow::Replicate { in_flight }) => Reason::new(format!(
+            "{id} has not sent it to {voter}: {} appends before it are not answered.",
+            in_flight.len()
+        )),
+        None => Reason::new(format!("{id} does not send to {voter}.")),
+    }
+    .because(link)
 }
 
 /// The append with it has arrived.

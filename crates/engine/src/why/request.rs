@@ -5,7 +5,7 @@ use super::letter::{Fate, Letter};
 use super::scene::{Scene, is_leader};
 use super::trail::{Trail, holds};
 use super::words::{count, moment, took};
-use super::{Answer, Claim, Reason, Remedy, Stage, committed, leader, read};
+use super::{Answer, Claim, Reason, Remedy, Stage, committed, handover, leader, read};
 use crate::bank::{Operation, RequestId, Seen, Verdict};
 use crate::base::{Endpoint, Index, ServerId, Set};
 use crate::chain::Block;
@@ -103,6 +103,9 @@ fn waits(scene: &Scene<'_>, trail: &Trail<'_>, state: &RequestState, place: Plac
     let stuck_at = stuck.as_ref().map(|(at, _)| *at);
     // The cause comes first, and with it what ends it.
     let cause = stuck.map(|(_, cause)| cause).filter(|cause| !tells(&place.reasons, &cause.text));
+    let handover = handover::failed(scene).map(|(_, reason)| reason);
+    let handover =
+        handover.filter(|it| place.stage != Stage::Decided && !tells(&place.reasons, &it.text));
     let members = scene.members();
     let way_out = stuck_at.map(|at| leader::remedies(scene, &members, &Set::from([at])));
     let client = scene.world.client(id.client);
@@ -133,6 +136,7 @@ fn waits(scene: &Scene<'_>, trail: &Trail<'_>, state: &RequestState, place: Plac
     Answer::new(headline, Claim::Waits { request: id, stage: place.stage, stuck_at })
         .because(cause)
         .because(place.reasons)
+        .because(handover)
         .because(busy)
         .because(trail.mishaps(MISHAPS))
         .because(resend)
@@ -299,16 +303,17 @@ fn in_a_queue(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Pla
                 .try_this(why.remedies),
         );
     }
-    let text = match ahead {
-        0 => format!("it is the first in the queue of {who}."),
-        number => format!("it is in the queue of {who}, behind {}.", count(number, "other")),
+    let text = match (handover::stalled(scene, server), ahead) {
+        (Some(clause), _) => format!("it is in the queue of {who}, and {who} {clause}."),
+        (None, 0) => format!("it is the first in the queue of {who}."),
+        (None, number) => {
+            format!("it is in the queue of {who}, behind {}.", count(number, "other"))
+        }
     };
     let queued = Reason::new(format!("{who} has had it in its queue{long}.")).at(moments);
     let now = match server.mining() {
         Some(_) => Some(being_mined(scene, server)),
-        None => server.raft().transferee().map(|to| {
-            Reason::new(format!("{who} mines nothing while it hands its leadership over to {to}."))
-        }),
+        None => handover::under_way(scene, server),
     };
     let ahead = (server.raft().last_index() > server.raft().commit()).then(|| {
         let next = server.raft().commit().next();

@@ -81,7 +81,13 @@ impl<'a> Scene<'a> {
 
     /// The event of an action.
     pub fn acted(&self, action: &Stamped) -> Option<&'a Event> {
+        self.acted_after(action, None)
+    }
+
+    /// The same, if it is known to come after another event.
+    pub fn acted_after(&self, action: &Stamped, after: Option<EventId>) -> Option<&'a Event> {
         let events = self.from(action.at).take_while(|event| event.at == action.at);
+        let events = events.filter(|event| Some(event.id) > after);
         let mut acts =
             events.filter(|event| matches!(&event.what, What::Acted(it) if **it == action.action));
         acts.next()

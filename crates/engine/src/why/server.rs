@@ -1,12 +1,10 @@
 //! Explains the state of a server.
 
-use super::damage;
 use super::leader::{self, asks, deposed, hardly_leads, remedies, stands};
 use super::letter::{Fate, between};
 use super::scene::{Scene, is_leader};
-use super::vote;
 use super::words::{leader_of, moment, took};
-use super::{Answer, Claim, Reason, Remedy};
+use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, removal, vote};
 use crate::base::{Membership, ServerId, Set};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
@@ -18,22 +16,15 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
     let Some(node) = scene.world.node(id) else {
         return Answer::nothing(format!("There is no server {id} in this cluster."));
     };
-    let Some(server) = node.server() else { return down(scene, id, node) };
+    let Some(server) = node.server() else {
+        return down(scene, id, node).because(removal::removal(scene, id));
+    };
     let answer = match server.raft().role() {
         Role::Leader => leads(scene, server),
         Role::Candidate | Role::PreCandidate => campaigns(scene, server),
         Role::Follower => follows(scene, server),
     };
-    let answer = match removal(scene, server) {
-        Some(removal) => {
-            let Answer { headline, reasons, .. } = &answer;
-            let headline =
-                format!("{id} was removed from the members, and does not know it. {headline}");
-            let reasons = [removal].into_iter().chain(reasons.iter().cloned()).collect();
-            Answer { headline, reasons, ..answer }
-        }
-        None => answer,
-    };
+    let answer = removal::explain(scene, server, answer);
     let repair = damage::remedy(scene, id).filter(|_| server.has_foreign_chain());
     let answer = answer
         .because(damage::abstains(server))
@@ -50,20 +41,6 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
                 .try_this(remedies)
         }
     }
-}
-
-/// A committed change has removed the server, which still takes itself for a member.
-fn removal(scene: &Scene<'_>, server: &Server) -> Option<Reason> {
-    let (id, own) = (server.id(), server.raft());
-    let farthest = scene.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
-    let (since, members) = farthest.membership_at(farthest.commit());
-    // A server that is being added is not among the committed members either.
-    let is_out = !members.contains(id) && !farthest.membership().contains(id);
-    let is_outdated =
-        own.membership().contains(id) && own.membership_at(own.last_index()).0 < since;
-    (is_out && is_outdated).then(|| {
-        Reason::new(format!("The members are {members} now. Nobody sends blocks to {id} any more."))
-    })
 }
 
 fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {
@@ -128,9 +105,8 @@ fn leads(scene: &Scene<'_>, server: &Server) -> Answer {
         Some(_) => {
             format!("{id} believes that it leads term {term}: it has not heard of a later one.")
         }
-        None if scene.view.can_commit(id) => {
-            format!("{id} leads term {term}: a majority voted for it.")
-        }
+        None if scene.view.can_commit(id) => leader::held_up(scene, server)
+            .unwrap_or_else(|| format!("{id} leads term {term}: a majority voted for it.")),
         None => format!("{id} leads term {term}, but can commit nothing."),
     };
     let gives_up = hardly.is_some().then(|| {
@@ -144,19 +120,12 @@ fn leads(scene: &Scene<'_>, server: &Server) -> Answer {
             ))
         })
     });
-    let handing = server.raft().transferee().map(|to| {
-        let began = scene.newest_fact(id, |fact| matches!(fact, Fact::TransferBegan(_)));
-        Reason::new(format!(
-            "It is handing its leadership over to {to}, and mines nothing meanwhile."
-        ))
-        .at(began.map(|event| event.id))
-    });
     let is_troubled = deposed.is_some() || hardly.is_some();
     let answer = Answer::new(headline, claim)
         .because(deposed)
         .because(hardly)
         .because(gives_up.flatten())
-        .because(handing);
+        .because(leader::hindrances(scene, server));
     let answer = match vote::won(scene, id, term) {
         Some(won) => answer.because([won]),
         None => answer.lacking("Its election", scene.trace),
@@ -280,9 +249,13 @@ fn follows_one(
     claim: Claim,
 ) -> Answer {
     let (id, term) = (server.id(), server.raft().term());
-    let headline = format!("{id} is {what}: it hears {}.", leader_of(leader, term));
+    let mut headline = format!("{id} is {what}: it hears {}.", leader_of(leader, term));
     let heard = heard(scene, id, leader);
     let mut reasons = Vec::new();
+    if let Some(lag) = scene.server(leader).and_then(|leader| lag::lag(scene, leader, id)) {
+        headline += &format!(" It {}.", lag.clause);
+        reasons.push(lag.reason);
+    }
     if let Some(event) = heard {
         let runs_out = server.raft().election_timer().map_or(String::new(), |timer| {
             let left = took(scene.until(id, timer));
@@ -302,6 +275,7 @@ fn follows_one(
     });
     let is_gone = gone.is_some();
     reasons.extend(gone);
+    reasons.extend(handover::failed(scene).map(|(_, reason)| reason));
     let answer = Answer::new(headline, claim).because(reasons);
     if !is_gone {
         return answer;

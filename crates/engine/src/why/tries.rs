@@ -4,7 +4,7 @@ use super::letter::{Fate, Letter};
 use super::scene::Scene;
 use super::trail::Trail;
 use super::words::moment;
-use super::{Reason, request};
+use super::{Reason, handover, request};
 use crate::base::{Endpoint, ServerId};
 use crate::channel::DropReason;
 use crate::server::Fact;
@@ -57,11 +57,20 @@ impl<'a> Trail<'a> {
         if let Some(event) = went_down(scene, holder, letter.sent, later) {
             return Failure { why: format!("{holder} went down"), moments: vec![event.id] };
         }
-        let by =
-            scene.cut_off_by(holder, later.at).or_else(|| scene.cut_off_by(holder, letter.sent.at));
-        if let Some(action) = by {
-            let moments = scene.acted(action).map(|event| event.id).into_iter().collect();
-            return Failure { why: format!("{holder} was cut off"), moments };
+        let arrived = match letter.fate {
+            Fate::Arrived(event) => event,
+            _ => letter.sent,
+        };
+        for (at, how_long) in [(later, ""), (arrived, " at first")] {
+            if let Some(change) = scene.cut_off_by(holder, Some(at)) {
+                let moments = change.event.into_iter().collect();
+                return Failure { why: format!("{holder} was cut off{how_long}"), moments };
+            }
+        }
+        let transfer = handover::newest(scene, holder, later.id);
+        if let Some(it) = transfer.filter(|it| it.ended.is_none_or(|end| end.id > arrived.id)) {
+            let why = format!("{holder} was handing its leadership over to {}", it.to);
+            return Failure { why, moments: vec![it.began.id] };
         }
         let reply = self.replies().find(|reply| reply.sent.id < later.id);
         match reply {

@@ -5,7 +5,7 @@ use super::letter::{Fate, Letter, between};
 use super::past::Past;
 use super::scene::Scene;
 use super::words::{end, moment, took};
-use super::{Answer, Claim, Reason};
+use super::{Answer, Claim, Reason, removal};
 use crate::base::{Map, Rule, ServerId, Term};
 use crate::raft::{Message, RequestVote, RequestVoteReply, Role};
 use crate::server::{Fact, Packet, Server};
@@ -41,9 +41,12 @@ pub fn answer(scene: &Scene<'_>, voter: ServerId, candidate: ServerId) -> Answer
         return Answer::nothing(headline);
     }
     let no_vote = Claim::NoVote { voter, candidate };
+    let removals = [voter, candidate].into_iter().filter_map(|id| removal::removal(scene, id));
     let Some(letter) = newest_request(scene, voter, candidate, |_| true) else {
         let headline = format!("{candidate} has not asked {voter} for its vote.");
-        return Answer::new(headline, no_vote).lacking("Whether it did so earlier", scene.trace);
+        return Answer::new(headline, no_vote)
+            .because(removals)
+            .lacking("Whether it did so earlier", scene.trace);
     };
     let request = request(letter.passage).expect("only such were looked for");
     let ballot = after_request(scene, voter, candidate, request, &letter);
@@ -68,7 +71,7 @@ pub fn answer(scene: &Scene<'_>, voter: ServerId, candidate: ServerId) -> Answer
             no_vote,
         ),
     };
-    Answer::new(headline, claim).because([ballot.reason])
+    Answer::new(headline, claim).because([ballot.reason]).because(removals)
 }
 
 /// The state of each vote for a candidate, its own first.

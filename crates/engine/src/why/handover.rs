@@ -1,0 +1,125 @@
+//! Explains a leadership transfer that holds up the bank, or that left it without a leader.
+
+use super::Reason;
+use super::letter::{Fate, Letter};
+use super::reply::raft_message;
+use super::scene::Scene;
+use super::words::{moment, took};
+use crate::base::{Endpoint, ServerId};
+use crate::raft::Message;
+use crate::server::{Fact, Server};
+use crate::trace::{Event, EventId, What};
+
+/// A leadership transfer, as the trace shows it.
+pub struct Transfer<'a> {
+    pub to: ServerId,
+    pub began: &'a Event,
+    /// The event in which the leader gave it up, stepped down or went down.
+    pub ended: Option<&'a Event>,
+}
+
+/// The newest transfer that a server began before an event.
+pub fn newest<'a>(scene: &Scene<'a>, leader: ServerId, before: EventId) -> Option<Transfer<'a>> {
+    let (began, to) = scene.before(before).find_map(|event| match event.what {
+        What::Server(who, Fact::TransferBegan(to)) if who == leader => Some((event, to)),
+        _ => None,
+    })?;
+    let ended = scene.trace.after(began.id).find(|event| match &event.what {
+        What::Server(who, Fact::TransferGivenUp(_) | Fact::BecameFollower(..))
+        | What::Crashed { server: who, .. }
+        | What::Stopped(who, _) => *who == leader,
+        _ => false,
+    });
+    Some(Transfer { to, began, ended })
+}
+
+/// If a leader is handing over to a server that cannot answer it: that, as a clause.
+pub fn stalled(scene: &Scene<'_>, leader: &Server) -> Option<String> {
+    let to = leader.raft().transferee()?;
+    scene.apart(leader.id(), to)?;
+    Some(format!("is handing its leadership over to {to}, which does not answer"))
+}
+
+/// What a leader that is handing over waits for.
+pub fn under_way(scene: &Scene<'_>, leader: &Server) -> Option<Reason> {
+    let (id, raft) = (leader.id(), leader.raft());
+    let Some(to) = raft.transferee() else {
+        let text =
+            format!("{id} was asked to stop, and waits for a voter to answer and take over.");
+        return raft.is_handing_over().then(|| Reason::new(text));
+    };
+    let began = newest(scene, id, EventId(u64::MAX)).map(|transfer| transfer.began);
+    let obstacle = scene.apart(id, to).or_else(|| {
+        let (has, needs) = (raft.progress(to)?.match_index(), raft.last_index());
+        let text =
+            format!("{to} needs the whole log first: it has confirmed {has} of {needs} blocks.");
+        (has < needs)
+            .then(|| Reason::new(text))
+            .or_else(|| undelivered(scene, &timeout_now(scene, id, began?)?, to))
+    });
+    let timeout = raft.transfer_timer().map(|timer| {
+        let left = took(scene.until(id, timer));
+        Reason::new(format!("If {to} has not taken over in {left}, {id} gives that up."))
+    });
+    let text = format!("{id} mines nothing while it hands its leadership over to {to}.");
+    Some(Reason::new(text).at(began.map(|event| event.id)).because(obstacle).because(timeout))
+}
+
+/// If the last leader is gone and its successor has not taken over: that as a clause, and why.
+pub fn failed(scene: &Scene<'_>) -> Option<(String, Reason)> {
+    let (leader, Transfer { to, began, ended }) = last_leaders_transfer(scene)?;
+    let stood = scene.newest_fact(to, |fact| matches!(fact, Fact::BecameCandidate(_)));
+    let (outcome, cause) = if stood.is_some_and(|stood| stood.id > began.id) {
+        ("stopped running before it was elected", Some(scene.halted(to)?))
+    } else {
+        let is_lost = |letter: &Letter<'_>| matches!(letter.fate, Fate::Dropped(..));
+        let request = timeout_now(scene, leader, began);
+        let lost = request.filter(is_lost).and_then(|letter| undelivered(scene, &letter, to));
+        let cause = scene.halted(to).or(lost).or_else(|| scene.link_broken(leader, to));
+        let is_given_up = matches!(ended?.what, What::Server(_, Fact::TransferGivenUp(_)));
+        if cause.is_none() && !is_given_up {
+            let on_its_way = undelivered(scene, &request?, to)?;
+            return Some((format!("{leader} has asked {to} to take over"), on_its_way));
+        }
+        (if cause.is_some() { "did not answer" } else { "did not take over in time" }, cause)
+    };
+    let text = format!(
+        "{leader} began to hand its leadership over to {to} at {}, but {to} {outcome}. So the others \
+         wait for their election timers, as after a crash.",
+        moment(began.at)
+    );
+    let clause = format!("{leader} tried to hand over to {to}, which {outcome}");
+    Some((clause, Reason::new(text).at([began.id]).because(cause)))
+}
+
+/// The server that led last, if none does now, and the transfer with which its leadership ended.
+fn last_leaders_transfer<'a>(scene: &Scene<'a>) -> Option<(ServerId, Transfer<'a>)> {
+    let (leader, won, lost) = super::leader::last_term_led(scene)?;
+    // A leader that removes itself tells its successor as it steps down, and begins no transfer.
+    if let Some(Letter { sent, passage, .. }) = timeout_now(scene, leader, lost)
+        && let Endpoint::Server(to) = passage.to
+    {
+        return Some((leader, Transfer { to, began: sent, ended: Some(lost) }));
+    }
+    let transfer = newest(scene, leader, lost.id).filter(|transfer| transfer.began.id > won.id)?;
+    // One that worked on after a transfer, beyond its last writes, was lost for another reason.
+    let last_writes = scene.world.config().disk_sync.times(2);
+    (lost.at <= transfer.ended?.at + last_writes).then_some((leader, transfer))
+}
+
+/// The newest message that tells a successor to stand, if it was not sent before an event.
+fn timeout_now<'a>(scene: &Scene<'a>, leader: ServerId, since: &Event) -> Option<Letter<'a>> {
+    let mut events = scene.back().take_while(|event| event.id >= since.id);
+    scene.letter(events.find(|event| match &event.what {
+        What::Sent(passage) if passage.from == Endpoint::Server(leader) => {
+            matches!(raft_message(passage), Some(Message::TimeoutNow(_)))
+        }
+        _ => false,
+    })?)
+}
+
+/// Where that message is, if it has not arrived.
+fn undelivered<'a>(scene: &Scene<'a>, letter: &Letter<'a>, to: ServerId) -> Option<Reason> {
+    let leader = letter.passage.from;
+    scene.not_arrived(letter, &format!("{leader}'s request that {to} stand for election"))
+}

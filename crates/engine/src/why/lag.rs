@@ -1,0 +1,176 @@
+//! Explains why a follower that hears its leader stays behind: it refuses the leader's blocks, or
+//! needs a snapshot.
+
+use super::Reason;
+use super::letter::between;
+use super::scene::Scene;
+use super::words::{count, moment, percent, took};
+use crate::base::{Change, Endpoint, Index, ServerId};
+use crate::channel::DropReason;
+use crate::raft::{Flow, MAX_RETAINED_ENTRIES};
+use crate::server::{Fact, Server};
+use crate::sim::Action;
+use crate::trace::{Event, What};
+
+/// What keeps a follower behind.
+pub struct Lag {
+    /// As a clause after the follower's name: `refuses the blocks of S1`.
+    pub clause: String,
+    pub reason: Reason,
+}
+
+/// What keeps a follower behind its leader, other than the time that messages take.
+pub fn lag(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+    refusal(scene, leader, follower).or_else(|| snapshot(scene, leader, scene.server(follower)?))
+}
+
+/// The follower has refused what the leader sent, and has taken nothing since.
+pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+    let id = leader.id();
+    let matched = leader.raft().progress(follower)?.match_index();
+    if matched == leader.raft().last_index() {
+        return None;
+    }
+    let mut refusals = Vec::new();
+    for event in scene.back() {
+        let What::Server(who, fact) = &event.what else { continue };
+        match fact {
+            _ if *who != follower => {}
+            Fact::BlockRefused { from, height, why } if *from == id => {
+                refusals.push((event, "block", *height, why));
+            }
+            Fact::SnapshotRefused { from, height, why } if *from == id => {
+                refusals.push((event, "the snapshot of height", *height, why));
+            }
+            Fact::Appended(_) | Fact::SnapshotInstalled { .. } | Fact::Recovered { .. } => break,
+            _ => {}
+        }
+    }
+    let &(event, what, height, why) = refusals.first().filter(|refusal| refusal.2 > matched)?;
+    let often = match refusals.len() {
+        1 => String::new(),
+        times => format!(" That makes {times} refusals in a row."),
+    };
+    let text = format!("{follower} refused {what} {height} at {}: {why}.{often}", moment(event.at));
+    let cause = altered(scene, event).or_else(|| fork(scene, leader, follower));
+    let reason = Reason::new(text).at(event.cause).at([event.id]).because(cause);
+    Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
+}
+
+/// An attacker altered the message that was refused in this event.
+pub fn altered(scene: &Scene<'_>, refusal: &Event) -> Option<Reason> {
+    let event = scene.cause(scene.cause(refusal)?)?;
+    let text = format!("Somebody altered it on its way, at {}.", moment(event.at));
+    matches!(event.what, What::Tampered(_)).then(|| Reason::new(text).at([event.id]))
+}
+
+/// Leader and follower have different blocks of one term at one height, which Raft cannot see.
+pub fn fork(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+    let (id, server) = (leader.id(), scene.server(follower)?);
+    let (own, theirs) = (server.base().0..=server.raft().last_index().0)
+        .filter_map(|height| server.block_at(Index(height)).zip(leader.block_at(Index(height))))
+        .find(|(own, theirs)| own.term() == theirs.term() && own.hash() != theirs.hash())?;
+    let text = format!(
+        "Their chains differ: block {} is {} at {follower} and {} at {id}, both of term {}. Raft \
+         compares only heights and terms, so {id} never replaces it.",
+        own.height(),
+        own.hash().short(),
+        theirs.hash().short(),
+        own.term(),
+    );
+    let edits = [follower, id].into_iter().filter_map(|whose| {
+        let is_edit = |action: &Action| {
+            matches!(action, Action::Edit { server, value: Some(_), .. } if *server == whose)
+        };
+        let edit = scene.world.actions().iter().rev().find(|it| is_edit(&it.action))?;
+        let text = format!("Somebody edited the disk of {whose} at {}.", moment(edit.at));
+        Some(Reason::new(text).at(scene.acted(edit).map(|event| event.id)))
+    });
+    Some(Reason::new(text).because(edits))
+}
+
+/// The leader no longer has the blocks that the follower needs next.
+fn snapshot(scene: &Scene<'_>, leader: &Server, server: &Server) -> Option<Lag> {
+    let (id, follower) = (leader.id(), server.id());
+    let Flow::Snapshot { snapshot, offset, .. } = leader.raft().progress(follower)?.flow() else {
+        return None;
+    };
+    let (height, base) = (snapshot.last.index, leader.raft().retained_log().base().index);
+    let is_installed = server.raft().commit() >= height;
+    if is_installed && server.raft().last_index() >= base {
+        return None;
+    }
+    let needs = format!(
+        "{follower} has the log up to height {}, and {id} has replaced the blocks up to {base} by a \
+         snapshot.",
+        server.raft().last_index(),
+    );
+    let sending = Reason::new(match is_installed {
+        true => {
+            format!("{id} sends another when it hears that the one of height {height} has arrived.")
+        }
+        false => format!(
+            "{id} is sending the snapshot of height {height}: {offset} of {} bytes are confirmed.",
+            snapshot.data.len()
+        ),
+    });
+    let again = repeated(scene, leader, follower);
+    let clause = match again {
+        Some(_) => "is behind, and is sent snapshot after snapshot",
+        None => "is behind, and is being sent a snapshot",
+    };
+    let link = scene.link_broken(id, follower).or_else(|| slow_link(scene, id, follower));
+    let reason = Reason::new(needs).because([sending]).because(again).because(link);
+    Some(Lag { clause: clause.to_owned(), reason })
+}
+
+/// The snapshots that a follower has installed without catching up, although nothing interrupted it.
+fn repeated(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+    let id = leader.id();
+    let uninterrupted = scene.back().take_while(|event| match &event.what {
+        What::Server(who, Fact::Recovered { .. } | Fact::SnapshotTaken(_)) => *who != follower,
+        What::Server(who, Fact::BecameLeader(_)) => *who != id,
+        What::Dropped(passage, DropReason::Cut | DropReason::Partition) => {
+            !between(passage, id, follower) && !between(passage, follower, id)
+        }
+        What::Acted(action) => {
+            ![Action::Resume { server: follower }, Action::Snapshot { server: id }].contains(action)
+        }
+        _ => true,
+    });
+    let is_install = |event: &&Event| matches!(event.what, What::Server(who, Fact::SnapshotInstalled { .. }) if who == follower);
+    let installs: Vec<&Event> = uninterrupted.filter(is_install).collect();
+    let kept = match scene.world.config().rules.has(Change::RetainedLog) {
+        true => format!(
+            "It keeps at most {MAX_RETAINED_ENTRIES} older blocks, and only for a follower that answers."
+        ),
+        false => {
+            "On the older engine of this run, it keeps no older blocks for a follower.".to_owned()
+        }
+    };
+    let text = format!(
+        "{follower} has installed {} since {}, and each time fell behind the blocks that \
+         {id} still has.",
+        count(installs.len(), "snapshot"),
+        moment(installs.last()?.at),
+    );
+    let every = leader.setup().limits.compact_after;
+    let why = Reason::new(format!("{id} takes a snapshot every {every} blocks. {kept}"));
+    Some(Reason::new(text).at(installs.iter().take(3).map(|event| event.id)).because([why]))
+}
+
+/// The link between two servers is slower or loses more than the network, in either direction.
+pub fn slow_link(scene: &Scene<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
+    let (channel, ends) = (scene.world.channel(), [one, other].map(Endpoint::Server));
+    let (there, back) = (channel.link(ends[0], ends[1]), channel.link(ends[1], ends[0]));
+    let (usual, loss) = (channel.settings(), there.loss.max(back.loss));
+    if there.delay_max.max(back.delay_max) <= usual.delay_max && loss <= usual.loss {
+        return None;
+    }
+    let lost =
+        if loss > 0 { format!(", and up to {} are lost", percent(loss)) } else { String::new() };
+    let round_trip = took(there.delay_max + back.delay_max);
+    Some(Reason::new(format!(
+        "Between {one} and {other}, a message and its answer take up to {round_trip}{lost}."
+    )))
+}

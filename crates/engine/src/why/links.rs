@@ -1,0 +1,188 @@
+//! The history of the network: which action broke a link or made it lossy, and which one ended that.
+//!
+//! The world lists only the actions from outside. Those of chaos are in the trace alone, and either
+//! kind can undo the other, so both are read together.
+
+use super::scene::{Scene, is_quorum};
+use super::words::moment;
+use crate::action::Action;
+use crate::base::random::Ppm;
+use crate::base::{Endpoint, ServerId, Set, Time};
+use crate::channel::DropReason;
+use crate::trace::{Event, EventId, What};
+use std::fmt;
+
+/// An action that changed the network.
+#[derive(Clone, Copy)]
+pub struct LinkChange<'a> {
+    pub at: Time,
+    /// `None` if the trace has forgotten it.
+    pub event: Option<EventId>,
+    action: &'a Action,
+    by_chaos: bool,
+}
+
+/// The changes of the network, oldest first.
+pub struct LinkHistory<'a> {
+    changes: Vec<LinkChange<'a>>,
+}
+
+/// A link in one direction: from, to.
+pub type Link = (Endpoint, Endpoint);
+
+impl<'a> Scene<'a> {
+    pub fn link_history(&self) -> LinkHistory<'a> {
+        let actions = self.world.actions();
+        let mut changes: Vec<LinkChange<'a>> = Vec::new();
+        for stamped in actions.iter().filter(|stamped| changes_network(&stamped.action)) {
+            // The same action may be taken twice in one moment.
+            let previous = changes.last().and_then(|change| change.event);
+            let event = self.acted_after(stamped, previous).map(|event| event.id);
+            let (at, action) = (stamped.at, &stamped.action);
+            changes.push(LinkChange { at, event, action, by_chaos: false });
+        }
+        if actions.iter().any(|stamped| matches!(stamped.action, Action::Chaos { .. })) {
+            changes.extend(self.trace.iter().filter_map(|event| match &event.what {
+                What::Acted(action) if event.cause.is_some() && changes_network(action) => {
+                    Some(LinkChange { at: event.at, event: Some(event.id), action, by_chaos: true })
+                }
+                _ => None,
+            }));
+            changes.sort_by_key(|change| (change.at, change.event));
+        }
+        LinkHistory { changes }
+    }
+
+    /// The action that began to keep a server from its majority, if one did at an event, or does now.
+    pub fn cut_off_by(&self, id: ServerId, at: Option<&Event>) -> Option<LinkChange<'a>> {
+        let (members, history) = (self.members(), self.link_history());
+        let own = Endpoint::Server(id);
+        let mut reached = Set::from([id]);
+        let mut first = None;
+        for other in members.all().filter(|other| *other != id) {
+            let end = Endpoint::Server(other);
+            let mut barriers = [
+                ((own, end), DropReason::Partition),
+                ((own, end), DropReason::Cut),
+                ((end, own), DropReason::Cut),
+            ]
+            .into_iter()
+            // The trace may have forgotten that chaos mended it.
+            .filter(|((from, to), _)| {
+                at.is_some() || self.world.channel().passes(*from, *to).is_err()
+            });
+            match barriers.find_map(|(link, reason)| history.severed_by(link, reason, at)) {
+                Some(change) => first = first.or(Some(change)),
+                None => _ = reached.insert(other),
+            }
+        }
+        first.filter(|_| !is_quorum(&members, &reached))
+    }
+}
+
+impl<'a> LinkHistory<'a> {
+    /// The action that had severed a link at an event, or has now: the first since it was last whole.
+    pub fn severed_by(
+        &self,
+        link: Link,
+        reason: DropReason,
+        at: Option<&Event>,
+    ) -> Option<LinkChange<'a>> {
+        self.split(at).0.iter().fold(None, |since, change| {
+            match severs(change.action, link, reason) {
+                Some(true) => since.or(Some(*change)),
+                Some(false) => None,
+                None => since,
+            }
+        })
+    }
+
+    /// The first action after an event that removed this reason from a link.
+    pub fn mended_by(&self, link: Link, reason: DropReason, at: &Event) -> Option<LinkChange<'a>> {
+        let mut later = self.split(Some(at)).1.iter().copied();
+        later.find(|change| severs(change.action, link, reason) == Some(false))
+    }
+
+    /// The action since which a link that works now has worked, if it was ever broken.
+    pub fn whole_since(&self, link: Link) -> Option<LinkChange<'a>> {
+        let (mut is_cut, mut is_divided, mut since) = (false, false, None);
+        for change in &self.changes {
+            let was_broken = is_cut || is_divided;
+            is_cut = severs(change.action, link, DropReason::Cut).unwrap_or(is_cut);
+            is_divided = severs(change.action, link, DropReason::Partition).unwrap_or(is_divided);
+            if was_broken {
+                since = (!is_cut && !is_divided).then_some(*change);
+            }
+        }
+        since
+    }
+
+    /// The loss rate of a link at an event, in a network that began with the rate `initial`, and the
+    /// first later action that changed it.
+    pub fn loss(&self, link: Link, initial: Ppm, at: &Event) -> (Ppm, Option<LinkChange<'a>>) {
+        let (mut common, mut own) = (initial, None);
+        let mut rate_after = |change: &LinkChange<'_>| {
+            match change.action {
+                Action::Network { settings } => common = settings.loss,
+                Action::Link { from, to, settings } if (*from, *to) == link => {
+                    own = settings.map(|settings| settings.loss);
+                }
+                Action::Heal => own = None,
+                _ => {}
+            }
+            own.unwrap_or(common)
+        };
+        let (earlier, later) = self.split(Some(at));
+        let rate = earlier.iter().fold(initial, |_, change| rate_after(change));
+        (rate, later.iter().copied().find(|change| rate_after(change) != rate))
+    }
+
+    /// The changes before an event, and those after it. Without one, all are before.
+    fn split(&self, at: Option<&Event>) -> (&[LinkChange<'a>], &[LinkChange<'a>]) {
+        let is_earlier =
+            |change: &LinkChange<'_>| at.is_none_or(|event| change.event < Some(event.id));
+        self.changes.split_at(self.changes.partition_point(is_earlier))
+    }
+}
+
+/// What follows "since" or "until": `` `heal` at 1.250 s ``.
+impl fmt::Display for LinkChange<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let who = if self.by_chaos { "chaos did " } else { "" };
+        write!(f, "{who}`{}` at {}", self.action, moment(self.at))
+    }
+}
+
+fn changes_network(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Heal
+            | Action::Partition { .. }
+            | Action::Unite
+            | Action::Cut { .. }
+            | Action::Mend { .. }
+            | Action::Isolate { .. }
+            | Action::Network { .. }
+            | Action::Link { .. }
+    )
+}
+
+/// What an action does to a link in one direction: `true` if it severs the link for this reason,
+/// `false` if it removes the reason.
+fn severs(action: &Action, (from, to): Link, reason: DropReason) -> Option<bool> {
+    let divided = reason == DropReason::Partition;
+    let is_it = |sender: &Endpoint, receiver: &Endpoint| (*sender, *receiver) == (from, to);
+    match action {
+        Action::Heal => Some(false),
+        Action::Partition { groups } => divided.then(|| !groups.connect(from, to)),
+        Action::Unite => divided.then_some(false),
+        Action::Cut { from, to } => (!divided && is_it(from, to)).then_some(true),
+        Action::Mend { from, to } => (!divided && is_it(from, to)).then_some(false),
+        Action::Isolate { server } => {
+            let between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
+            let concerns = [from, to].contains(&Endpoint::Server(*server));
+            (!divided && between_servers && concerns).then_some(true)
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,64 @@
+//! Explains that a server was removed from the members.
+
+use super::scene::Scene;
+use super::words::moment;
+use super::{Answer, Reason};
+use crate::base::{Index, ServerId};
+use crate::server::{Fact, Server};
+use crate::trace::What;
+
+/// How a server that was a member came to be none, if a committed change has removed it.
+pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
+    let farthest = scene.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
+    let (since, members) = farthest.membership_at(farthest.commit());
+    // A server that is being added is not among the committed members either.
+    let mut rafts = scene.up().map(Server::raft);
+    let is_being_added = rafts
+        .any(|it| it.membership().contains(id) && it.membership_index() > since)
+        && scene.members().contains(id);
+    // Only members are sent blocks.
+    let was_member = scene.world.setup().membership.contains(id)
+        || scene.server(id).is_some_and(|server| server.raft().last_index() > Index::ZERO);
+    if members.contains(id) || is_being_added || !was_member {
+        return None;
+    }
+    let mut removed = None;
+    for event in scene.back() {
+        let What::Server(who, Fact::MembershipChanged(members)) = &event.what else { continue };
+        if *who == farthest.id() {
+            if members.contains(id) {
+                break;
+            }
+            removed = Some(event);
+        }
+    }
+    let when = removed.map_or(String::new(), |event| format!(" at {}", moment(event.at)));
+    let text = format!(
+        "{id} was removed from the members{when}. They are {members} now, and no leader sends blocks \
+         to {id} any more."
+    );
+    Some(Reason::new(text).at(removed.map(|event| event.id)))
+}
+
+/// Corrects the answer about a server that is up, if it was removed.
+pub fn explain(scene: &Scene<'_>, server: &Server, answer: Answer) -> Answer {
+    let id = server.id();
+    let Some(removal) = removal(scene, id) else { return answer };
+    if server.raft().membership().contains(id) {
+        let headline =
+            format!("{id} was removed from the members, and does not know it. {}", answer.headline);
+        let reasons = [removal].into_iter().chain(answer.reasons).collect();
+        return Answer { headline, reasons, ..answer };
+    }
+    let is_silent = server.raft().next_wake().is_none();
+    let headline = match is_silent {
+        true => format!(
+            "{id} was removed from the members: it has no vote, and waits to be added again."
+        ),
+        false => {
+            format!("{id} was removed from the members, and does not know that this is committed.")
+        }
+    };
+    let other_reasons = answer.reasons.into_iter().filter(|_| !is_silent);
+    Answer::new(headline, answer.claim).because([removal]).because(other_reasons)
+}
