@@ -7,7 +7,7 @@
 use super::super::{Action, Config, Trick};
 use super::Swarm;
 use crate::base::random::{CERTAIN, Rng, happens, stream};
-use crate::base::{Rule, ServerId};
+use crate::base::{Membership, Rule, ServerId};
 use rand::RngExt;
 
 /// The tricks that honest servers see through. The one that forges certificates is drawn most often.
@@ -43,22 +43,41 @@ impl Liars {
         !self.servers.is_empty()
     }
 
-    /// Now and then, a liar begins to lie in one more way, or stops.
-    fn next_lie(&mut self) -> Option<Action> {
+    /// Now and then, a liar begins to lie in one more way, or stops. A leader has the most to lie about,
+    /// so it is preferred.
+    fn next_lie(&mut self, leader: Option<ServerId>) -> Option<(ServerId, Option<Trick>)> {
         if !self.are_there() || !happens(&mut self.rng, CERTAIN / 4) {
             return None;
         }
+        let is_aimed = happens(&mut self.rng, CERTAIN / 2);
+        let leader = leader.filter(|leader| is_aimed && self.servers.contains(leader));
         let mut below = |count: usize| self.rng.random_range(0..count as u64) as usize;
-        let (server, trick) =
-            (self.servers[below(self.servers.len())], below(self.tricks.len() + 1));
-        Some(Action::Lie { server, trick: self.tricks.get(trick).copied() })
+        let (any, trick) = (self.servers[below(self.servers.len())], below(self.tricks.len() + 1));
+        Some((leader.unwrap_or(any), self.tricks.get(trick).copied()))
     }
 }
 
 impl Swarm {
     pub(super) fn lie(&mut self) {
-        if let Some(lie) = self.liars.next_lie() {
-            self.act(lie);
+        let leader = self.play.simulation.world().leader();
+        let Some((server, trick)) = self.liars.next_lie(leader) else { return };
+        self.act(Action::Lie { server, trick });
+        let leads_and_forges = Some(server) == leader && trick == Some(Trick::ClaimMore);
+        if leads_and_forges && happens(&mut self.liars.rng, CERTAIN / 2) {
+            self.demote_a_voter(server);
+        }
+    }
+
+    /// Asks a leader to make another voter a learner. That gives it two changes of members to forge
+    /// certificates for, and then real signatures that must not count.
+    fn demote_a_voter(&mut self, leader: ServerId) {
+        let members = self.members_of(leader);
+        let (mut voters, mut learners) = (members.voters().clone(), members.learners().clone());
+        let Some(other) = voters.iter().copied().find(|voter| *voter != leader) else { return };
+        voters.remove(&other);
+        learners.insert(other);
+        if let Ok(membership) = Membership::new(voters, learners) {
+            self.act(Action::Members { membership });
         }
     }
 }
