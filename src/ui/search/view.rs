@@ -133,7 +133,7 @@ impl Search {
         let actions = world.actions();
         let run = thousands(seed.saturating_sub(self.first_seed) + 1);
         let heading = match actions.len() {
-            0 => format!("Run {run} fails without any action"),
+            0 => format!("Run {run}, trimmed: it fails without any action"),
             left if left == actions_before => format!("Run {run}, with {}", count(left, "action")),
             left => format!(
                 "Run {run}, trimmed from {} to {}",

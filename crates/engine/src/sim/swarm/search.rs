@@ -252,6 +252,8 @@ fn draw_plan(rng: &mut Rng, config: &Config) -> Plan {
 fn with_rules(run: Run, rules: Rules, property: Property) -> Option<Run> {
     let mut signed = run.clone();
     signed.config.rules = rules;
+    // Signed servers repair logs differently, so the promise may break a little later.
+    signed.until = run.until + run.config.election_timeout_max.times(2);
     up_to_violation(signed.replay().ok()?.by_times(), property)
         .or_else(|| up_to_violation(run.replay().ok()?, property))
 }
