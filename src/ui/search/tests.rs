@@ -1,6 +1,6 @@
 use super::*;
 use crate::base::{Rule, Rules, Span};
-use crate::sim::Simulation;
+use crate::sim::{Action, Simulation, Trick};
 use crate::ui::clock::Film;
 use crate::ui::testing::{act, begun, pass};
 
@@ -84,20 +84,18 @@ fn steps_say_who_led_what_followed_and_what_was_not_possible() {
 
 #[test]
 fn a_promise_that_breaks_with_the_rule_on_is_reported() {
-    // No rule protects a bank whose disks are all emptied.
-    let config = without(&[Rule::PreVote]);
-    let (mut simulation, _) = with_leader(config.clone());
+    // No rule keeps a leader from lying.
+    let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::PreVote);
+    let config = Config { servers: 3, difficulty: 0, rules, ..Config::default() };
+    let mut simulation = begun(config.clone(), 1);
     for server in config.server_ids() {
-        act(&mut simulation, &format!("crash {server}"));
-        let disk = simulation.world().disks().servers.remove(&server).unwrap();
-        for key in disk.into_keys() {
-            simulation
-                .act(crate::sim::Action::Edit { server, key: key.to_string(), value: None })
-                .unwrap();
-        }
-        act(&mut simulation, &format!("restart {server}"));
+        simulation.act(Action::Lie { server, trick: Some(Trick::TwoChains) }).unwrap();
     }
-    pass(&mut simulation, 2_000);
+    for _ in 0..5 {
+        pass(&mut simulation, 1_000);
+        act(&mut simulation, "Alice: transfer Bob 1");
+        act(&mut simulation, "Bob: transfer Alice 1");
+    }
     let mut search = Search::new(config, 0);
     finish(&mut search, 0, 99, simulation.to_run());
     let view = view_of(&mut search, SearchTab::Retry);
@@ -153,7 +151,7 @@ fn progress_has_an_estimate_once_there_are_enough_runs() {
 fn the_search_gets_the_network_as_it_is_now() {
     let mut simulation = begun(Config::default(), 1);
     let network = crate::channel::Settings { delay_max: Span::ms(77), ..Default::default() };
-    simulation.act(crate::sim::Action::Network { settings: network }).unwrap();
+    simulation.act(Action::Network { settings: network }).unwrap();
     assert_eq!(settings(simulation.world()), Config { network, ..Config::default() });
 }
 

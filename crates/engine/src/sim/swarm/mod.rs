@@ -40,6 +40,7 @@ mod races;
 mod reads;
 mod reload;
 pub mod search;
+mod votes;
 
 pub use plan::Plan;
 pub(super) use play::guarded;

@@ -18,6 +18,8 @@
 //!   result. Otherwise the result is unsigned, which its settings show.
 //! - **No action changes the network's settings or switches load or chaos on.** The first would
 //!   replace the given settings, and the others would hide many faults behind one action.
+//! - **One run in eight begins with a contested election** ([`votes`](super::votes)), whichever
+//!   rules are off. The swarm gets those from the slow networks and short timeouts that it draws.
 //!
 //! # Bounds
 //!
@@ -26,7 +28,7 @@
 
 use super::plan::Deed;
 use super::{Failure, Kind, Options, Plan, Play, Swarm, Wrong, guarded};
-use crate::base::random::Rng;
+use crate::base::random::{CERTAIN, Rng, happens};
 use crate::base::{Rule, Rules, Span, Time};
 use crate::check::{Defence, Property};
 use crate::sim::shrink::{Limits, shrink_actions};
@@ -43,7 +45,7 @@ const COMPARE_STEPS: u64 = 600_000;
 const FINAL_STEPS: u64 = 300_000;
 
 /// With no more actions than these, no other failure is looked for.
-const FEW_ACTIONS: usize = 3;
+const FEW_ACTIONS: usize = 4;
 
 /// With fewer bits, the time that a block takes would have too few different values.
 const DIFFICULTY_MIN: u8 = 4;
@@ -157,7 +159,13 @@ impl Search<'_> {
         let options = Options { rules: self.config.rules, digest: false, sought };
         let mut swarm = Swarm::with_plan(seed, &options, |rng| draw_plan(rng, &self.config));
         swarm.play.steps_max = RUN_STEPS_MAX;
-        let outcome = guarded(|| swarm.hostile().and_then(|()| swarm.play.verdict()));
+        let outcome = guarded(|| {
+            if happens(&mut swarm.rng, CERTAIN / 8) {
+                swarm.contest_election()?;
+            }
+            swarm.hostile()?;
+            swarm.play.verdict()
+        });
         let play = swarm.play;
         let failure = match outcome {
             Err(wrong @ Wrong { kind: Kind::Broken(_), .. }) => {

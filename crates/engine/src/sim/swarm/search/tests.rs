@@ -33,6 +33,14 @@ fn a_failure_keeps_the_settings_and_ends_at_the_broken_promise() {
 }
 
 #[test]
+fn a_vote_that_is_not_saved_is_found_out_in_a_few_actions() {
+    let outcome = search(&without(Rule::PersistentVote), 0..200, &mut |_| {}).unwrap();
+    let found = outcome.found.expect("a contested election finds it");
+    assert_eq!(found.property, Property::OneVote);
+    assert!(found.run.actions.len() <= 4, "{:?}", found.run.actions);
+}
+
+#[test]
 fn a_slow_bank_gets_long_runs() {
     let rules = Rules::ALL_ON.without(Rule::TermIncrease);
     let found = find(&Config { rules, ..Config::original() });
