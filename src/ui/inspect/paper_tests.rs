@@ -59,6 +59,9 @@ fn real_decision(
     Some(match (request, reply?) {
         _ if request.term() < state.term() => Decision::StaleTerm(state.term()),
         (Message::RequestVote(request), Message::RequestVoteReply(reply)) if !reply.granted => {
+            if state.is_abstaining() {
+                return Some(Decision::Abstains);
+            }
             // Only a voter that stays with its leader refuses a pre-vote for the best of all logs.
             let term = Term(state.term().0 + 1);
             let last_log = Position { term, index: state.last_index().next() };
@@ -115,6 +118,11 @@ fn compare(told: &Delivery, expected: &Expected, counts: &mut Counts, context: &
     match (&handling.decision, &expected.decision) {
         (Decision::Unknown, _) | (Decision::Ignored | Decision::Invalid(..), None) => {}
         (Decision::LogMismatch(None), Some(Decision::LogMismatch(_))) => {}
+        // A server that abstains may have an earlier reason to refuse, too.
+        (
+            Decision::LeaderIsAlive(_) | Decision::AlreadyVoted(_) | Decision::LogIsNewer(_),
+            Some(Decision::Abstains),
+        ) => {}
         (told, expected) => assert_eq!(Some(told), expected.as_ref(), "{context}"),
     }
 }

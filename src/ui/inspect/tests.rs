@@ -193,12 +193,19 @@ fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
     let says = |words: &str| say.contains(&format!("{name} {words}"));
     let Some(server) = node.server() else {
         let is_told = says("crashed") || says("stopped") || says("was shut down");
+        let is_told = is_told || (world.repair_stage(id).is_some() && say.contains(" repair"));
         return (!is_told).then(|| "it is down".to_owned());
     };
     if node.is_paused() {
         return (!says("is paused")).then(|| "it is paused".to_owned());
     }
     let raft = server.raft();
+    if says("has lost blocks") || says("has other blocks") {
+        return (!raft.is_abstaining()).then(|| "it votes".to_owned());
+    }
+    if says("is back with an empty disk") || says("has caught up") {
+        return world.repair_stage(id).is_none().then(|| "it is not being repaired".to_owned());
+    }
     let is_newest = leader(world).is_some_and(|leader| leader.id() == id);
     let is_so = match raft.role() {
         Role::Leader if !is_newest => says("still thinks that it leads"),

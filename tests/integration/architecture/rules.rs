@@ -13,7 +13,7 @@ const ENGINE: &[(&str, &str)] = &[
     ("channel", ""),
     ("client", "sign bank"),
     ("server", "raft sign bank chain audit disk"),
-    ("action", "bank channel"),
+    ("action", "bank disk channel"),
     ("trace", "raft sign bank chain disk channel client server action"),
     ("check", "raft sign bank chain audit disk client server action trace"),
     ("sim", "raft view sign bank chain audit disk channel client server action trace check"),

@@ -23,6 +23,10 @@ impl Judges {
 
     pub(super) fn observe_edit(&mut self, action: &Action) {
         let (Action::Edit { server, .. }, true) = (action, self.allows_damage) else { return };
+        // A request changes no block, and may come while its server still writes.
+        if action.repaired().is_some() {
+            return;
+        }
         self.disks.damaged(*server);
         if is_reset(action) {
             self.disks.forget(*server);

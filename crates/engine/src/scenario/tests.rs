@@ -268,9 +268,12 @@ fn a_failed_scenario_says_where_and_what_is_true_instead() {
 /// The engine's promises depend on a majority of the disks. Here those are emptied by hand.
 #[test]
 fn a_broken_promise_ends_the_scenario() {
-    let lines = "Alice: transfer Bob 4\nrun until quiet\ncrash S1\ncrash S2\ncrash S3\n\
-                 edit S2 block/2 removed\nedit S3 block/2 removed\nrestart S2\nrestart S3\nrun 5s";
+    let lines = "Alice: transfer Bob 4\nrun until quiet\ncrash S2\n\
+                 edit S2 block/1 removed\nedit S2 block/2 removed\nedit S2 state '{EMPTY}'\n\
+                 restart S2\nrun 5s";
+    let empty = crate::disk::record::write(&serde_json::json!({"term": 0, "vote": null}));
+    let lines = &lines.replace("{EMPTY}", &empty);
     let error = error_of_play(lines);
-    let expected = "line 11, column 1: a promise is broken: Durability, at ";
+    let expected = "line 9, column 1: a promise is broken: Nothing Goes Back, at ";
     assert!(error.starts_with(expected), "{error}");
 }

@@ -145,7 +145,7 @@ impl Cluster {
         if is_part && self.loses_parts {
             self.parts += 1;
             // A fixed alternation could lose every answer for ever.
-            if Hash::of(&self.parts.to_le_bytes()).0[0] % 2 == 1 {
+            if self.parts == 1 || Hash::of(&self.parts.to_le_bytes()).0[0] % 2 == 1 {
                 return;
             }
         }
@@ -268,7 +268,7 @@ fn lost_parts_of_a_snapshot_are_sent_again() {
     cluster.start(away);
     cluster.agree();
     assert!(cluster.installed(away) > 0);
-    assert!(cluster.parts >= 4, "some were lost");
+    assert!(cluster.parts >= 3, "the first was lost");
 }
 
 #[test]

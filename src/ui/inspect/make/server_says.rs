@@ -68,7 +68,8 @@ pub fn say(
     if node.is_paused() {
         return format!("{id} is paused. Whatever reaches it waits until it goes on.");
     }
-    if let Some(says) = stage.or_else(|| abstains(server)) {
+    let is_follower = server.raft().role() == Role::Follower;
+    if let Some(says) = stage.filter(|_| is_follower).or_else(|| abstains(server)) {
         return says;
     }
     match server.raft().role() {

@@ -175,7 +175,12 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
         }
         None => (
             format!("{server} believes your block {height}, because its work is done."),
-            Some(format!("{server} and the others refuse each other's blocks from now on.")),
+            Some(match repair {
+                Some(_) => format!(
+                    "{server} refuses the leader's blocks. It saved others, so it doesn't vote."
+                ),
+                None => format!("{server} and the others refuse each other's blocks from now on."),
+            }),
             [undo.best()].into_iter().chain(repair).collect(),
         ),
     };

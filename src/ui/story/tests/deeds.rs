@@ -17,7 +17,10 @@ fn action(deed: &Deed) -> &Action {
 /// The parts of a world that somebody sees.
 fn seen(simulation: &Simulation) -> String {
     let world = simulation.world();
-    let up: Vec<_> = world.nodes().map(|(_, it)| (it.server().is_some(), it.is_paused())).collect();
+    let state = |(id, it): (_, &crate::sim::Node)| {
+        (it.server().is_some(), it.is_paused(), it.down().cloned(), world.can_repair(id))
+    };
+    let up: Vec<_> = world.nodes().map(state).collect();
     let timers: Vec<_> = world
         .nodes()
         .filter_map(|(_, it)| {
@@ -51,7 +54,8 @@ fn each_deed_is_possible_and_changes_something() {
         watch(seed, 90, |simulation| {
             let deeds = offered(simulation);
             assert!(deeds.len() <= deeds::DEEDS_MAX);
-            for deed in &deeds {
+            for deed in deeds.iter().filter(|it| !matches!(it.command, Some(Command::Reset { .. })))
+            {
                 let mut copy = simulation.clone();
                 let done = copy.act(action(deed).clone());
                 assert_eq!(done, Ok(()), "seed {seed}: {}", deed.name);

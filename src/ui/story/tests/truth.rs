@@ -67,7 +67,7 @@ impl Truth<'_> {
             }
             Claim::NoGroup { needed, .. } => {
                 self.nobody_leads()?;
-                for one in self.up() {
+                for one in self.up().into_iter().filter(|it| !it.raft().is_abstaining()) {
                     let members = one.raft().membership();
                     let reach = self.reach(one.id());
                     let voters = reach.into_iter().filter(|other| members.is_voter(*other)).count();
