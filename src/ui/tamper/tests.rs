@@ -99,7 +99,7 @@ fn a_server_refuses_an_edited_block_until_it_is_restored() {
         [Restart S1] [Undo]
         Tamper with block 2 on S1: S1 refuses to start, because its blocks no longer fit.
         - A server never mends its own disk. Undo puts the real block 2 back.
-        [Undo]
+        [Undo] [Repair from the others]
         Tamper with block 2 on S1: S1 has the real block 2 again.
         [Undo]
     "#]]
@@ -123,8 +123,8 @@ fn a_chain_that_was_mined_again_is_believed_by_its_server_alone() {
         [Write it to S1’s disk] [Undo]
         Tamper with block 2 on S1: S1 believes your block 2, because its work is done.
         - S1 refused block 5 from S2.
-        - S1 and the others refuse each other’s blocks from now on.
-        [Undo]
+        - S1 refuses the leader’s blocks. It saved others, so it doesn’t vote.
+        [Undo] [Repair from the others]
     "#]]
     .assert_eq(&text);
 }

@@ -58,7 +58,7 @@ fn every_sentence_is_short_and_names_whom_it_speaks_of() {
     }
     let past: Vec<String> = past.into_values().collect();
     expect![[r#"
-        At 1.229 s, all three servers were down.
+        At 1.23 s, all three servers were down.
         At 6.625 s, S2 was the only server, so it decided alone.
         At 0.315 s, S1 wanted to lead.
         At 3.949 s, S5 had missed four blocks, so S7 sent what was missing.
@@ -68,25 +68,30 @@ fn every_sentence_is_short_and_names_whom_it_speaks_of() {
         At 1.946 s, S1 was copying block 3, the first block of a new term.
         At 0.632 s, S2 led, but S3 was cut off and fell behind.
         At 0.632 s, two of three servers had voted for S2, so it led then.
-        At 1.229 s, only S3 was up.
+        At 0.821 s, only S1 was up.
         At 12.076 s, S3 was handing the lead to S1.
-        At 2.327 s, S4 had crashed, so nobody led.
+        At 8.07 s, S2 had crashed, so nobody led.
         At 0.014 s, nobody led.
+        At 0.806 s, S4 was new and had no vote yet.
         At 0.632 s, the network lost 6 % of all messages, but S2 still led.
-        At 1.899 s, the bank’s members were changing.
+        At 12.212 s, the bank’s members were changing.
         At 12.166 s, S1 was mining block 13 with the bank’s new members.
-        At 6.785 s, the cut left no group with three of five servers, so nobody could lead.
+        At 2.996 s, the cut left no group with two of three servers, so nobody could lead.
         At 0.632 s, the leader had confirmed block 2, so Carol’s payment to Bob was final.
         At 1.586 s, S3 led, but it was paused.
+        At 0.92 s, S3 had lost blocks and couldn’t vote.
         At 6.419 s, Alice couldn’t pay Carol 18, because the account held only 17.
-        At 1.691 s, S5 passed Bob’s payment on to S1.
+        At 1.017 s, S5 passed Carol’s payment on to S4.
+        At 0.511 s, S4 had lost its term and vote.
         At 1.959 s, Bob asked S2 to pay Bob 31.
-        At 0.27 s, nobody led: S1 and S2 both asked for votes.
+        At 8.538 s, nobody led: S3, S7 and S8 all asked for votes.
         At 7.327 s, S1 needed blocks that S7 no longer kept.
+        At 1.941 s, S2 and S3 had split the votes, so neither could win.
         At 1.598 s, S2 still led, but the cut left it alone.
         At 1.721 s, too few servers could talk with each other, so nobody could lead.
         At 0.014 s, nobody led yet.
         At 2.155 s, Bob asked for the balance, and the bank said 55.
+        At 2.739 s, S2 had a damaged disk.
         At 1.946 s, S2 still led, but only S1 could move money.
         At 1.598 s, S2 led, but too few servers answered it to decide anything.
         At 1.285 s, S2 led, but S3 hadn’t heard that yet.
