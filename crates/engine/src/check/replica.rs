@@ -55,6 +55,8 @@ pub(super) struct Replica {
     pub vote_told: Option<(Term, ServerId)>,
     /// Whether it has told a lie that can break promises, in whatever life.
     pub has_lied: bool,
+    /// Whether it has been up in this run.
+    pub has_started: bool,
 }
 
 impl Replica {
@@ -62,13 +64,24 @@ impl Replica {
         let log = Log::after(genesis.clone(), Prefix::of(genesis), membership.clone());
         let (committed, applied, vote_told) = (Index::ZERO, Index::ZERO, None);
         let (role, term) = (Role::Down, Term(0));
-        Self { id, role, term, log, committed, applied, vote_told, has_lied: false }
+        Self {
+            id,
+            role,
+            term,
+            log,
+            committed,
+            applied,
+            vote_told,
+            has_lied: false,
+            has_started: false,
+        }
     }
 
     /// Begins a new life. Nothing is known to be committed but what its snapshot stands for, and
     /// all after that is applied again.
     pub fn begin_life(&mut self, term: Term) {
         self.role = Role::Follower;
+        self.has_started = true;
         self.term = term;
         self.committed = self.log.base();
         self.applied = self.log.base();
