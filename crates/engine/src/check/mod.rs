@@ -337,12 +337,9 @@ impl Judges {
         blocks: &[Block],
     ) {
         // What comes from before the run is taken over: its requests, and the snapshots, for
-        // which nothing vouches but themselves.
-        // A server that could not start at first brings its requests back later.
+        // which nothing vouches but themselves. A server with a damaged disk brings them late.
         if self.replicas.get(&server).is_none_or(|replica| !replica.has_started) {
             blocks.iter().for_each(|block| self.live.brought_back(block));
-        }
-        if !self.replicas.contains_key(&server) {
             let unknown = snapshot.filter(|it| it.height() > self.committed.height());
             if let Some(checkpoint) = unknown {
                 let prefix = self.prefix_of(&checkpoint.block);
