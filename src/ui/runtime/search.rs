@@ -37,9 +37,10 @@ impl Inner {
         match command {
             SearchCommand::Start => self.start_search(runtime),
             SearchCommand::Close => {
-                if self.search.take().is_some() && self.shows_search_result() {
+                if self.shown_replay().is_some() {
                     self.go_home();
                 }
+                self.search = None;
             }
             SearchCommand::Open(tab) => self.open_search_tab(tab),
             SearchCommand::Watch => {
@@ -51,7 +52,8 @@ impl Inner {
 
     fn start_search(&mut self, runtime: &Runtime) {
         // A result's own settings are those that the search has made cheaper.
-        let config = match self.search.take().filter(|_| self.shows_search_result()) {
+        let is_repeated = self.shown_replay().is_some();
+        let config = match self.search.take().filter(|_| is_repeated) {
             Some(before) => {
                 self.open_search_tab(SearchTab::Own);
                 before.search.config
