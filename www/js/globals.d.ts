@@ -20,7 +20,7 @@ interface Window {
     /** Starts a worker, and returns what ends it. `hear` gets progress, then a reply or a sentence. */
     analyze(files: File[], wording: string, hear: (message: number | Uint8Array | string) => void): () => void;
   };
-  /** Starts a worker, and returns what terminates it. `listener` gets JSON, or null if it cannot run. */
-  raftbankSearch(module: WebAssembly.Module, request: string, listener: (json: string | null) => void): () => void;
+  /** Starts a worker, and returns what terminates it. `listener` gets messages, or null if it cannot run. */
+  raftbankSearch(module: WebAssembly.Module, request: string, listener: (message: string | null) => void): () => void;
   raftbankLesson(name: string): Promise<string | undefined>;
 }

@@ -20,7 +20,7 @@ extern "C" {
 
     /// Only the worker calls this.
     #[wasm_bindgen(js_name = postMessage)]
-    fn post_message(json: &str);
+    fn post_message(text: &str);
 }
 
 /// A running worker. Dropping it terminates the worker.
@@ -33,7 +33,7 @@ impl Worker {
     /// Nothing if the browser refuses to start one.
     pub(super) fn start(request: &str, receive: impl Fn(Message) + 'static) -> Option<Self> {
         let listener = Closure::<dyn Fn(JsValue)>::new(move |data: JsValue| {
-            let message = data.as_string().and_then(|json| serde_json::from_str(&json).ok());
+            let message = data.as_string().and_then(|text| Message::parse(&text));
             receive(message.unwrap_or(Message::Status(Status::NoWorker)));
         });
         let terminate = start_worker(wasm_bindgen::module(), request, listener.as_ref()).ok()?;
@@ -62,5 +62,5 @@ pub fn search_for_failure(request: &str) {
 }
 
 fn post(message: &Message) {
-    post_message(&serde_json::to_string(message).unwrap_or_default());
+    post_message(&message.to_text());
 }

@@ -156,6 +156,22 @@ fn the_search_gets_the_network_as_it_is_now() {
 }
 
 #[test]
+fn messages_survive_the_way_from_the_worker() {
+    let statuses = [
+        Status::Searching(3),
+        Status::Shrinking(4, 50),
+        Status::Nothing(2),
+        Status::Bug("two words\nand a line".to_owned()),
+        Status::NoWorker,
+    ];
+    let found = Message::Found(u64::MAX, 7, "{ }".to_owned());
+    for message in statuses.map(Message::Status).into_iter().chain([found]) {
+        assert_eq!(Message::parse(&message.to_text()), Some(message));
+    }
+    assert_eq!(Message::parse("found x 1 {}"), None);
+}
+
+#[test]
 fn invalid_settings_end_in_an_error() {
     let search = Search::new(Config { servers: 0, ..Config::default() }, 0);
     let mut messages = Vec::new();

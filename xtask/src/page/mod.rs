@@ -4,6 +4,7 @@
 //! well. Trunk takes minutes to install, though, and knows no Content-Security-Policy: what is
 //! published is built here. The tests open both.
 
+mod comments;
 mod document;
 pub mod lessons;
 pub mod log_worker;
@@ -81,6 +82,7 @@ fn bind(
 /// Puts the compiled page into a folder, in place of all that was there.
 pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), String> {
     let (script, wasm) = bind(workshop, profile, PROGRAM, "web")?;
+    let script = comments::strip_js(&String::from_utf8_lossy(&script)).into_bytes();
     let code = Code {
         script: File::named_by_digest(PROGRAM, ".js", script),
         wasm: File::named_by_digest(PROGRAM, "_bg.wasm", wasm),
@@ -107,7 +109,11 @@ pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), Str
     // Trunk copies the search worker as it is. Here it has a digest in its name.
     for name in page.copies.iter().filter(|name| !name.ends_with(SEARCH_WORKER)) {
         let from = workshop.root.join(name);
-        write(&new.join(from.file_name().unwrap_or_default()), &read(&from)?)?;
+        let content = match name.ends_with(".js") {
+            true => comments::strip_js(&read_text(&from)?).into_bytes(),
+            false => read(&from)?,
+        };
+        write(&new.join(from.file_name().unwrap_or_default()), &content)?;
     }
     for file in on_demand.iter().map(|(_, file)| file).chain([&code.script, &code.wasm]) {
         write(&new.join(&file.name), &file.content)?;

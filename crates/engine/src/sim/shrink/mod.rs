@@ -75,18 +75,18 @@ pub struct Shrunk {
 /// Makes a failing run as short as `executions` tries allow.
 pub fn shrink(failure: &Failure, executions: u32) -> Shrunk {
     let limits = Limits { executions, steps: u64::MAX, steps_per_run: u64::MAX };
-    let heal = failure.wrong.kind.needs_peace().then_some(Play::make_peace as Heal);
-    shrink_with(failure, limits, &SIMPLER, heal, &mut |_, _| {})
+    let heal = failure.wrong.kind.needs_peace().then_some(Play::make_peace as Check);
+    shrink_with(failure, limits, &SIMPLER, |play| play.audit(), heal, &mut |_, _| {})
 }
 
-/// Shrinks a run that breaks a safety property, and keeps its settings. After each candidate,
+/// Shrinks an unsigned run that breaks a safety property, and keeps its settings. After each candidate,
 /// `progress` gets the number of actions that are left and the steps made so far.
 pub(super) fn shrink_actions(
     failure: &Failure,
     limits: Limits,
     progress: &mut dyn FnMut(usize, u64),
 ) -> Shrunk {
-    shrink_with(failure, limits, &[], None, progress)
+    shrink_with(failure, limits, &[], |_| Ok(()), None, progress)
 }
 
 /// The most work that shrinking may take.
@@ -99,15 +99,16 @@ pub(super) struct Limits {
     pub steps_per_run: u64,
 }
 
-/// Heals a world and checks its liveness. It is a parameter so that the page, which never needs
-/// it, is built without it.
-type Heal = fn(&mut Play) -> Result<(), Wrong>;
+/// A check at the end of a candidate: the audit, or healing and liveness. They are parameters so that
+/// the page, which needs neither, is built without them.
+type Check = fn(&mut Play) -> Result<(), Wrong>;
 
 fn shrink_with(
     failure: &Failure,
     limits: Limits,
     simpler: &[Simplify],
-    heal: Option<Heal>,
+    audit: Check,
+    heal: Option<Check>,
     progress: &mut dyn FnMut(usize, u64),
 ) -> Shrunk {
     let run = &failure.run;
@@ -133,6 +134,7 @@ fn shrink_with(
         failure,
         limits,
         simpler,
+        audit,
         heal,
         progress,
         end,
@@ -152,7 +154,8 @@ struct Shrinker<'a> {
     limits: Limits,
     /// The ways in which the settings may change.
     simpler: &'a [Simplify],
-    heal: Option<Heal>,
+    audit: Check,
+    heal: Option<Check>,
     progress: &'a mut dyn FnMut(usize, u64),
     /// How late a run with another seed may fail: as late as this one did.
     end: Time,
@@ -330,7 +333,9 @@ impl Shrinker<'_> {
         let simulation = Simulation::new(config, seed, disks.clone()).ok()?;
         let mut play = Play::new(simulation, false, *sought).with_witness(witness);
         play.steps_max = self.limits.steps_per_run;
-        let outcome = guarded(|| carry_out(&mut play, &actions, until));
+        let outcome = guarded(|| {
+            carry_out(&mut play, &actions, until).and_then(|()| (self.audit)(&mut play))
+        });
         let hostile = play.simulation.world().actions().len();
         let outcome = match (outcome, self.heal) {
             (Ok(()), Some(heal)) => guarded(|| heal(&mut play)),
@@ -364,8 +369,7 @@ fn carry_out(play: &mut Play, actions: &[(Time, Action)], until: Time) -> Result
         play.act(action.clone());
         play.verdict()?;
     }
-    play.run_until(until)?;
-    play.audit()
+    play.run_until(until)
 }
 
 /// Makes a configuration simpler in one way.

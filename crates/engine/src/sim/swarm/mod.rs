@@ -205,14 +205,21 @@ impl Swarm {
 
     /// Does one deed after the other until peace comes.
     fn hostile(&mut self) -> Result<(), Wrong> {
+        self.play_deeds(|swarm| {
+            swarm.lie();
+            swarm.damage();
+        })?;
+        self.play.audit()
+    }
+
+    fn play_deeds(&mut self, before_each: fn(&mut Self)) -> Result<(), Wrong> {
         while self.play.now() < self.plan.hostile_until {
             let pause = span_between(&mut self.rng, Span::us(1), self.plan.pause_max);
             self.play.run_until(self.play.now() + pause)?;
-            self.lie();
-            self.damage();
+            before_each(self);
             self.deed()?;
         }
-        self.play.audit()
+        Ok(())
     }
 
     fn deed(&mut self) -> Result<(), Wrong> {

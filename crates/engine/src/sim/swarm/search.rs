@@ -18,6 +18,7 @@
 //!   result. Otherwise the result is unsigned, which its settings show.
 //! - **No action changes the network's settings or switches load or chaos on.** The first would
 //!   replace the given settings, and the others would hide many faults behind one action.
+//! - **No server lies, and no disk is damaged.** No rule that can be switched off defends against those.
 //! - **One run in eight begins with a contested election** ([`votes`](super::votes)), whichever
 //!   rules are off. The swarm gets those from the slow networks and short timeouts that it draws.
 //!
@@ -163,7 +164,7 @@ impl Search<'_> {
             if happens(&mut swarm.rng, CERTAIN / 8) {
                 swarm.contest_election()?;
             }
-            swarm.hostile()?;
+            swarm.play_deeds(|_| {})?;
             swarm.play.verdict()
         });
         let play = swarm.play;
