@@ -6,6 +6,7 @@
 
 mod comments;
 mod document;
+mod imports;
 pub mod lessons;
 pub mod log_worker;
 mod policy;
@@ -81,8 +82,9 @@ fn bind(
 
 /// Puts the compiled page into a folder, in place of all that was there.
 pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), String> {
-    let (script, wasm) = bind(workshop, profile, PROGRAM, "web")?;
-    let script = comments::strip_js(&String::from_utf8_lossy(&script)).into_bytes();
+    let (script, mut wasm) = bind(workshop, profile, PROGRAM, "web")?;
+    let mut script = comments::strip_js(&String::from_utf8_lossy(&script)).into_bytes();
+    imports::number(&mut script, &mut wasm);
     let code = Code {
         script: File::named_by_digest(PROGRAM, ".js", script),
         wasm: File::named_by_digest(PROGRAM, "_bg.wasm", wasm),
