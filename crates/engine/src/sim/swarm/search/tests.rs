@@ -49,7 +49,7 @@ fn a_slow_bank_gets_long_runs() {
 
 #[test]
 fn a_signed_bank_gets_a_signed_failure() {
-    let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::Verification);
+    let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::TermIncrease);
     let found = find(&Config { rules, ..Config::default() });
     assert_eq!(found.run.config.rules, rules);
     assert!(replay(found.run).judges().violations().any(|it| it.property == found.property));
