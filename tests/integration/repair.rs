@@ -189,6 +189,17 @@ fn damage_that_costs_no_block_is_repaired_without_a_leader() {
 }
 
 #[test]
+fn a_repaired_spare_stays_out_and_can_become_a_voter_at_once() {
+    let config = Config { servers: 2, spares: 1, rules: SIGNED, ..Config::default() };
+    let mut bank = Bank(Simulation::new(config, 1, Disks::default()).unwrap());
+    bank.run(2_000).act("repair S2").run(5_000);
+    assert_eq!(bank.memberships(), ["S1 learners S2", "S1"]);
+    assert!(!bank.abstains(2) && bank.0.world().repair_stage(id(2)).is_none());
+    bank.act("members S1-S2").run(2_000);
+    assert_eq!(bank.memberships().last().unwrap(), "S1-S2");
+}
+
+#[test]
 fn a_server_with_a_forged_chain_abstains_until_it_is_repaired() {
     let mut bank = Bank::new(Rules::ALL_ON);
     let (setup, server) = (bank.0.world().setup(), bank.0.world().server(id(3)).unwrap());

@@ -36,6 +36,8 @@ pub(crate) enum Step {
 pub(crate) enum Seat {
     Voter,
     Learner,
+    /// No member. It is one only for as long as it takes to refill it.
+    Outsider,
 }
 
 impl Order {
@@ -43,6 +45,7 @@ impl Order {
         let (step, rejoin) = match text.split_once(" as ") {
             Some((step, "voter")) => (step, Some(Seat::Voter)),
             Some((step, "learner")) => (step, Some(Seat::Learner)),
+            Some((step, "outsider")) => (step, Some(Seat::Outsider)),
             _ => (text, None),
         };
         let step = match step.split(' ').collect::<Vec<_>>()[..] {
@@ -76,6 +79,7 @@ impl fmt::Display for Order {
         f.write_str(match self.rejoin {
             Some(Seat::Voter) => " as voter",
             Some(Seat::Learner) => " as learner",
+            Some(Seat::Outsider) => " as outsider",
             None => "",
         })
     }
@@ -91,10 +95,10 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
         #[test]
-        fn orders_parse_as_they_are_printed(step in 0..5_usize, seat in 0..3_usize, at: (u64, u64)) {
+        fn orders_parse_as_they_are_printed(step in 0..5_usize, seat in 0..4_usize, at: (u64, u64)) {
             let reset = Step::Reset(Term(at.0), Index(at.1));
             let step = [Step::Requested, Step::Salvage, Step::Discard, reset, Step::Rejoin][step];
-            let order = Order { step, rejoin: [None, Some(Seat::Voter), Some(Seat::Learner)][seat] };
+            let order = Order { step, rejoin: [Seat::Voter, Seat::Learner, Seat::Outsider].get(seat).copied() };
             let text = order.to_string();
             prop_assert_eq!(Order::parse(&text), Some(order));
             prop_assert_eq!(Order::parse(&format!("{text} as")), None);

@@ -94,7 +94,7 @@ fn errors_point_to_the_place_in_a_line() {
     check(
         "explode",
         expect![
-            "line 2, column 1: expected 'title', 'cluster', 'seek', 'step', 'spotlight', 'caption', 'show', 'predict', 'answer', 'because', 'later', 'know', 'goal', 'forbid', 'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', 'change' or an action: crash, restart, isolate, partition, heal, unite, cut, mend, network, link, tamper, pause, resume, clock, members, transfer leadership, stop, snapshot, drop, delay, duplicate, nudge, load, chaos, edit, fill disk, lie, or a client and a colon, such as 'Alice: transfer Bob 4', found 'explode'"
+            "line 2, column 1: expected 'title', 'cluster', 'seek', 'step', 'spotlight', 'caption', 'show', 'predict', 'answer', 'because', 'later', 'know', 'goal', 'forbid', 'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', 'change' or an action: crash, restart, isolate, partition, heal, unite, cut, mend, network, link, tamper, pause, resume, clock, members, transfer leadership, stop, snapshot, drop, delay, duplicate, nudge, load, chaos, edit, repair, fill disk, lie, or a client and a colon, such as 'Alice: transfer Bob 4', found 'explode'"
         ],
     );
     check(

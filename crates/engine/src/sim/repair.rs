@@ -16,7 +16,8 @@
 //!    repair waits, and the disk stays as it is.
 //! 2. Its disk is emptied. It starts in the highest term that any other disk holds, and abstains
 //!    until it has the leader's log, the removal included.
-//! 3. It joins as a learner, and becomes a voter once it has caught up.
+//! 3. It joins as a learner, and becomes a voter once it has caught up. One that was no member
+//!    leaves again instead: it must not still abstain when somebody makes it a voter.
 //!
 //! The removal is committed by a quorum without it, after the loss. Every election or commit that
 //! it was part of has therefore either ended up in the log of that leader, or can no longer succeed.
@@ -159,10 +160,10 @@ impl World {
     fn reset(&self, id: ServerId, order: Order, leader: &Server) -> Vec<Action> {
         let Some(members) = self.settled_members(leader) else { return Vec::new() };
         if members.contains(id) {
-            let seat = if members.is_voter(id) { Seat::Voter } else { Seat::Learner };
-            let noted = Order { rejoin: Some(seat), ..order };
-            let note = order.rejoin.is_none().then(|| noted.to_action(id));
-            return note.into_iter().chain(with_seat(members, id, None)).collect();
+            let seat = members.is_voter(id).then_some(Seat::Voter).or(order.rejoin);
+            let noted = Order { rejoin: seat.or(Some(Seat::Learner)), ..order };
+            let note = (noted != order).then(|| noted.to_action(id));
+            return note.into_iter().chain(with_seat(members, id, Seat::Outsider)).collect();
         }
         let others = self.nodes().filter(|(other, _)| *other != id);
         let highest = others.filter_map(|(_, node)| term_on(node.disk().image())).max();
@@ -172,7 +173,7 @@ impl World {
             true => Step::Reset(term, last),
             false => Step::Reset(Term(highest.0.saturating_add(1)), Index::ZERO),
         };
-        start(id, Order { step, ..order })
+        start(id, Order { step, rejoin: order.rejoin.or(Some(Seat::Outsider)) })
     }
 
     /// The next change of members for a server that is up again. Ends the repair if none is left.
@@ -180,14 +181,16 @@ impl World {
         let server = self.server(id).filter(|_| !self.nodes[&id].is_paused())?;
         let leader = self.up_ref(self.leader()?);
         let members = self.settled_members(leader)?;
-        if !members.contains(id) {
-            return with_seat(members, id, Some(Seat::Learner));
-        }
-        if server.raft().is_abstaining() || server.applied() < leader.raft().membership_index() {
-            return None;
-        }
-        if seat == Seat::Voter && !members.is_voter(id) {
-            return with_seat(members, id, Some(Seat::Voter));
+        let abstains = server.raft().is_abstaining();
+        if members.contains(id) {
+            if abstains || server.applied() < leader.raft().membership_index() {
+                return None;
+            }
+            if seat != Seat::Learner && !members.is_voter(id) {
+                return with_seat(members, id, seat);
+            }
+        } else if abstains || seat != Seat::Outsider {
+            return with_seat(members, id, Seat::Learner);
         }
         self.repairs.remove(&id);
         let now = self.local(id);
@@ -218,10 +221,10 @@ fn contradicts(blocks: &[Block], leader: &Server) -> bool {
 }
 
 /// Asks for the same members, but with this seat for one server. `None` if no voter would be left.
-fn with_seat(members: &Membership, id: ServerId, seat: Option<Seat>) -> Option<Action> {
+fn with_seat(members: &Membership, id: ServerId, seat: Seat) -> Option<Action> {
     let seated = |servers: &Set<ServerId>, kind| {
         let others = servers.iter().copied().filter(|server| *server != id);
-        others.chain((seat == Some(kind)).then_some(id)).collect()
+        others.chain((seat == kind).then_some(id)).collect()
     };
     let voters = seated(members.voters(), Seat::Voter);
     let membership = Membership::new(voters, seated(members.learners(), Seat::Learner)).ok()?;

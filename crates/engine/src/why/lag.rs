@@ -57,6 +57,16 @@ pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option
     Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
 }
 
+/// True if the follower will refuse the leader's blocks however often they are sent. A block that was
+/// altered on its way is simply sent again.
+pub fn keeps_refusing(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> bool {
+    let is_refusal =
+        |fact: &Fact| matches!(fact, Fact::BlockRefused { .. } | Fact::SnapshotRefused { .. });
+    let last = scene.newest_fact(follower, is_refusal);
+    refusal(scene, leader, follower).is_some()
+        && last.is_some_and(|it| altered(scene, it).is_none())
+}
+
 /// An attacker altered the message that was refused in this event.
 pub fn altered(scene: &Scene<'_>, refusal: &Event) -> Option<Reason> {
     let event = scene.cause(scene.cause(refusal)?)?;

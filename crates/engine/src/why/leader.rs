@@ -46,7 +46,7 @@ pub fn held_up(scene: &Scene<'_>, leader: &Server) -> Option<String> {
     }
     let reached = scene.reach(leader).counted;
     let (refusing, willing): (Set<ServerId>, Set<ServerId>) =
-        reached.into_iter().partition(|voter| lag::refusal(scene, leader, *voter).is_some());
+        reached.into_iter().partition(|voter| lag::keeps_refusing(scene, leader, *voter));
     (!refusing.is_empty() && !is_quorum(raft.membership(), &willing)).then(|| {
         format!("{leads}, but commits nothing: its blocks are refused by {}.", list(&refusing))
     })

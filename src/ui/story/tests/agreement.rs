@@ -102,7 +102,10 @@ fn check_leadership(simulation: &Simulation, picture: &Picture, context: &str) -
     let why = |question| why::answer(world, simulation.trace(), &question).headline;
     let headline = why(Question::NoLeader);
     assert_eq!(headline.starts_with("There is no leader"), leader.is_none(), "{context}");
-    assert_eq!(headline.starts_with("There is a leader"), commits, "{context}: {headline}");
+    // A leader that could commit may be waiting for a successor.
+    let waits = |says: &str| says.contains("but mines nothing");
+    let is_well = headline.starts_with("There is a leader") || waits(&headline);
+    assert_eq!(is_well, commits, "{context}: {headline}");
     for id in world.leaders().map(Server::id) {
         let commits = commits && leader.map(Server::id) == Some(id);
         let says = inspector(simulation, id);
@@ -111,7 +114,8 @@ fn check_leadership(simulation: &Simulation, picture: &Picture, context: &str) -
             commits,
             "{context}: {says}"
         );
-        assert_eq!(why(Question::Server(id)).contains("a majority voted"), commits, "{context}");
+        let headline = why(Question::Server(id));
+        assert_eq!(headline.contains("a majority voted") || waits(&headline), commits, "{context}");
         let caption = &picture.servers[usize::from(id.number() - 1)].caption;
         assert!(caption.iter().all(|it| (it.tone == Tone::Plain) == commits), "{context}");
     }
