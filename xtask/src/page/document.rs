@@ -1,6 +1,5 @@
 //! `index.html` as it is published: with its styles in it, and with the engine's files named.
 
-use super::comments::{strip_css, strip_js};
 use super::policy::{integrity, with_policy};
 use sha2::{Digest, Sha256};
 
@@ -77,11 +76,9 @@ pub fn assemble(
                 if styles.is_empty() {
                     html.push_str(STYLES);
                 }
-                styles += &strip_css(&read(href()?)?);
+                styles += &read(href()?)?;
             }
-            (Some("inline"), Some("js")) => {
-                html += &format!("<script>{}</script>", strip_js(&read(href()?)?))
-            }
+            (Some("inline"), Some("js")) => html += &format!("<script>{}</script>", read(href()?)?),
             (Some("inline"), Some("svg")) => html.push_str(read(href()?)?.trim_end()),
             (Some("rust"), _) => html.push_str(&code.tags()),
             _ => return Err(format!("xtask/src/page does not know what this asks for: {tag}")),

@@ -4,9 +4,7 @@
 //! well. Trunk takes minutes to install, though, and knows no Content-Security-Policy: what is
 //! published is built here. The tests open both.
 
-mod comments;
 mod document;
-mod imports;
 pub mod lessons;
 pub mod log_worker;
 mod policy;
@@ -82,9 +80,7 @@ fn bind(
 
 /// Puts the compiled page into a folder, in place of all that was there.
 pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), String> {
-    let (script, mut wasm) = bind(workshop, profile, PROGRAM, "web")?;
-    let mut script = comments::strip_js(&String::from_utf8_lossy(&script)).into_bytes();
-    imports::number(&mut script, &mut wasm);
+    let (script, wasm) = bind(workshop, profile, PROGRAM, "web")?;
     let code = Code {
         script: File::named_by_digest(PROGRAM, ".js", script),
         wasm: File::named_by_digest(PROGRAM, "_bg.wasm", wasm),
@@ -111,11 +107,7 @@ pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), Str
     // Trunk copies the search worker as it is. Here it has a digest in its name.
     for name in page.copies.iter().filter(|name| !name.ends_with(SEARCH_WORKER)) {
         let from = workshop.root.join(name);
-        let content = match name.ends_with(".js") {
-            true => comments::strip_js(&read_text(&from)?).into_bytes(),
-            false => read(&from)?,
-        };
-        write(&new.join(from.file_name().unwrap_or_default()), &content)?;
+        write(&new.join(from.file_name().unwrap_or_default()), &read(&from)?)?;
     }
     for file in on_demand.iter().map(|(_, file)| file).chain([&code.script, &code.wasm]) {
         write(&new.join(&file.name), &file.content)?;
