@@ -123,6 +123,28 @@ pub const BUGS: &[Bug] = &[
         old: "members.is_voter(self.config.id)",
         new: "if BUG { self.membership().is_voter(self.config.id) } else { OLD }",
     },
+    // Damaged disks.
+    Bug {
+        name: "damaged-server-votes",
+        mode: Mode::Plain,
+        file: "raft/src/election.rs",
+        old: "!self.is_abstaining()",
+        new: "(BUG || OLD)",
+    },
+    Bug {
+        name: "only-committed-loss-noticed",
+        mode: Mode::Plain,
+        file: "engine/src/server/recovery.rs",
+        old: "by_commit.or(by_end)",
+        new: "by_commit.or(by_end.filter(|_| !BUG))",
+    },
+    Bug {
+        name: "signed-reset-in-leaders-term",
+        mode: Mode::Signed,
+        file: "engine/src/sim/repair.rs",
+        old: "highest == term && self.setup().keys.is_none()",
+        new: "BUG || OLD",
+    },
     // Bugs that can take the simulation down with them.
     Bug {
         name: "leader-forgets-requested-members",
