@@ -109,7 +109,7 @@ impl Undo {
             Self::Adopted(..) => "This is your bank now. Your old one is kept.",
             Self::MadeLive(_) => "The browser keeps this branch from now on.",
             Self::Dropped(_) => "The branch is dropped.",
-            Self::Repaired(..) => "You asked for a repair. The damaged disk is kept.",
+            Self::Repaired(..) => "You have asked for a repair.",
         }
     }
 }

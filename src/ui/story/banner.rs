@@ -62,7 +62,9 @@ pub fn refused(banners: &[Banner]) -> Option<Voice> {
 
 /// What can wait, as the column's foot.
 pub fn news(banners: &[Banner]) -> Option<Foot> {
-    let news = banners.iter().find_map(|banner| match banner {
+    let repairable =
+        banners.iter().filter(|it| matches!(it, Banner::Damaged { can_repair: true, .. }));
+    let news = repairable.chain(banners).find_map(|banner| match banner {
         Banner::Damaged { server, can_repair } => {
             let says = format!("The disk of {server} is damaged, so it doesn’t start.");
             Some(match can_repair {

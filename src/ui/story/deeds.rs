@@ -28,7 +28,7 @@ pub fn of(world: &World, claim: &Claim, looks_back: bool) -> Vec<Deed> {
             | Claim::Abstain { .. }
     );
     let mut deeds: Vec<Deed> = hold_back(sight, claim).into_iter().collect();
-    deeds.extend(super::repair::deeds(sight, claim));
+    deeds.extend(super::repair::deed(sight, claim));
     deeds.extend(heal(sight));
     deeds.extend(restart(sight).into_iter().take(if is_closed { DEEDS_MAX } else { 1 }));
     deeds.extend(resume(sight));

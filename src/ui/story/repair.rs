@@ -48,18 +48,17 @@ pub fn abstain(servers: &[ServerId]) -> String {
     )
 }
 
-/// The repairs to ask for; or a new start, once nothing else can open the bank.
-pub fn deeds(sight: &Sight, claim: &Claim) -> Vec<Deed> {
+/// A repair to ask for; or a new start, once nothing else can open the bank.
+pub fn deed(sight: &Sight, claim: &Claim) -> Option<Deed> {
     let world = sight.world;
-    let damaged = world.nodes().map(|(id, _)| id).filter(|id| needs_repair(world, *id));
-    let repair = |server| {
-        let command = Command::Act(Action::repair(server));
-        Deed::new(Icon::Restart, REPAIR, format!("and bring {server} back"), command)
-    };
-    let mut deeds: Vec<Deed> = damaged.take(1).map(repair).collect();
-    if deeds.is_empty() && matches!(claim, Claim::TooDamaged { .. }) {
+    let ids = world.nodes().map(|(id, _)| id);
+    let damaged: Vec<ServerId> = ids.filter(|id| needs_repair(world, *id)).collect();
+    if damaged.is_empty() && matches!(claim, Claim::TooDamaged { .. }) {
         let reset = Command::Reset { seed: world.seed() };
-        deeds.push(Deed::new(Icon::Restart, "Start a new bank", "you can undo that", reset));
+        return Some(Deed::new(Icon::Restart, "Start a new bank", "you can undo that", reset));
     }
-    deeds
+    // The banner offers the repair of a server that is down.
+    let server = damaged.into_iter().find(|id| world.server(*id).is_some())?;
+    let command = Command::Act(Action::repair(server));
+    Some(Deed::new(Icon::Restart, REPAIR, format!("and give {server} the real chain"), command))
 }

@@ -19,7 +19,7 @@ pub fn abstains(server: &Server) -> Option<Reason> {
             )));
         }
         Index::ZERO => format!("a block of term {} or later", lost.term),
-        _ => format!("its log up to {}, or a block of a later term", end(lost)),
+        _ => format!("the log up to {}, or a block of a later term", end(lost)),
     };
     Some(Reason::new(format!(
         "{id} lost blocks that it may have acknowledged. It neither votes nor campaigns until a \
