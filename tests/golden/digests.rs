@@ -7,10 +7,10 @@ use raftbank::sign::{BlockId, Keyring, Signer, Text, Verifier};
 
 /// Seed, and the digest of all events of its run.
 pub const DIGESTS: [(u64, &str); 4] = [
-    (1, "736f2d4eb35eb86f507d79647843d4fc5c3a49b91a9007d6b8756cd28a802c90"),
-    (6, "f4159705348d8885c1928cbb023499facaac9f6f533e2446a498b5e5726a534a"),
-    (10, "ac03520ec477ea655dae783adeca0af96dfdd3d6c70ad59d1fa813b17273ef5b"),
-    (37, "a97c569d43b152d1c8430cbba17e0d15948b145dcf5dc86b3bbac05962a8182a"),
+    (1, "bdd422f2fc7666043ee9848f85b48406fc6d0975f9a750637f5ab8b8428c3d6f"),
+    (6, "b95750290de9fd21b823065d5b1fce685eada30db5f06eedc7c4cce14fb233da"),
+    (10, "089fbf8afbbc5564019bed850645c5f0d83506c2b86cd4c8cdae9a62da95c239"),
+    (37, "caf6b18465dfee909458aa1a0dd0740022fbba40bcd27db00a1108459fc2c3ff"),
 ];
 
 /// A run in which clients ask and faults come and go by themselves.
@@ -31,7 +31,7 @@ check
 
 /// The digest of all its events.
 pub const RESTLESS_DIGEST: &str =
-    "715834a770c0bed044b30b71c7dcfb1cb1564bef0134578961403e8d8174ef88";
+    "ec3475c6938832a972ea8ad2f98cac9b44f12225789ace0238dcfe95d0163e23";
 
 /// The same, computed here.
 pub fn restless() -> String {

@@ -216,7 +216,7 @@ fn stale(event: &Event) -> Option<String> {
     else {
         return None;
     };
-    Some(format!("{from} told {client} a balance that was out of date."))
+    Some(format!("{from} told {client} a balance from an outdated chain."))
 }
 
 /// The way to the vote that let a leader in without a final block, or else to the event at which the

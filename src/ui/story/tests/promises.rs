@@ -54,7 +54,7 @@ fn a_broken_promise_names_whom_it_concerns_and_leads_to_its_moment() {
         Alice paid Bob 4 once, but the bank moved the money twice.
         - Go to the moment: at 1.087 s
           15 of 19 promises still hold.
-        S1 told Bob a balance that was out of date.
+        S1 told Bob a balance from an outdated chain.
         - Go one step back: at 0.75 s
           18 of 19 promises still hold.
         S2 has taken a block that doesn’t check out.
