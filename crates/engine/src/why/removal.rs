@@ -19,7 +19,9 @@ pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
     // Only members are sent blocks.
     let was_member = scene.world.setup().membership.contains(id)
         || scene.server(id).is_some_and(|server| server.raft().last_index() > Index::ZERO);
-    if members.contains(id) || is_being_added || !was_member {
+    // Its own log may hold later changes, of which nobody knows yet that they are committed.
+    let is_ahead = scene.server(id).is_some_and(|it| it.raft().membership_index() > since);
+    if members.contains(id) || is_being_added || is_ahead || !was_member {
         return None;
     }
     let mut removed = None;

@@ -115,7 +115,8 @@ fn check_leadership(simulation: &Simulation, picture: &Picture, context: &str) -
             "{context}: {says}"
         );
         let headline = why(Question::Server(id));
-        assert_eq!(headline.contains("a majority voted") || waits(&headline), commits, "{context}");
+        let is_well = headline.contains("a majority voted") || waits(&headline);
+        assert_eq!(is_well, commits, "{context}: {headline}");
         let caption = &picture.servers[usize::from(id.number() - 1)].caption;
         assert!(caption.iter().all(|it| (it.tone == Tone::Plain) == commits), "{context}");
     }
