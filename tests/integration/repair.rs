@@ -248,7 +248,9 @@ fn a_repair_is_saved_at_every_step_and_survives_a_power_cut() {
 #[test]
 fn a_run_with_a_repair_replays_exactly() {
     let mut bank = Bank::new(SIGNED);
-    bank.act("crash S2, edit S2 state removed, repair S2").run(3_000);
+    bank.act("crash S2, edit S2 state removed, repair S2");
+    assert_eq!(bank.0.world().repair_stage(id(2)), Some(RepairStage::Leaving));
+    bank.run(3_000);
     let text = bank.0.to_run().to_json();
     assert!(text.contains("\"repair S2\""), "{text}");
     let mut replay = Run::from_json(&text).unwrap().replay().unwrap();

@@ -45,7 +45,7 @@ use crate::trace::EventId;
 #[derive(Clone, Debug)]
 pub(super) struct Repair {
     order: Order,
-    /// What is wrong with the disk, once it has been examined.
+    /// What is wrong with the disk, until the next step is decided.
     damage: Option<Damage>,
     /// The event that asked for it, unless that was before this run.
     cause: Option<EventId>,
@@ -111,8 +111,10 @@ impl World {
         let order = order_on(self.setup(), node.disk().image());
         let order =
             if node.server().is_some() { order.and_then(Order::after_start) } else { order };
+        let requested = order.filter(|order| order.step == Step::Requested);
+        let damage = requested.map(|_| Damage::of(self.setup(), node.disk().image()));
         let cause = self.repairs.remove(&id).map_or(cause, |repair| repair.cause);
-        self.repairs.extend(order.map(|order| (id, Repair { order, damage: None, cause })));
+        self.repairs.extend(order.map(|order| (id, Repair { order, damage, cause })));
     }
 
     /// Takes the next step of each repair that can go on.
@@ -137,10 +139,7 @@ impl World {
     }
 
     /// The next actions for a server that is down.
-    fn rebuild(&mut self, id: ServerId, order: Order) -> Vec<Action> {
-        let (setup, disk) = (&self.origin.setup, self.nodes[&id].disk().image());
-        let repair = self.repairs.get_mut(&id).expect("it is being repaired");
-        repair.damage.get_or_insert_with(|| Damage::of(setup, disk));
+    fn rebuild(&self, id: ServerId, order: Order) -> Vec<Action> {
         let leader = self.leader().map(|leader| self.up_ref(leader));
         let step = match (&self.repairs[&id].damage, leader) {
             (Some(Damage::StateLost), Some(leader)) => return self.reset(id, order, leader),

@@ -1,6 +1,7 @@
 //! A damaged server is repaired from the others.
 
 use e2e::Page;
+use fantoccini::key::Key;
 use serde_json::json;
 
 const READ: &str = "return localStorage.getItem(arguments[0])";
@@ -51,7 +52,7 @@ pub async fn a_repair_can_be_undone(page: &Page) {
 pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
     let (server, _) = damage(page, "state").await;
     page.button("Pause").click().await;
-    page.server(server).click().await;
+    page.server(server).press(&char::from(Key::Enter).to_string()).await;
     let inspector = page.region("Inspector");
     inspector.button("Repair from the others").click().await;
     inspector.shows("Its repair first takes it out of the bank").await;
