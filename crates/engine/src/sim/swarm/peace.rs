@@ -18,7 +18,7 @@ use super::super::{Action, Chaos, Config, Down, LoadRate, Node, TRUE_RATE};
 use super::bounds::Bounds;
 use super::{Kind, Play, Wrong};
 use crate::bank::Operation;
-use crate::base::{AccountId, Change, ClientId, Index, Membership, ServerId, Set, Span};
+use crate::base::{AccountId, Change, ClientId, Index, Membership, ServerId, Set, Span, Term};
 use crate::channel::Settings;
 use crate::disk::layout::ServerKey;
 use crate::disk::record;
@@ -319,7 +319,9 @@ fn kept_on_disk(node: &Node) -> Option<String> {
     let (base, last) = (server.base(), server.raft().last_index());
     let blocks = (base.0 + 1..=last.0).map(|height| ServerKey::Block(Index(height)));
     let snapshot = server.checkpoint().map(|_| ServerKey::Snapshot);
-    let expected = blocks.chain(snapshot).chain([ServerKey::State]).map(|key| key.to_string());
+    // A spare that has never heard from anybody has had nothing to write.
+    let state = (server.raft().term() > Term(0)).then_some(ServerKey::State);
+    let expected = blocks.chain(snapshot).chain(state).map(|key| key.to_string());
     let expected: Set<String> = expected.collect();
     let found: Set<String> = node.disk().image().keys().map(|key| key.to_string()).collect();
     let strange = found.difference(&expected).next();

@@ -46,3 +46,11 @@ fn a_cluster_is_not_settled_while_a_stop_is_pending() {
     assert_eq!(play.make_peace(), Ok(()));
     assert!(play.are_commits_recorded());
 }
+
+#[test]
+fn a_spare_that_never_heard_from_anybody_needs_no_state() {
+    let (play, _) = settled(Config { spares: 1, ..Config::default() });
+    let spare = play.simulation.world().nodes().last().expect("there are three").1;
+    assert!(spare.disk().image().is_empty());
+    assert_eq!(play.left_over(), None);
+}
