@@ -3,7 +3,7 @@
 //! A first boot is the recovery of an empty disk. Everything is checked before it is believed: a
 //! term without its checksum, a gap in the blocks, a block whose hash, work, link or receipts do
 //! not hold, all name the key and what is wrong, and the server does not start. It is for a person
-//! to ask for a [`repair`](super::repair).
+//! to ask for a [`repair`].
 //!
 //! The disk also says how far the chain was known to be committed, so that balances are right
 //! before anybody leads. That counts only if the last block that it names is still there. If that

@@ -1,6 +1,6 @@
 //! Explains that a server was removed from the members.
 
-use super::scene::Scene;
+use super::scene::{Scene, is_leader};
 use super::words::moment;
 use super::{Answer, Reason};
 use crate::base::{Index, ServerId};
@@ -46,7 +46,8 @@ pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
 pub fn explain(scene: &Scene<'_>, server: &Server, answer: Answer) -> Answer {
     let id = server.id();
     let Some(removal) = removal(scene, id) else { return answer };
-    if server.raft().membership().contains(id) {
+    // A server can still be elected while it does not know that its removal is committed.
+    if server.raft().membership().contains(id) || is_leader(server) {
         let headline =
             format!("{id} was removed from the members, and does not know it. {}", answer.headline);
         let reasons = [removal].into_iter().chain(answer.reasons).collect();
