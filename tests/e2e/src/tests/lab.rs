@@ -66,12 +66,17 @@ pub async fn logs_are_typed(page: &Page) {
     let (logs, story) = (page.region("Logs"), page.region("Story"));
     page.go(&format!("{}#lab=1-1-0&ask=occur", page.address())).await;
     logs.text_field("S1, index 1").click().await;
-    page.type_keys("1 2 x").await;
+    type_and_move(page, "1 ", "S1, index 2").await;
+    type_and_move(page, "2 ", "S1, index 3").await;
+    page.type_keys("x").await;
     page.alert().shows("S1, index 3: “x” is not a term").await;
     let marked = "return document.querySelector('[aria-invalid]').ariaLabel";
     assert_eq!(page.run(marked, vec![]).await, "S1, index 3");
     page.is_accessible("main", "a bad term").await;
-    page.type_keys(&format!("{}3{}1 1 3", Key::Backspace, Key::Enter)).await;
+    type_and_move(page, &format!("{}3{}", Key::Backspace, Key::Enter), "S2, index 1").await;
+    type_and_move(page, "1 ", "S2, index 2").await;
+    type_and_move(page, "1 ", "S2, index 3").await;
+    page.type_keys("3").await;
     page.wait_until("the address has the logs", async || {
         fragment(page).await == "#lab=1.2.3-1.1.3-0&ask=occur"
     })
@@ -143,4 +148,13 @@ pub async fn back_and_forward_stay_on_the_site(page: &Page) {
     story.named("Step 2 of").appears().await;
     page.client().forward().await.unwrap();
     page.region("Logs").text_field("S7, index 11").appears().await;
+}
+
+/// Types keys that move the focus to a field. The driver is faster than a busy page draws that field.
+async fn type_and_move(page: &Page, keys: &str, next_field: &str) {
+    page.type_keys(keys).await;
+    page.wait_until(&format!("{next_field} has the focus"), async || {
+        page.run("return document.activeElement.ariaLabel", vec![]).await == next_field
+    })
+    .await;
 }

@@ -39,8 +39,7 @@ pub async fn released_runs_open_through_every_entrance(page: &Page) {
             alice_has(page, balance).await;
             page.wait_until("only an older engine is noted", async || {
                 let says = page.region("Story").texts().await.concat();
-                says.contains("An older engine") == (release == "bef1916")
-                    && !says.contains("Careful")
+                says.contains("An older engine") && !says.contains("Careful")
             })
             .await;
         };

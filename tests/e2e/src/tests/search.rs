@@ -39,7 +39,8 @@ pub async fn a_failure_is_found_beside_the_bank(page: &Page) {
     story.button("Watch it break").click().await;
     page.button("Pause").appears().await;
     page.is_safe().await;
-    page.at_full_speed().await;
+    // The run may be a minute long.
+    page.find("combobox", "Speed").choose("100× speed").await;
     page.button("Play").appears().await;
     let watched = page.state().await;
     assert_eq!(watched["now_ms"], failure["now_ms"], "time stops at the broken promise");
@@ -162,6 +163,8 @@ async fn switch_off(page: &Page) {
 }
 
 /// The run that is shown, and all that the browser keeps.
+/// Without the journal's mark, which follows the last write a little later.
 async fn own_bank(page: &Page) -> Value {
-    page.run("return [raftbank.export(), { ...localStorage }]", vec![]).await
+    let read = "return [raftbank.export(), { ...localStorage, 'raftbank-journal': null }]";
+    page.run(read, vec![]).await
 }
