@@ -23,13 +23,14 @@ use crate::sim::run::{Look, VERSION};
 use crate::sim::swarm::search::{Progress, search};
 use crate::sim::{Config, Disks, Run, World};
 use crate::ui::command::SearchTab;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// How many seeds one search tries.
 pub const RUNS: u64 = 2_000;
 
 /// What the worker posts.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
     Status(Status),
     /// The seed that failed, its actions before shrinking, and the shrunk run as JSON.
@@ -37,7 +38,7 @@ pub enum Message {
 }
 
 /// How a search stands while it has no failure to show.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Status {
     /// The runs tried so far.
     Searching(u64),
@@ -51,36 +52,13 @@ pub enum Status {
     NoWorker,
 }
 
-// A format of four fields costs the page less code than derived serialisers do.
 impl Message {
     pub fn to_text(&self) -> String {
-        let (kind, number, actions, text) = match self {
-            Self::Found(seed, actions, run) => ("found", *seed, *actions, run.as_str()),
-            Self::Status(Status::Searching(tried)) => ("searching", *tried, 0, ""),
-            Self::Status(Status::Shrinking(actions, percent)) => {
-                ("shrinking", *percent, *actions, "")
-            }
-            Self::Status(Status::Nothing(cut_short)) => ("nothing", *cut_short, 0, ""),
-            Self::Status(Status::Bug(error)) => ("bug", 0, 0, error.as_str()),
-            Self::Status(Status::NoWorker) => ("no-worker", 0, 0, ""),
-        };
-        format!("{kind} {number} {actions} {text}")
+        serde_json::to_string(self).expect("a message has only numbers and strings")
     }
 
     pub fn parse(text: &str) -> Option<Self> {
-        let (kind, text) = text.split_once(' ')?;
-        let (number, text) = text.split_once(' ')?;
-        let (actions, text) = text.split_once(' ')?;
-        let (number, actions) = (number.parse().ok()?, actions.parse().ok()?);
-        Some(Self::Status(match kind {
-            "found" => return Some(Self::Found(number, actions, text.to_owned())),
-            "searching" => Status::Searching(number),
-            "shrinking" => Status::Shrinking(actions, number),
-            "nothing" => Status::Nothing(number),
-            "bug" => Status::Bug(text.to_owned()),
-            "no-worker" => Status::NoWorker,
-            _ => return None,
-        }))
+        serde_json::from_str(text).ok()
     }
 }
 
