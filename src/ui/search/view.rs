@@ -212,7 +212,7 @@ fn explain_nothing(rules_off: &[Rule]) -> &'static str {
             "The failure may be rare, or impossible with your settings. Another search tries other runs."
         }
         _ => {
-            "What is off only keeps the bank from stalling. The search looks for broken promises, not for stalls."
+            "You switched off only rules that keep the bank from stalling. The search looks for broken promises, not for stalls."
         }
     }
 }
