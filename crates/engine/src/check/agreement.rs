@@ -42,10 +42,10 @@ fn must_hold(docket: &mut Docket, committed: &Committed, leader: &Replica, heigh
 /// (paper §5.4.1), so it must hold what is committed.
 ///
 /// What an earlier run committed says nothing here: its last block may have been committed along
-/// with a later one that is not known any more.
+/// with a later one that this server has not heard of.
 pub(super) fn may_lead(docket: &mut Docket, committed: &Committed, replica: &Replica) {
+    let Some(tip) = committed.own_tip() else { return };
     let height = committed.height();
-    let Some(tip) = committed.block(height).filter(|_| height > committed.base()) else { return };
     let Replica { id, log, .. } = replica;
     let (own, agreed) = ((log.tip().block.term(), log.last()), (tip.term(), height));
     if own < agreed {

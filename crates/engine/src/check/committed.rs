@@ -27,6 +27,8 @@ pub struct Committed {
     replay: Replay,
     /// Who belongs to the cluster from each of these heights on.
     memberships: Map<Index, Membership>,
+    /// The greatest height that a server knew as committed from its disk.
+    inherited: Index,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +49,7 @@ impl Committed {
         let (block, prefix) = (genesis.clone(), Prefix::of(genesis));
         let first = Agreed { block, prefix, term: Term(0), balances };
         let memberships = [(Index::ZERO, founders.clone())].into();
-        Self { first, blocks: VecDeque::new(), replay, memberships }
+        Self { first, blocks: VecDeque::new(), replay, memberships, inherited: Index::ZERO }
     }
 
     /// The chain goes on from a snapshot that an earlier run left behind. What came before is not
@@ -58,6 +60,17 @@ impl Committed {
         self.first = Agreed { block, prefix, term, balances: self.replay.balances() };
         self.blocks.clear();
         self.memberships = [(checkpoint.height(), checkpoint.membership.clone())].into();
+    }
+
+    /// An earlier run committed all that is known so far.
+    pub(super) fn inherit(&mut self) {
+        self.inherited = self.height();
+    }
+
+    /// The last block, if this run committed it.
+    pub(super) fn own_tip(&self) -> Option<&Block> {
+        let height = self.height();
+        self.block(height).filter(|_| height > self.base().max(self.inherited))
     }
 
     /// The lowest height that is kept: 0 until the chain outgrows what is kept, unless it was taken

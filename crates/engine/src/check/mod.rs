@@ -365,9 +365,11 @@ impl Judges {
         }
         if committed.height() > before {
             answers.forget_below(committed.base());
-            match is_inherited {
-                true => disks.inherited(docket, committed),
-                false => disks.extended(docket, committed, replica),
+            if is_inherited {
+                committed.inherit();
+                disks.inherited(docket, committed);
+            } else {
+                disks.extended(docket, committed, replica);
             }
             agreement::extended(docket, committed, term, replicas.values());
             replicas.values().for_each(|it| agreement::may_lead(docket, committed, it));

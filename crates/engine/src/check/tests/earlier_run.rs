@@ -104,3 +104,23 @@ fn a_snapshot_with_money_from_nowhere_breaks_conservation() {
     let what = found.map(|found| found.what.as_str());
     assert_eq!(what, Some("the chain leads to 301 at height 2, not 300"));
 }
+
+/// Figure 8 of the paper, cut short: height 1 was committed only with height 2, and S2 had heard of
+/// the first half. S1's later term would have won before that, and cannot any more.
+#[test]
+fn a_commit_that_an_earlier_run_knew_in_part_accuses_no_log() {
+    let genesis = Story::new().genesis;
+    let (old, rival) = (block(&genesis, 1, &[]), block(&genesis, 2, &[]));
+    let new = block(&old, 3, &[]);
+    for rival_first in [true, false] {
+        let mut story = Story::new();
+        if rival_first {
+            story.recovers(1, 2, &[&rival]);
+        }
+        story.recovers(2, 3, &[&old, &new]).commits(2, 1).applies(2, &old, OPENING);
+        if !rival_first {
+            story.recovers(1, 2, &[&rival]);
+        }
+        story.recovers(3, 3, &[&old, &new]).is_clean();
+    }
+}
