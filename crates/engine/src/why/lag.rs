@@ -24,8 +24,21 @@ pub fn lag(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag
     refusal(scene, leader, follower).or_else(|| snapshot(scene, leader, scene.server(follower)?))
 }
 
-/// The follower has refused what the leader sent, and has taken nothing since.
-pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+/// A block or snapshot that a follower refused.
+struct Refusal<'a> {
+    event: &'a Event,
+    what: &'static str,
+    height: Index,
+    why: &'a str,
+}
+
+/// The follower's newest refusal of what the leader sent, and how many it has made in a row. `None`
+/// if it has taken something since.
+fn last_refusal<'a>(
+    scene: &Scene<'a>,
+    leader: &Server,
+    follower: ServerId,
+) -> Option<(Refusal<'a>, usize)> {
     let id = leader.id();
     let matched = leader.raft().progress(follower)?.match_index();
     if matched == leader.raft().last_index() {
@@ -37,17 +50,25 @@ pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option
         match fact {
             _ if *who != follower => {}
             Fact::BlockRefused { from, height, why } if *from == id => {
-                refusals.push((event, "block", *height, why));
+                refusals.push(Refusal { event, what: "block", height: *height, why });
             }
             Fact::SnapshotRefused { from, height, why } if *from == id => {
-                refusals.push((event, "the snapshot of height", *height, why));
+                let what = "the snapshot of height";
+                refusals.push(Refusal { event, what, height: *height, why });
             }
             Fact::Appended(_) | Fact::SnapshotInstalled { .. } | Fact::Recovered { .. } => break,
             _ => {}
         }
     }
-    let &(event, what, height, why) = refusals.first().filter(|refusal| refusal.2 > matched)?;
-    let often = match refusals.len() {
+    let times = refusals.len();
+    refusals.into_iter().next().filter(|last| last.height > matched).map(|last| (last, times))
+}
+
+/// The follower has refused what the leader sent, and has taken nothing since.
+pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+    let id = leader.id();
+    let (Refusal { event, what, height, why }, times) = last_refusal(scene, leader, follower)?;
+    let often = match times {
         1 => String::new(),
         times => format!(" That makes {times} refusals in a row."),
     };
@@ -60,11 +81,8 @@ pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option
 /// True if the follower will refuse the leader's blocks however often they are sent. A block that was
 /// altered on its way is simply sent again.
 pub fn keeps_refusing(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> bool {
-    let is_refusal =
-        |fact: &Fact| matches!(fact, Fact::BlockRefused { .. } | Fact::SnapshotRefused { .. });
-    let last = scene.newest_fact(follower, is_refusal);
-    refusal(scene, leader, follower).is_some()
-        && last.is_some_and(|it| altered(scene, it).is_none())
+    last_refusal(scene, leader, follower)
+        .is_some_and(|(last, _)| altered(scene, last.event).is_none())
 }
 
 /// An attacker altered the message that was refused in this event.
