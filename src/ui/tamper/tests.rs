@@ -123,7 +123,7 @@ fn a_chain_that_was_mined_again_is_believed_by_its_server_alone() {
         [Write it to S1’s disk] [Undo]
         Tamper with block 2 on S1: S1 believes your block 2, because its work is done.
         - S1 refused block 5 from S2.
-        - S1 refuses the leader’s blocks. It saved others, so it doesn’t vote.
+        - S1 refuses the leader’s blocks. Its chain differs, so it doesn’t vote.
         [Undo] [Repair from the others]
     "#]]
     .assert_eq(&text);

@@ -177,7 +177,7 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
             format!("{server} believes your block {height}, because its work is done."),
             Some(match repair {
                 Some(_) => format!(
-                    "{server} refuses the leader's blocks. It saved others, so it doesn't vote."
+                    "{server} refuses the leader's blocks. Its chain differs, so it doesn't vote."
                 ),
                 None => format!("{server} and the others refuse each other's blocks from now on."),
             }),
