@@ -2,7 +2,8 @@
 
 use crate::diagnosis::{self, Diagnosis, Health};
 use crate::promise::Finding;
-use crate::{Promise, Report};
+use crate::read::tester::FAILURE_PREFIX;
+use crate::{Log, Promise, Report};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -14,6 +15,32 @@ pub struct Analysis {
     pub suspicions: Vec<Suspicion>,
     /// One for each of [`Log::run_details`](crate::Log::run_details).
     pub diagnoses: Vec<Diagnosis>,
+    /// What `raftbank test` says that it found. It does not count for the outcome.
+    pub test_failures: Vec<TestFailure>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TestFailure {
+    /// Its position in [`Log::tests`].
+    pub test: usize,
+    pub text: String,
+    /// Empty if lines were added to the file or removed, so that its numbers no longer fit.
+    pub proof: Vec<u32>,
+}
+
+impl TestFailure {
+    fn parse(log: &Log, test: usize) -> Option<Self> {
+        let number = *log.tests()[test].lines.last()?;
+        let line = log.plain_line(number)?;
+        let (numbers, text) = line.strip_prefix(FAILURE_PREFIX)?.split_once(' ')?;
+        let (lines, stated) = numbers.split_once('/')?;
+        let (file, own) = log.locate(number)?;
+        let lines = lines.split(',').filter_map(|line| line.parse::<u32>().ok());
+        let lines = lines.filter(|line| stated.parse() == Ok(own) && (2..own).contains(line));
+        let proof = lines.map(|line| line + file.lines.start - 1).collect();
+        Some(Self { test, text: text.to_owned(), proof })
+    }
 }
 
 /// The verdict on a log's safety.
@@ -59,7 +86,10 @@ impl Analysis {
         } else {
             Outcome::CannotTell
         };
-        Self { report, outcome, suspicions, diagnoses }
+        let tests = 0..report.log.tests().len();
+        let test_failures =
+            tests.filter_map(|test| TestFailure::parse(&report.log, test)).collect();
+        Self { report, outcome, suspicions, diagnoses, test_failures }
     }
 
     /// The run to look at first: that of the first finding, of a failed test, or in the worst health.

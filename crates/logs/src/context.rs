@@ -161,6 +161,30 @@ pub enum Detail {
     Panic,
     /// The line comes from a server of an earlier test, and is left out.
     Straggler,
+    /// `raftbank test` starts its process, and knows nothing of its Raft.
+    Boot,
+    /// `raftbank test` changes its link to a server, in that direction.
+    LinkCut {
+        to: Server,
+    },
+    LinkDegraded {
+        to: Server,
+    },
+    LinkMended {
+        to: Server,
+    },
+    /// Its message of this number did not arrive.
+    Lost {
+        message: u32,
+    },
+    /// A client sends it a request.
+    Request {
+        client: u32,
+    },
+    /// It answers a client.
+    Answer {
+        client: u32,
+    },
 }
 
 /// Why a server did not give its vote.
@@ -184,6 +208,10 @@ pub struct Servers(u64);
 impl Servers {
     pub fn insert(&mut self, server: Server) {
         self.0 |= 1 << server.0;
+    }
+
+    pub(crate) fn set(&mut self, server: Server, is_in: bool) {
+        self.0 = self.0 & !(1 << server.0) | u64::from(is_in) << server.0;
     }
 
     pub fn contains(self, server: Server) -> bool {
@@ -242,6 +270,9 @@ impl Detail {
             Self::PreVoteRequest { to: peer }
             | Self::PreVoteAnswerReceived { from: peer, .. }
             | Self::LeaderIs { leader: peer, .. }
+            | Self::LinkCut { to: peer }
+            | Self::LinkDegraded { to: peer }
+            | Self::LinkMended { to: peer }
             | Self::Unreachable { peer }
             | Self::Reachable { peer } => Some(peer),
             Self::PreVoteAnswer { to: peer, .. }

@@ -66,6 +66,8 @@ pub(super) struct Draft {
     diagram: Diagram,
     /// Messages that were sent and have not arrived, the oldest first.
     open: BTreeMap<Key, Vec<usize>>,
+    /// The same for messages that the log numbers.
+    numbered: BTreeMap<u32, usize>,
     /// The log says when messages arrive.
     tells_arrivals: bool,
     commit: u64,
@@ -83,12 +85,18 @@ impl Draft {
     /// What follows has nothing to do with what was.
     pub fn begin_run(&mut self) {
         self.open.clear();
+        self.numbered.clear();
         self.commit = 0;
         self.begins_run = true;
     }
 
     pub fn finish(self) -> Diagram {
         self.diagram
+    }
+
+    /// The process of a server starts, in a role that is not known.
+    pub fn boot(&mut self, event: &Event) {
+        self.turn(event, Role::Unknown, 0);
     }
 
     /// Draws the next event.
@@ -157,11 +165,15 @@ impl Draft {
 
     fn send(&mut self, event: &Event, message: Said) {
         let key = key(event.server, message.peer, message.content);
-        let open = self.open.entry(key).or_default();
-        if open.len() == ON_THEIR_WAY {
-            open.remove(0);
+        if message.id > 0 {
+            self.numbered.insert(message.id, self.diagram.messages.len());
+        } else {
+            let open = self.open.entry(key).or_default();
+            if open.len() == ON_THEIR_WAY {
+                open.remove(0);
+            }
+            open.push(self.diagram.messages.len());
         }
-        open.push(self.diagram.messages.len());
         self.diagram.messages.push(Message {
             from: event.server,
             to: message.peer,
@@ -173,7 +185,9 @@ impl Draft {
 
     fn receive(&mut self, event: &Event, message: Said) {
         let Said { peer, content, .. } = message;
-        if !self.arrive(event, key(peer, event.server, content), content.index()) {
+        if let Some(sent) = self.numbered.remove(&message.id) {
+            self.diagram.messages[sent].received = Some(event.into());
+        } else if !self.arrive(event, key(peer, event.server, content), content.index()) {
             self.diagram.messages.push(Message {
                 from: peer,
                 to: event.server,

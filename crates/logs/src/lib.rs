@@ -52,7 +52,7 @@ mod reading;
 mod tests;
 mod view;
 
-pub use analysis::{Analysis, Outcome, Suspicion};
+pub use analysis::{Analysis, Outcome, Suspicion, TestFailure};
 pub use context::{Context, Detail, Format, Refusal, Servers};
 pub use diagnosis::{Cause, CauseKind, Diagnosis, Health, Period, Statement};
 pub use diagram::{Diagram, Message, Point, Reign, Stretch};
@@ -115,6 +115,9 @@ impl Examination {
             }
             self.judges.step(&self.log);
             self.draft.observe(&self.log.events[place]);
+            if self.log.contexts[place].detail == Some(Detail::Boot) {
+                self.draft.boot(&self.log.events[place]);
+            }
         }
         self.seen = until;
         until == self.log.events.len()

@@ -141,6 +141,13 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::Slow => "reports a slow disk or late heartbeats".to_owned(),
         Detail::Shutdown => "shuts down".to_owned(),
         Detail::Panic => "stops on an error".to_owned(),
+        Detail::Boot => "starts".to_owned(),
+        Detail::LinkCut { to } => format!("is cut off from sending to {}", name(to)),
+        Detail::LinkDegraded { to } => format!("has a bad link to {}", name(to)),
+        Detail::LinkMended { to } => format!("has a healthy link to {}", name(to)),
+        Detail::Lost { .. } => "sent a message that is lost".to_owned(),
+        Detail::Request { client } => format!("is sent a request by c{client}"),
+        Detail::Answer { client } => format!("answers c{client}"),
         Detail::Straggler => "of an earlier test still prints".to_owned(),
     }
 }

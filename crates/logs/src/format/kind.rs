@@ -100,8 +100,8 @@ impl Kind {
     pub fn event(self, peer: Option<Peer>, fields: &Fields) -> Result<Option<What>, Missing> {
         if let Some(content) = self.content(fields)? {
             return Ok(Some(match peer.ok_or(Missing::Peer)? {
-                Peer::To(peer) => What::Sent(Message { peer, id: 0, content }),
-                Peer::From(peer) => What::Received(Message { peer, id: 0, content }),
+                Peer::To(peer) => What::Sent(Message { peer, id: fields.packet, content }),
+                Peer::From(peer) => What::Received(Message { peer, id: fields.packet, content }),
             }));
         }
         let (term, value) = (fields.term.unwrap_or_default(), fields.value);
@@ -167,6 +167,7 @@ pub(super) enum Field {
     LastTerm,
     Previous,
     Entries,
+    Packet,
 }
 
 impl Field {
@@ -180,6 +181,7 @@ impl Field {
             ("lastterm", Self::LastTerm),
             ("prev", Self::Previous),
             ("n", Self::Entries),
+            ("packet", Self::Packet),
         ];
         names.into_iter().find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, it)| it)
     }
@@ -202,6 +204,8 @@ pub(super) struct Fields {
     last_term: Option<u32>,
     previous: Option<Index>,
     entries: Option<u64>,
+    /// The same number where a message is sent and where it arrives, or 0.
+    packet: u32,
 }
 
 impl Fields {
@@ -220,6 +224,7 @@ impl Fields {
             Field::LastTerm => self.last_term = Some(term()?),
             Field::Previous => self.previous = index()?,
             Field::Entries => self.entries = Some(number(text)?),
+            Field::Packet => self.packet = text.parse().unwrap_or_default(),
         }
         Ok(())
     }

@@ -4,6 +4,7 @@
 mod etcd_trace;
 #[cfg(test)]
 mod etcd_trace_tests;
+mod harness;
 mod kind;
 mod own;
 mod pattern;
@@ -43,6 +44,10 @@ pub(crate) fn parse(line: &Line, mappings: &Mappings, out: &mut Output) -> Optio
         if found(out) {
             return Some(Format::Pattern);
         }
+    }
+    harness::parse(line, out);
+    if found(out) {
+        return Some(Format::Own);
     }
     // `{Node 1} …` is no JSON.
     if line.text.strip_prefix('{').is_some_and(|it| it.trim_start().starts_with(['"', '}'])) {

@@ -1,7 +1,10 @@
-//! Recognises the lines of `go test` and of the testers of MIT's 6.824 and 6.5840.
+//! Recognises the lines of `go test`, of `raftbank test`, and of the testers of MIT's 6.824 and 6.5840.
 
 use super::line::Line;
 use super::names;
+
+/// Followed by `12,40/57 A sentence.`: the lines of the proof, and this line's own number.
+pub(crate) const FAILURE_PREFIX: &str = "RAFTBANK FAILED proof=";
 
 /// A line of the tester.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,6 +87,12 @@ impl Mark {
 
 pub(super) fn parse(line: &Line) -> Option<Mark> {
     let text = line.text;
+    if let Some(name) = text.strip_prefix("RAFTBANK TEST ") {
+        return Some(Mark::Run(name.to_owned()));
+    }
+    if text.starts_with(FAILURE_PREFIX) {
+        return Some(Mark::Failed(None));
+    }
     match text.as_bytes().first()? {
         b'=' | b'-' | b'.' | b'F' | b'o' => go_test(text).or_else(|| course(text, false)),
         b'{' => None,

@@ -1,6 +1,7 @@
 //! What the judges say of short logs, and what becomes of bad ones.
 
 mod arrangement;
+mod harness;
 
 use super::*;
 

@@ -71,6 +71,10 @@ fn speaks_of(log: &Log, position: usize, receiver: Server, sender: Server) -> bo
         _ if event.server != receiver => None,
         (What::Lead { .. }, _) => Some(sender),
         (_, Some(Detail::Unreachable { .. } | Detail::PreVoteRequest { .. })) => None,
+        (
+            _,
+            Some(Detail::LinkCut { .. } | Detail::LinkDegraded { .. } | Detail::LinkMended { .. }),
+        ) => None,
         (what, detail) => what.peer().or(detail.and_then(Detail::peer)),
     };
     peer == Some(sender)

@@ -65,6 +65,11 @@ pub struct ServerFacts {
     pub asked: Vec<ServerId>,
     /// The servers that it says it cannot reach. Nothing is known of its other links.
     pub unreachable: Vec<ServerId>,
+    /// The servers to which `raftbank test` has cut its link, and those to which it has made it bad.
+    pub cut: Vec<ServerId>,
+    pub degraded: Vec<ServerId>,
+    /// Its latest request from a client, or answer to one.
+    pub client_event: Option<usize>,
     /// Where its log ends, if it said so. The term is 0 if it did not give one.
     pub log_end: Option<Place>,
 }

@@ -37,6 +37,10 @@ pub(super) struct State {
     unanswered_rounds: u32,
     asked: Servers,
     unreachable: Servers,
+    /// Its links to these are faulty, whether it runs or not.
+    cut: Servers,
+    degraded: Servers,
+    client_event: Option<usize>,
     commit: Option<u64>,
     log_end: Option<Place>,
     /// It prints the entries that it stores. If not, its log grows unseen while it has a leader.
@@ -70,6 +74,7 @@ impl Cluster {
         }
         let state = self.state_mut(event.server);
         (state.latest, state.is_missed) = (Some(position), false);
+        state.apply_harness(position, context.detail);
         match event.what {
             What::Start { term, last } => state.start(term, last),
             What::Crash => state.stop(position),
@@ -112,9 +117,26 @@ impl State {
         (self.latest, self.role, self.term) = (before.latest, Some(Role::Follower), term);
         (self.members, self.quorum) = (before.members, before.quorum);
         (self.entries, self.log_end) = (before.entries, before.log_end);
-        self.prints_entries = before.prints_entries;
+        (self.prints_entries, self.cut, self.degraded) =
+            (before.prints_entries, before.cut, before.degraded);
         if let Some(last) = last {
             self.end_log_at(last);
+        }
+    }
+
+    fn apply_harness(&mut self, position: usize, detail: Option<Detail>) {
+        match detail {
+            Some(
+                Detail::LinkCut { to } | Detail::LinkDegraded { to } | Detail::LinkMended { to },
+            ) => {
+                self.cut.set(to, matches!(detail, Some(Detail::LinkCut { .. })));
+                self.degraded.set(to, matches!(detail, Some(Detail::LinkDegraded { .. })));
+            }
+            Some(Detail::Request { .. } | Detail::Answer { .. }) => {
+                self.client_event = Some(position)
+            }
+            Some(Detail::Boot) => self.stopped = None,
+            _ => {}
         }
     }
 
@@ -217,9 +239,7 @@ impl State {
     }
 
     fn heard(&mut self, peer: Server) {
-        if self.unreachable.contains(peer) {
-            self.unreachable = self.unreachable.iter().filter(|it| *it != peer).collect();
-        }
+        self.unreachable.set(peer, false);
     }
 
     fn count_vote(&mut self, voter: Server, term: u32) {
@@ -383,6 +403,9 @@ impl State {
             unanswered_rounds: self.unanswered_rounds,
             asked: replay.ids(self.asked).collect(),
             unreachable: replay.ids(self.unreachable).collect(),
+            cut: replay.ids(self.cut).collect(),
+            degraded: replay.ids(self.degraded).collect(),
+            client_event: self.client_event,
             log_end: self.log_end,
             ..ServerFacts::default()
         }
