@@ -1,6 +1,6 @@
 //! The words beside each server: what it is doing, its full name, and its file.
 
-use super::cite;
+use super::{cite, harness};
 use crate::base::ServerId;
 use crate::foreign::{Detail, Log, Moment, Place, ServerFacts};
 use crate::raft::Role;
@@ -35,7 +35,7 @@ impl Card {
         } else if !facts.unreachable.is_empty() {
             Some(format!("cannot reach {}", labels(&facts.unreachable)))
         } else {
-            hearsay(moment, server)
+            hearsay(moment, server).or_else(|| client_remark(log, facts))
         };
         Self {
             caption: caption(log, moment, server, facts),
@@ -92,6 +92,16 @@ fn campaign(votes: usize, facts: &ServerFacts) -> String {
         (..=1, Some(needed @ 2..)) => format!("Only its own {vote}, needs {}", number(needed)),
         (_, Some(needed)) => format!("Has {votes} of {needed} {vote}s"),
         (_, None) => format!("Has {} {vote}s", number(votes)),
+    }
+}
+
+fn client_remark(log: &Log, facts: &ServerFacts) -> Option<String> {
+    let event = facts.client_event.filter(|_| facts.stopped.is_none())?;
+    let text = harness::client_text(log, event);
+    match log.contexts()[event].detail? {
+        Detail::Request { client } => Some(format!("c{client} asks: {text}")),
+        Detail::Answer { client } => Some(format!("told c{client}: {text}")),
+        _ => None,
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::{cite, names};
 use crate::foreign::{
-    Analysis, Diagnosis, Finding, Health, Log, Outcome, Promise, Statement, Test, Verdict,
+    Analysis, Diagnosis, Health, Log, Outcome, Promise, Statement, Test, TestFailure, Verdict,
 };
 use crate::ui::kit::words::{count, list, thousands};
 
@@ -79,6 +79,7 @@ pub struct Check {
 pub(super) struct Focus<'a> {
     pub run: usize,
     pub finding: Option<usize>,
+    pub failure: Option<&'a TestFailure>,
     /// The run of each finding.
     pub finding_runs: &'a [usize],
     pub names: &'a [&'a str],
@@ -121,6 +122,10 @@ impl Column {
             has_other_finding: findings.len() > usize::from(focus.finding.is_some()),
             ..Self::without_run(analysis)
         };
+        if let Some(tester) = column.tester.as_mut().filter(|_| focus.failure.is_some()) {
+            // The heading says it.
+            tester.lines.clear();
+        }
         if let Some(place) = focus.finding {
             let label = match place {
                 0 => "The first broken promise".to_owned(),
@@ -128,7 +133,11 @@ impl Column {
             };
             column.outcome = Some((Outcome::Broken, label));
             column.says.clone_from(&findings[place].text);
-            column.add("Proof", None, proof(log, &findings[place]));
+            column.add("Proof", None, proof(log, &findings[place].proof));
+        } else if let Some(failure) = focus.failure {
+            column.outcome = Some((Outcome::Broken, "The test’s failure".to_owned()));
+            column.says.clone_from(&failure.text);
+            column.add("Proof", None, proof(log, &failure.proof));
         } else if analysis.outcome == Outcome::Broken {
             column.outcome = Some((Outcome::Broken, "Another run broke a promise".to_owned()));
         } else if analysis.outcome == Outcome::CannotTell && diagnosis.health == Health::Unknown {
@@ -138,7 +147,7 @@ impl Column {
         for suspicion in analysis.suspicions.iter().take(SUSPICIONS_MAX) {
             let text =
                 format!("{} This is no proof: {}.", suspicion.finding.text, suspicion.reason);
-            column.add("Suspected, not proven", Some(text), proof(log, &suspicion.finding));
+            column.add("Suspected, not proven", Some(text), proof(log, &suspicion.finding.proof));
         }
         if let Some(more @ 1..) = analysis.suspicions.len().checked_sub(SUSPICIONS_MAX) {
             column.notices.push(format!("Not shown: {}.", count(more, "more suspicion")));
@@ -195,8 +204,8 @@ fn source(log: &Log, event: usize) -> Source {
     Source { event, time: cite::time(log, event), place, reading: log.reading(event) }
 }
 
-fn proof(log: &Log, finding: &Finding) -> Vec<Evidence> {
-    let evidence = finding.proof.iter().map(|line| {
+fn proof(log: &Log, lines: &[u32]) -> Vec<Evidence> {
+    let evidence = lines.iter().map(|line| {
         let event = log.event_of_line(*line);
         let text =
             event.map_or_else(|| cite::line(log, *line), |it| cite::excerpt(&log.message(it)));

@@ -91,8 +91,8 @@ impl OwnLog {
             time: event.map(|event| cite::exact_time(log, event)).unwrap_or_default(),
             place: cite::place(log, line),
             text: event.map_or_else(|| cite::line(log, line), |it| cite::excerpt(&log.message(it))),
-            role: match self.finding() {
-                Some(finding) if finding.line == line => Some("breaks"),
+            role: match self.proof() {
+                Some((last, _)) if last == line => Some("breaks"),
                 _ => cited.contains(&line).then_some("cited"),
             },
             is_current: line == current,

@@ -68,7 +68,7 @@ impl OwnLog {
     pub fn diagram(&self) -> Diagram {
         let axis = self.axis();
         let (messages, is_crowded) = self.messages(&axis.window);
-        Diagram {
+        let mut diagram = Diagram {
             axis,
             lanes: self.lanes(&axis.window),
             messages,
@@ -79,7 +79,9 @@ impl OwnLog {
             is_crowded,
             source: Some(self.analysis.clone()),
             ..Diagram::default()
-        }
+        };
+        self.add_harness(&mut diagram);
+        diagram
     }
 
     fn messages(&self, window: &Window) -> (Vec<Message>, bool) {
@@ -89,24 +91,25 @@ impl OwnLog {
         let first = all.partition_point(|it| heard(it) + longest < window.from);
         let last = all.partition_point(|it| heard(it) <= window.to + usual).max(first);
         let is_crowded = last - first > MESSAGES_MAX;
-        let proof = self.finding().map_or(&[][..], |finding| &finding.proof);
-        let is_told = |point: Option<Point>| {
-            point.is_some_and(|it| match self.line {
-                Some(line) => it.line == line,
-                None => proof.contains(&it.line),
-            })
-        };
+        let is_told = |point: Option<Point>| point.is_some_and(|it| self.is_selected(it.line));
         let messages = all[first..last].iter().filter_map(|it| {
             // A leader's line is also where the votes for it were counted.
             let is_selected = is_told(it.sent) || (self.line.is_some() && is_told(it.received));
             if is_crowded && !is_selected {
                 return None;
             }
-            self.timing.message(it, self.lane(it.from).zip(self.lane(it.to))?, is_selected)
+            let message =
+                self.timing.message(it, self.lane(it.from).zip(self.lane(it.to))?, is_selected)?;
+            let lost_at =
+                it.sent.filter(|_| message.is_loose).and_then(|it| self.harness.lost_at(it.line));
+            Some(lost_at.map_or(message, |ends| Message {
+                ends,
+                is_lost: true,
+                is_loose: false,
+                ..message
+            }))
         });
-        let mut messages: Vec<Message> = messages.collect();
-        messages.sort_by_key(|message| message.sent);
-        (messages, is_crowded)
+        (messages.collect(), is_crowded)
     }
 
     fn lanes(&self, window: &Window) -> Vec<Lane> {
@@ -129,7 +132,7 @@ impl OwnLog {
 
     /// Where the promise is broken that is told of, and what proves it.
     fn marks(&self) -> Vec<Mark> {
-        let Some(finding) = self.finding() else { return Vec::new() };
+        let Some((last, proof)) = self.proof() else { return Vec::new() };
         let mark = |line: u32, kind, text| {
             let event = &self.log().events[self.event_of(line)];
             let (at, target) = (Time(event.at_us), Target::Event(line.into()));
@@ -137,14 +140,14 @@ impl OwnLog {
             let lane = self.lane(event.server)?;
             Some(Mark { lane, from: at, to: at, kind, text, target, is_selected })
         };
-        let broken =
-            format!("{}: {}", finding.promise.broken(), cite::place(self.log(), finding.line));
-        let proof = finding.proof.iter().filter(|_| self.line.is_none());
+        let what = self.finding().map_or("the test fails", |finding| finding.promise.broken());
+        let broken = format!("{what}: {}", cite::place(self.log(), last));
+        let proof = proof.iter().filter(|_| self.line.is_none());
         let proof = proof.filter_map(|line| {
             let event = &self.log().events[self.event_of(*line)];
             mark(*line, MarkKind::Proof, self.words(event)?)
         });
-        proof.chain(mark(finding.line, MarkKind::BrokenPromise, broken)).collect()
+        proof.chain(mark(last, MarkKind::BrokenPromise, broken)).collect()
     }
 
     /// What a server did, in a few words, unless the picture shows it anyway.

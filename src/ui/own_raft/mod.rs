@@ -11,6 +11,7 @@ pub mod column;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod film;
+mod harness;
 mod lines;
 mod make;
 mod names;
@@ -21,12 +22,13 @@ mod tests;
 pub use lines::{Row, SHOWN_MAX, Search};
 
 use crate::base::{Span, Time};
-use crate::foreign::{Analysis, Finding, Log, Moment, Replay, Run, Server};
+use crate::foreign::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
 use crate::ui::clock::{Film, Label, Seek};
 use crate::ui::dock::axis::drawing::Target;
 use crate::ui::dock::axis::{Axis, AxisCommand, Horizon, View};
 use crate::ui::dock::spacetime::Kind;
 use column::{Column, Focus};
+use harness::Harness;
 use std::rc::Rc;
 
 /// A log of a Raft that forgets its votes.
@@ -72,6 +74,7 @@ pub struct OwnLog {
     /// The run that is shown, by its position in [`Log::run_details`].
     run: usize,
     replay: Replay,
+    harness: Harness,
     /// The short names of the replay's servers.
     labels: Vec<String>,
     /// The broken promise that is shown, by its place among the findings.
@@ -104,6 +107,7 @@ impl OwnLog {
         let mut own = Self {
             key_lines_only: is_production || log.files().len() > 1,
             replay: Replay::new(log, run),
+            harness: Harness::default(),
             timing: make::Timing::of(&analysis.report.diagram),
             analysis: analysis.clone(),
             column: Rc::default(),
@@ -167,6 +171,25 @@ impl OwnLog {
         self.analysis.report.findings.get(self.finding?)
     }
 
+    fn test_failure(&self) -> Option<&TestFailure> {
+        self.analysis.test_failures.iter().find(|it| Some(it.test) == self.run().test)
+    }
+
+    /// The line at which a promise is broken or the test fails, and all lines that prove it.
+    fn proof(&self) -> Option<(u32, &[u32])> {
+        let finding = self.finding().map(|it| (it.line, &it.proof[..]));
+        let failure = self.test_failure().map(|it| &it.proof[..]);
+        finding.or_else(|| Some((*failure?.last()?, failure?)))
+    }
+
+    /// True for the chosen line, or without one for the lines of the proof.
+    fn is_selected(&self, line: u32) -> bool {
+        match self.line {
+            Some(chosen) => line == chosen,
+            None => self.proof().is_some_and(|(_, proof)| proof.contains(&line)),
+        }
+    }
+
     /// Shows a run at its first broken promise, or else at its end.
     pub fn show_run(&mut self, run: usize) {
         if run >= self.log().run_details().len() {
@@ -194,12 +217,14 @@ impl OwnLog {
         }
         (self.finding, self.line, self.view, self.usual) = (finding, None, View::Usual, None);
         self.labels = names::labels(&self.names());
+        self.harness = Harness::of(self.log(), self.run().events.clone());
         (self.film, self.film_labels) = self.make_film();
         let (names, labels) = (&self.names(), &self.labels);
-        let focus = Focus { run, finding, finding_runs: &self.finding_runs, names, labels };
+        let (finding_runs, failure) = (&self.finding_runs, self.test_failure());
+        let focus = Focus { run, finding, failure, finding_runs, names, labels };
         self.column = Rc::new(Column::of(&self.analysis, &focus));
 
-        let Some(Finding { line, proof, .. }) = self.finding().cloned() else {
+        let Some((line, proof)) = self.proof().map(|(line, proof)| (line, proof.to_vec())) else {
             let events = self.run().events.clone();
             self.stand_at(events.end - 1);
             if events.len() > USUAL_EVENTS_MAX {

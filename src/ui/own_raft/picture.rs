@@ -88,9 +88,11 @@ fn picture(moment: &Moment, pane: Pane) -> Picture {
             Some(term) => format!("term {term}"),
             None => "term ?".to_owned(),
         });
-        picture.links.extend(facts.unreachable.iter().map(|peer| LinkMark {
+        let cut = facts.unreachable.iter().chain(&facts.cut).map(|peer| (peer, Way::Cut));
+        let faulty = cut.chain(facts.degraded.iter().map(|peer| (peer, Way::Own)));
+        picture.links.extend(faulty.map(|(peer, way)| LinkMark {
             ends: (place, place_of(*peer)),
-            ways: [Way::Cut, Way::Open],
+            ways: [way, Way::Open],
             is_selected: false,
         }));
     }
@@ -140,7 +142,8 @@ fn requests(moment: &Moment, picture: &Picture) -> String {
     let (spots, rim) = (&picture.layout.servers, 1.2 * picture.layout.sizes.radius);
     let asked = moment.facts.iter().enumerate().flat_map(|(place, facts)| {
         let open = facts.asked.iter().filter(|peer| !facts.unreachable.contains(peer));
-        let peers = open.map(|it| (it, false)).chain(facts.unreachable.iter().map(|it| (it, true)));
+        let faulty = facts.unreachable.iter().chain(&facts.cut).chain(&facts.degraded);
+        let peers = open.map(|it| (it, false)).chain(faulty.map(|it| (it, true)));
         peers.map(move |(peer, is_cut)| (spots[place].at, spots[place_of(*peer)].at, is_cut))
     });
     let line = |(from, to, is_cut): (Point, Point, bool)| {

@@ -297,3 +297,17 @@ fn a_long_log_is_drawn_as_far_as_it_is_seen() {
     assert!(diagram.messages.iter().all(|it| it.kind == Kind::Heartbeat));
     assert!(diagram.draw(room, None).paths.len() < 20, "what is drawn alike is one path");
 }
+
+/// n2 leads, is cut off at 350 ms, and answers a read after n0 has taken a write.
+#[test]
+fn a_tests_failure_is_shown_with_its_clients_and_faults() {
+    let log = open(include_str!("../../../tests/tester/stale_read.log"));
+    assert_eq!(told(&log), ("The test’s failure", vec![41, 52, 120, 133, 134, 143]));
+    let diagram = log.diagram();
+    let lanes: Vec<_> = diagram.lanes.iter().map(|lane| &*lane.name).collect();
+    assert_eq!(lanes, ["n0", "n1", "n2", "c1"]);
+    let [cut] = &diagram.faults.faults[..] else { panic!("four links are one cut") };
+    assert_eq!((&*cut.server, cut.from, cut.to), ("n2", Time(350_000), Time(750_000)));
+    assert!(diagram.marks.iter().any(|mark| mark.text == "read key=0: value 1"));
+    assert_eq!(diagram.messages.iter().filter(|message| message.is_lost).count(), 25);
+}

@@ -22,14 +22,11 @@ impl Program {
         let mut command = Command::new(path);
         command.args(arguments).current_dir(&folder).env_clear();
         let mut child = command.stdout(Stdio::piped()).spawn()?;
-        let mut line = String::new();
-        BufReader::new(child.stdout.as_mut().expect("it is piped")).read_line(&mut line)?;
-        let address = line.split(' ').find(|word| word.starts_with("http://127.0.0.1:"));
-        Ok(Self {
-            address: address.expect("it prints its address").to_owned(),
-            child,
-            _folder: folder,
-        })
+        let lines = BufReader::new(child.stdout.as_mut().expect("it is piped")).lines();
+        let address = lines.map_while(Result::ok).find_map(|line| {
+            line.split(' ').find(|word| word.starts_with("http://127.0.0.1:")).map(str::to_owned)
+        });
+        Ok(Self { address: address.expect("it prints its address"), child, _folder: folder })
     }
 }
 

@@ -163,7 +163,7 @@ fn draw_lane(drawing: &mut Drawing, plot: &Plot, lane: &Lane, y: f64) {
         (false, false) => Ink::INK,
     };
     drawing.write(Words { ink, is_bold: !lane.is_client || lane.is_selected, ..name });
-    if lane.is_client {
+    if lane.is_client || lane.spells.is_empty() {
         let line = Style::line(Ink::MARK, 1.0).pale(0.5);
         drawing.path(line).line((plot.left, y), (plot.right, y));
     }

@@ -116,6 +116,7 @@ pub const TESTS: &[Test] = tests![
     share::the_picture_is_saved,
     own_raft::a_foreign_log_is_judged,
     own_raft::several_logs_are_diagnosed_and_kept,
+    own_raft::a_tests_failure_is_drawn,
     own_raft::unread_lines_get_a_pattern,
     own_raft::logs_are_taken_from_the_command_line,
     search::a_failure_is_found_beside_the_bank,

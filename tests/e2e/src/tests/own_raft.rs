@@ -181,6 +181,30 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
     }
 }
 
+/// A stale read of a leader that was cut off; and a skeleton's failure, straight from the program.
+pub async fn a_tests_failure_is_drawn(page: &Page) {
+    open_tool(page).await;
+    drop_files(page, &[("failure.log", include_str!("../../../tester/stale_read.log"))]).await;
+    let story = page.region("Story");
+    story.shows("The test’s failure").await;
+    story.shows("although").await;
+    let diagram = page.find("application", "Space-time diagram");
+    for words in ["cut", "c1", "read key=0"] {
+        diagram.shows(words).await;
+    }
+    page.is_accessible("main", "a test's failure").await;
+
+    if let Some(program) = env::var_os("RAFTBANK_PROGRAM").filter(|_| cfg!(unix)) {
+        let node = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/tester/starters/node.mjs");
+        // The program has no PATH, so that it finds no browser to open.
+        let path = format!("PATH={}", env::var("PATH").unwrap_or_default());
+        let arguments = ["test", "--lockstep", "--open", "--", "/usr/bin/env", &path, "node", node];
+        let program = Program::start(program, &arguments).expect("it starts");
+        page.go(&program.address).await;
+        story.shows("does not exist, although").await;
+    }
+}
+
 async fn open_tool(page: &Page) {
     page.button("More").click().await;
     page.named("Your own Raft").click().await;
