@@ -1,0 +1,322 @@
+//! Turns a seed into a plan.
+
+use crate::judge::Report;
+use crate::plan::{Action, Format, Item, MAX_DELAY_MS, Plan, Target, Trigger};
+use crate::protocol::{Node, Operation};
+use raftbank_engine::base::random::{Rng, stream};
+use rand::RngExt;
+use rand::seq::{IndexedRandom, IteratorRandom};
+
+/// In election timeouts: how long faults last in lockstep, and the peace after them.
+const TROUBLE: u64 = 20;
+const PEACE: u64 = 10;
+
+/// In election timeouts: how long a healed cluster may fail. Split votes, and a leader that backs up
+/// one entry a heartbeat, can take several times as long as the peace.
+const PROGRESS_TIMEOUT: u64 = 100;
+const REAL_TIME_PROGRESS_TIMEOUT: u64 = 20;
+
+/// How long the first request may take to succeed. No progress timeout in real time is shorter.
+const FIRST_SUCCESS_MS: u64 = 20_000;
+
+/// Assumed for nodes that serve requests without waiting for an election.
+const DEFAULT_ELECTION_TIMEOUT_MS: u64 = 300;
+const SHORTEST_MEASUREMENT_MS: u64 = 20;
+
+/// Requests without an answer make the linearizability check exponential in this.
+const OPERATIONS_PER_KEY: u32 = 16;
+
+/// Maelstrom's default.
+const REAL_TIME_RATE: f64 = 5.0;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum FaultKind {
+    Partition,
+    Cut,
+    Loss,
+    Delay,
+    Duplicate,
+    Crash,
+}
+
+impl FaultKind {
+    pub const ALL: &[Self] =
+        &[Self::Partition, Self::Cut, Self::Loss, Self::Delay, Self::Duplicate, Self::Crash];
+
+    pub fn name(self) -> &'static str {
+        ["partition", "cut", "loss", "delay", "duplicate", "crash"][self as usize]
+    }
+}
+
+/// What all plans of a search share. `None` leaves a choice to the seed or to a measurement.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Settings {
+    pub lockstep: bool,
+    pub node_count: Option<u8>,
+    pub election_timeout_ms: Option<u64>,
+    /// How long requests and faults go on. Twenty election timeouts unless given.
+    pub duration_ms: Option<u64>,
+    pub latency_ms: Option<u64>,
+    /// Requests a second, over all clients.
+    pub rate: Option<f64>,
+    /// How many requests may be open: a number, and whether it counts for each node.
+    pub concurrency: Option<(u16, bool)>,
+    pub faults: Vec<FaultKind>,
+    /// Raft's promises are not inferred from messages.
+    pub answers_only: bool,
+}
+
+impl Settings {
+    pub fn plan(&self, seed: u64) -> Plan {
+        let mut rng = stream(seed, "plan");
+        let node_count = if rng.random() { 3 } else { 5 };
+        let mut plan = self.empty_plan(format!("seed {seed}"), seed, node_count);
+        plan.heal_at_ms = self.duration_ms.unwrap_or(TROUBLE * plan.election_timeout_ms);
+        let mut generator = Generator { rng, plan, requests: 0, last_written: 0 };
+        let can_churn =
+            self.lockstep && self.rate.is_none() && self.faults.contains(&FaultKind::Partition);
+        if can_churn && generator.rng.random_ratio(1, 3) {
+            generator.add_leader_churn();
+        } else {
+            generator.add_requests(self.rate);
+            generator.add_faults(&self.faults);
+        }
+        generator.plan.items.sort_by_key(|item| item.at_ms);
+        generator.plan
+    }
+
+    /// A run without faults that ends with the first successful request.
+    pub fn calm_plan(&self) -> Plan {
+        let plan = self.empty_plan("the calm run".to_owned(), 0, 3);
+        let progress_timeout_ms = match self.election_timeout_ms {
+            Some(_) => plan.progress_timeout_ms,
+            None => FIRST_SUCCESS_MS,
+        };
+        Plan { peace_ms: 0, progress_timeout_ms, ..plan }
+    }
+
+    /// A run in which a second leader is elected. It shows the rest of the nodes' messages, and how they
+    /// number a log that has entries.
+    pub fn failover_plan(&self) -> Plan {
+        let plan = self.empty_plan("the first failover".to_owned(), 0, 3);
+        let timeout = plan.election_timeout_ms;
+        let write =
+            Action::Request { to: Target::Leader, body: Operation::Write { key: 0, value: 1 } };
+        let isolate = Action::Partition { nodes: vec![Target::Leader], for_ms: 5 * timeout };
+        let mut items = vec![Item { at_ms: 4 * timeout, after: None, action: write }];
+        if self.faults.contains(&FaultKind::Partition) {
+            items.push(Item { at_ms: 6 * timeout, after: None, action: isolate });
+        }
+        Plan { heal_at_ms: 11 * timeout, peace_ms: 0, items, ..plan }
+    }
+
+    /// Takes the election timeout from a run: how long its candidates waited. Without any, the first
+    /// measurement is how long the calm run's client waited.
+    pub fn measure_election_timeout(&mut self, report: &Report) {
+        let mut waits = report.election_waits_ms.clone();
+        waits.retain(|wait| *wait >= SHORTEST_MEASUREMENT_MS);
+        waits.sort_unstable();
+        let first_success = report.first_success_ms.filter(|it| *it >= SHORTEST_MEASUREMENT_MS);
+        let median = waits.get(waits.len() / 2).copied();
+        let measured = median.or(self.election_timeout_ms).or(first_success);
+        self.election_timeout_ms =
+            Some(measured.unwrap_or(DEFAULT_ELECTION_TIMEOUT_MS).min(MAX_DELAY_MS));
+    }
+
+    fn empty_plan(&self, name: String, seed: u64, node_count: u8) -> Plan {
+        let node_count = self.node_count.unwrap_or(node_count);
+        let timeout = self.election_timeout_ms.unwrap_or(DEFAULT_ELECTION_TIMEOUT_MS);
+        let (clients, is_per_node) = self.concurrency.unwrap_or((2, true));
+        let latency_ms = if self.lockstep { timeout.div_ceil(50) } else { 0 };
+        Plan {
+            format: Format::V1,
+            name,
+            lockstep: self.lockstep,
+            node_seed: seed,
+            link_seed: seed,
+            node_count,
+            concurrency: clients.saturating_mul(if is_per_node { node_count.into() } else { 1 }),
+            election_timeout_ms: timeout,
+            latency_ms: self.latency_ms.unwrap_or(latency_ms),
+            heal_at_ms: 0,
+            peace_ms: if self.lockstep { PEACE * timeout } else { 0 },
+            progress_timeout_ms: match self.lockstep {
+                true => PROGRESS_TIMEOUT * timeout,
+                false => FIRST_SUCCESS_MS.max(REAL_TIME_PROGRESS_TIMEOUT * timeout),
+            },
+            infer: !self.answers_only,
+            items: Vec::new(),
+        }
+    }
+}
+
+struct Generator {
+    rng: Rng,
+    plan: Plan,
+    requests: u32,
+    last_written: u32,
+}
+
+impl Generator {
+    fn add_requests(&mut self, rate: Option<f64>) {
+        let count = match rate.or((!self.plan.lockstep).then_some(REAL_TIME_RATE)) {
+            Some(rate) => (rate * self.plan.heal_at_ms as f64 / 1000.0).ceil() as u32,
+            None => self.rng.random_range(8..=64),
+        };
+        let mut times: Vec<u64> = (0..count).map(|_| self.time()).collect();
+        times.sort_unstable();
+        for at_ms in times {
+            let to = if self.rng.random() { Target::Leader } else { self.node() };
+            self.add_request(at_ms, None, to);
+        }
+    }
+
+    fn add_request(&mut self, at_ms: u64, after: Option<Trigger>, to: Target) {
+        // Values are unique, and never 0, which Go's JSON may leave out.
+        let (key, value, from) =
+            (self.requests / OPERATIONS_PER_KEY, self.requests + 1, self.last_written);
+        let body = match self.rng.random_range(0..10) {
+            0..4 => Operation::Read { key },
+            4..6 if from > 0 => Operation::Cas { key, from, to: value },
+            _ => Operation::Write { key, value },
+        };
+        self.requests += 1;
+        self.last_written = if body.written().is_some() { value } else { from };
+        self.plan.items.push(Item { at_ms, after, action: Action::Request { to, body } });
+    }
+
+    /// One leader after another is cut off in the middle of its work, so the logs differ in many terms.
+    fn add_leader_churn(&mut self) {
+        let (timeout, mut at_ms) = (self.plan.election_timeout_ms, 1);
+        while at_ms < self.plan.heal_at_ms {
+            let has_request = self.rng.random_ratio(2, 3);
+            if has_request {
+                self.add_request(at_ms, Some(Trigger::NewLeader), Target::Sender);
+            }
+            let after = match has_request && self.rng.random_ratio(3, 4) {
+                true => Trigger::Entries,
+                false => Trigger::Commit,
+            };
+            let for_ms = self.rng.random_range(timeout..=2 * timeout);
+            let action = Action::Partition { nodes: vec![Target::Sender], for_ms };
+            self.plan.items.push(Item { at_ms, after: Some(after), action });
+            at_ms += for_ms;
+        }
+    }
+
+    /// Each seed leaves some kinds out, so that the others are not drowned (Groce et al., "Swarm
+    /// Testing", 2012).
+    fn add_faults(&mut self, allowed: &[FaultKind]) {
+        let mut kinds = allowed.to_vec();
+        kinds.retain(|_| !self.plan.lockstep || self.rng.random_ratio(2, 3));
+        let kinds = if kinds.is_empty() { allowed } else { &kinds };
+        let timeouts = (self.plan.heal_at_ms / self.plan.election_timeout_ms).max(2);
+        let most = if self.plan.lockstep { timeouts } else { timeouts / 2 };
+        for _ in 0..self.rng.random_range(most.div_ceil(4)..=most) {
+            let Some(kind) = kinds.choose(&mut self.rng) else { return };
+            let item = self.fault(*kind);
+            self.plan.items.push(item);
+        }
+    }
+
+    fn fault(&mut self, kind: FaultKind) -> Item {
+        use Trigger::*;
+        let triggers =
+            [Line, Save, Answer, VoteRequest, Vote, NewLeader, Entries, Acknowledgement, Commit];
+        let is_aimed = matches!(kind, FaultKind::Partition | FaultKind::Cut | FaultKind::Crash);
+        let after = triggers.choose(&mut self.rng).copied();
+        let after = after.filter(|it| self.plan.lockstep || *it != Save);
+        let after = after.filter(|_| is_aimed && self.rng.random_ratio(2, 3));
+        let subject = match after {
+            Some(_) => Target::Sender,
+            None if self.rng.random() => Target::Leader,
+            None => self.node(),
+        };
+        let (timeout, percent) = (self.plan.election_timeout_ms, self.rng.random_range(10..=60));
+        let for_ms = self.rng.random_range(timeout / 2..=4 * timeout);
+        let up_to_ms = self.rng.random_range(timeout.div_ceil(8)..=2 * timeout).min(MAX_DELAY_MS);
+        let action = match kind {
+            FaultKind::Partition => {
+                let companions = self.rng.random_range(0..=self.plan.node_count / 2);
+                let companions = companions.saturating_sub(self.rng.random_range(0..=1));
+                let others = Node::first(self.plan.node_count).map(Target::Node);
+                let mut nodes = others.sample(&mut self.rng, companions.into());
+                nodes.retain(|it| *it != subject);
+                nodes.insert(0, subject);
+                Action::Partition { nodes, for_ms }
+            }
+            FaultKind::Cut => {
+                let other = Some(self.node()).filter(|it| *it != subject && self.rng.random());
+                let other = other.unwrap_or(Target::All);
+                let (from, to) =
+                    if self.rng.random() { (subject, other) } else { (other, subject) };
+                Action::Cut { from, to, for_ms }
+            }
+            FaultKind::Loss => Action::Loss { percent, for_ms },
+            FaultKind::Delay => {
+                let from = if self.rng.random() { subject } else { Target::All };
+                Action::Delay { from, up_to_ms, for_ms }
+            }
+            FaultKind::Duplicate => Action::Duplicate { percent, up_to_ms, for_ms },
+            FaultKind::Crash => Action::Crash {
+                node: if self.rng.random_ratio(1, 8) { Target::All } else { subject },
+                // A node that is back at once meets the messages of the term that it crashed in.
+                for_ms: if self.rng.random() { 1 } else { for_ms },
+            },
+        };
+        Item { at_ms: self.time(), after, action }
+    }
+
+    fn time(&mut self) -> u64 {
+        self.rng.random_range(1..self.plan.heal_at_ms.max(2)).min(self.plan.heal_at_ms)
+    }
+
+    fn node(&mut self) -> Target {
+        Target::Node(Node(self.rng.random_range(0..self.plan.node_count)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+
+    fn settings() -> Settings {
+        Settings { lockstep: true, faults: FaultKind::ALL.to_vec(), ..Settings::default() }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
+
+        #[test]
+        fn a_plan_comes_back_from_its_file(seed: u64, nodes in 1..=9_u8, timeout in 1..=MAX_DELAY_MS) {
+            let settings =
+                Settings { node_count: Some(nodes), election_timeout_ms: Some(timeout), ..settings() };
+            for plan in [settings.plan(seed), settings.calm_plan(), settings.failover_plan()] {
+                prop_assert_eq!(Plan::from_json(&plan.to_json())?, plan);
+            }
+        }
+
+        #[test]
+        fn a_huge_number_anywhere_is_refused(seed: u64, which: prop::sample::Index) {
+            let text = settings().plan(seed).to_json();
+            let lines: Vec<_> = text.lines().filter(|it| it.contains("_ms")).collect();
+            let line = which.get(&lines);
+            let huge = line.replacen(": ", ": 99999999999", 1);
+            prop_assert!(Plan::from_json(&text.replacen(line, &huge, 1)).is_err());
+        }
+    }
+
+    #[test]
+    fn only_the_given_faults_are_drawn() {
+        let settings = Settings { faults: vec![FaultKind::Partition], ..settings() };
+        let items: Vec<_> = (0..50).flat_map(|seed| settings.plan(seed).items).collect();
+        let is_partition = |item: &&Item| matches!(item.action, Action::Partition { .. });
+        let (partitions, others): (Vec<_>, Vec<_>) = items.iter().partition(is_partition);
+        assert!(partitions.len() >= 50);
+        assert!(others.iter().all(|item| matches!(item.action, Action::Request { .. })));
+    }
+}

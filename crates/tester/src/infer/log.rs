@@ -1,0 +1,196 @@
+//! What the messages show of each node's log.
+//!
+//! A [`NodeLog`] holds only entries that a correct node must have: those that it sent, those that it
+//! acknowledged, and by Log Matching those before them. The node may have more.
+
+use super::rpc::{Append, Position};
+use crate::protocol::Node;
+use crate::trace::{Source::Inferred, Trace};
+use std::collections::BTreeMap;
+
+/// How many entries one message may imply without carrying them.
+const MAX_IMPLIED_ENTRIES: usize = 10_000;
+
+/// The entries that any node has shown.
+#[derive(Debug, Default)]
+pub(super) struct Catalog {
+    requests: BTreeMap<(i64, u32), String>,
+    /// Each term's first known index, and the term of the entry before it if that is known.
+    terms: BTreeMap<u32, (i64, Option<u32>)>,
+}
+
+impl Catalog {
+    pub fn first_index(&self) -> Option<i64> {
+        self.terms.values().map(|(index, _)| *index).min()
+    }
+
+    fn before(&self, Position { index, term }: Position) -> Option<Position> {
+        let (first, previous) = *self.terms.get(&term)?;
+        let term = if index > first { term } else { previous.filter(|_| index == first)? };
+        Some(Position { index: index - 1, term })
+    }
+}
+
+#[derive(Debug)]
+pub(super) struct NodeLog {
+    node: Node,
+    /// Terms by index.
+    entries: BTreeMap<i64, u32>,
+    /// The highest index that it has acknowledged. Only that much must survive a crash.
+    acknowledged: i64,
+    /// From here on, an append that it has not acknowledged may have replaced the entries.
+    may_be_replaced: Option<i64>,
+    /// From here on, the entries differ from a leader's, so it may have removed them early.
+    may_be_removed: Option<i64>,
+}
+
+impl NodeLog {
+    pub fn new(node: Node) -> Self {
+        let (entries, may_be_replaced, may_be_removed) = Default::default();
+        Self { node, entries, acknowledged: -1, may_be_replaced, may_be_removed }
+    }
+
+    pub fn has(&self, index: i64) -> bool {
+        self.entries.contains_key(&index)
+    }
+
+    /// Its last known entry, unless that is in doubt.
+    pub fn certain_end(&self) -> Option<Position> {
+        let (index, term) = self.entries.last_key_value()?;
+        self.doubt().is_none().then_some(Position { index: *index, term: *term })
+    }
+
+    /// It sends this append, so it has these entries.
+    pub fn send(&mut self, append: &Append, catalog: &mut Catalog, trace: &mut Trace) {
+        self.extend_to(append.previous, catalog, trace);
+        self.store_entries(append, catalog, trace);
+    }
+
+    /// It is handed an append of its own term or a later one.
+    pub fn receive(&mut self, append: &Append) {
+        let mut positions = append.entries.iter().map(|(position, _)| *position);
+        if let Some(conflict) = positions.find(|it| self.conflicts(*it)) {
+            lower(&mut self.may_be_replaced, conflict.index);
+        }
+        if self.conflicts(append.previous) {
+            lower(&mut self.may_be_removed, append.previous.index);
+        }
+    }
+
+    pub fn acknowledge(&mut self, append: &Append, catalog: &mut Catalog, trace: &mut Trace) {
+        if let Some(index) = self.may_be_replaced.filter(|it| *it <= append.previous.index) {
+            self.truncate(index, trace);
+        }
+        // A conflict that remains is a bug, and is left for the judges to find.
+        if !self.conflicts(append.previous) {
+            self.extend_to(append.previous, catalog, trace);
+        }
+        self.store_entries(append, catalog, trace);
+        // The judges take an acknowledgement of index 0 for none.
+        if append.last_index() > 0 {
+            self.acknowledged = self.acknowledged.max(append.last_index());
+        }
+    }
+
+    /// A follower may remove an entry that its leader does not have.
+    pub fn compare_with_leader(&mut self, index: i64, leader_term_there: Option<u32>) {
+        if self.entries.get(&index).is_some_and(|term| Some(*term) != leader_term_there) {
+            lower(&mut self.may_be_removed, index);
+        }
+    }
+
+    pub fn term_at(&self, index: i64) -> Option<u32> {
+        self.entries.get(&index).copied()
+    }
+
+    /// It says where its log ends.
+    pub fn end_at(&mut self, last: Position, catalog: &mut Catalog, trace: &mut Trace) {
+        self.extend_to(last, catalog, trace);
+        self.truncate(if last.term == 0 { 0 } else { last.index + 1 }, trace);
+        (self.may_be_replaced, self.may_be_removed) = (None, None);
+    }
+
+    /// Gives up the entries that are in doubt, before the node is judged by its log.
+    pub fn drop_doubtful(&mut self, trace: &mut Trace) {
+        if let Some(index) = self.doubt() {
+            self.truncate(index, trace);
+        }
+    }
+
+    /// The judges forget the same entries when they read `START`.
+    pub fn restart(&mut self, trace: &mut Trace) {
+        self.forget(self.acknowledged + 1);
+        self.drop_doubtful(trace);
+    }
+
+    fn doubt(&self) -> Option<i64> {
+        self.may_be_replaced.into_iter().chain(self.may_be_removed).min()
+    }
+
+    fn conflicts(&self, position: Position) -> bool {
+        self.term_at(position.index).is_some_and(|term| term != position.term)
+    }
+
+    /// Stores this entry and those that must come before it.
+    fn extend_to(&mut self, last: Position, catalog: &mut Catalog, trace: &mut Trace) {
+        let chain = std::iter::successors(Some(last), |it| catalog.before(*it));
+        let missing = chain.take_while(|it| it.term > 0 && self.term_at(it.index) != Some(it.term));
+        let missing: Vec<Position> = missing.take(MAX_IMPLIED_ENTRIES).collect();
+        for position in missing.into_iter().rev() {
+            let request = catalog.requests.get(&(position.index, position.term)).cloned();
+            self.store(position, request.as_ref(), catalog, trace);
+        }
+    }
+
+    fn store_entries(&mut self, append: &Append, catalog: &mut Catalog, trace: &mut Trace) {
+        for (position, request) in &append.entries {
+            let key = (position.index, position.term);
+            let known = catalog.requests.get(&key);
+            let has_changed = known.zip(request.as_ref()).is_some_and(|(old, new)| old != new);
+            if position.term > 0 && (has_changed || self.term_at(key.0) != Some(key.1)) {
+                self.store(*position, request.as_ref(), catalog, trace);
+            }
+            if let Some(request) = request.as_ref().filter(|_| !catalog.requests.contains_key(&key))
+            {
+                catalog.requests.insert(key, request.clone());
+            }
+        }
+    }
+
+    fn store(
+        &mut self,
+        Position { index, term }: Position,
+        request: Option<&String>,
+        catalog: &mut Catalog,
+        trace: &mut Trace,
+    ) {
+        let previous = self.term_at(index - 1);
+        let first = catalog.terms.entry(term).or_insert((index, previous));
+        if (index, first.1.is_some()) < (first.0, true) {
+            *first = (index, previous);
+        }
+        self.forget(index);
+        self.entries.insert(index, term);
+        let (node, value) =
+            (self.node, request.map(|it| format!(" value={it}")).unwrap_or_default());
+        trace.add(Inferred, format_args!("STORE {node} index={index} term={term}{value}"));
+    }
+
+    fn truncate(&mut self, from: i64, trace: &mut Trace) {
+        if let Some((index, _)) = self.entries.range(from..).next() {
+            trace.add(Inferred, format_args!("TRUNCATE {} index={index}", self.node));
+        }
+        self.forget(from);
+    }
+
+    fn forget(&mut self, from: i64) {
+        self.entries.split_off(&from);
+        self.acknowledged = self.acknowledged.min(from - 1);
+        self.may_be_replaced.take_if(|index| *index >= from);
+        self.may_be_removed.take_if(|index| *index >= from);
+    }
+}
+
+fn lower(bound: &mut Option<i64>, index: i64) {
+    *bound = Some(bound.map_or(index, |it| it.min(index)));
+}

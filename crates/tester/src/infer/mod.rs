@@ -1,0 +1,393 @@
+//! Derives the lines of a Raft log from the messages between nodes, so that the judges of
+//! `raftbank_logs` can check Raft's promises.
+//!
+//! Every line must be true of any correct Raft, including one whose threads write their messages out of
+//! order. So a line says only what a message proves, and a message of a term that its sender has left
+//! changes nothing.
+
+mod log;
+mod rpc;
+#[cfg(test)]
+mod tests;
+
+use crate::plan::Trigger;
+use crate::protocol::{Body, Node, excerpt};
+use crate::trace::{LineId, Source::Inferred, Trace};
+use log::{Catalog, NodeLog};
+use rpc::{Append, Position, Shape};
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+/// How many unanswered requests are kept for each node.
+const MAX_PENDING: usize = 256;
+
+#[derive(Debug)]
+pub(crate) struct Inference {
+    replicas: Vec<Replica>,
+    catalog: Catalog,
+    /// The votes that each candidate was handed in each term, by voter.
+    votes: BTreeMap<(Node, u32), BTreeMap<Node, LineId>>,
+    /// The `type` of the first vote request. A second type would be a pre-vote.
+    vote_type: Option<String>,
+    /// The commit index in the first append, which stands for "nothing".
+    first_commit: Option<i64>,
+    /// A vote request was seen to number entries as appends do.
+    is_numbering_known: bool,
+    latest_leader: Option<(u32, Node)>,
+    /// Why the inferred lines cannot be relied on, as a clause.
+    pub stopped: Option<String>,
+    pub has_recognised: bool,
+    /// All votes for some leader are known.
+    pub has_counted_votes: bool,
+    pub minority_leader: Option<MinorityLeader>,
+    /// How long each candidate had heard nothing.
+    pub election_waits_ms: Vec<u64>,
+}
+
+#[derive(Debug)]
+pub(crate) struct MinorityLeader {
+    pub node: Node,
+    pub term: u32,
+    /// With its own.
+    pub votes: usize,
+    pub proof: Vec<LineId>,
+}
+
+#[derive(Debug)]
+struct Replica {
+    /// The highest term that it has shown in this life.
+    term: u32,
+    role: Role,
+    log: NodeLog,
+    commit: Option<i64>,
+    pending: VecDeque<Pending>,
+    timer_reset_ms: u64,
+    /// It has no entry beyond this index. Once it has led or restarted, nobody knows.
+    longest_log: i64,
+    /// Since it became a candidate, it got a message that might be a vote in a form that is not known.
+    may_have_other_votes: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Role {
+    Follower,
+    Candidate,
+    Leader,
+}
+
+/// A request that a node was handed and has not answered.
+#[derive(Debug)]
+struct Pending {
+    from: Node,
+    msg_id: Option<i64>,
+    term: u32,
+    /// `None` for a vote request.
+    append: Option<Rc<Append>>,
+    /// The receiver's term when it arrived.
+    receiver_term: u32,
+}
+
+/// What is known of a message while it travels.
+#[derive(Clone, Debug)]
+pub(crate) struct Tag {
+    pub number: u64,
+    msg_id: Option<i64>,
+    /// The kind of its line in the log, if it is one of Raft's.
+    kind: Option<&'static str>,
+    term: u32,
+    append: Option<Rc<Append>>,
+    may_be_vote: bool,
+    pub triggers: Vec<Trigger>,
+}
+
+impl Tag {
+    pub fn is_raft(&self) -> bool {
+        self.kind.is_some()
+    }
+}
+
+impl Inference {
+    pub fn new(node_count: u8) -> Self {
+        let replica = |node| Replica {
+            term: 0,
+            role: Role::Follower,
+            log: NodeLog::new(node),
+            commit: None,
+            pending: VecDeque::new(),
+            timer_reset_ms: 0,
+            longest_log: -1,
+            may_have_other_votes: false,
+        };
+        Self {
+            replicas: Node::first(node_count).map(replica).collect(),
+            catalog: Catalog::default(),
+            votes: BTreeMap::new(),
+            vote_type: None,
+            first_commit: None,
+            is_numbering_known: false,
+            latest_leader: None,
+            stopped: None,
+            has_recognised: false,
+            has_counted_votes: false,
+            minority_leader: None,
+            election_waits_ms: Vec::new(),
+        }
+    }
+
+    pub fn leader(&self) -> Option<Node> {
+        self.latest_leader.map(|(_, node)| node)
+    }
+
+    pub fn restart(&mut self, node: Node, trace: &mut Trace) {
+        let replica = &mut self.replicas[node.index()];
+        (replica.term, replica.role, replica.commit) = (0, Role::Follower, None);
+        (replica.timer_reset_ms, replica.longest_log) = (trace.now_ms, i64::MAX);
+        replica.pending.clear();
+        replica.log.restart(trace);
+    }
+
+    /// A node sends the run's message of this number to another.
+    pub fn send(&mut self, link: (Node, Node), number: u64, body: &Body, trace: &mut Trace) -> Tag {
+        let (msg_id, triggers) = (body.integer("msg_id"), Vec::new());
+        let mut tag =
+            Tag { number, msg_id, kind: None, term: 0, append: None, may_be_vote: false, triggers };
+        let (from, to) = link;
+        if from == to {
+            return tag;
+        }
+        let fields = match rpc::recognise(body) {
+            Shape::VoteRequest { term, last } => {
+                if self.vote_type.get_or_insert_with(|| body.kind().to_owned()) != body.kind() {
+                    self.stop(|| "vote requests have two types, as with pre-votes".to_owned());
+                }
+                (tag.kind, tag.term) = (Some("VOTE"), term);
+                tag.triggers.push(Trigger::VoteRequest);
+                self.campaign(from, term, last, trace);
+                format!(" last={} lastterm={}", last.index, last.term)
+            }
+            Shape::Append(append) => {
+                self.append(from, &append, &mut tag, trace);
+                let fields = format!(" index={} n={}", append.last_index(), append.entries.len());
+                tag.append = Some(append);
+                fields
+            }
+            Shape::Reply { term, is_yes, is_vote } => {
+                tag.term = term;
+                self.reply(link, body.integer("in_reply_to"), (is_yes, is_vote), &mut tag, trace)
+            }
+            Shape::Unknown => {
+                let text = excerpt(body.raw.get());
+                self.stop(|| format!("{from} sent a message that is not in the paper: {text}"));
+                return tag;
+            }
+            Shape::Other => {
+                let is_client_traffic = ["read", "write", "cas", "error"]
+                    .contains(&body.kind().trim_end_matches("_ok"));
+                return Tag { may_be_vote: !is_client_traffic, ..tag };
+            }
+        };
+        self.has_recognised = true;
+        let (kind, term) = (tag.kind.unwrap_or_default(), tag.term);
+        trace.add(
+            Inferred,
+            format_args!("{kind} {from} -> {to} term={term}{fields} packet={number}"),
+        );
+        tag
+    }
+
+    pub fn deliver(&mut self, (from, to): (Node, Node), tag: &Tag, trace: &mut Trace) {
+        let replica = &mut self.replicas[to.index()];
+        replica.may_have_other_votes |= tag.may_be_vote;
+        let Tag { kind: Some(kind), term, number, msg_id, .. } = *tag else { return };
+        let line =
+            trace.add(Inferred, format_args!("{kind} {to} <- {from} term={term} packet={number}"));
+        if kind == "GRANT" {
+            self.votes.entry((to, term)).or_default().entry(from).or_insert(line);
+        }
+        if let Some(append) = tag.append.as_ref().filter(|_| term >= replica.term) {
+            replica.log.receive(append);
+            replica.longest_log = replica.longest_log.max(append.last_index());
+            replica.timer_reset_ms = trace.now_ms;
+        }
+        if kind == "VOTE" || kind == "APPEND" {
+            if replica.pending.len() == MAX_PENDING {
+                replica.pending.pop_front();
+            }
+            let (append, receiver_term) = (tag.append.clone(), replica.term);
+            replica.pending.push_back(Pending { from, msg_id, term, append, receiver_term });
+        }
+    }
+
+    fn stop(&mut self, reason: impl FnOnce() -> String) {
+        self.stopped.get_or_insert_with(reason);
+    }
+
+    fn campaign(&mut self, node: Node, term: u32, last: Position, trace: &mut Trace) {
+        let replica = &self.replicas[node.index()];
+        if term <= replica.term {
+            return;
+        }
+        let is_comparable =
+            |end: &Position| (end.index, end.term) == (replica.longest_log, last.term);
+        let known = replica.log.certain_end().filter(is_comparable);
+        if let Some(known) = known.filter(|_| !self.is_numbering_known) {
+            self.is_numbering_known = true;
+            if known.index.abs_diff(last.index) == 1 {
+                self.stop(|| {
+                    let (stated, known) = (last.index, known.index);
+                    format!(
+                        "{node}'s vote request ends its log at {stated}, its appends at {known}"
+                    )
+                });
+            }
+        }
+        let replica = &mut self.replicas[node.index()];
+        (replica.term, replica.role, replica.may_have_other_votes) = (term, Role::Candidate, false);
+        let waited_since = std::mem::replace(&mut replica.timer_reset_ms, trace.now_ms);
+        // An unknown message may have reset its timer.
+        self.election_waits_ms
+            .extend(self.stopped.is_none().then_some(trace.now_ms - waited_since));
+        trace.add(Inferred, format_args!("TIMEOUT {node} term={term}"));
+        replica.log.end_at(last, &mut self.catalog, trace);
+    }
+
+    fn append(&mut self, node: Node, append: &Append, tag: &mut Tag, trace: &mut Trace) {
+        let (replica, term) = (&self.replicas[node.index()], append.term);
+        (tag.kind, tag.term) = (Some("APPEND"), term);
+        if term < replica.term {
+            return;
+        }
+        if (term, Role::Leader) != (replica.term, replica.role) {
+            tag.triggers.push(Trigger::NewLeader);
+            self.lead(node, term, trace);
+        }
+        self.replicas[node.index()].log.send(append, &mut self.catalog, trace);
+        if !append.entries.is_empty() {
+            tag.triggers.push(Trigger::Entries);
+        }
+        self.first_commit = self.first_commit.or(append.commit);
+        if self.commit(node, self.commit_index(append), trace) {
+            tag.triggers.push(Trigger::Commit);
+        }
+    }
+
+    fn lead(&mut self, node: Node, term: u32, trace: &mut Trace) {
+        let node_count = self.replicas.len();
+        let replica = &mut self.replicas[node.index()];
+        replica.log.drop_doubtful(trace);
+        (replica.term, replica.role, replica.longest_log) = (term, Role::Leader, i64::MAX);
+        let line = trace.add(Inferred, format_args!("LEAD {node} term={term}"));
+        self.latest_leader = self.latest_leader.max(Some((term, node)));
+        let votes = self.votes.get(&(node, term)).into_iter().flat_map(|it| it.values().copied());
+        let proof: Vec<LineId> = votes.chain([line]).collect();
+        // Without any election, the first leader is simply given.
+        let is_certain = self.vote_type.is_some() && !replica.may_have_other_votes;
+        self.has_counted_votes |= is_certain;
+        if is_certain && proof.len() * 2 <= node_count {
+            let votes = proof.len();
+            self.minority_leader.get_or_insert(MinorityLeader { node, term, votes, proof });
+        }
+    }
+
+    /// Some count the committed entries, but number them from 0.
+    fn commit_index(&self, append: &Append) -> Option<i64> {
+        let first = self.catalog.first_index();
+        let is_count = first.zip(self.first_commit).is_some_and(|(index, none)| index <= none);
+        append.commit.map(|commit| commit - i64::from(is_count))
+    }
+
+    /// True if the node's commit index rose.
+    fn commit(&mut self, node: Node, index: Option<i64>, trace: &mut Trace) -> bool {
+        let replica = &mut self.replicas[node.index()];
+        let Some(index) = index.filter(|it| Some(*it) > replica.commit && replica.log.has(*it))
+        else {
+            return false;
+        };
+        replica.commit = Some(index);
+        trace.add(Inferred, format_args!("COMMIT {node} index={index}"));
+        true
+    }
+
+    /// Returns the fields of the reply's line.
+    fn reply(
+        &mut self,
+        (node, asker): (Node, Node),
+        in_reply_to: Option<i64>,
+        (is_yes, is_vote): (bool, bool),
+        tag: &mut Tag,
+        trace: &mut Trace,
+    ) -> String {
+        let replica = &mut self.replicas[node.index()];
+        let request = replica.take_request(asker, in_reply_to, is_vote, tag.term);
+        let is_vote = request.as_ref().map_or(is_vote, |it| it.append.is_none());
+        if let Some(request) = request.as_ref().filter(|_| is_yes) {
+            tag.term = if is_vote { tag.term.max(request.term) } else { request.term };
+        }
+        // A candidate that accepts an append has lost.
+        let has_lost = is_yes && !is_vote && replica.role == Role::Candidate;
+        if tag.term > replica.term || has_lost && tag.term == replica.term {
+            (replica.term, replica.role) = (tag.term, Role::Follower);
+            trace.add(Inferred, format_args!("FOLLOW {node} term={}", tag.term));
+        }
+        tag.kind = Some(match (is_vote, is_yes) {
+            (true, true) => "GRANT",
+            (true, false) => "DENY",
+            (false, true) => "ACK",
+            (false, false) => "REJECT",
+        });
+        if is_vote && is_yes {
+            tag.triggers.push(Trigger::Vote);
+            replica.timer_reset_ms = trace.now_ms;
+            replica.log.drop_doubtful(trace);
+        }
+        let Some(Pending { append: Some(append), receiver_term, .. }) = request else {
+            return String::new();
+        };
+        let has_moved_on = replica.term > append.term.max(receiver_term);
+        if !is_yes || has_moved_on {
+            return String::new();
+        }
+        self.acknowledge(node, asker, &append, trace);
+        if !append.entries.is_empty() {
+            tag.triggers.push(Trigger::Acknowledgement);
+        }
+        format!(" index={}", append.last_index())
+    }
+
+    fn acknowledge(&mut self, node: Node, leader: Node, append: &Append, trace: &mut Trace) {
+        let next = append.last_index() + 1;
+        let leaders_next = self.replicas[leader.index()].log.term_at(next);
+        let log = &mut self.replicas[node.index()].log;
+        log.acknowledge(append, &mut self.catalog, trace);
+        log.compare_with_leader(next, leaders_next);
+        let commit = self.commit_index(append).map(|it| it.min(append.last_index()));
+        self.commit(node, commit, trace);
+    }
+}
+
+impl Replica {
+    /// The request that a reply answers. Without `in_reply_to`, that is the shortest one that it can answer,
+    /// and the oldest counts as answered.
+    fn take_request(
+        &mut self,
+        from: Node,
+        in_reply_to: Option<i64>,
+        is_vote: bool,
+        term: u32,
+    ) -> Option<Pending> {
+        let pending = &mut self.pending;
+        if in_reply_to.is_some() {
+            let position =
+                pending.iter().rposition(|it| it.from == from && it.msg_id == in_reply_to);
+            return pending.remove(position?);
+        }
+        let fits = |it: &Pending| it.from == from && it.append.is_none() == is_vote;
+        pending.retain(|it| !fits(it) || it.term >= term);
+        let mut candidates = pending.iter().filter(|it| fits(it) && it.term == term);
+        let first = candidates.next()?;
+        let appends = [first].into_iter().chain(candidates).filter_map(|it| it.append.clone());
+        let shortest = appends.min_by_key(|it| it.last_index());
+        let oldest = pending.remove(pending.iter().position(|it| fits(it) && it.term == term)?)?;
+        Some(Pending { append: shortest, ..oldest })
+    }
+}

@@ -1,0 +1,205 @@
+//! Scripts of messages, judged as a run is. Most are of correct Rafts that differ from the usual one.
+
+use super::*;
+use crate::trace::Source;
+use serde_json::{Value, json};
+
+struct Script {
+    inference: Inference,
+    trace: Trace,
+    messages: u64,
+}
+
+impl Script {
+    fn new() -> Self {
+        let mut script =
+            Self { inference: Inference::new(3), trace: Trace::default(), messages: 0 };
+        for node in Node::first(3) {
+            script.trace.add(Source::Start, format_args!("START {node}"));
+        }
+        script
+    }
+
+    /// Sends a message, and delivers it.
+    fn pass(&mut self, from: u8, to: u8, body: Value) {
+        let (link, text) = ((Node(from), Node(to)), body.to_string());
+        let body = Body::parse(serde_json::from_str(&text).unwrap()).unwrap();
+        (self.messages, self.trace.now_ms) = (self.messages + 1, self.trace.now_ms + 1);
+        let tag = self.inference.send(link, self.messages, &body, &mut self.trace);
+        self.inference.deliver(link, &tag, &mut self.trace);
+    }
+
+    fn elect(&mut self, node: u8, voter: u8, term: u32, last: (i64, u32)) {
+        self.pass(
+            node,
+            voter,
+            json!({ "term": term, "last_log_index": last.0, "last_log_term": last.1 }),
+        );
+        self.pass(voter, node, json!({ "term": term, "vote_granted": true }));
+    }
+
+    /// `entries` has the terms of the entries.
+    fn append(
+        &mut self,
+        link: (u8, u8),
+        term: u32,
+        previous: (i64, u32),
+        entries: &[u32],
+        commit: i64,
+    ) {
+        let entries: Vec<_> = entries.iter().map(|term| json!({ "term": term })).collect();
+        let body = json!({
+            "term": term, "prev_log_index": previous.0, "prev_log_term": previous.1,
+            "entries": entries, "leader_commit": commit,
+        });
+        self.pass(link.0, link.1, body);
+    }
+
+    fn replicate(
+        &mut self,
+        link: (u8, u8),
+        term: u32,
+        previous: (i64, u32),
+        entries: &[u32],
+        commit: i64,
+    ) {
+        self.append(link, term, previous, entries, commit);
+        self.pass(link.1, link.0, json!({ "term": term, "success": true }));
+    }
+
+    fn restart(&mut self, node: u8) {
+        self.trace.add(Source::Tester, format_args!("CRASH n{node}"));
+        self.trace.add(Source::Start, format_args!("START n{node}"));
+        self.inference.restart(Node(node), &mut self.trace);
+    }
+
+    fn findings(&self) -> Vec<&'static str> {
+        assert_eq!(self.inference.stopped, None);
+        let log = self.trace.render("script", &[Source::Tester, Source::Start, Inferred], u64::MAX);
+        let report = raftbank_logs::examine(log.text.as_bytes()).unwrap();
+        assert_eq!(report.log.fault_count, 0, "{}", log.text);
+        let minority = self.inference.minority_leader.as_ref().map(|_| "majority-elects");
+        report.findings.iter().map(|it| it.promise.name()).chain(minority).collect()
+    }
+}
+
+/// An empty log ends at -1 if it counts from 0, and at 1 if it begins with a dummy.
+#[test]
+fn a_lost_commit_is_found_in_every_numbering() {
+    for (empty, no_commit, counts) in [(0, 0, 0), (-1, -1, 0), (-1, 0, 1), (1, 0, 0), (1, 1, 0)] {
+        let mut script = Script::new();
+        script.elect(0, 1, 1, (empty, 0));
+        script.replicate((0, 1), 1, (empty, 0), &[1], no_commit);
+        // The second entry is not committed, and may be lost.
+        script.append((0, 2), 1, (empty + 1, 1), &[1], empty + 1 + counts);
+        script.elect(1, 2, 2, (empty + 1, 1));
+        script.replicate((1, 0), 2, (empty + 1, 1), &[2], empty + 1 + counts);
+        assert_eq!(script.findings(), [""; 0], "from {empty}");
+
+        script.elect(2, 0, 3, (empty, 0));
+        script.append((2, 0), 3, (empty, 0), &[], no_commit);
+        assert_eq!(
+            script.findings(),
+            ["complete-log-wins", "leader-has-committed"],
+            "from {empty}"
+        );
+    }
+}
+
+/// n2 has an entry of term 2, and votes for a log that ends in term 1.
+#[test]
+fn entries_may_be_replaced_just_before_a_crash() {
+    for was_sent_another in [false, true] {
+        let mut script = Script::new();
+        script.elect(1, 2, 2, (0, 0));
+        script.replicate((1, 2), 2, (0, 0), &[2], 0);
+        if was_sent_another {
+            script.append((0, 2), 3, (0, 0), &[1], 0);
+        }
+        script.restart(2);
+        script.elect(0, 2, 4, (1, 1));
+        assert_eq!(script.findings().contains(&"complete-log-wins"), !was_sent_another);
+    }
+}
+
+#[test]
+fn a_leader_may_lose_entries_that_it_sent_before_saving_them() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.append((0, 1), 1, (0, 0), &[1], 0);
+    script.restart(0);
+    script.elect(2, 0, 2, (0, 0));
+    script.replicate((2, 0), 2, (0, 0), &[2], 0);
+    assert_eq!(script.findings(), [""; 0]);
+}
+
+#[test]
+fn a_thread_may_write_its_message_late() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.replicate((0, 1), 1, (0, 0), &[1], 0);
+    script.pass(0, 2, json!({ "term": 1, "last_log_index": 0, "last_log_term": 0 }));
+    script.elect(1, 0, 2, (1, 1));
+    script.replicate((1, 0), 2, (1, 1), &[2], 0);
+    script.append((0, 2), 1, (0, 0), &[1, 1], 1);
+    assert_eq!(script.findings(), [""; 0]);
+}
+
+#[test]
+fn a_reply_is_matched_by_in_reply_to() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    for (id, entries) in [(7, json!([])), (8, json!([{ "term": 1 }]))] {
+        let body = json!({ "term": 1, "prev_log_index": 0, "prev_log_term": 0, "entries": entries, "msg_id": id });
+        script.pass(0, 1, body);
+    }
+    script.pass(1, 0, json!({ "term": 1, "success": true, "in_reply_to": 8 }));
+    script.elect(2, 1, 2, (0, 0));
+    assert_eq!(script.findings(), ["complete-log-wins"]);
+}
+
+#[test]
+fn a_leader_needs_votes_unless_they_may_have_another_form() {
+    for (other, expected) in [("write", vec!["majority-elects"]), ("ballot", vec![])] {
+        let mut script = Script::new();
+        script.pass(0, 1, json!({ "term": 1, "last_log_index": 0, "last_log_term": 0 }));
+        script.pass(1, 0, json!({ "type": other }));
+        script.append((0, 1), 1, (0, 0), &[], 0);
+        assert_eq!(script.findings(), expected);
+    }
+}
+
+#[test]
+fn inference_stops_at_a_second_kind_of_vote_request() {
+    let mut script = Script::new();
+    for kind in ["probe", "vote"] {
+        assert_eq!(script.inference.stopped, None);
+        script.pass(
+            0,
+            1,
+            json!({ "type": kind, "term": 1, "last_log_index": 0, "last_log_term": 0 }),
+        );
+    }
+    assert!(script.inference.stopped.unwrap().contains("two types"));
+}
+
+#[test]
+fn inference_stops_if_votes_count_entries_and_appends_number_them() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.replicate((0, 1), 1, (-1, 0), &[1], -1);
+    script.elect(1, 2, 2, (1, 1));
+    assert!(script.inference.stopped.unwrap().contains("ends its log at 1, its appends at 0"));
+}
+
+/// Without `in_reply_to`, the two replies prove only the shorter append.
+#[test]
+fn a_follower_may_have_more_than_its_replies_prove() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.append((0, 1), 1, (0, 0), &[1, 1], 0);
+    script.replicate((0, 1), 1, (0, 0), &[1], 0);
+    script.pass(1, 0, json!({ "term": 1, "success": true }));
+    script.elect(1, 2, 2, (2, 1));
+    assert_eq!(script.findings(), [""; 0]);
+}

@@ -1,0 +1,256 @@
+//! Checks that the answers are linearizable, key by key, and explains the first that is not.
+
+use crate::protocol::{Answer, Operation};
+use crate::trace::LineId;
+use crate::world::Request;
+use porcupine_rs::{CheckResult, Model};
+use raftbank_engine::sim::shrink::ddmin;
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+/// The time for one key.
+pub(super) const TIME_BOUND: Duration = Duration::from_secs(5);
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Linearizability {
+    Holds,
+    /// The proof is in order, and ends with the answer.
+    Broken {
+        text: String,
+        proof: Vec<LineId>,
+    },
+    /// The time bound ended the search for an order of this key's requests.
+    Unknown(u32),
+}
+
+pub(super) fn check(history: &[Request], time_bound: Duration) -> Linearizability {
+    let mut keys: BTreeMap<u32, Vec<Request>> = BTreeMap::new();
+    for request in history {
+        keys.entry(request.operation.key()).or_default().push(*request);
+    }
+    let mut verdict = Linearizability::Holds;
+    for (key, requests) in keys {
+        let key_history = KeyHistory { requests, time_bound };
+        let answers = key_history.answers();
+        match key_history.check(&answers) {
+            CheckResult::Ok => {}
+            CheckResult::Unknown => verdict = Linearizability::Unknown(key),
+            CheckResult::Illegal => return key_history.explain(&answers),
+        }
+    }
+    verdict
+}
+
+struct KeyHistory {
+    requests: Vec<Request>,
+    time_bound: Duration,
+}
+
+/// A successful answer: its line, its request's position, and what it says.
+type Success = (LineId, usize, Answer);
+
+impl KeyHistory {
+    fn answers(&self) -> Vec<Success> {
+        let answers = self.requests.iter().enumerate().filter_map(|(position, request)| {
+            let answered = request.answer.filter(|it| it.answer.is_success())?;
+            Some((answered.line, position, answered.answer))
+        });
+        let mut answers: Vec<_> = answers.collect();
+        answers.sort_by_key(|(line, ..)| *line);
+        answers
+    }
+
+    /// Checks the history as if only these answers had come. Leaving one out can only add orders.
+    fn check(&self, answers: &[Success]) -> CheckResult {
+        let operations = self.requests.iter().enumerate().filter_map(|(position, request)| {
+            let answer = answers.iter().find(|(_, it, _)| *it == position);
+            let may_write = request.operation.written().is_some() && !has_failed(request);
+            (answer.is_some() || may_write).then(|| porcupine_rs::Operation::<Register> {
+                client_id: None,
+                call_time: request.line as i64,
+                return_time: answer.map_or(i64::MAX, |(line, ..)| *line as i64),
+                op: (request.operation, answer.map(|(.., answer)| *answer)),
+                metadata: None,
+            })
+        });
+        porcupine_rs::check_operations_timeout(&operations.collect::<Vec<_>>(), self.time_bound)
+    }
+
+    /// Finds the first answer that no order allows, and the fewest earlier ones that rule it out.
+    fn explain(&self, answers: &[Success]) -> Linearizability {
+        let is_illegal = |answers: &[Success]| self.check(answers) == CheckResult::Illegal;
+        let first = (0..answers.len()).find(|last| is_illegal(&answers[..=*last]));
+        let first = first.unwrap_or(answers.len() - 1);
+        let wrong @ (line, position, answer) = answers[first];
+        let earlier = ddmin(answers[..first].to_vec(), |it| is_illegal(&[it, &[wrong]].concat()));
+
+        let request = &self.requests[position];
+        let value = if let Answer::Value(value) = answer { value } else { None };
+        let writer =
+            self.requests.iter().find(|it| value.is_some() && it.operation.written() == value);
+        let writer = writer.filter(|it| it.line < line);
+        let witnesses: Vec<_> = earlier.iter().map(|(_, it, _)| &self.requests[*it]).collect();
+        let reason = match (&witnesses[..], writer) {
+            ([], Some(writer)) if has_failed(writer) => format!("although {}", describe(writer)),
+            ([], None) if value.is_some() => "which nobody had written".to_owned(),
+            ([], _) => "which no order of the requests allows".to_owned(),
+            ([.., last], _) => format!("although {}", describe(last)),
+        };
+        let involved = witnesses.into_iter().chain(writer).chain([request]);
+        let lines =
+            involved.flat_map(|it| [Some(it.line), it.answer.map(|answered| answered.line)]);
+        let mut proof: Vec<LineId> = lines.flatten().collect();
+        proof.sort_unstable();
+        proof.dedup();
+        Linearizability::Broken { text: format!("{}, {reason}.", describe(request)), proof }
+    }
+}
+
+fn has_failed(request: &Request) -> bool {
+    request.answer.is_some_and(|it| matches!(it.answer, Answer::Refused(_) | Answer::Mismatch(_)))
+}
+
+/// `n1 told c2 that key 0 is 5`.
+fn describe(request: &Request) -> String {
+    let (key, answered) = (request.operation.key(), request.answer.expect("it was answered"));
+    let written = request.operation.written().unwrap_or_default();
+    let claim = match (answered.answer, request.operation) {
+        (Answer::Value(Some(value)), _) => format!("key {key} is {value}"),
+        (Answer::Value(None), _) => format!("key {key} does not exist"),
+        (Answer::Mismatch(_), Operation::Cas { from, .. }) => {
+            format!("key {key} is not {from} and was not set to {written}")
+        }
+        (Answer::Written, Operation::Cas { from, .. }) => {
+            format!("key {key} was changed from {from} to {written}")
+        }
+        (Answer::Written, _) => format!("key {key} was set to {written}"),
+        (error, _) => format!("key {key} was not set to {written} ({error})"),
+    };
+    format!("{} told c{} that {claim}", answered.by, request.client)
+}
+
+/// One key. An operation without an answer may stand behind all others, where nobody sees it.
+#[derive(Clone, Debug)]
+struct Register;
+
+impl Model for Register {
+    type State = Option<i64>;
+    type Op = (Operation, Option<Answer>);
+    type Metadata = ();
+
+    fn init() -> Self::State {
+        None
+    }
+
+    fn step(state: &Self::State, (operation, answer): &Self::Op) -> (bool, Self::State) {
+        let (right, next) = match *operation {
+            Operation::Read { .. } => (Answer::Value(*state), *state),
+            Operation::Cas { from, .. } if *state != Some(from.into()) => {
+                return (matches!(answer, None | Some(Answer::Mismatch(_))), *state);
+            }
+            Operation::Write { .. } | Operation::Cas { .. } => {
+                (Answer::Written, operation.written())
+            }
+        };
+        (answer.is_none_or(|answer| answer == right), next)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::Node;
+    use crate::world::Answered;
+    use Answer::*;
+
+    const READ: Operation = Operation::Read { key: 0 };
+
+    fn write(value: u32) -> Operation {
+        Operation::Write { key: 0, value }
+    }
+
+    /// Each request has the lines of its call and its answer.
+    fn history(requests: &[(LineId, LineId, Operation, Answer)]) -> Vec<Request> {
+        let request = |(client, &(line, end, operation, answer))| {
+            let answer = Some(Answered { by: Node(0), answer, line: end });
+            Request { client, msg_id: 1, operation, line, answer }
+        };
+        (1..).zip(requests).map(request).collect()
+    }
+
+    fn text(requests: &[(LineId, LineId, Operation, Answer)]) -> Option<String> {
+        match check(&history(requests), TIME_BOUND) {
+            Linearizability::Broken { text, .. } => Some(text),
+            Linearizability::Holds => None,
+            Linearizability::Unknown(_) => panic!("the history is short"),
+        }
+    }
+
+    #[test]
+    fn a_stale_read_is_explained_by_the_write_that_it_missed() {
+        let requests = [
+            (0, 1, write(1), Written),
+            (2, 3, READ, Value(Some(1))),
+            (4, 5, write(2), Written),
+            (6, 7, READ, Value(Some(1))),
+            (8, 9, READ, Value(None)),
+        ];
+        let text = "n0 told c4 that key 0 is 1, although n0 told c3 that key 0 was set to 2.";
+        let Linearizability::Broken { text: found, proof } = check(&history(&requests), TIME_BOUND)
+        else {
+            panic!("the read is stale")
+        };
+        assert_eq!(found, text);
+        assert!(proof.ends_with(&[4, 5, 6, 7]), "{proof:?}");
+    }
+
+    #[test]
+    fn a_concurrent_read_may_see_either_value() {
+        for seen in [None, Some(1)] {
+            assert_eq!(text(&[(0, 3, write(1), Written), (1, 2, READ, Value(seen))]), None);
+        }
+    }
+
+    #[test]
+    fn only_an_indefinite_error_may_take_effect() {
+        let later = [(2, 3, READ, Value(None)), (4, 5, READ, Value(Some(1)))];
+        assert_eq!(text(&[(0, 1, write(1), Indefinite(Some(0))), later[0], later[1]]), None);
+        assert_eq!(
+            text(&[(0, 1, write(1), Refused(11)), later[0], later[1]]).unwrap(),
+            "n0 told c3 that key 0 is 1, although n0 told c1 that key 0 was not set to 1 (error 11)."
+        );
+    }
+
+    #[test]
+    fn values_come_from_writes() {
+        let expected = "n0 told c1 that key 0 is 7, which nobody had written.";
+        assert_eq!(
+            text(&[(0, 1, READ, Value(Some(7))), (2, 3, write(7), Written)]).unwrap(),
+            expected
+        );
+    }
+
+    #[test]
+    fn a_cas_fails_exactly_if_the_value_differs() {
+        for (from, answer, holds) in [
+            (1, Written, true),
+            (1, Mismatch(22), false),
+            (9, Written, false),
+            (9, Mismatch(22), true),
+        ] {
+            let cas = Operation::Cas { key: 0, from, to: 2 };
+            assert_eq!(text(&[(0, 1, write(1), Written), (2, 3, cas, answer)]).is_none(), holds);
+        }
+    }
+
+    #[test]
+    fn a_search_that_is_too_long_ends_without_a_verdict() {
+        let mut requests: Vec<_> =
+            (1..=60).map(|it| (it, 100 + it, write(it as u32), Indefinite(None))).collect();
+        requests.push((200, 201, READ, Value(Some(99))));
+        assert_eq!(
+            check(&history(&requests), Duration::from_millis(20)),
+            Linearizability::Unknown(0)
+        );
+    }
+}

@@ -1,0 +1,159 @@
+//! The log of a run, in the lines that `raftbank check` and the page read.
+
+use crate::protocol::{Node, excerpt};
+use raftbank_logs::KINDS;
+use std::fmt::{self, Write};
+use std::ops::Range;
+
+/// Of longer notes, a run keeps only the start.
+const MAX_NOTE_BYTES: usize = 8 << 20;
+
+/// A line's position in the trace. Later lines have higher ones.
+pub(crate) type LineId = usize;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// Faults and clients.
+    Tester,
+    /// A start, for a log with the lines of a Raft. It makes the node a follower.
+    Start,
+    /// A start, for a log without them.
+    Boot,
+    /// Derived from the nodes' messages.
+    Inferred,
+    /// A line of `docs/own_raft.md` that a node printed on its standard error.
+    Printed,
+    /// Anything else that it printed there.
+    Note,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Trace {
+    pub now_ms: u64,
+    text: String,
+    lines: Vec<Line>,
+    note_bytes: usize,
+    /// A node has printed a line of its own.
+    pub has_printed: bool,
+}
+
+#[derive(Debug)]
+struct Line {
+    source: Source,
+    at_ms: u64,
+    range: Range<usize>,
+}
+
+/// The lines of some sources, under a title.
+pub(crate) struct Rendered {
+    pub text: String,
+    /// The ids of all lines but the title.
+    ids: Vec<LineId>,
+}
+
+impl Trace {
+    pub fn add(&mut self, source: Source, line: fmt::Arguments) -> LineId {
+        let start = self.text.len();
+        writeln!(self.text, "{:06}ms {line}", self.now_ms).expect("a string takes any text");
+        self.lines.push(Line { source, at_ms: self.now_ms, range: start..self.text.len() });
+        self.lines.len() - 1
+    }
+
+    /// Adds a line of a node's standard error, with the tester's time.
+    ///
+    /// Nobody knows how much of a step that `is_torn` by a crash took effect. The judges allow for entries
+    /// that a crash has lost, but not for votes.
+    pub fn add_note(&mut self, node: Node, line: &str, is_torn: bool) {
+        let line = excerpt(line).replace(char::is_control, " ");
+        match parse_event(node, &line) {
+            Some((kind, event)) if !is_torn || matches!(kind, "STORE" | "TRUNCATE") => {
+                self.has_printed |= kind != "START";
+                self.add(Source::Printed, format_args!("{event}"));
+            }
+            _ if self.note_bytes > MAX_NOTE_BYTES => {}
+            _ => {
+                self.note_bytes += line.len() + size_of::<Line>();
+                let is_last = self.note_bytes > MAX_NOTE_BYTES;
+                let text = if is_last { "(further notes are left out)" } else { &line };
+                self.add(Source::Note, format_args!("NOTE {node} {text}"));
+            }
+        }
+    }
+
+    pub fn bytes(&self) -> usize {
+        self.text.len() + self.lines.len() * size_of::<Line>()
+    }
+
+    pub fn last(&self) -> LineId {
+        self.lines.len() - 1
+    }
+
+    pub fn text(&self, id: LineId) -> &str {
+        self.text[self.lines[id].range.clone()].trim_end()
+    }
+
+    pub fn time_ms(&self, id: LineId) -> u64 {
+        self.lines[id].at_ms
+    }
+
+    pub fn render(&self, title: &str, sources: &[Source], until_ms: u64) -> Rendered {
+        let title: String = title.chars().filter(|it| !it.is_control()).collect();
+        let mut rendered = Rendered { text: format!("RAFTBANK TEST {title}\n"), ids: Vec::new() };
+        for (id, line) in self.lines.iter().enumerate().take_while(|(_, it)| it.at_ms <= until_ms) {
+            if sources.contains(&line.source) {
+                rendered.text += &self.text[line.range.clone()];
+                rendered.ids.push(id);
+            }
+        }
+        rendered
+    }
+}
+
+/// The kind of a line of `docs/own_raft.md` about this node, and the line without its time.
+fn parse_event(node: Node, line: &str) -> Option<(&str, &str)> {
+    let line = line.trim_start_matches(|it: char| it.is_ascii_digit() || " .:-+[]".contains(it));
+    let mut words = line.split_whitespace();
+    let kind = words.next().filter(|it| KINDS.iter().any(|(kind, _)| kind == it))?;
+    let is_own = words.next().and_then(Node::parse) == Some(node);
+    let has_fields = words.next().is_some_and(|it| it.contains('=') || it == "->" || it == "<-");
+    (is_own && has_fields && !matches!(kind, "NOTE" | "CRASH")).then_some((kind, line))
+}
+
+impl Rendered {
+    const FIRST_NUMBER: u32 = 2;
+
+    pub fn id(&self, number: u32) -> Option<LineId> {
+        self.ids.get(number.checked_sub(Self::FIRST_NUMBER)? as usize).copied()
+    }
+
+    pub fn next_number(&self) -> u32 {
+        self.ids.len() as u32 + Self::FIRST_NUMBER
+    }
+
+    pub fn number(&self, id: LineId) -> Option<u32> {
+        self.ids.binary_search(&id).ok().map(|position| position as u32 + Self::FIRST_NUMBER)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_nodes_own_lines_are_taken_from_its_notes() {
+        for (line, is_torn, expected) in [
+            ("LEAD n1 term=4", false, Some("000007ms LEAD n1 term=4")),
+            ("12:00:01.5 GRANT n1 -> n0 term=4", false, Some("000007ms GRANT n1 -> n0 term=4")),
+            ("GRANT n1 -> n0 term=4", true, None),
+            ("STORE n1 index=1 term=4", true, Some("000007ms STORE n1 index=1 term=4")),
+            ("LEAD n2 term=4", false, None),
+            ("VOTE n1 has been received", false, None),
+            ("became leader", false, None),
+            ("CUT n1 -> n2", false, None),
+        ] {
+            let mut trace = Trace { now_ms: 7, ..Trace::default() };
+            trace.add_note(Node(1), line, is_torn);
+            assert_eq!(trace.has_printed.then(|| trace.text(0)), expected, "{line}");
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! The clients and their history.
+//!
+//! As in Maelstrom, a client has one request open at a time, and is replaced by one with a new name when it
+//! cannot know what became of a request.
+
+use crate::plan::Plan;
+use crate::protocol::{Answer, Body, Cause, Node, Operation};
+use crate::trace::{LineId, Source::Tester, Trace};
+
+/// In election timeouts.
+const REQUEST_TIMEOUT: u64 = 2;
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Request {
+    pub client: u32,
+    pub msg_id: i64,
+    pub operation: Operation,
+    pub line: LineId,
+    pub answer: Option<Answered>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Answered {
+    pub by: Node,
+    pub answer: Answer,
+    pub line: LineId,
+}
+
+#[derive(Debug)]
+pub(super) struct Clients {
+    pub history: Vec<Request>,
+    /// Each client's requests by their positions in the history, from `c1` on. `c0` sends `init`.
+    requests: Vec<Vec<usize>>,
+    /// The clients that have not been replaced, by their positions in `requests`.
+    active: Vec<usize>,
+    concurrency: usize,
+    timeout_ms: u64,
+}
+
+impl Clients {
+    pub fn new(plan: &Plan) -> Self {
+        let timeout_ms = (REQUEST_TIMEOUT * plan.election_timeout_ms).max(10 * plan.latency_ms);
+        let (history, requests, active) = Default::default();
+        Self { history, requests, active, concurrency: plan.concurrency.into(), timeout_ms }
+    }
+
+    /// `None` if all clients are waiting.
+    pub fn send(&mut self, to: Node, operation: Operation, trace: &mut Trace) -> Option<Request> {
+        let Self { history, requests, active, timeout_ms, .. } = self;
+        let last = |client: &usize| requests[*client].last().map(|position| history[*position]);
+        active.retain(|client| {
+            last(client).is_none_or(|request| match request.answer {
+                Some(answered) => !matches!(answered.answer, Answer::Indefinite(_)),
+                None => trace.now_ms < trace.time_ms(request.line) + *timeout_ms,
+            })
+        });
+        let idle = active.iter().find(|it| last(it).is_none_or(|it| it.answer.is_some())).copied();
+        if idle.is_none() && active.len() == self.concurrency {
+            return None;
+        }
+        let position = idle.unwrap_or_else(|| {
+            active.push(requests.len());
+            requests.push(Vec::new());
+            requests.len() - 1
+        });
+        requests[position].push(history.len());
+        let (client, msg_id) = (position as u32 + 1, requests[position].len() as i64);
+        let line = trace.add(Tester, format_args!("REQUEST c{client} -> {to} {operation}"));
+        history.push(Request { client, msg_id, operation, line, answer: None });
+        history.last().copied()
+    }
+
+    /// Records a request's first answer, however late, and returns the request. Others are ignored.
+    pub fn answer(
+        &mut self,
+        (by, client): (Node, u32),
+        body: &Body,
+        trace: &mut Trace,
+    ) -> Result<Option<Request>, Cause> {
+        let Some(position) = client.checked_sub(1) else { return Ok(None) };
+        let requests = self.requests.get(position as usize).ok_or(Cause::Destination)?;
+        let msg_id = body.integer("in_reply_to").ok_or(Cause::InReplyTo)?;
+        let position = usize::try_from(msg_id).ok().and_then(|it| requests.get(it.checked_sub(1)?));
+        let request = position.map(|position| &mut self.history[*position]);
+        let Some(request) = request.filter(|it| it.answer.is_none()) else { return Ok(None) };
+        let answer = Answer::parse(request.operation, body)?;
+        let line = trace.add(Tester, format_args!("ANSWER {by} -> c{client} {answer}"));
+        request.answer = Some(Answered { by, answer, line });
+        Ok(Some(*request))
+    }
+}

@@ -1,0 +1,102 @@
+//! Carries out the items of a plan.
+
+use super::network::Condition;
+use super::{Due, World};
+use crate::plan::{Action, Target, Trigger};
+use crate::protocol::Node;
+use crate::trace::Source::Tester;
+
+/// In election timeouts: how long an item waits for its trigger, which an unknown protocol never shows.
+const TRIGGER_TIMEOUT: u64 = 3;
+
+impl World {
+    pub(super) fn await_trigger(&mut self, item: usize) {
+        self.waiting.push(item);
+        let at_ms = self.trace.now_ms + TRIGGER_TIMEOUT * self.plan.election_timeout_ms;
+        self.schedule(at_ms, Due::TriggerTimeout(item));
+    }
+
+    /// A node has written a line of these kinds.
+    pub(super) fn trigger(&mut self, sender: Node, kinds: &[Trigger]) {
+        let fits = |it: Trigger| it == Trigger::Line || kinds.contains(&it);
+        self.start_waiting(|_, after| after.is_some_and(fits), Some(sender));
+    }
+
+    /// Starts the first waiting item that fits.
+    pub(super) fn start_waiting(
+        &mut self,
+        fits: impl Fn(usize, Option<Trigger>) -> bool,
+        sender: Option<Node>,
+    ) {
+        if let Some(position) =
+            self.waiting.iter().position(|it| fits(*it, self.plan.items[*it].after))
+        {
+            let item = self.waiting.remove(position);
+            self.start_item(item, sender);
+        }
+    }
+
+    pub(super) fn start_item(&mut self, item: usize, sender: Option<Node>) {
+        let action = self.plan.items[item].action.clone();
+        let until_ms = (self.trace.now_ms + action.duration_ms()).min(self.plan.heal_at_ms);
+        let leader = self.inference.leader().unwrap_or(self.last_to_succeed);
+        let is = |target: Target, node: Node| match target {
+            Target::Node(named) => node == named,
+            Target::Leader => node == leader,
+            Target::Sender => node == sender.unwrap_or(leader),
+            Target::All => true,
+        };
+        let nodes = Node::first(self.plan.node_count);
+        let healthy = Condition::default();
+        let cut = Condition { is_cut: true, ..healthy };
+        let (affects, condition): (&dyn Fn(Node, Node) -> bool, _) = match action {
+            Action::Request { to, body } => {
+                return nodes.filter(|it| is(to, *it)).for_each(|node| self.request(node, body));
+            }
+            Action::Crash { node, .. } => {
+                for node in nodes.filter(|it| is(node, *it)) {
+                    self.crash(node, until_ms);
+                }
+                return;
+            }
+            Action::Partition { ref nodes, .. } => {
+                let is_inside = move |node| nodes.iter().any(|it| is(*it, node));
+                (&move |from, to| is_inside(from) != is_inside(to), cut)
+            }
+            Action::Cut { from, to, .. } => {
+                (&move |one, other| is(from, one) && is(to, other), cut)
+            }
+            Action::Loss { percent, .. } => {
+                (&|_, _| true, Condition { loss_percent: percent, ..healthy })
+            }
+            Action::Delay { from, up_to_ms, .. } => {
+                (&move |node, _| is(from, node), Condition { delay_ms: up_to_ms, ..healthy })
+            }
+            Action::Duplicate { percent, up_to_ms, .. } => (
+                &|_, _| true,
+                Condition { duplicate_percent: percent, duplicate_delay_ms: up_to_ms, ..healthy },
+            ),
+        };
+        self.network.add_fault(affects, condition, until_ms, &mut self.trace);
+        self.schedule(until_ms, Due::FaultEnds);
+    }
+
+    fn crash(&mut self, node: Node, until_ms: u64) {
+        let state = &mut self.nodes[node.index()];
+        if !std::mem::replace(&mut state.is_up, false) {
+            return;
+        }
+        if let Some(wake) = state.wake.take() {
+            self.queue.remove(&wake);
+        }
+        // In the middle of a step, the node's notes are still to come.
+        if self.stepping != Some(node) {
+            self.log_crash(node);
+        }
+        self.schedule(until_ms, Due::Start(node));
+    }
+
+    pub(super) fn log_crash(&mut self, node: Node) {
+        self.trace.add(Tester, format_args!("CRASH {node}"));
+    }
+}

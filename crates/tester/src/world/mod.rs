@@ -1,0 +1,323 @@
+//! Everything around the nodes: time, network, disks and clients.
+//!
+//! [`World::next_input`] yields a line for a node, and [`World::output`] takes each line that a node writes.
+//! Lines take effect one by one, so a crash can fall between any two.
+
+mod clients;
+mod error;
+mod faults;
+mod network;
+mod peace;
+mod route;
+
+#[cfg(test)]
+pub(crate) use clients::Answered;
+pub(crate) use clients::Request;
+pub use error::{NodeFailure, RunError};
+
+use crate::infer::Inference;
+use crate::judge::{self, Ending, Record, Report};
+use crate::plan::Plan;
+use crate::protocol::{Message, Node, Operation, excerpt};
+use crate::trace::{Source, Trace};
+use clients::Clients;
+use network::Network;
+use peace::Peace;
+use raftbank_engine::base::random::stream;
+use rand::RngExt;
+use route::Flight;
+use serde_json::json;
+use serde_json::value::RawValue;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The most inputs in a run; in real time, in each ten seconds of its plan.
+const MAX_STEPS: u64 = 200_000;
+
+const MAX_MEMORY_MB: usize = 128;
+
+const CONTROL: &str = "\"raftbank\"";
+
+/// A time, and a number that keeps things of one time in the order in which they were scheduled.
+type Slot = (u64, u64);
+
+#[derive(Debug)]
+enum Due {
+    Start(Node),
+    Item(usize),
+    TriggerTimeout(usize),
+    FaultEnds,
+    Wake(Node),
+    Request(Node, Request),
+    Arrival(Rc<Flight>),
+    Heal,
+    /// The next request of the peace.
+    Retry,
+    End,
+}
+
+#[derive(Debug, Default)]
+struct NodeState {
+    is_up: bool,
+    lives: u32,
+    has_answered_init: bool,
+    wake: Option<Slot>,
+    disk: BTreeMap<String, Box<RawValue>>,
+    last_input: Rc<str>,
+}
+
+/// A line for a node, with its line feed.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Input {
+    pub node: Node,
+    pub line: Rc<str>,
+    /// It is an `init`, which begins a life.
+    pub is_init: bool,
+}
+
+/// One run of a plan.
+#[derive(Debug)]
+pub struct World {
+    plan: Plan,
+    queue: BTreeMap<Slot, Due>,
+    scheduled: u64,
+    nodes: Vec<NodeState>,
+    network: Network,
+    clients: Clients,
+    inference: Inference,
+    trace: Trace,
+    /// Items that wait for their trigger.
+    waiting: Vec<usize>,
+    /// In lockstep, the node whose output is awaited.
+    stepping: Option<Node>,
+    peace: Option<Peace>,
+    retry: Option<Slot>,
+    ending: Option<Ending>,
+    last_to_succeed: Node,
+    steps: u64,
+    messages: u64,
+    /// In messages and on disks.
+    held_bytes: usize,
+    has_saved: bool,
+}
+
+impl World {
+    pub fn new(plan: &Plan) -> Self {
+        let mut world = Self {
+            plan: plan.clone(),
+            queue: BTreeMap::new(),
+            scheduled: 0,
+            nodes: Node::first(plan.node_count).map(|_| NodeState::default()).collect(),
+            network: Network::new(plan),
+            clients: Clients::new(plan),
+            inference: Inference::new(plan.node_count),
+            trace: Trace::default(),
+            waiting: Vec::new(),
+            stepping: None,
+            peace: None,
+            retry: None,
+            ending: None,
+            last_to_succeed: Node(0),
+            steps: 0,
+            messages: 0,
+            held_bytes: 0,
+            has_saved: false,
+        };
+        for node in Node::first(plan.node_count) {
+            world.schedule(0, Due::Start(node));
+        }
+        for (position, item) in plan.items.iter().enumerate() {
+            world.schedule(item.at_ms.max(1), Due::Item(position));
+        }
+        // After the restarts that healing brings.
+        world.schedule(plan.heal_at_ms + 1, Due::Heal);
+        world
+    }
+
+    /// The next input that is due by this time. In lockstep, time jumps to it.
+    pub fn next_input(&mut self, until_ms: u64) -> Result<Option<Input>, RunError> {
+        if !self.plan.lockstep {
+            self.trace.now_ms = self.trace.now_ms.max(until_ms);
+        }
+        while self.ending.is_none()
+            && let Some(entry) = self.queue.first_entry().filter(|it| it.key().0 <= until_ms)
+        {
+            let ((at_ms, _), due) = entry.remove_entry();
+            self.trace.now_ms = self.trace.now_ms.max(at_ms);
+            let is_init = matches!(due, Due::Start(_));
+            if let Some((node, line)) = self.process(due) {
+                self.count_step()?;
+                let line = Rc::<str>::from(line);
+                self.nodes[node.index()].last_input = line.clone();
+                self.stepping = self.plan.lockstep.then_some(node);
+                return Ok(Some(Input { node, line, is_init }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// When something is due next. `None` once the run is over.
+    pub fn next_time_ms(&self) -> Option<u64> {
+        self.queue.first_key_value().filter(|_| self.ending.is_none()).map(|(slot, _)| slot.0)
+    }
+
+    pub fn has_answered_init(&self, node: Node) -> bool {
+        self.nodes[node.index()].has_answered_init
+    }
+
+    /// Takes a line of a node's standard output. True if it is `done`.
+    pub fn output(&mut self, node: Node, line: &str) -> Result<bool, RunError> {
+        if line.trim().is_empty() {
+            return Ok(false);
+        }
+        let is_done = Message::parse(line).and_then(|message| self.route(node, &message));
+        let is_done = is_done.map_err(|cause| cause.in_line(node, line))?;
+        self.check_memory()?;
+        Ok(is_done)
+    }
+
+    /// Takes a line of a node's standard error. In lockstep, it follows the step's output.
+    pub fn note(&mut self, node: Node, line: &str) -> Result<(), RunError> {
+        self.trace.add_note(node, line, !self.nodes[node.index()].is_up);
+        self.check_memory()
+    }
+
+    pub(crate) fn end_step(&mut self) {
+        if let Some(node) = self.stepping.take().filter(|it| !self.nodes[it.index()].is_up) {
+            self.log_crash(node);
+        }
+    }
+
+    /// Ends the run. A node that fails before its first `init_ok` has not been tested at all.
+    pub fn fail(&mut self, failure: NodeFailure) -> Result<(), RunError> {
+        let state = &self.nodes[failure.node.index()];
+        if state.lives <= 1 && !state.has_answered_init {
+            return Err(RunError::Init(failure));
+        }
+        let last_input = excerpt(state.last_input.trim_end());
+        self.log_crash(failure.node);
+        self.ending = Some(Ending::NodeFailed { failure, last_input });
+        Ok(())
+    }
+
+    /// Judges the run. `lag_ms` is the longest time for which the caller fell behind its clock after healing.
+    pub fn finish(self, lag_ms: u64) -> Report {
+        judge::judge(&Record {
+            plan: self.plan,
+            trace: self.trace,
+            history: self.clients.history,
+            inference: self.inference,
+            ending: self.ending.expect("a run is judged when it is over"),
+            steps: self.steps,
+            has_saved: self.has_saved,
+            lag_ms,
+        })
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.ending.is_some()
+    }
+
+    pub fn has_healed(&self) -> bool {
+        self.peace.is_some()
+    }
+
+    fn schedule(&mut self, at_ms: u64, due: Due) -> Slot {
+        self.scheduled += 1;
+        self.queue.insert((at_ms, self.scheduled), due);
+        (at_ms, self.scheduled)
+    }
+
+    fn count_step(&mut self) -> Result<(), RunError> {
+        let periods = if self.plan.lockstep { 1 } else { self.plan.heal_at_ms.div_ceil(10_000) };
+        let limit = MAX_STEPS * periods.max(1);
+        self.steps += 1;
+        if self.steps > limit { Err(RunError::Steps(limit)) } else { Ok(()) }
+    }
+
+    fn check_memory(&self) -> Result<(), RunError> {
+        let is_over = self.held_bytes + self.trace.bytes() > MAX_MEMORY_MB << 20;
+        if is_over { Err(RunError::Memory(MAX_MEMORY_MB)) } else { Ok(()) }
+    }
+
+    /// Returns the input line, if there is one.
+    fn process(&mut self, due: Due) -> Option<(Node, String)> {
+        match due {
+            Due::Start(node) => return Some((node, self.start(node))),
+            Due::Wake(node) => {
+                self.nodes[node.index()].wake = None;
+                return Some((node, self.input_line(CONTROL, node, r#"{"type":"wake"}"#)));
+            }
+            Due::Request(node, request) if self.nodes[node.index()].is_up => {
+                let mut body = json!(request.operation);
+                body["msg_id"] = request.msg_id.into();
+                let source = format!("\"c{}\"", request.client);
+                return Some((node, self.input_line(&source, node, &body.to_string())));
+            }
+            Due::Arrival(flight) => return self.arrive(&flight),
+            Due::Request(..) => {}
+            Due::Item(item) if self.plan.items[item].after.is_some() => self.await_trigger(item),
+            Due::TriggerTimeout(item) => self.start_waiting(|it, _| it == item, None),
+            Due::Item(item) => self.start_item(item, None),
+            Due::FaultEnds => self.network.update(&mut self.trace),
+            Due::Heal => {
+                self.waiting.clear();
+                self.peace = Some(Peace::new(&self.plan, self.trace.last() + 1, self.trace.now_ms));
+                self.retry();
+            }
+            Due::Retry => self.retry(),
+            Due::End => self.ending = Some(Ending::Completed),
+        }
+        None
+    }
+
+    fn input_line(&self, source: &str, node: Node, body: &str) -> String {
+        let now = self.plan.lockstep.then(|| format!(r#","now":{}"#, self.trace.now_ms));
+        // Maelstrom numbers its messages, and some nodes require the field.
+        let (id, now) = (self.steps, now.unwrap_or_default());
+        format!(r#"{{"id":{id},"src":{source},"dest":"{node}"{now},"body":{body}}}"#) + "\n"
+    }
+
+    fn start(&mut self, node: Node) -> String {
+        self.trace.add(Source::Start, format_args!("START {node}"));
+        self.trace.add(Source::Boot, format_args!("BOOT {node}"));
+        let state = &mut self.nodes[node.index()];
+        if state.lives > 0 {
+            self.inference.restart(node, &mut self.trace);
+        }
+        (state.is_up, state.has_answered_init, state.lives) = (true, false, state.lives + 1);
+        let all: Vec<_> = Node::first(self.plan.node_count).map(|it| it.to_string()).collect();
+        let mut body =
+            format!(r#"{{"type":"init","msg_id":1,"node_id":"{node}","node_ids":{}"#, json!(all));
+        if !self.plan.lockstep {
+            return self.input_line("\"c0\"", node, &(body + "}"));
+        }
+        let seed: u32 =
+            stream(self.plan.node_seed, &format!("{node} life {}", state.lives)).random();
+        let disk = serde_json::to_string(&state.disk).expect("its keys are strings");
+        body += &format!(r#","seed":{seed},"disk":{disk}}}"#);
+        self.input_line(CONTROL, node, &body)
+    }
+
+    fn request(&mut self, node: Node, operation: Operation) {
+        if let Some(request) = self.clients.send(node, operation, &mut self.trace) {
+            self.schedule(self.trace.now_ms, Due::Request(node, request));
+        }
+    }
+
+    fn retry(&mut self) {
+        let Some(peace) = &mut self.peace else { return };
+        let waited_ms = self.trace.now_ms - peace.progress_ms;
+        if waited_ms >= self.plan.progress_timeout_ms {
+            self.ending = Some(Ending::Stalled { since_ms: peace.progress_ms });
+            return;
+        }
+        let (node, operation) = peace.next_request();
+        self.request(node, operation);
+        // Backing off keeps a stalled leader's log short.
+        let timeout_ms = self.plan.election_timeout_ms;
+        let delay_ms = (waited_ms / 8).clamp(timeout_ms.div_ceil(4), timeout_ms);
+        self.retry = Some(self.schedule(self.trace.now_ms + delay_ms, Due::Retry));
+    }
+}

@@ -1,0 +1,139 @@
+//! Carries out a line of a node's output: a message to another node, an answer, a save or a `done`.
+
+use super::network::Link;
+use super::{Due, World};
+use crate::infer::Tag;
+use crate::plan::Trigger;
+use crate::protocol::{Body, Cause, Destination, Message, Node};
+use crate::trace::Source;
+use serde_json::json;
+use serde_json::value::RawValue;
+use std::rc::Rc;
+
+/// A message between two nodes.
+#[derive(Debug)]
+pub(super) struct Flight {
+    link: Link,
+    /// Both as JSON.
+    source: String,
+    body: String,
+    tag: Tag,
+}
+
+impl World {
+    /// True if the message is `done`.
+    pub(super) fn route(&mut self, node: Node, message: &Message) -> Result<bool, Cause> {
+        let body = &message.body;
+        let is_up = self.nodes[node.index()].is_up;
+        match message.destination {
+            Destination::Client(_) | Destination::Control if body.kind() == "init_ok" => {
+                self.nodes[node.index()].has_answered_init = true;
+            }
+            Destination::Control if !self.plan.lockstep => return Err(Cause::NotLockstep),
+            Destination::Control if body.kind() == "done" => {
+                return if is_up { self.set_wake(node, body).map(|()| true) } else { Ok(true) };
+            }
+            Destination::Node(to) if to.0 >= self.plan.node_count => {
+                return Err(Cause::Destination);
+            }
+            // A crash has cut this step short.
+            _ if !is_up => {}
+            Destination::Control if body.kind() == "save" => self.save(node, body)?,
+            Destination::Control => return Err(Cause::Control),
+            Destination::Node(to) => self.send((node, to), message),
+            Destination::Client(client) => self.answer(node, client, body)?,
+        }
+        Ok(false)
+    }
+
+    fn set_wake(&mut self, node: Node, body: &Body) -> Result<(), Cause> {
+        let wake = body.get("wake").map(|it| it.get().parse::<f64>().map_err(|_| Cause::Wake));
+        let at_ms = wake.transpose()?.map(|it| (it.ceil() as u64).max(self.trace.now_ms + 1));
+        let before = self.nodes[node.index()].wake;
+        if before.map(|slot| slot.0) != at_ms {
+            before.and_then(|slot| self.queue.remove(&slot));
+            self.nodes[node.index()].wake =
+                at_ms.map(|at_ms| self.schedule(at_ms, Due::Wake(node)));
+        }
+        Ok(())
+    }
+
+    fn save(&mut self, node: Node, body: &Body) -> Result<(), Cause> {
+        let key = body.get("key").and_then(|it| serde_json::from_str::<String>(it.get()).ok());
+        let key = key.ok_or(Cause::SaveKey)?;
+        let value = body.get("value").unwrap_or(RawValue::NULL).to_owned();
+        let key_bytes = key.len() + size_of::<(String, Box<RawValue>)>();
+        self.held_bytes += key_bytes + value.get().len();
+        if let Some(old) = self.nodes[node.index()].disk.insert(key, value) {
+            self.held_bytes -= key_bytes + old.get().len();
+        }
+        self.has_saved = true;
+        self.trigger(node, &[Trigger::Save]);
+        Ok(())
+    }
+
+    fn send(&mut self, link: Link, message: &Message) {
+        self.messages += 1;
+        let tag = self.inference.send(link, self.messages, &message.body, &mut self.trace);
+        let (source, body) = (json!(message.source).to_string(), message.body.raw.get().to_owned());
+        let flight = Rc::new(Flight { link, source, body, tag });
+        // A forwarded request that arrives twice would be carried out twice by a correct Raft.
+        let arrivals = self.network.send(link, flight.tag.is_raft(), self.trace.now_ms);
+        if arrivals[0].is_none() {
+            self.log_loss(&flight);
+        }
+        for at_ms in arrivals.into_iter().flatten() {
+            self.held_bytes += flight.bytes();
+            self.schedule(at_ms, Due::Arrival(flight.clone()));
+        }
+        self.trigger(link.0, &flight.tag.triggers);
+    }
+
+    pub(super) fn arrive(&mut self, flight: &Flight) -> Option<(Node, String)> {
+        self.held_bytes -= flight.bytes();
+        let to = flight.link.1;
+        if !self.network.arrive(flight.link) || !self.nodes[to.index()].is_up {
+            self.log_loss(flight);
+            return None;
+        }
+        self.inference.deliver(flight.link, &flight.tag, &mut self.trace);
+        Some((to, self.input_line(&flight.source, to, &flight.body)))
+    }
+
+    fn log_loss(&mut self, Flight { link: (from, to), tag, .. }: &Flight) {
+        if tag.is_raft() {
+            self.trace
+                .add(Source::Inferred, format_args!("LOST {from} -> {to} packet={}", tag.number));
+        }
+    }
+
+    fn answer(&mut self, node: Node, client: u32, body: &Body) -> Result<(), Cause> {
+        let request = self.clients.answer((node, client), body, &mut self.trace)?;
+        let Some(request) = request.filter(|it| it.answer.is_some_and(|it| it.answer.is_success()))
+        else {
+            self.trigger(node, &[]);
+            return Ok(());
+        };
+        self.last_to_succeed = node;
+        self.trigger(node, &[Trigger::Answer]);
+        let now_ms = self.trace.now_ms;
+        let peace = self.peace.as_mut().filter(|peace| request.line >= peace.begins);
+        if let Some(peace) = peace
+            && peace.succeed(request.operation, node, now_ms)
+        {
+            let (at_ms, due) = match peace.is_done {
+                true => (now_ms.max(self.plan.heal_at_ms + self.plan.peace_ms), Due::End),
+                false => (now_ms, Due::Retry),
+            };
+            self.retry.take().and_then(|slot| self.queue.remove(&slot));
+            self.retry = Some(self.schedule(at_ms, due));
+        }
+        Ok(())
+    }
+}
+
+impl Flight {
+    fn bytes(&self) -> usize {
+        size_of::<Self>() + self.source.len() + self.body.len()
+    }
+}
