@@ -103,9 +103,16 @@ pub const STEPS: &[Step] = &[
         run: trunk,
     },
     Step { name: "swarm", about: "random runs with faults", needs: &[], run: swarm },
+    #[cfg(unix)]
+    Step {
+        name: "reference",
+        about: "`raftbank test` does not accuse the reference node",
+        needs: &[],
+        run: reference,
+    },
     Step {
         name: "serve",
-        about: "`raftbank serve` and `check --open` work from an empty folder",
+        about: "`raftbank serve` and `--open` work from an empty folder",
         needs: &[Need::Components, Need::Browser, Need::Npm],
         run: serve,
     },
@@ -216,7 +223,11 @@ fn serve(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
     let program = workshop.target.join("xtask").join(&name);
     std::fs::copy(workshop.target.join("debug").join(name), &program)
         .map_err(|it| it.to_string())?;
-    for test in ["the_bank_survives_a_reload", "logs_are_taken_from_the_command_line"] {
+    for test in [
+        "the_bank_survives_a_reload",
+        "logs_are_taken_from_the_command_line",
+        "a_tests_failure_is_drawn",
+    ] {
         let mut command = e2e_command(workshop, &workshop.dist(), &format!("chromium::{test}"));
         run_counting(command.env("RAFTBANK_PROGRAM", &program), tally)?;
     }
@@ -228,6 +239,18 @@ fn swarm(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
     println!("To repeat these runs: RAFTBANK_SEEDS={seeds} cargo xtask test --only swarm");
     // A random run is no test that somebody wrote: it is not counted as one.
     run(test_program(workshop, "raftbank")?.args(["swarm", "--seeds", &seeds]))
+}
+
+#[cfg(unix)]
+fn reference(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
+    run(workshop.cargo().args(["build", "--quiet", "--workspace", "--example", "reference"]))?;
+    let node = workshop.target.join("debug/examples/reference");
+    for mode in [["--lockstep", "--seeds=0..100"], ["--time-limit=3", "--rate=20"]] {
+        let mut command = test_program(workshop, "raftbank")?;
+        command.arg("test").args(mode).arg("--out").arg(&workshop.target).arg("--").arg(&node);
+        run(&mut command)?;
+    }
+    Ok(())
 }
 
 /// Seeds that no run before is likely to have had.

@@ -1,5 +1,6 @@
 //! The command line: a web server for the page, random runs with faults, the replay of run files,
-//! scenarios, a check of other Rafts' logs, an audit of what servers have signed, and the Log lab.
+//! scenarios, a check of other Rafts' logs, a test of other Rafts, an audit of what servers have signed,
+//! and the Log lab.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod audit;
@@ -27,6 +28,9 @@ mod swarm;
 #[cfg(not(target_arch = "wasm32"))]
 mod terminal;
 #[cfg(not(target_arch = "wasm32"))]
+#[cfg_attr(not(unix), path = "no_test.rs")]
+mod test;
+#[cfg(not(target_arch = "wasm32"))]
 mod trace;
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -53,6 +57,8 @@ fn main() -> std::process::ExitCode {
         Run(replay::Arguments),
         /// Reads the logs of a Raft cluster: who led when, what went wrong, and whether it was safe.
         Check(check::Arguments),
+        /// Runs your own Raft as a cluster under faults, and finds a short run in which it fails.
+        Test(Box<test::Arguments>),
         /// Checks receipts and chains without their bank, and names who lied.
         Audit(audit::Arguments),
         /// Answers exam questions about a few logs: who can win, and which entries are safe.
@@ -65,6 +71,7 @@ fn main() -> std::process::ExitCode {
         Command::Search(arguments) => search::main(&arguments),
         Command::Run(arguments) => replay::main(&arguments),
         Command::Check(arguments) => check::main(&arguments),
+        Command::Test(arguments) => test::main(&arguments),
         Command::Audit(arguments) => audit::main(&arguments),
         Command::Lab(arguments) => lab::main(&arguments),
     }

@@ -9,6 +9,8 @@ mod lessons;
 mod logs;
 mod parsers;
 mod search;
+#[cfg(unix)]
+mod tester;
 
 use raftbank::bank::Operation;
 use raftbank::base::{ClientId, Rule, Rules, ServerId, Span, Time};

@@ -1,6 +1,7 @@
 //! An analysis for the terminal: the tester's verdict, broken promises, the diagnosis, and then how
 //! much of the log was understood.
 
+use crate::terminal::count;
 use raftbank::foreign::{
     Analysis, Diagnosis, FINDINGS_KEPT, Finding, Format, Log, Outcome, Promise, Statement,
 };
@@ -229,8 +230,4 @@ fn place(log: &Log, line: u32) -> String {
         Some((file, line)) if log.files().len() > 1 => format!("{}:{line}", file.name),
         _ => format!("line {line}"),
     }
-}
-
-fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }

@@ -1,0 +1,77 @@
+//! The processes of a run in lockstep.
+
+#![expect(clippy::disallowed_types, reason = "a node that hangs does so in real time")]
+
+use super::process::{INIT_TIMEOUT, Process, exchange};
+use raftbank_tester::lockstep::Nodes;
+use raftbank_tester::{Input, Node, NodeFailure, RunError};
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::time::{Duration, Instant};
+
+const STEP_TIMEOUT: Duration = Duration::from_secs(5);
+
+pub struct Pool<'a> {
+    command: &'a [OsString],
+    /// Each life gets a new process. Otherwise another `init` tells the old one to forget.
+    is_fresh: bool,
+    processes: BTreeMap<Node, Process>,
+    /// When the step began, and how long it may take.
+    step: (Instant, Duration),
+}
+
+impl<'a> Pool<'a> {
+    pub fn new(command: &'a [OsString], is_fresh: bool) -> Self {
+        Self { command, is_fresh, processes: BTreeMap::new(), step: (Instant::now(), STEP_TIMEOUT) }
+    }
+
+    /// Ends the processes, which a failed run may have left in the middle of a step.
+    pub fn clear(&mut self) {
+        self.processes.clear();
+    }
+
+    fn process(&mut self, node: Node) -> &mut Process {
+        self.processes.get_mut(&node).expect("a node's first input is init")
+    }
+}
+
+impl Nodes for Pool<'_> {
+    fn write(&mut self, Input { node, line, is_init, .. }: &Input) -> Result<(), RunError> {
+        if *is_init && self.is_fresh {
+            self.processes.remove(node);
+        }
+        if !self.processes.contains_key(node) {
+            self.processes.insert(*node, Process::spawn(*node, self.command)?);
+        }
+        self.step = (Instant::now(), if *is_init { INIT_TIMEOUT } else { STEP_TIMEOUT });
+        self.process(*node).write(line);
+        Ok(())
+    }
+
+    fn read(&mut self, node: Node) -> Result<Result<String, NodeFailure>, RunError> {
+        let (began, timeout) = self.step;
+        let process = self.process(node);
+        loop {
+            if let Some(line) = process.next_line()? {
+                return Ok(Ok(line));
+            }
+            let left = timeout.saturating_sub(began.elapsed());
+            if left.is_zero() || process.has_closed_output() {
+                return Ok(Err(process.failure(timeout)?));
+            }
+            exchange(std::slice::from_mut(process), left)?;
+        }
+    }
+
+    fn end_step(&mut self, node: Node) -> Result<(Vec<String>, Option<String>), RunError> {
+        let process = self.process(node);
+        process.read_notes()?;
+        let mut rest = std::iter::from_fn(|| process.next_line().transpose());
+        let surplus = rest.find(|line| !line.as_ref().is_ok_and(String::is_empty)).transpose()?;
+        Ok((process.take_notes(), surplus))
+    }
+
+    fn last_notes(&self, node: Node) -> Vec<String> {
+        self.processes.get(&node).map(Process::last_notes).unwrap_or_default()
+    }
+}

@@ -1,0 +1,79 @@
+//! Runs a plan by this machine's clock, with nodes that keep their own time.
+
+#![expect(clippy::disallowed_types, reason = "this is where real time enters a run")]
+
+use super::process::{INIT_TIMEOUT, Process, exchange};
+use raftbank_tester::{Node, Plan, Report, RunError, World};
+use std::ffi::OsString;
+use std::time::{Duration, Instant};
+
+/// The longest wait, so that a stall of this machine shows as a late return.
+const POLL_INTERVAL_MS: u64 = 20;
+
+pub fn run(plan: &Plan, command: &[OsString]) -> Result<Report, RunError> {
+    let nodes = Node::first(plan.node_count());
+    let processes = nodes.clone().map(|node| Process::spawn(node, command));
+    let mut cluster =
+        Cluster { world: World::new(plan), processes: processes.collect::<Result<_, _>>()? };
+
+    // The run's clock stands until all nodes are ready.
+    let spawned = Instant::now();
+    while let Some(late) = nodes.clone().find(|node| !cluster.world.has_answered_init(*node))
+        && !cluster.world.is_over()
+    {
+        if spawned.elapsed() > INIT_TIMEOUT {
+            cluster.world.fail(cluster.processes[late.index()].failure(INIT_TIMEOUT)?)?;
+        }
+        cluster.deliver(0)?;
+        cluster.collect(POLL_INTERVAL_MS, || 0)?;
+    }
+
+    let began = Instant::now();
+    let now_ms = || began.elapsed().as_millis() as u64;
+    let mut lag_ms = 0;
+    while let Some(next_ms) = cluster.world.next_time_ms() {
+        let before_ms = now_ms();
+        let wait_ms = next_ms.saturating_sub(before_ms).min(POLL_INTERVAL_MS);
+        cluster.collect(wait_ms, now_ms)?;
+        if cluster.world.has_healed() {
+            lag_ms = lag_ms.max(now_ms().saturating_sub(before_ms + wait_ms));
+        }
+    }
+    drop(cluster.processes);
+    Ok(cluster.world.finish(lag_ms))
+}
+
+struct Cluster {
+    world: World,
+    processes: Vec<Process>,
+}
+
+impl Cluster {
+    fn deliver(&mut self, now_ms: u64) -> Result<(), RunError> {
+        while let Some(input) = self.world.next_input(now_ms)? {
+            self.processes[input.node.index()].write(&input.line);
+        }
+        Ok(())
+    }
+
+    /// Waits for output, delivers what has become due meanwhile, and takes the output.
+    fn collect(&mut self, wait_ms: u64, now_ms: impl Fn() -> u64) -> Result<(), RunError> {
+        exchange(&mut self.processes, Duration::from_millis(wait_ms))?;
+        self.deliver(now_ms())?;
+        for (node, process) in Node::first(u8::MAX).zip(&mut self.processes) {
+            if self.world.is_over() {
+                break;
+            }
+            process.take_notes().iter().try_for_each(|note| self.world.note(node, note))?;
+            let mut is_quiet = true;
+            while let Some(line) = process.next_line()? {
+                self.world.output(node, &line)?;
+                is_quiet = false;
+            }
+            if process.has_closed_output() || is_quiet && process.has_exited() {
+                self.world.fail(process.failure(Duration::ZERO)?)?;
+            }
+        }
+        Ok(())
+    }
+}

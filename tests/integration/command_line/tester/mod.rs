@@ -1,0 +1,178 @@
+//! `raftbank test`, with real programs as nodes. `cargo xtask test` installs Python, Node.js and Go.
+
+mod misbehaving;
+mod planted;
+mod starters;
+
+use super::text;
+use serde_json::Value;
+use std::fs;
+use std::process::{Command, Output};
+use tempfile::TempDir;
+
+/// An empty folder in which a user works.
+struct Folder(TempDir);
+
+impl Folder {
+    fn new() -> Self {
+        Self(tempfile::tempdir().unwrap())
+    }
+
+    /// With `raft.mjs`: the JavaScript starter, filled in.
+    fn with_raft() -> Self {
+        let folder = Self::new();
+        assert!(folder.run("test --init javascript").status.success());
+        let starter = folder.read("node.mjs");
+        let (start, _) = starter.split_once("class Raft {").unwrap();
+        let plumbing = &starter[starter.find("/** The network, the disk").unwrap()..];
+        folder.write(
+            "raft.mjs",
+            &[start, include_str!("../../../tester/raft.mjs"), plumbing].concat(),
+        );
+        folder
+    }
+
+    fn command(&self, words: &str) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
+        command.current_dir(&self.0).args(shlex::split(words).unwrap());
+        command
+    }
+
+    fn run(&self, words: &str) -> Output {
+        self.command(words).output().unwrap()
+    }
+
+    /// The result of `raftbank test --json`, which must end with this exit code.
+    #[track_caller]
+    fn test(&self, words: &str, code: i32) -> Value {
+        let output = self.run(&format!("test --json {words}"));
+        let printed = text(&output.stdout) + &text(&output.stderr);
+        assert_eq!(output.status.code(), Some(code), "{words}: {printed}");
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{printed}"))
+    }
+
+    fn read(&self, file: &str) -> String {
+        fs::read_to_string(self.0.path().join(file)).unwrap()
+    }
+
+    fn write(&self, file: &str, content: &str) {
+        fs::write(self.0.path().join(file), content).unwrap();
+    }
+
+    /// Replaces a text that must be in the file.
+    #[track_caller]
+    fn edit(&self, file: &str, old: &str, new: &str) {
+        let content = self.read(file);
+        assert!(content.contains(old), "{file} lacks {old}");
+        self.write(file, &content.replace(old, new));
+    }
+}
+
+#[track_caller]
+fn assert_says(value: &Value, part: &str) {
+    let said = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    assert!(said.contains(part), "'{part}' is not in: {said}");
+}
+
+#[test]
+fn a_correct_raft_passes_in_lockstep() {
+    let result = Folder::with_raft().test("--lockstep --seeds 100..130 -- node raft.mjs", 0);
+    assert_eq!(result["seeds"], serde_json::json!([100, 130]));
+    assert_eq!(result["promises"].as_array().unwrap().len(), 8, "{result}");
+    assert_eq!((&result["answers_only"], &result["notices"][0]), (&Value::Null, &Value::Null));
+    assert_says(&result["faults"], "crash");
+}
+
+#[test]
+fn maelstroms_flags_run_a_node_in_real_time() {
+    let flags = "-w lin-kv --bin node --node-count 3 --time-limit 2 --rate 20 --concurrency 2n \
+                 --latency 2 --nemesis partition raft.mjs";
+    let result = Folder::with_raft().test(flags, 0);
+    assert_eq!(result["faults"], serde_json::json!(["partition"]));
+    assert_says(&result["promises"], "one-leader");
+}
+
+#[test]
+fn other_flags_are_refused_by_name() {
+    for (words, expected) in [
+        ("--topology grid", "'--topology'"),
+        ("-w broadcast", "'broadcast'"),
+        ("--nemesis kill", "'kill'"),
+        ("--faults loss,pause", "write one of partition, cut"),
+        ("--faults crash", "needs --lockstep"),
+        ("--node-count 10", "1..=9"),
+        ("--rate NaN", "a number from 0 to 1000"),
+    ] {
+        let output = Folder::new().run(&format!("test {words} -- true"));
+        assert_eq!(output.status.code(), Some(2));
+        assert_says(&text(&output.stderr).into(), expected);
+    }
+}
+
+#[test]
+fn a_failure_repeats_byte_for_byte_and_check_agrees() {
+    let folder = Folder::with_raft();
+    let found =
+        folder.test("--lockstep -- node raft.mjs no-election-restriction", 1)["failure"].take();
+    let log = folder.read("failure.log");
+    for evidence in found["evidence"].as_array().unwrap() {
+        let line = evidence["line"].as_u64().unwrap() as usize;
+        assert_eq!(log.lines().nth(line - 1), evidence["text"].as_str());
+    }
+
+    fs::remove_file(folder.0.path().join("failure.log")).unwrap();
+    let command = found["command"].as_str().unwrap().strip_prefix("raftbank test").unwrap();
+    assert_eq!(folder.test(command, 1)["failure"]["text"], found["text"]);
+    assert_eq!(folder.read("failure.log"), log);
+    folder.test("--replay failure.json -- node raft.mjs", 0);
+
+    let checked: Value =
+        serde_json::from_slice(&folder.run("check --json failure.log").stdout).unwrap();
+    assert_eq!(checked["findings"][0]["text"], found["text"]);
+    assert_eq!(
+        (&checked["fault_count"], &checked["tests"][0]["passed"]),
+        (&0.into(), &false.into())
+    );
+}
+
+#[test]
+fn the_result_does_not_depend_on_the_jobs() {
+    let folder = Folder::with_raft();
+    let search =
+        |jobs| folder.test(&format!("--lockstep --jobs {jobs} -- node raft.mjs votes-twice"), 1);
+    assert_eq!(search(1)["failure"], search(3)["failure"]);
+}
+
+#[test]
+fn unknown_messages_leave_the_answers_to_be_judged() {
+    let folder = Folder::with_raft();
+    folder.edit("raft.mjs", "prevLogIndex", "before");
+    let result = folder.test("--lockstep --seeds 0..3 -- node raft.mjs", 0);
+    assert_eq!(result["promises"], serde_json::json!([]));
+    assert_says(&result["answers_only"], "not in the paper");
+    assert!((150..=300).contains(&result["election_timeout_ms"].as_u64().unwrap()), "{result}");
+    let result = folder.test("--lockstep -- node raft.mjs reads-locally", 1);
+    assert_eq!(result["failure"]["property"], "linearizable");
+}
+
+#[test]
+fn printed_lines_replace_inference() {
+    let folder = Folder::with_raft();
+    let wins = r#"[this.role, this.leader] = ["leader", this.io.id];"#;
+    let lies = "console.error(`LEAD ${this.io.id} term=1\\nI am the leader`);";
+    folder.edit("raft.mjs", wins, &format!("{wins} {lies}"));
+    let result = folder.test("--lockstep -- node raft.mjs", 1);
+    assert_says(&result["failure"]["text"], "both led term 1");
+    let log = folder.read("failure.log");
+    assert!(log.contains(" I am the leader\n") && !log.contains("APPEND"), "{log}");
+}
+
+#[test]
+fn files_of_the_user_are_left_alone() {
+    let folder = Folder::with_raft();
+    folder.write("failure.log", "my notes");
+    let result = folder.test("--lockstep -- node node.mjs", 1);
+    assert_says(&result["notices"], "failure.log exists already");
+    assert_eq!(folder.read("failure.log"), "my notes");
+    assert_says(&folder.test("--replay failure.log -- node node.mjs", 2)["reason"], "not a plan");
+}

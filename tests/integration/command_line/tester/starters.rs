@@ -1,0 +1,122 @@
+//! Each starter, as it is written and with its timers and its disk in use.
+
+use super::{Folder, assert_says, text};
+use std::process::Command;
+
+struct Starter<'a> {
+    language: &'a str,
+    file: &'a str,
+    build: Option<&'a str>,
+    command: &'a str,
+    /// Edits that make it a store of one node, which answers when it wakes and survives crashes.
+    durable: &'a [(&'a str, &'a str)],
+}
+
+fn check(Starter { language, file, build, command, durable }: Starter) {
+    let folder = Folder::new();
+    let compile = || {
+        let words: Vec<&str> = build.unwrap_or("true").split(' ').collect();
+        let output = Command::new(words[0]).args(&words[1..]).current_dir(&folder.0).output();
+        let output = output.unwrap_or_else(|error| panic!("this test needs {language}: {error}"));
+        assert!(output.status.success(), "{}", text(&output.stderr));
+    };
+    let init = format!("test --init {language}");
+    assert!(text(&folder.run(&init).stdout).contains(command));
+    compile();
+    let failure = folder.test(&format!("--lockstep -- {command}"), 1)["failure"].take();
+    assert_eq!(failure["property"], "linearizable");
+    assert!(failure["items"].as_array().unwrap().len() <= 2, "{failure}");
+
+    durable.iter().for_each(|(old, new)| folder.edit(file, old, new));
+    compile();
+    let result = folder.test(&format!("--lockstep --node-count 1 --seeds 0..20 -- {command}"), 0);
+    assert_says(&result["faults"], "crash");
+    assert_eq!(result["notices"], serde_json::json!([]), "it repeats and forgets");
+    folder.test(&format!("--node-count 1 --time-limit 1 -- {command}"), 0);
+
+    let edited = folder.read(file);
+    assert_eq!(folder.run(&init).status.code(), Some(2));
+    assert_eq!(folder.read(file), edited);
+}
+
+#[test]
+fn python() {
+    check(Starter {
+        language: "python",
+        file: "node.py",
+        build: None,
+        command: "python3 node.py",
+        durable: &[
+            ("int] = {}", "int] = dict(io.disk.get('store', []))\n        self.answers = []"),
+            (
+                "self.io.reply(src, body, self.apply(body))",
+                "self.answers.append((src, body, self.apply(body)))
+            self.io.wake_at = self.io.now + self.io.random.randint(1, 9)",
+            ),
+            (
+                r#"`io.wake_at`.""""#,
+                r#""""
+        self.io.save('store', list(self.store.items()))
+        while self.answers: self.io.reply(*self.answers.pop())"#,
+            ),
+        ],
+    });
+}
+
+#[test]
+fn javascript() {
+    check(Starter {
+        language: "javascript",
+        file: "node.mjs",
+        build: None,
+        command: "node node.mjs",
+        durable: &[
+            ("new Map();", "new Map(io.disk.store); this.answers = [];"),
+            (
+                "this.io.reply(src, body, this.apply(body));",
+                "this.answers.push([src, body, this.apply(body)]);
+                 this.io.wakeAt = this.io.now + 1 + 9 * this.io.random();",
+            ),
+            (
+                "onWake() {}",
+                "onWake() {
+                   this.io.save('store', [...this.store]);
+                   this.answers.splice(0).forEach((answer) => this.io.reply(...answer));
+                 }",
+            ),
+        ],
+    });
+}
+
+#[test]
+fn go() {
+    check(Starter {
+        language: "go",
+        file: "node.go",
+        build: Some("go build -o node node.go"),
+        command: "./node",
+        durable: &[
+            ("store map[int]int\n", "store map[int]int\nanswers []func()\n"),
+            (
+                "return &Raft{io: io, store: map[int]int{}}",
+                "store := map[int]int{}
+                 json.Unmarshal(io.Disk[\"store\"], &store)
+                 return &Raft{io: io, store: store}",
+            ),
+            (
+                "r.io.Reply(src, request.MsgID, r.apply(request))",
+                "answer := r.apply(request)
+                 r.answers = append(r.answers, func() { r.io.Reply(src, request.MsgID, answer) })
+                 r.io.WakeAt = r.io.Now + 1 + r.io.Random.Int63n(9)",
+            ),
+            (
+                "OnWake() {}",
+                "OnWake() {
+                   r.io.Save(\"store\", r.store)
+                   for _, answer := range r.answers { answer() }
+                   r.answers = nil
+                 }",
+            ),
+        ],
+    });
+}
