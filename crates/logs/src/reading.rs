@@ -146,7 +146,7 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::LinkDegraded { to } => format!("has a bad link to {}", name(to)),
         Detail::LinkMended { to } => format!("has a healthy link to {}", name(to)),
         Detail::Lost { .. } => "sent a message that is lost".to_owned(),
-        Detail::Request { client } => format!("is sent a request by c{client}"),
+        Detail::Request { client } => format!("gets a request from c{client}"),
         Detail::Answer { client } => format!("answers c{client}"),
         Detail::Straggler => "of an earlier test still prints".to_owned(),
     }

@@ -143,7 +143,7 @@ impl Column {
         } else if analysis.outcome == Outcome::CannotTell && diagnosis.health == Health::Unknown {
             column.says = "These lines are not enough to check any promise.".to_owned();
         }
-        column.add_diagnosis(log, diagnosis);
+        column.add_diagnosis(log, diagnosis, focus.failure.is_some());
         for suspicion in analysis.suspicions.iter().take(SUSPICIONS_MAX) {
             let text =
                 format!("{} This is no proof: {}.", suspicion.finding.text, suspicion.reason);
@@ -162,7 +162,8 @@ impl Column {
         }
     }
 
-    fn add_diagnosis(&mut self, log: &Log, diagnosis: &Diagnosis) {
+    /// Faults that `raftbank test` has injected need no looking into.
+    fn add_diagnosis(&mut self, log: &Log, diagnosis: &Diagnosis, is_injected: bool) {
         let evidence = |statements: &[Statement]| {
             let evidence = statements.iter().map(|statement| Evidence {
                 text: statement.text.clone(),
@@ -175,7 +176,8 @@ impl Column {
             let title = if place == 0 { "The logs show" } else { "They also show" };
             self.add(title, None, evidence(&cause.shown));
             self.add("That suggests", cause.suggests.clone(), Vec::new());
-            self.add("What to look at next", Some(cause.next_step.clone()), Vec::new());
+            let next_step = (!is_injected).then(|| cause.next_step.clone());
+            self.add("What to look at next", next_step, Vec::new());
         }
         let is_news = diagnosis.health != Health::Unknown && diagnosis.headline != self.says;
         let headline = is_news.then(|| diagnosis.headline.clone());

@@ -7,10 +7,11 @@ use crate::ui::dock::axis::Window;
 use crate::ui::dock::axis::drawing::Target;
 use crate::ui::dock::faults::{Fault, FaultKind, Faults};
 use crate::ui::dock::spacetime::{Diagram, Kind, Lane, Mark, MarkKind, Message};
+use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// More lanes would leave no room for the servers.
-const CLIENTS_MAX: usize = 4;
+/// More lanes would leave no room for the servers, so only the clients of a proof get more.
+const LANES_MAX: usize = 6;
 
 #[derive(Default)]
 pub(super) struct Harness {
@@ -99,6 +100,10 @@ impl Harness {
 }
 
 impl OwnLog {
+    pub fn has_clients(&self) -> bool {
+        !self.harness.exchanges.is_empty()
+    }
+
     pub(super) fn add_harness(&self, diagram: &mut Diagram) {
         let (window, end) = (diagram.axis.window, diagram.axis.horizon.end);
         let faults =
@@ -111,7 +116,7 @@ impl OwnLog {
         diagram.faults = Faults { faults: faults.collect(), ..Faults::default() };
         diagram.above_cut = diagram.lanes.len();
 
-        for client in self.clients(&window) {
+        for client in self.clients(&window, LANES_MAX.saturating_sub(diagram.lanes.len()).max(1)) {
             let lane = diagram.lanes.len() as u8;
             diagram.lanes.push(Lane {
                 name: format!("c{client}"),
@@ -125,17 +130,17 @@ impl OwnLog {
         diagram.messages.sort_by_key(|message| message.sent);
     }
 
-    /// Those in the proof, and then the latest.
-    fn clients(&self, window: &Window) -> Vec<u32> {
+    /// Those in the proof, and then the latest while there is room.
+    fn clients(&self, window: &Window, room: usize) -> BTreeSet<u32> {
         let visible = self.harness.exchanges.iter().rev().filter(|exchange| {
             let (from, to) = self.times(exchange);
             window.sees(from, to)
         });
         let proving = visible.clone().filter(|it| self.is_chosen(it.request));
-        let mut clients = Vec::new();
-        for Exchange { client, .. } in proving.chain(visible) {
-            if clients.len() < CLIENTS_MAX && !clients.contains(client) {
-                clients.insert(clients.partition_point(|it| it < client), *client);
+        let mut clients: BTreeSet<u32> = proving.take(LANES_MAX).map(|it| it.client).collect();
+        for exchange in visible {
+            if clients.len() < room {
+                clients.insert(exchange.client);
             }
         }
         clients

@@ -57,7 +57,8 @@ impl Tab {
             log.analysis.outcome == Outcome::CannotTell && !log.log().unread_shapes().is_empty();
         let is_own =
             log.log().contexts().iter().all(|it| matches!(it.format, Format::Own | Format::Trace));
-        match (lacks_meanings, is_own && !log.analysis.report.diagram.messages.is_empty()) {
+        let has_messages = !log.analysis.report.diagram.messages.is_empty();
+        match (lacks_meanings, is_own && (has_messages || log.has_clients())) {
             (true, _) => Self::Unread,
             (_, true) => Self::SpaceTime,
             _ => Self::Text,
