@@ -60,7 +60,10 @@ fn step(
     for _ in 0..MAX_LINES_PER_STEP {
         let line = match nodes.read(node)? {
             Ok(line) => line,
-            Err(failure) => return Ok(Some(failure)),
+            Err(failure) => {
+                nodes.end_step(node)?.0.iter().try_for_each(|note| world.note(node, note))?;
+                return Ok(Some(failure));
+            }
         };
         let is_done = world.output(node, &line)?;
         transcript.push(node, line);

@@ -15,18 +15,21 @@ use crate::protocol::{Body, Node, excerpt};
 use crate::trace::{LineId, Source::Inferred, Trace};
 use log::{Catalog, NodeLog};
 use rpc::{Append, Position, Shape};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 /// How many unanswered requests are kept for each node.
 const MAX_PENDING: usize = 256;
 
+/// How many lines of an election are kept as proof.
+const MAX_ELECTION_LINES: usize = 10;
+
 #[derive(Debug)]
 pub(crate) struct Inference {
     replicas: Vec<Replica>,
     catalog: Catalog,
-    /// The votes that each candidate was handed in each term, by voter.
-    votes: BTreeMap<(Node, u32), BTreeMap<Node, LineId>>,
+    /// The voters whose votes each candidate was handed in each term.
+    votes: BTreeMap<(Node, u32), BTreeSet<Node>>,
     /// The `type` of the first vote request. A second type would be a pre-vote.
     vote_type: Option<String>,
     /// The commit index in the first append, which stands for "nothing".
@@ -66,6 +69,8 @@ struct Replica {
     longest_log: i64,
     /// Since it became a candidate, it got a message that might be a vote in a form that is not known.
     may_have_other_votes: bool,
+    /// Its last timeout, and the votes of any term that it was handed since.
+    election: Vec<LineId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,6 +122,7 @@ impl Inference {
             timer_reset_ms: 0,
             longest_log: -1,
             may_have_other_votes: false,
+            election: Vec::new(),
         };
         Self {
             replicas: Node::first(node_count).map(replica).collect(),
@@ -202,7 +208,8 @@ impl Inference {
         let line =
             trace.add(Inferred, format_args!("{kind} {to} <- {from} term={term} packet={number}"));
         if kind == "GRANT" {
-            self.votes.entry((to, term)).or_default().entry(from).or_insert(line);
+            self.votes.entry((to, term)).or_default().insert(from);
+            replica.election.extend((replica.election.len() < MAX_ELECTION_LINES).then_some(line));
         }
         if let Some(append) = tag.append.as_ref().filter(|_| term >= replica.term) {
             replica.log.receive(append);
@@ -247,7 +254,7 @@ impl Inference {
         // An unknown message may have reset its timer.
         self.election_waits_ms
             .extend(self.stopped.is_none().then_some(trace.now_ms - waited_since));
-        trace.add(Inferred, format_args!("TIMEOUT {node} term={term}"));
+        replica.election = vec![trace.add(Inferred, format_args!("TIMEOUT {node} term={term}"))];
         replica.log.end_at(last, &mut self.catalog, trace);
     }
 
@@ -278,13 +285,12 @@ impl Inference {
         (replica.term, replica.role, replica.longest_log) = (term, Role::Leader, i64::MAX);
         let line = trace.add(Inferred, format_args!("LEAD {node} term={term}"));
         self.latest_leader = self.latest_leader.max(Some((term, node)));
-        let votes = self.votes.get(&(node, term)).into_iter().flat_map(|it| it.values().copied());
-        let proof: Vec<LineId> = votes.chain([line]).collect();
+        let votes = 1 + self.votes.get(&(node, term)).map_or(0, BTreeSet::len);
         // Without any election, the first leader is simply given.
         let is_certain = self.vote_type.is_some() && !replica.may_have_other_votes;
         self.has_counted_votes |= is_certain;
-        if is_certain && proof.len() * 2 <= node_count {
-            let votes = proof.len();
+        if is_certain && votes * 2 <= node_count {
+            let proof = [&replica.election[..], &[line]].concat();
             self.minority_leader.get_or_insert(MinorityLeader { node, term, votes, proof });
         }
     }

@@ -49,6 +49,8 @@ pub struct Report {
     pub successes: usize,
     /// A node has saved something.
     pub has_saved: bool,
+    /// A message showed that inference cannot be relied on for this program.
+    pub has_unknown_messages: bool,
     /// No node died or hung.
     pub is_complete: bool,
     pub(crate) election_waits_ms: Vec<u64>,
@@ -169,6 +171,7 @@ pub(crate) fn judge(record: &Record) -> Report {
         requests: history.len(),
         successes: successes.clone().count(),
         has_saved: record.has_saved,
+        has_unknown_messages: inference.stopped.is_some(),
         is_complete: !matches!(record.ending, Ending::NodeFailed { .. }),
         election_waits_ms: inference.election_waits_ms.clone(),
         first_success_ms: successes.map(|answered| trace.time_ms(answered.line)).min(),
@@ -211,9 +214,7 @@ impl Record {
         let count = self.plan.node_count;
         let text =
             format!("{node} led term {term} with {votes} of {count} votes, which is no majority.");
-        let mut proof = proof.clone();
-        proof.sort_unstable();
-        Finding { property: Property::MajorityElects, text, proof }
+        Finding { property: Property::MajorityElects, text, proof: proof.clone() }
     }
 
     fn stall_finding(&self, since_ms: u64) -> Finding {

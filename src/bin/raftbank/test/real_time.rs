@@ -71,7 +71,9 @@ impl Cluster {
                 is_quiet = false;
             }
             if process.has_closed_output() || is_quiet && process.has_exited() {
-                self.world.fail(process.failure(Duration::ZERO)?)?;
+                let failure = process.failure(Duration::ZERO)?;
+                process.take_notes().iter().try_for_each(|note| self.world.note(node, note))?;
+                self.world.fail(failure)?;
             }
         }
         Ok(())

@@ -117,7 +117,9 @@ impl<'a> Tester<'a> {
             if is_measured {
                 settings.measure_election_timeout(&report);
             }
-            if let Coverage::AnswersOnly(reason) = report.coverage {
+            if let Coverage::AnswersOnly(reason) = report.coverage
+                && report.has_unknown_messages
+            {
                 settings.answers_only = true;
                 self.summary.answers_only.get_or_insert((0, reason));
             }

@@ -77,7 +77,9 @@ fn a_bad_line_is_quoted() {
 #[test]
 fn a_death_is_a_failure_with_the_last_input_and_notes() {
     for mode in MODES {
-        let failure = run(mode, "raise KeyError('boom')", 1)["failure"].take();
+        let folder = with_node("raise KeyError('boom')");
+        let failure = folder.test(&format!("{mode} -- python3 node.py"), 1)["failure"].take();
+        assert!(folder.read("failure.log").contains("NOTE n0 KeyError: 'boom'"), "{mode}");
         assert_eq!(failure["text"], "n0 died (exit status: 1).");
         assert_says(&failure["last_input"], "\"type\":\"write\"");
         assert_says(&failure["notes"], "KeyError: 'boom'");
