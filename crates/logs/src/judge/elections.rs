@@ -2,7 +2,7 @@
 
 use super::{Basis, Judges, Run, finding};
 use crate::context::{Context, Detail, Format, Servers};
-use crate::event::{Event, Place, Server};
+use crate::event::{Event, Place, Server, What};
 use crate::promise::Promise;
 use crate::read::time::{SECOND_US, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
@@ -111,6 +111,13 @@ impl Judges {
         let stood = first.candidate == voter || candidate == voter;
         if stood && first.life == life && self.replica(voter).restarted.is_some() {
             // Its former life may have stood for election.
+            return;
+        }
+        let has_led = self.run.elections.leaders.get(&term).is_some_and(|it| it.server == voter);
+        if is_inferred(event, context) && first.candidate == voter && first.life != life && !has_led
+        {
+            // A candidate may ask for votes before it saves its own, which counts only if it wins.
+            self.run.elections.votes.insert((term, voter), vote);
             return;
         }
         let doubles = self.run.elections.doubles.entry(term).or_default();
@@ -318,14 +325,30 @@ impl Judges {
             0 => "empty".to_owned(),
             index => format!("at entry {} of term {}", self.printed(index), place.term),
         };
-        let text = format!(
-            "{voter} voted for {candidate} in term {term}, whose log was less complete: it ended \
-             {}, {voter}'s own {}.",
-            end(asked),
-            end(own),
-        );
+        let start = format!("{voter} voted for {candidate} in term {term}, whose log");
+        let text = if is_inferred(event, context) {
+            let verb = if asked.index == 0 { "was" } else { "ended" };
+            format!(
+                "{start} {verb} {}, although {voter} had acknowledged or sent entry {} of term {}. \
+                 It did not compare the logs, or it had lost that entry.",
+                end(asked),
+                self.printed(own.index),
+                own.term,
+            )
+        } else {
+            format!(
+                "{start} was less complete: it ended {}, {voter}'s own {}.",
+                end(asked),
+                end(own)
+            )
+        };
         self.accuse(finding(event, Promise::CompleteLogWins, text, &[stored]), basis);
     }
+}
+
+/// `raftbank test` numbers the messages from which it infers a log. It sees no server's disk.
+fn is_inferred(event: &Event, context: &Context) -> bool {
+    context.format == Format::Own && matches!(event.what, What::Sent(message) if message.id > 0)
 }
 
 impl Double {

@@ -6,7 +6,7 @@
 use super::rpc::{Append, Position};
 use crate::protocol::Node;
 use crate::trace::{Source::Inferred, Trace};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How many entries one message may imply without carrying them.
 const MAX_IMPLIED_ENTRIES: usize = 10_000;
@@ -36,6 +36,8 @@ pub(super) struct NodeLog {
     node: Node,
     /// Terms by index.
     entries: BTreeMap<i64, u32>,
+    /// Every entry that it has stored or was handed, by index and term.
+    seen: BTreeSet<(i64, u32)>,
     /// The highest index that it has acknowledged. Only that much must survive a crash.
     acknowledged: i64,
     /// From here on, an append that it has not acknowledged may have replaced the entries.
@@ -46,12 +48,17 @@ pub(super) struct NodeLog {
 
 impl NodeLog {
     pub fn new(node: Node) -> Self {
-        let (entries, may_be_replaced, may_be_removed) = Default::default();
-        Self { node, entries, acknowledged: -1, may_be_replaced, may_be_removed }
+        let (entries, seen, may_be_replaced, may_be_removed) = Default::default();
+        Self { node, entries, seen, acknowledged: -1, may_be_replaced, may_be_removed }
     }
 
     pub fn has(&self, index: i64) -> bool {
         self.entries.contains_key(&index)
+    }
+
+    /// False if no append can have brought it this entry.
+    pub fn has_seen(&self, Position { index, term }: Position) -> bool {
+        term == 0 || self.seen.contains(&(index, term))
     }
 
     /// Its last known entry, unless that is in doubt.
@@ -69,6 +76,7 @@ impl NodeLog {
     /// It is handed an append of its own term or a later one.
     pub fn receive(&mut self, append: &Append) {
         let mut positions = append.entries.iter().map(|(position, _)| *position);
+        self.seen.extend(positions.clone().map(|it| (it.index, it.term)));
         if let Some(conflict) = positions.find(|it| self.conflicts(*it)) {
             lower(&mut self.may_be_replaced, conflict.index);
         }
@@ -171,6 +179,7 @@ impl NodeLog {
         }
         self.forget(index);
         self.entries.insert(index, term);
+        self.seen.insert((index, term));
         let (node, value) =
             (self.node, request.map(|it| format!(" value={it}")).unwrap_or_default());
         trace.add(Inferred, format_args!("STORE {node} index={index} term={term}{value}"));

@@ -5,21 +5,21 @@
 //! order. So a line says only what a message proves, and a message of a term that its sender has left
 //! changes nothing.
 
+mod inbox;
 mod log;
 mod rpc;
 #[cfg(test)]
 mod tests;
 
+use crate::judge::{Finding, Property};
 use crate::plan::Trigger;
 use crate::protocol::{Body, Node, excerpt};
 use crate::trace::{LineId, Source::Inferred, Trace};
+use inbox::{Inbox, Pending};
 use log::{Catalog, NodeLog};
-use rpc::{Append, Position, Shape};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use rpc::{Append, Position, Reply, Shape};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-
-/// How many unanswered requests are kept for each node.
-const MAX_PENDING: usize = 256;
 
 /// How many lines of an election are kept as proof.
 const MAX_ELECTION_LINES: usize = 10;
@@ -30,8 +30,8 @@ pub(crate) struct Inference {
     catalog: Catalog,
     /// The voters whose votes each candidate was handed in each term.
     votes: BTreeMap<(Node, u32), BTreeSet<Node>>,
-    /// The `type` of the first vote request. A second type would be a pre-vote.
-    vote_type: Option<String>,
+    /// The `type` of the first vote request, and where its log ended. A second type would be a pre-vote.
+    first_vote: Option<(String, i64)>,
     /// The commit index in the first append, which stands for "nothing".
     first_commit: Option<i64>,
     /// A vote request was seen to number entries as appends do.
@@ -40,20 +40,11 @@ pub(crate) struct Inference {
     /// Why the inferred lines cannot be relied on, as a clause.
     pub stopped: Option<String>,
     pub has_recognised: bool,
-    /// All votes for some leader are known.
-    pub has_counted_votes: bool,
-    pub minority_leader: Option<MinorityLeader>,
+    /// The properties that are checked here, because the lines of a log cannot show them.
+    pub checked: BTreeSet<Property>,
+    pub finding: Option<Finding>,
     /// How long each candidate had heard nothing.
     pub election_waits_ms: Vec<u64>,
-}
-
-#[derive(Debug)]
-pub(crate) struct MinorityLeader {
-    pub node: Node,
-    pub term: u32,
-    /// With its own.
-    pub votes: usize,
-    pub proof: Vec<LineId>,
 }
 
 #[derive(Debug)]
@@ -63,12 +54,14 @@ struct Replica {
     role: Role,
     log: NodeLog,
     commit: Option<i64>,
-    pending: VecDeque<Pending>,
+    inbox: Inbox,
     timer_reset_ms: u64,
     /// It has no entry beyond this index. Once it has led or restarted, nobody knows.
     longest_log: i64,
     /// Since it became a candidate, it got a message that might be a vote in a form that is not known.
     may_have_other_votes: bool,
+    /// It ever got such a message, which might as well be a snapshot.
+    may_have_other_entries: bool,
     /// Its last timeout, and the votes of any term that it was handed since.
     election: Vec<LineId>,
 }
@@ -80,18 +73,6 @@ enum Role {
     Leader,
 }
 
-/// A request that a node was handed and has not answered.
-#[derive(Debug)]
-struct Pending {
-    from: Node,
-    msg_id: Option<i64>,
-    term: u32,
-    /// `None` for a vote request.
-    append: Option<Rc<Append>>,
-    /// The receiver's term when it arrived.
-    receiver_term: u32,
-}
-
 /// What is known of a message while it travels.
 #[derive(Clone, Debug)]
 pub(crate) struct Tag {
@@ -101,7 +82,8 @@ pub(crate) struct Tag {
     kind: Option<&'static str>,
     term: u32,
     append: Option<Rc<Append>>,
-    may_be_vote: bool,
+    /// It is neither Raft's nor a client's.
+    is_unknown: bool,
     pub triggers: Vec<Trigger>,
 }
 
@@ -118,24 +100,25 @@ impl Inference {
             role: Role::Follower,
             log: NodeLog::new(node),
             commit: None,
-            pending: VecDeque::new(),
+            inbox: Inbox::default(),
             timer_reset_ms: 0,
             longest_log: -1,
             may_have_other_votes: false,
+            may_have_other_entries: false,
             election: Vec::new(),
         };
         Self {
             replicas: Node::first(node_count).map(replica).collect(),
             catalog: Catalog::default(),
             votes: BTreeMap::new(),
-            vote_type: None,
+            first_vote: None,
             first_commit: None,
             is_numbering_known: false,
             latest_leader: None,
             stopped: None,
             has_recognised: false,
-            has_counted_votes: false,
-            minority_leader: None,
+            checked: BTreeSet::new(),
+            finding: None,
             election_waits_ms: Vec::new(),
         }
     }
@@ -148,7 +131,7 @@ impl Inference {
         let replica = &mut self.replicas[node.index()];
         (replica.term, replica.role, replica.commit) = (0, Role::Follower, None);
         (replica.timer_reset_ms, replica.longest_log) = (trace.now_ms, i64::MAX);
-        replica.pending.clear();
+        replica.inbox = Inbox::default();
         replica.log.restart(trace);
     }
 
@@ -156,14 +139,16 @@ impl Inference {
     pub fn send(&mut self, link: (Node, Node), number: u64, body: &Body, trace: &mut Trace) -> Tag {
         let (msg_id, triggers) = (body.integer("msg_id"), Vec::new());
         let mut tag =
-            Tag { number, msg_id, kind: None, term: 0, append: None, may_be_vote: false, triggers };
+            Tag { number, msg_id, kind: None, term: 0, append: None, is_unknown: false, triggers };
         let (from, to) = link;
         if from == to {
             return tag;
         }
         let fields = match rpc::recognise(body) {
             Shape::VoteRequest { term, last } => {
-                if self.vote_type.get_or_insert_with(|| body.kind().to_owned()) != body.kind() {
+                let first =
+                    self.first_vote.get_or_insert_with(|| (body.kind().to_owned(), last.index));
+                if first.0 != body.kind() {
                     self.stop(|| "vote requests have two types, as with pre-votes".to_owned());
                 }
                 (tag.kind, tag.term) = (Some("VOTE"), term);
@@ -177,19 +162,21 @@ impl Inference {
                 tag.append = Some(append);
                 fields
             }
-            Shape::Reply { term, is_yes, is_vote } => {
-                tag.term = term;
-                self.reply(link, body.integer("in_reply_to"), (is_yes, is_vote), &mut tag, trace)
+            Shape::Reply(reply) => {
+                tag.term = reply.term;
+                self.reply(link, body.integer("in_reply_to"), reply, &mut tag, trace)
             }
             Shape::Unknown => {
                 let text = excerpt(body.raw.get());
-                self.stop(|| format!("{from} sent a message that is not in the paper: {text}"));
+                self.stop(|| {
+                    format!("{from} sent a message whose fields are not recognised: {text}")
+                });
                 return tag;
             }
             Shape::Other => {
                 let is_client_traffic = ["read", "write", "cas", "error"]
                     .contains(&body.kind().trim_end_matches("_ok"));
-                return Tag { may_be_vote: !is_client_traffic, ..tag };
+                return Tag { is_unknown: !is_client_traffic, ..tag };
             }
         };
         self.has_recognised = true;
@@ -203,7 +190,8 @@ impl Inference {
 
     pub fn deliver(&mut self, (from, to): (Node, Node), tag: &Tag, trace: &mut Trace) {
         let replica = &mut self.replicas[to.index()];
-        replica.may_have_other_votes |= tag.may_be_vote;
+        replica.may_have_other_votes |= tag.is_unknown;
+        replica.may_have_other_entries |= tag.is_unknown;
         let Tag { kind: Some(kind), term, number, msg_id, .. } = *tag else { return };
         let line =
             trace.add(Inferred, format_args!("{kind} {to} <- {from} term={term} packet={number}"));
@@ -217,11 +205,8 @@ impl Inference {
             replica.timer_reset_ms = trace.now_ms;
         }
         if kind == "VOTE" || kind == "APPEND" {
-            if replica.pending.len() == MAX_PENDING {
-                replica.pending.pop_front();
-            }
             let (append, receiver_term) = (tag.append.clone(), replica.term);
-            replica.pending.push_back(Pending { from, msg_id, term, append, receiver_term });
+            replica.inbox.push(Pending { from, msg_id, term, append, receiver_term, line });
         }
     }
 
@@ -273,7 +258,13 @@ impl Inference {
             tag.triggers.push(Trigger::Entries);
         }
         self.first_commit = self.first_commit.or(append.commit);
-        if self.commit(node, self.commit_index(append), trace) {
+        let (commit, log) = (self.commit_index(append), &self.replicas[node.index()].log);
+        if let Some(index) = commit.filter(|it| !log.has(*it) && log.has(it - 1)) {
+            self.stop(|| {
+                format!("{node}'s commit index is {index}, one beyond the end of its log")
+            });
+        }
+        if self.commit(node, commit, trace) {
             tag.triggers.push(Trigger::Commit);
         }
     }
@@ -287,11 +278,18 @@ impl Inference {
         self.latest_leader = self.latest_leader.max(Some((term, node)));
         let votes = 1 + self.votes.get(&(node, term)).map_or(0, BTreeSet::len);
         // Without any election, the first leader is simply given.
-        let is_certain = self.vote_type.is_some() && !replica.may_have_other_votes;
-        self.has_counted_votes |= is_certain;
-        if is_certain && votes * 2 <= node_count {
-            let proof = [&replica.election[..], &[line]].concat();
-            self.minority_leader.get_or_insert(MinorityLeader { node, term, votes, proof });
+        if self.first_vote.is_none() || replica.may_have_other_votes {
+            return;
+        }
+        self.checked.insert(Property::MajorityElects);
+        if votes * 2 <= node_count {
+            self.finding.get_or_insert_with(|| Finding {
+                property: Property::MajorityElects,
+                text: format!(
+                    "{node} led term {term} with {votes} of {node_count} votes, which is no majority."
+                ),
+                proof: [&replica.election[..], &[line]].concat(),
+            });
         }
     }
 
@@ -319,12 +317,12 @@ impl Inference {
         &mut self,
         (node, asker): (Node, Node),
         in_reply_to: Option<i64>,
-        (is_yes, is_vote): (bool, bool),
+        reply @ Reply { is_yes, is_vote, matched, .. }: Reply,
         tag: &mut Tag,
         trace: &mut Trace,
     ) -> String {
         let replica = &mut self.replicas[node.index()];
-        let request = replica.take_request(asker, in_reply_to, is_vote, tag.term);
+        let request = replica.inbox.take(asker, in_reply_to, reply);
         let is_vote = request.as_ref().map_or(is_vote, |it| it.append.is_none());
         if let Some(request) = request.as_ref().filter(|_| is_yes) {
             tag.term = if is_vote { tag.term.max(request.term) } else { request.term };
@@ -346,11 +344,12 @@ impl Inference {
             replica.timer_reset_ms = trace.now_ms;
             replica.log.drop_doubtful(trace);
         }
-        let Some(Pending { append: Some(append), receiver_term, .. }) = request else {
+        let Some(Pending { append: Some(append), receiver_term, line, .. }) = request else {
             return String::new();
         };
         let has_moved_on = replica.term > append.term.max(receiver_term);
-        if !is_yes || has_moved_on {
+        let is_partial = matched.is_some_and(|index| index < append.last_index());
+        if !is_yes || has_moved_on || is_partial || !self.has_previous(node, &append, line, trace) {
             return String::new();
         }
         self.acknowledge(node, asker, &append, trace);
@@ -358,6 +357,29 @@ impl Inference {
             tag.triggers.push(Trigger::Acknowledgement);
         }
         format!(" index={}", append.last_index())
+    }
+
+    /// A node accepts the append that arrived in this line. False if it cannot have the entry before it.
+    fn has_previous(&mut self, node: Node, append: &Append, line: LineId, trace: &Trace) -> bool {
+        let (replica, Position { index, term }) = (&self.replicas[node.index()], append.previous);
+        // All logs may begin with the same entries.
+        let is_initial = self.first_vote.as_ref().is_none_or(|(_, end)| index <= *end);
+        self.checked.insert(Property::PreviousEntry);
+        if is_initial || replica.log.has_seen(append.previous) {
+            return true;
+        }
+        if !replica.may_have_other_entries {
+            self.finding.get_or_insert_with(|| Finding {
+                property: Property::PreviousEntry,
+                text: format!(
+                    "{node} accepted an append that follows entry {index} of term {term}, which it \
+                     was never sent. A follower must check that entry, for heartbeats too."
+                ),
+                // The reply's own line comes next.
+                proof: vec![line, trace.last() + 1],
+            });
+        }
+        false
     }
 
     fn acknowledge(&mut self, node: Node, leader: Node, append: &Append, trace: &mut Trace) {
@@ -368,32 +390,5 @@ impl Inference {
         log.compare_with_leader(next, leaders_next);
         let commit = self.commit_index(append).map(|it| it.min(append.last_index()));
         self.commit(node, commit, trace);
-    }
-}
-
-impl Replica {
-    /// The request that a reply answers. Without `in_reply_to`, that is the shortest one that it can answer,
-    /// and the oldest counts as answered.
-    fn take_request(
-        &mut self,
-        from: Node,
-        in_reply_to: Option<i64>,
-        is_vote: bool,
-        term: u32,
-    ) -> Option<Pending> {
-        let pending = &mut self.pending;
-        if in_reply_to.is_some() {
-            let position =
-                pending.iter().rposition(|it| it.from == from && it.msg_id == in_reply_to);
-            return pending.remove(position?);
-        }
-        let fits = |it: &Pending| it.from == from && it.append.is_none() == is_vote;
-        pending.retain(|it| !fits(it) || it.term >= term);
-        let mut candidates = pending.iter().filter(|it| fits(it) && it.term == term);
-        let first = candidates.next()?;
-        let appends = [first].into_iter().chain(candidates).filter_map(|it| it.append.clone());
-        let shortest = appends.min_by_key(|it| it.last_index());
-        let oldest = pending.remove(pending.iter().position(|it| fits(it) && it.term == term)?)?;
-        Some(Pending { append: shortest, ..oldest })
     }
 }

@@ -24,16 +24,21 @@ pub(crate) enum Shape {
         last: Position,
     },
     Append(Rc<Append>),
-    /// It answers an append, unless it is certain to be about a vote.
-    Reply {
-        term: u32,
-        is_yes: bool,
-        is_vote: bool,
-    },
+    Reply(Reply),
     /// It has a term, so it may change a log or a vote in a way that is not known.
     Unknown,
     /// It has no term, as a forwarded request.
     Other,
+}
+
+/// It answers an append, unless it is certain to be about a vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Reply {
+    pub term: u32,
+    pub is_yes: bool,
+    pub is_vote: bool,
+    /// How far the follower says that its log matches.
+    pub matched: Option<i64>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -58,6 +63,7 @@ struct Fields<'a> {
     previous: [Option<&'a RawValue>; 2],
     granted: Option<&'a RawValue>,
     success: Option<&'a RawValue>,
+    matched: Option<&'a RawValue>,
     entries: Option<&'a RawValue>,
     commit: Option<&'a RawValue>,
     is_about_vote: bool,
@@ -89,6 +95,7 @@ impl<'a> Fields<'a> {
                 "prevlogterm" | "previouslogterm" | "prevterm" => &mut fields.previous[1],
                 "votegranted" | "granted" => &mut fields.granted,
                 "success" => &mut fields.success,
+                "matchindex" | "matchedindex" | "matchidx" | "match" => &mut fields.matched,
                 "entries" | "logentries" => &mut fields.entries,
                 "commitindex" => &mut fields.commit,
                 _ if name.starts_with("leadercommit") => &mut fields.commit,
@@ -118,9 +125,12 @@ impl<'a> Fields<'a> {
 
     fn shape(&self, term: &RawValue) -> Option<Shape> {
         let term = parse_term(term).filter(|_| !self.is_pre_vote)?;
-        if let Some(answer) = self.granted.or(self.success) {
+        if self.granted.or(self.success).is_some() {
+            // With both, one structure serves for all messages, and its fields prove nothing.
+            let is_yes = self.granted.xor(self.success)?.get().parse().ok()?;
             let is_vote = self.granted.is_some() || self.is_about_vote;
-            return Some(Shape::Reply { term, is_yes: answer.get().parse().ok()?, is_vote });
+            let matched = self.matched.and_then(integer);
+            return Some(Shape::Reply(Reply { term, is_yes, is_vote, matched }));
         }
         if term == 0 || self.has_other_structure {
             return None;
@@ -208,9 +218,10 @@ mod tests {
         let body = r#"{"type":"RV","Term":2,"lastLogIndex":-1,"last-log-term":-1}"#;
         assert_eq!(shape(body), Shape::VoteRequest { term: 2, last });
         let body = r#"{"type":"vote_reply","term":2,"success":true}"#;
-        assert_eq!(shape(body), Shape::Reply { term: 2, is_yes: true, is_vote: true });
+        let reply = Reply { term: 2, is_yes: true, is_vote: true, matched: None };
+        assert_eq!(shape(body), Shape::Reply(reply));
         let body = r#"{"term":2,"success":false,"last_log_index":4,"prev_log_index":9}"#;
-        assert_eq!(shape(body), Shape::Reply { term: 2, is_yes: false, is_vote: false });
+        assert_eq!(shape(body), Shape::Reply(Reply { is_yes: false, is_vote: false, ..reply }));
     }
 
     #[test]
@@ -237,6 +248,7 @@ mod tests {
             r#"{"term":2,"prev_log_index":0,"prev_log_term":0,"entries":[{"term":2,"index":7}]}"#,
             r#"{"term":2,"prev_log_index":18446744073709551615,"prev_log_term":0}"#,
             r#"{"term":"2","success":true}"#,
+            r#"{"term":2,"success":false,"vote_granted":false,"prev_log_index":0}"#,
         ] {
             assert_eq!(shape(body), Shape::Unknown, "{body}");
         }

@@ -78,8 +78,8 @@ impl Script {
         let log = self.trace.render("script", &[Source::Tester, Source::Start, Inferred], u64::MAX);
         let report = raftbank_logs::examine(log.text.as_bytes()).unwrap();
         assert_eq!(report.log.fault_count, 0, "{}", log.text);
-        let minority = self.inference.minority_leader.as_ref().map(|_| "majority-elects");
-        report.findings.iter().map(|it| it.promise.name()).chain(minority).collect()
+        let own = self.inference.finding.as_ref().map(|it| it.property.name());
+        report.findings.iter().map(|it| it.promise.name()).chain(own).collect()
     }
 }
 
@@ -202,4 +202,64 @@ fn a_follower_may_have_more_than_its_replies_prove() {
     script.pass(1, 0, json!({ "term": 1, "success": true }));
     script.elect(1, 2, 2, (2, 1));
     assert_eq!(script.findings(), [""; 0]);
+}
+
+/// n1 accepts a heartbeat after an entry that it never got, and later votes for an empty log.
+#[test]
+fn a_blind_acknowledgement_is_named_unless_it_claims_nothing() {
+    for (matched, expected) in [(json!(null), vec!["previous-entry"]), (json!(0), vec![])] {
+        let mut script = Script::new();
+        script.elect(0, 1, 1, (0, 0));
+        script.append((0, 1), 1, (1, 1), &[], 0);
+        script.pass(1, 0, json!({ "term": 1, "success": true, "match_index": matched }));
+        script.elect(2, 1, 2, (0, 0));
+        assert_eq!(script.findings(), expected);
+    }
+}
+
+#[test]
+fn a_follower_may_take_part_of_an_append() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.replicate((0, 2), 1, (0, 0), &[1], 0);
+    script.append((0, 1), 1, (0, 0), &[1, 1], 0);
+    script.pass(1, 0, json!({ "term": 1, "success": true, "matchIndex": 1 }));
+    script.elect(2, 1, 2, (1, 1));
+    assert_eq!(script.findings(), [""; 0]);
+}
+
+#[test]
+fn a_refusal_may_overtake_an_acknowledgement() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.append((0, 1), 1, (0, 0), &[1], 0);
+    script.append((0, 1), 1, (2, 1), &[], 0);
+    for success in [false, true] {
+        script.pass(1, 0, json!({ "term": 1, "success": success }));
+    }
+    assert_eq!(script.findings(), [""; 0]);
+}
+
+#[test]
+fn a_candidate_may_forget_its_own_vote_unless_it_won() {
+    for has_won in [false, true] {
+        let mut script = Script::new();
+        script.elect(0, 1, 1, (0, 0));
+        if has_won {
+            script.append((0, 1), 1, (0, 0), &[], 0);
+        }
+        script.restart(0);
+        script.elect(2, 0, 1, (0, 0));
+        assert_eq!(script.findings().contains(&"one-vote"), has_won);
+    }
+}
+
+/// The count includes a dummy entry, which is not committed at first.
+#[test]
+fn inference_stops_if_a_commit_index_counts_more_entries_than_there_are() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.replicate((0, 1), 1, (0, 0), &[1], 0);
+    script.append((0, 1), 1, (1, 1), &[], 2);
+    assert!(script.inference.stopped.unwrap().contains("one beyond the end"));
 }

@@ -2,7 +2,7 @@
 
 mod history;
 
-use crate::infer::{Inference, MinorityLeader};
+use crate::infer::Inference;
 use crate::plan::Plan;
 use crate::trace::{LineId, Source, Trace};
 use crate::world::{NodeFailure, Request};
@@ -91,6 +91,8 @@ pub enum Property {
     Raft(Promise),
     /// A leader had a majority's votes.
     MajorityElects,
+    /// A follower accepts an append only if it has the entry before it.
+    PreviousEntry,
     Progress,
     NoDeath,
     /// Every input gets its `done`.
@@ -111,6 +113,7 @@ impl Property {
             Self::Linearizable => "linearizable",
             Self::Raft(promise) => promise.name(),
             Self::MajorityElects => "majority-elects",
+            Self::PreviousEntry => "previous-entry",
             Self::Progress => "progress",
             Self::NoDeath => "no-death",
             Self::NoHang => "no-hang",
@@ -118,11 +121,12 @@ impl Property {
     }
 }
 
-struct Finding {
-    property: Property,
-    text: String,
+#[derive(Clone, Debug)]
+pub(crate) struct Finding {
+    pub property: Property,
+    pub text: String,
     /// In order, and not empty.
-    proof: Vec<LineId>,
+    pub proof: Vec<LineId>,
 }
 
 pub(crate) fn judge(record: &Record) -> Report {
@@ -135,9 +139,9 @@ pub(crate) fn judge(record: &Record) -> Report {
     };
     let (mut findings, mut checked, mut doubt) = (Vec::new(), BTreeSet::new(), None);
     findings.extend(source.and_then(|source| record.check_promises(source, &mut checked)));
-    if coverage == Coverage::Inferred && inference.has_counted_votes {
-        checked.insert(Property::MajorityElects);
-        findings.extend(inference.minority_leader.as_ref().map(|it| record.minority_finding(it)));
+    if coverage == Coverage::Inferred {
+        checked.extend(&inference.checked);
+        findings.extend(inference.finding.clone());
     }
     match history::check(history, TIME_BOUND) {
         Linearizability::Holds => {}
@@ -207,16 +211,6 @@ impl Record {
         Some(Finding { property: Property::Raft(first.promise), text: first.text, proof })
     }
 
-    fn minority_finding(
-        &self,
-        MinorityLeader { node, term, votes, proof }: &MinorityLeader,
-    ) -> Finding {
-        let count = self.plan.node_count;
-        let text =
-            format!("{node} led term {term} with {votes} of {count} votes, which is no majority.");
-        Finding { property: Property::MajorityElects, text, proof: proof.clone() }
-    }
-
     fn stall_finding(&self, since_ms: u64) -> Finding {
         let last = &self.history[self.history.len().saturating_sub(STALLED_REQUESTS_SHOWN)..];
         let lines =
@@ -236,7 +230,14 @@ impl Record {
             None if failure.waited_seconds == 0 => {
                 (Property::NoHang, format!("{node} {what} without an init_ok when it restarted."))
             }
-            None => (Property::NoHang, format!("{node} {what} without writing and flushing done.")),
+            None => {
+                let hint =
+                    if self.steps == 1 { " Run a Maelstrom node without --lockstep." } else { "" };
+                (
+                    Property::NoHang,
+                    format!("{node} {what} without writing and flushing done.{hint}"),
+                )
+            }
         };
         Finding { property, text, proof: vec![self.trace.last()] }
     }

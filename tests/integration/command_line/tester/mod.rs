@@ -78,7 +78,7 @@ fn assert_says(value: &Value, part: &str) {
 fn a_correct_raft_passes_in_lockstep() {
     let result = Folder::with_raft().test("--lockstep --seeds 100..130 -- node raft.mjs", 0);
     assert_eq!(result["seeds"], serde_json::json!([100, 130]));
-    assert_eq!(result["promises"].as_array().unwrap().len(), 8, "{result}");
+    assert_eq!(result["promises"].as_array().unwrap().len(), 9, "{result}");
     assert_eq!((&result["answers_only"], &result["notices"][0]), (&Value::Null, &Value::Null));
     assert_says(&result["faults"], "crash");
 }
@@ -149,7 +149,7 @@ fn unknown_messages_leave_the_answers_to_be_judged() {
     folder.edit("raft.mjs", "prevLogIndex", "before");
     let result = folder.test("--lockstep --seeds 0..3 -- node raft.mjs", 0);
     assert_eq!(result["promises"], serde_json::json!([]));
-    assert_says(&result["answers_only"], "not in the paper");
+    assert_says(&result["answers_only"], "not recognised");
     assert!((150..=300).contains(&result["election_timeout_ms"].as_u64().unwrap()), "{result}");
     let result = folder.test("--lockstep -- node raft.mjs reads-locally", 1);
     assert_eq!(result["failure"]["property"], "linearizable");
