@@ -73,10 +73,14 @@ impl NodeLog {
         self.store_entries(append, catalog, trace);
     }
 
+    /// It is handed an append of any term.
+    pub fn see(&mut self, append: &Append) {
+        self.seen.extend(append.entries.iter().map(|(it, _)| (it.index, it.term)));
+    }
+
     /// It is handed an append of its own term or a later one.
     pub fn receive(&mut self, append: &Append) {
         let mut positions = append.entries.iter().map(|(position, _)| *position);
-        self.seen.extend(positions.clone().map(|it| (it.index, it.term)));
         if let Some(conflict) = positions.find(|it| self.conflicts(*it)) {
             lower(&mut self.may_be_replaced, conflict.index);
         }

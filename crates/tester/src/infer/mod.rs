@@ -199,6 +199,7 @@ impl Inference {
             self.votes.entry((to, term)).or_default().insert(from);
             replica.election.extend((replica.election.len() < MAX_ELECTION_LINES).then_some(line));
         }
+        tag.append.iter().for_each(|append| replica.log.see(append));
         if let Some(append) = tag.append.as_ref().filter(|_| term >= replica.term) {
             replica.log.receive(append);
             replica.longest_log = replica.longest_log.max(append.last_index());

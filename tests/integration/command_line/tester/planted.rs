@@ -1,6 +1,6 @@
 //! The bugs of `tests/tester/raft.mjs`.
 //!
-//! `cargo test --release --test integration planted -- --ignored --nocapture` searches for all of them.
+//! `cargo test --profile bench --test integration planted -- --ignored --nocapture` searches for all of them.
 
 use super::Folder;
 
