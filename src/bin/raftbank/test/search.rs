@@ -247,7 +247,10 @@ impl<'a> Tester<'a> {
             false => (Some(run), self.run_fresh(plan)?),
         };
         self.summary.add(plan, &report);
-        let is_hang = report.broken_at_ms(Property::NoHang).is_some();
+        let hangs = |report: &Report| report.broken_at_ms(Property::NoHang).is_some();
+        let is_hang = hangs(&report);
+        // A hang that does not recur was this computer's, and says nothing of what the node forgets.
+        let earlier = earlier.filter(|run| !run.as_ref().is_ok_and(|(report, _)| hangs(report)));
         let repeats = match earlier.map(|run| run.ok().map(|(_, it)| it.difference(&transcript))) {
             Some(Some(None)) => true,
             Some(difference) => self.explain_difference(plan, &transcript, difference.flatten())?,
@@ -255,7 +258,7 @@ impl<'a> Tester<'a> {
             None => plan.is_lockstep() && (is_hang || self.repeats(plan, &transcript)?),
         };
         let Some(failure) = report.failure else {
-            // If new processes repeat, the old ones failed only by what they had not forgotten.
+            // New processes that pass twice in the same way outweigh the old ones.
             if !repeats {
                 let doubt = format!("{} failed, but not again in new processes", plan.name());
                 self.summary.doubt.get_or_insert(doubt);
