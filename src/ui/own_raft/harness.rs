@@ -30,6 +30,14 @@ struct Exchange {
     answer: Option<usize>,
 }
 
+impl Exchange {
+    /// `read key=0: value 1`.
+    fn text(&self, log: &Log) -> String {
+        let events = [Some(self.request), self.answer].into_iter().flatten();
+        events.map(|event| client_text(log, event)).collect::<Vec<_>>().join(": ")
+    }
+}
+
 impl Harness {
     pub fn of(log: &Log, events: Range<usize>) -> Self {
         let mut harness = Self::default();
@@ -104,6 +112,12 @@ impl OwnLog {
         !self.harness.exchanges.is_empty()
     }
 
+    /// The request that is answered in this line, with the answer.
+    pub(super) fn answered_in(&self, line: u32) -> Option<String> {
+        let answer = Some(self.log().event_of_line(line)?);
+        Some(self.harness.exchanges.iter().find(|it| it.answer == answer)?.text(self.log()))
+    }
+
     pub(super) fn add_harness(&self, diagram: &mut Diagram) {
         let (window, end) = (diagram.axis.window, diagram.axis.horizon.end);
         let faults =
@@ -157,7 +171,6 @@ impl OwnLog {
 
     fn add_exchange(&self, diagram: &mut Diagram, exchange: &Exchange, lane: u8) {
         let log = self.log();
-        let mut text = client_text(log, exchange.request);
         for position in [Some(exchange.request), exchange.answer].into_iter().flatten() {
             let (event, is_reply) = (&log.events[position], position != exchange.request);
             let Some(server) = self.lane(event.server) else { continue };
@@ -175,18 +188,16 @@ impl OwnLog {
                 term: 0,
                 is_selected: self.is_chosen(position),
             });
-            if is_reply {
-                text = format!("{text}: {}", client_text(log, position));
-            }
         }
         let ((from, to), is_selected) = (self.times(exchange), self.is_chosen(exchange.request));
         let target = Target::Event(log.events[exchange.request].line.into());
         diagram.marks.push(Mark {
             lane,
             from,
-            to,
+            // A mark without a length is not drawn.
+            to: to.max(Time(from.0.saturating_add(1))),
             kind: MarkKind::Request,
-            text,
+            text: exchange.text(log),
             target,
             is_selected,
         });

@@ -141,7 +141,8 @@ impl OwnLog {
             Some(Mark { lane, from: at, to: at, kind, text, target, is_selected })
         };
         let what = self.finding().map_or("the test fails", |finding| finding.promise.broken());
-        let broken = format!("{what}: {}", cite::place(self.log(), last));
+        let broken = self.answered_in(last);
+        let broken = broken.unwrap_or_else(|| format!("{what}: {}", cite::place(self.log(), last)));
         let proof = proof.iter().filter(|_| self.line.is_none());
         let proof = proof.filter_map(|line| {
             let event = &self.log().events[self.event_of(*line)];

@@ -237,7 +237,10 @@ impl OwnLog {
         let (begin, end) = self.span();
         let first = proof.iter().map(|line| self.time_of(*line)).min().unwrap_or(begin);
         let span = self.now.since(first.min(self.now)).0 as f64 / PROOF_PART;
-        self.usual = Some(Span(span as u64).max(USUAL_MIN).min(end.since(begin).max(Span(1))));
+        // A skeleton's log has only requests, which need no room for travelling.
+        let has_messages = !self.analysis.report.diagram.messages.is_empty();
+        let least = if self.has_clients() && !has_messages { Span::ms(2) } else { USUAL_MIN };
+        self.usual = Some(Span(span as u64).max(least).min(end.since(begin).max(Span(1))));
     }
 
     /// Chooses a line, in the text or in the diagram.

@@ -3,6 +3,7 @@ use crate::foreign::{Examination, FileSet, Options, Outcome};
 use crate::ui::clock::{Seek, Sign};
 use crate::ui::dock::axis::drawing::{Picture, Room};
 use crate::ui::dock::ledger::Ledger;
+use crate::ui::dock::spacetime::MarkKind;
 use crate::ui::look::Pane;
 
 const DESK: Pane = Pane::new(1000, 400);
@@ -308,6 +309,7 @@ fn a_tests_failure_is_shown_with_its_clients_and_faults() {
     assert_eq!(lanes, ["n0", "n1", "n2", "c1"]);
     let [cut] = &diagram.faults.faults[..] else { panic!("four links are one cut") };
     assert_eq!((&*cut.server, cut.from, cut.to), ("n2", Time(350_000), Time(750_000)));
-    assert!(diagram.marks.iter().any(|mark| mark.text == "read key=0: value 1"));
+    let broken = diagram.marks.iter().find(|mark| mark.kind == MarkKind::BrokenPromise);
+    assert_eq!(broken.map(|mark| &*mark.text), Some("read key=0: value 1"));
     assert_eq!(diagram.messages.iter().filter(|message| message.is_lost).count(), 25);
 }
