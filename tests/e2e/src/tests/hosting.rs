@@ -45,7 +45,7 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
     page.console_errors().await;
 }
 
-/// Waits until so many versions of the page are kept whole.
+/// Waits until so many versions of the page are kept whole, and the service worker answers for the page.
 pub async fn is_kept(page: &Page, versions: usize) {
     let count = "return (async () => {
                    let whole = 0;
@@ -53,7 +53,7 @@ pub async fn is_kept(page: &Page, versions: usize) {
                      const cache = await caches.open(name);
                      whole += Boolean(await cache.match(location.href.split('#')[0])) ;
                    }
-                   return whole;
+                   return navigator.serviceWorker.controller && whole;
                  })()";
     page.wait_until(&format!("{versions} versions are kept"), async || {
         page.run(count, vec![]).await == json!(versions)
