@@ -1,7 +1,7 @@
 //! Finds and reads the files that `check` is given.
 
+use crate::source::{self, SourceError};
 use raftbank::foreign::{FileSet, Log, MAX_BYTES, Options, Pattern, PatternError, Unusable};
-use raftbank_input::InputError;
 use serde_json::json;
 use std::fs::File;
 use std::io::{self, Read};
@@ -22,7 +22,7 @@ pub enum Error {
     #[error("{}: the folder has more than {MAX_FILES} files. Name the logs", .0.display())]
     TooManyFiles(PathBuf),
     #[error("{}: {}", .0.display(), .1)]
-    Text(PathBuf, InputError),
+    Read(PathBuf, SourceError),
     #[error("{}: {}", .0.display(), .1)]
     Pattern(PathBuf, PatternError),
     #[error("{0}: {1}")]
@@ -131,11 +131,6 @@ fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Error> {
 }
 
 pub fn patterns(path: &Path) -> Result<Vec<Pattern>, Error> {
-    let mut bytes = Vec::new();
-    let limit = raftbank_input::MAX_BYTES as u64 + 1;
-    let read = File::open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes));
-    read.map_err(|error| Error::Io(path.to_owned(), error))?;
-    let text =
-        raftbank_input::decode(&bytes).map_err(|error| Error::Text(path.to_owned(), error))?;
+    let text = source::read_file(path).map_err(|error| Error::Read(path.to_owned(), error))?;
     Pattern::parse_all(&text).map_err(|error| Error::Pattern(path.to_owned(), error))
 }
