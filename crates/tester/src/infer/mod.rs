@@ -365,11 +365,12 @@ impl Inference {
         let (replica, Position { index, term }) = (&self.replicas[node.index()], append.previous);
         // All logs may begin with the same entries.
         let is_initial = self.first_vote.as_ref().is_none_or(|(_, end)| index <= *end);
-        self.checked.insert(Property::PreviousEntry);
-        if is_initial || replica.log.has_seen(append.previous) {
-            return true;
+        let has_it = is_initial || replica.log.has_seen(append.previous);
+        if is_initial || replica.may_have_other_entries {
+            return has_it;
         }
-        if !replica.may_have_other_entries {
+        self.checked.insert(Property::PreviousEntry);
+        if !has_it {
             self.finding.get_or_insert_with(|| Finding {
                 property: Property::PreviousEntry,
                 text: format!(
@@ -380,7 +381,7 @@ impl Inference {
                 proof: vec![line, trace.last() + 1],
             });
         }
-        false
+        has_it
     }
 
     fn acknowledge(&mut self, node: Node, leader: Node, append: &Append, trace: &mut Trace) {

@@ -263,3 +263,13 @@ fn inference_stops_if_a_commit_index_counts_more_entries_than_there_are() {
     script.append((0, 1), 1, (1, 1), &[], 2);
     assert!(script.inference.stopped.unwrap().contains("one beyond the end"));
 }
+
+#[test]
+fn appends_to_an_empty_log_do_not_test_the_previous_entry() {
+    let mut script = Script::new();
+    script.elect(0, 1, 1, (0, 0));
+    script.replicate((0, 1), 1, (0, 0), &[1], 0);
+    assert!(!script.inference.checked.contains(&Property::PreviousEntry));
+    script.replicate((0, 1), 1, (1, 1), &[], 0);
+    assert!(script.inference.checked.contains(&Property::PreviousEntry));
+}
