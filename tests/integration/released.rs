@@ -1,19 +1,23 @@
 //! What released versions wrote still opens, and programs written for them still work.
 
+#[path = "../released/b2d0f07/api/mod.rs"]
+mod api_b2d0f07;
 #[path = "../released/bef1916/api.rs"]
 mod api_bef1916;
 #[path = "../released/fa2ac1b/api.rs"]
 mod api_fa2ac1b;
+mod command_line;
 
 use raftbank::base::verdict::Verdict;
-use raftbank::base::{Span, Time};
+use raftbank::base::{Revision, Span, Time};
 use raftbank::disk::{Disk, MemoryDisk, record};
 use raftbank::scenario::{Scenario, library, play, prepare, to_text};
 use raftbank::sim::run::link;
 use raftbank::sim::{Cluster, Disks, Replay, Run, RunError, Simulation};
 use serde_json::{Value, json};
 
-const RELEASES: [&str; 2] = ["bef1916", "fa2ac1b"];
+/// The releases in the order of their engine revisions.
+const RELEASES: [&str; 3] = ["bef1916", "fa2ac1b", "b2d0f07"];
 
 fn read(path: &str) -> String {
     let path = format!("{}/tests/released/{path}", env!("CARGO_MANIFEST_DIR"));
@@ -45,14 +49,20 @@ fn balances(simulation: &Simulation) -> Value {
     balances.map(|(account, balance)| (account.to_string(), *balance)).collect()
 }
 
+/// Replays every run of a file, and names all those that miss their seal.
+#[track_caller]
+fn assert_sealed(path: &str, count: usize) {
+    let runs = links(path);
+    assert_eq!(runs.len(), count, "{path}");
+    let verdicts = runs.iter().map(|(name, json)| (name, open(json).map(|it| it.verdict())));
+    let failed: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Ok(Verdict::Holds)).collect();
+    assert!(failed.is_empty(), "{path}: {failed:?}");
+}
+
 #[test]
 fn every_released_run_replays_to_its_seal() {
-    for (release, count) in RELEASES.into_iter().zip([59, 92]) {
-        let runs = links(&format!("{release}/runs.links"));
-        assert_eq!(runs.len(), count);
-        for (name, json) in runs {
-            assert_eq!(open(&json).map(|it| it.verdict()), Ok(Verdict::Holds), "{release} {name}");
-        }
+    for (release, count) in RELEASES.into_iter().zip([59, 92, 73]) {
+        assert_sealed(&format!("{release}/runs.links"), count);
     }
     for golden in ["../golden/link.txt", "../golden/link_v2.txt"] {
         assert_eq!(open(&unpack(&read(golden))).unwrap().verdict(), Verdict::Holds, "{golden}");
@@ -62,28 +72,35 @@ fn every_released_run_replays_to_its_seal() {
 /// The parser's message is part of the event in which a server stops, and so of the seal.
 #[test]
 fn runs_with_damaged_disks_replay_to_their_seals() {
-    for (release, count) in RELEASES.into_iter().zip([2, 3]) {
-        let runs = links(&format!("{release}/damaged.links"));
-        assert_eq!(runs.len(), count);
-        for (name, json) in runs {
-            assert_eq!(open(&json).map(|it| it.verdict()), Ok(Verdict::Holds), "{release} {name}");
-        }
+    for (release, count) in RELEASES.into_iter().zip([2, 3, 161]) {
+        assert_sealed(&format!("{release}/damaged.links"), count);
     }
 }
 
 #[test]
 fn exported_runs_end_with_their_balances() {
-    for release in RELEASES {
-        for name in ["payments", "faults", "from_disks"] {
+    for (release, revision) in RELEASES.into_iter().zip((0..).map(Revision)) {
+        for (name, end) in expected(release)["runs"].as_object().unwrap() {
             let file = |ending| read(&format!("{release}/{name}.{ending}"));
             for json in [file("run.json"), unpack(&file("link"))] {
                 let replay = open(&json).unwrap();
-                assert_eq!(replay.verdict(), Verdict::Holds, "{release} {name}");
-                assert_eq!(
-                    balances(replay.simulation()),
-                    expected(release)["runs"][name]["balances"]
-                );
-                assert!(replay.engine_note().is_some_and(|it| it.contains("plays as it did")));
+                // Of the exports of b2d0f07, only the links have a seal.
+                let is_sealed = release != "b2d0f07" || json.contains(r#""seal":"#);
+                let verdict = if is_sealed { Verdict::Holds } else { Verdict::CannotTell };
+                assert_eq!(replay.verdict(), verdict, "{release} {name}");
+
+                let simulation = replay.simulation();
+                assert_eq!(simulation.world().config().rules.revision, revision);
+                assert_eq!(balances(simulation), end["balances"], "{release} {name}");
+                let height = simulation.judges().committed().height();
+                assert_eq!(height.0, end["commit"], "{release} {name}");
+                let mut servers = simulation.world().nodes().filter_map(|(_, node)| node.server());
+                let tip = servers.find_map(|server| server.block_at(height)).unwrap();
+                assert_eq!(json!(tip.hash()), end["tip_hash"], "{release} {name}");
+
+                let note = replay.engine_note();
+                assert_eq!(note.is_some(), revision != Revision::CURRENT, "{release} {name}");
+                assert!(note.is_none_or(|it| it.contains("plays as it did") == is_sealed));
             }
         }
     }
@@ -138,6 +155,16 @@ fn released_lessons_play_by_name_and_by_link() {
     }
     assert_eq!(lessons.len(), 59 + 99);
     for (name, text) in lessons {
+        assert_eq!(Scenario::parse(&text).and_then(|it| prepare(&it)).err(), None, "{name}");
+    }
+}
+
+#[test]
+fn the_lessons_of_b2d0f07_play_by_link_and_keep_their_names() {
+    let lessons = links("b2d0f07/lessons.links");
+    assert_eq!(lessons.len(), 62);
+    for (name, text) in lessons {
+        assert!(library::find(&name).is_some(), "{name}");
         assert_eq!(Scenario::parse(&text).and_then(|it| prepare(&it)).err(), None, "{name}");
     }
 }
