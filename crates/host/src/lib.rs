@@ -1,5 +1,6 @@
 //! A static web server, shared by `raftbank serve`, `cargo xtask serve` and the end-to-end tests.
 
+mod headers;
 mod options;
 mod site;
 #[cfg(test)]

@@ -1,10 +1,12 @@
 //! Maps requests to files.
 
+use crate::headers::{is_cached, prefers_gzip};
 use flate2::Compression;
 use flate2::read::GzEncoder;
 use http_body_util::Full;
 use hyper::body::Bytes;
 use hyper::{Method, Request, Response, StatusCode, header};
+use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Read;
@@ -31,8 +33,25 @@ enum Source {
 
 #[derive(Clone)]
 struct File {
-    plain: Bytes,
-    gzip: Option<Bytes>,
+    plain: Content,
+    gzip: Option<Content>,
+}
+
+/// A file in one encoding.
+#[derive(Clone)]
+struct Content {
+    bytes: Bytes,
+    /// A hash of the bytes, in quotes. Unlike a file's time, it survives a build that changes nothing.
+    etag: String,
+}
+
+impl Content {
+    fn new(bytes: impl Into<Bytes>) -> Self {
+        let bytes = bytes.into();
+        let hash: String =
+            Sha256::digest(&bytes)[..16].iter().map(|it| format!("{it:02x}")).collect();
+        Self { bytes, etag: format!("\"{hash}\"") }
+    }
 }
 
 impl Site {
@@ -48,7 +67,8 @@ impl Site {
             let (plain, mut gzip): (Bytes, _) = (content.into(), Vec::new());
             let is_compressed = plain.len() <= MAX_COMPRESSED_BYTES
                 && GzEncoder::new(&*plain, Compression::default()).read_to_end(&mut gzip).is_ok();
-            (name.into(), File { plain, gzip: is_compressed.then(|| gzip.into()) })
+            let gzip = is_compressed.then(|| Content::new(gzip));
+            (name.into(), File { plain: Content::new(plain), gzip })
         });
         Self(Source::Memory(files.collect()))
     }
@@ -61,12 +81,18 @@ impl Site {
                 Bytes::new(),
             )
         } else if let Some((name, file)) = self.find(request.uri().path()) {
-            let response = response
-                .header(header::CONTENT_TYPE, mime_type(name))
-                .header(header::VARY, "accept-encoding");
-            match file.gzip.filter(|_| accepts_gzip(request)) {
-                Some(gzip) => (response.header(header::CONTENT_ENCODING, "gzip"), gzip),
-                None => (response, file.plain),
+            let gzip = file.gzip.filter(|_| prefers_gzip(request.headers()));
+            let encoding = gzip.as_ref().map(|_| "gzip");
+            let Content { bytes, etag } = gzip.unwrap_or(file.plain);
+            let mut response =
+                response.header(header::ETAG, &etag).header(header::VARY, "accept-encoding");
+            if is_cached(request.headers(), &etag) {
+                (response.status(StatusCode::NOT_MODIFIED), Bytes::new())
+            } else {
+                if let Some(encoding) = encoding {
+                    response = response.header(header::CONTENT_ENCODING, encoding);
+                }
+                (response.header(header::CONTENT_TYPE, mime_type(name)), bytes)
             }
         } else {
             (response.status(StatusCode::NOT_FOUND), Bytes::new())
@@ -85,16 +111,11 @@ impl Site {
     fn read(&self, name: &Path) -> Option<File> {
         match &self.0 {
             Source::Folder(folder) => {
-                Some(File { plain: fs::read(folder.join(name)).ok()?.into(), gzip: None })
+                Some(File { plain: Content::new(fs::read(folder.join(name)).ok()?), gzip: None })
             }
             Source::Memory(files) => files.get(name).cloned(),
         }
     }
-}
-
-fn accepts_gzip<B>(request: &Request<B>) -> bool {
-    let accepted = request.headers().get(header::ACCEPT_ENCODING).and_then(|it| it.to_str().ok());
-    accepted.is_some_and(|list| list.split(',').any(|encoding| encoding.trim() == "gzip"))
 }
 
 fn mime_type(file: &Path) -> &'static str {

@@ -6,14 +6,21 @@ use std::net::TcpStream;
 
 /// The head and the body of the response.
 fn request(server: &Server, line: &str, encodings: &str) -> (String, Vec<u8>) {
+    request_with(server, line, &format!("Accept-Encoding: {encodings}"))
+}
+
+fn request_with(server: &Server, line: &str, headers: &str) -> (String, Vec<u8>) {
     let mut stream = TcpStream::connect(server.address().split('/').nth(2).unwrap()).unwrap();
-    let text =
-        format!("{line} HTTP/1.1\r\nAccept-Encoding: {encodings}\r\nConnection: close\r\n\r\n");
+    let text = format!("{line} HTTP/1.1\r\n{headers}\r\nConnection: close\r\n\r\n");
     stream.write_all(text.as_bytes()).unwrap();
     let mut head = Vec::new();
     stream.read_to_end(&mut head).unwrap();
     let body = head.split_off(head.windows(4).position(|it| it == b"\r\n\r\n").unwrap() + 4);
     (String::from_utf8(head).unwrap(), body)
+}
+
+fn etag(head: &str) -> &str {
+    head.lines().find_map(|line| line.strip_prefix("etag: ")).unwrap()
 }
 
 fn options(line: &str) -> Options {
@@ -47,9 +54,46 @@ fn only_files_inside_the_folder_are_served() {
 fn files_are_compressed_only_for_clients_that_accept_it() {
     let server = Server::local(Site::memory([("a.wasm", "old"), ("a.wasm", "code")])).unwrap();
     assert_eq!(request(&server, "GET /a.wasm", "br, gzip;q=0").1, b"code");
-    let (head, body) = request(&server, "GET /a.wasm", "br, gzip");
+    let (head, body) = request(&server, "GET /a.wasm", "br, gzip;q=1.0");
     assert!(head.contains("application/wasm") && head.contains("content-encoding: gzip"), "{head}");
     assert_eq!(io::read_to_string(flate2::read::GzDecoder::new(&body[..])).unwrap(), "code");
+}
+
+#[test]
+fn a_cached_file_is_not_sent_again_in_the_same_encoding() {
+    let server = Server::local(Site::memory([("index.html", "page")])).unwrap();
+    let [plain, gzip] = ["identity", "gzip"].map(|it| request(&server, "GET /", it).0);
+    let (plain, gzip) = (etag(&plain), etag(&gzip));
+    for (line, encoding, cached, status) in [
+        ("GET /", "identity", plain, "304"),
+        ("GET /", "gzip", gzip, "304"),
+        ("HEAD /", "gzip", &format!("{plain}, W/{gzip}"), "304"),
+        ("GET /", "gzip", "*", "304"),
+        ("GET /", "gzip", plain, "200"),
+        ("GET /", "identity", gzip, "200"),
+        ("GET /missing", "gzip", "*", "404"),
+    ] {
+        let headers = format!("Accept-Encoding: {encoding}\r\nIf-None-Match: {cached}");
+        let (head, body) = request_with(&server, line, &headers);
+        assert_eq!((&head[9..12], body.is_empty()), (status, status != "200"), "{line} {headers}");
+        if status != "404" {
+            assert_eq!(etag(&head), if encoding == "gzip" { gzip } else { plain });
+            assert!(head.contains("vary: accept-encoding") && head.contains("no-cache"), "{head}");
+        }
+    }
+}
+
+#[test]
+fn a_file_that_changed_is_sent_again() {
+    let folder = tempfile::tempdir().unwrap();
+    let write = |text| fs::write(folder.path().join("index.html"), text).unwrap();
+    write("old");
+    let server = Server::local(Site::folder(folder.path())).unwrap();
+    let cached = format!("If-None-Match: {}", etag(&request(&server, "GET /", "gzip").0));
+    write("old");
+    assert!(request_with(&server, "GET /", &cached).0.starts_with("HTTP/1.1 304"));
+    write("new");
+    assert_eq!(request_with(&server, "GET /", &cached).1, b"new");
 }
 
 #[test]
