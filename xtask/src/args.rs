@@ -1,7 +1,7 @@
 //! The command line.
 
-use crate::planted;
 use crate::steps::STEPS;
+use crate::{planted, semver};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Parser, value_parser};
 use std::path::PathBuf;
@@ -36,8 +36,14 @@ pub enum Task {
     },
     /// Measures the page's weight, loading time, speed, frames and memory.
     Measure(MeasureOptions),
-    /// Plants bugs in a copy of the engine, and reports the first seed of the swarm that finds each.
+    /// Plants bugs in a copy of the engine, and reports the swarm seed or the test that finds each.
     Planted(PlantedOptions),
+    /// Checks that every library crate keeps the public API of the last release.
+    Semver {
+        /// Checks only this crate. Can be given several times.
+        #[arg(long, value_name = "CRATE", value_parser = semver::CRATES)]
+        only: Vec<String>,
+    },
     /// Puts the lessons beside the page that trunk builds.
     #[command(hide = true)]
     Lessons,
@@ -103,6 +109,8 @@ mod tests {
             ("xtask test --only fmt --only e2e", true),
             ("xtask planted --seeds 10 --only none --only read-before-apply", true),
             ("xtask planted --only no-such-bug", false),
+            ("xtask semver --only raftbank-raft --only raftbank", true),
+            ("xtask semver --only xtask", false),
             ("xtask serve --port 65536", false),
             ("xtask measure --hours 0", false),
             ("xtask test --only everything", false),

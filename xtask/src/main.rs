@@ -15,6 +15,7 @@ mod measure;
 mod packages;
 mod page;
 mod planted;
+mod semver;
 mod serve;
 mod steps;
 mod tally;
@@ -52,6 +53,7 @@ fn run(task: Task) -> Result<(), Box<dyn Error>> {
         Task::Serve(options) => serve::serve(workshop, &options)?,
         Task::Measure(options) => measure::measure(workshop, &options)?,
         Task::Planted(options) => planted::planted(&workshop, &options)?,
+        Task::Semver { only } => semver::check(workshop, &only)?,
         Task::Test { only } => test::test(workshop, &only)?,
     }
     Ok(())

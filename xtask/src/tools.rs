@@ -16,6 +16,9 @@ const TRUNK: &str = "0.21.14";
 /// The driver of any Firefox of these years.
 const GECKODRIVER: &str = "0.37.1";
 
+/// This version reads the rustdoc JSON of this project's Rust.
+const SEMVER_CHECKS: &str = "0.51.0";
+
 /// Something that a command cannot do without.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
@@ -40,6 +43,8 @@ pub enum Need {
     Languages,
     /// The etcd server, whose logs a test reads on Linux.
     Etcd,
+    /// cargo-semver-checks.
+    SemverChecks,
 }
 
 /// Finds or installs what is needed, and says so where that takes time.
@@ -61,6 +66,7 @@ pub fn provide(workshop: &mut Workshop, need: Need) -> Result<(), String> {
         Need::Npm => crate::packages::provide_node_modules(workshop),
         Need::Languages => crate::packages::provide_languages(workshop),
         Need::Etcd => crate::packages::provide_etcd(workshop),
+        Need::SemverChecks => provide_tool(workshop, &semver_checks()),
     }
 }
 
@@ -122,6 +128,16 @@ fn geckodriver() -> Tool {
         programs: &["geckodriver"],
         duration: "about a minute",
         is_on_conda_forge: true,
+    }
+}
+
+fn semver_checks() -> Tool {
+    Tool {
+        package: "cargo-semver-checks",
+        version: SEMVER_CHECKS.to_owned(),
+        programs: &["cargo-semver-checks"],
+        duration: "about 3 minutes",
+        is_on_conda_forge: false,
     }
 }
 

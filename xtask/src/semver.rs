@@ -1,0 +1,75 @@
+//! `cargo xtask semver`: compares the public API of each library crate with the last release's.
+
+use crate::child::{output_of, run};
+use crate::tools::{self, Need};
+use crate::workshop::Workshop;
+
+/// The commit of the last release, 0.2.0.
+const BASELINE: &str = "b2d0f0761eedd64643c402a5b62d7ec87e387288";
+
+/// The library crates of that release.
+pub const CRATES: [&str; 10] = [
+    "raftbank-raft",
+    "raftbank-view",
+    "raftbank-input",
+    "raftbank-logs",
+    "raftbank-log-worker",
+    "raftbank-lab",
+    "raftbank-engine",
+    "raftbank-tester",
+    "raftbank-host",
+    "raftbank",
+];
+
+#[derive(Debug, thiserror::Error)]
+pub enum SemverError {
+    #[error(
+        "git cannot find the release to compare with, commit {0}. In a shallow clone, run \
+         `git fetch --unshallow`"
+    )]
+    MissingBaseline(&'static str),
+    #[error("{0}")]
+    Install(String),
+    #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
+    Failed(Vec<&'static str>),
+}
+
+/// Checks the crates in `only`, or all of them. One crate's failure does not stop the others.
+pub fn check(mut workshop: Workshop, only: &[String]) -> Result<(), SemverError> {
+    require_commit(&workshop, BASELINE)?;
+    tools::provide(&mut workshop, Need::SemverChecks).map_err(SemverError::Install)?;
+    let mut failed = Vec::new();
+    for name in
+        CRATES.into_iter().filter(|name| only.is_empty() || only.iter().any(|it| it == name))
+    {
+        // Called directly, because cargo would prefer another version in its own bin folder.
+        let mut command = workshop.command("cargo-semver-checks");
+        command.args(["semver-checks", "--package", name, "--baseline-rev", BASELINE]);
+        // Otherwise a step from 0.2 to 0.3 would allow every break.
+        command.args(["--release-type", "minor"]);
+        // The only feature, `page`, adds no public item and would build the whole page.
+        command.arg("--default-features");
+        if let Err(reason) = run(&mut command) {
+            eprintln!("{reason}");
+            failed.push(name);
+        }
+    }
+    if failed.is_empty() { Ok(()) } else { Err(SemverError::Failed(failed)) }
+}
+
+fn require_commit(workshop: &Workshop, commit: &'static str) -> Result<(), SemverError> {
+    let found = output_of(workshop.command("git").args(["cat-file", "-e", commit]));
+    found.map(drop).ok_or(SemverError::MissingBaseline(commit))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_baseline_says_how_to_fetch_it() {
+        let missing = "0123456789012345678901234567890123456789";
+        let error = require_commit(&Workshop::open(), missing).unwrap_err().to_string();
+        assert!(error.contains(missing) && error.contains("--unshallow"), "{error}");
+    }
+}
