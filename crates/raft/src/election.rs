@@ -78,7 +78,7 @@ impl<E: Entry> Raft<E> {
         let free = request.pre_vote || self.hard_state.vote.is_none_or(|vote| vote == from);
         let up_to_date = request.last_log >= self.log.last()
             || !self.config.rules.is_on(Rule::ElectionRestriction);
-        let granted = free && up_to_date && !self.is_abstaining();
+        let granted = free && up_to_date && !self.withholds_vote_from(request.last_log);
         if granted && !request.pre_vote {
             self.hard_state.vote = Some(from);
             self.rearm_election_timer(now);

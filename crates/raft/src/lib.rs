@@ -135,6 +135,7 @@ use handover::Handover;
 use membership::Memberships;
 use rand::RngExt;
 use read::{PassedOn, Reads};
+use refill::Loss;
 use snapshot::Incoming;
 use transfer::Transfer;
 
@@ -169,8 +170,8 @@ pub struct Raft<E> {
     /// A leader's snapshot, as far as it is here.
     incoming: Option<Incoming>,
     durability: Durability,
-    /// Where its log ended before it lost entries, until it is refilled.
-    lost_end: Option<Position>,
+    /// The loss of entries that it started with, until it is refilled.
+    loss: Option<Loss>,
     /// Messages since the last Ready.
     messages: Vec<(ServerId, Message<E>)>,
     /// Reads that are confirmed, each with the index that it must see, not given out yet.
@@ -312,7 +313,7 @@ impl<E: Entry> Raft<E> {
             state,
             incoming: None,
             durability: Durability::new(hard_state, log.last_index()),
-            lost_end: None,
+            loss: None,
             log,
             memberships,
             messages: Vec::new(),

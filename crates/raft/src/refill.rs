@@ -1,9 +1,14 @@
 //! A server that lost entries which it had acknowledged, but not its term and vote.
 //!
 //! Raft assumes that no server forgets an entry. One that did could help to elect a leader without
-//! a committed entry. If it knows where its log ended, it can still be refilled safely: it
-//! **abstains**. It grants no vote or pre-vote and never campaigns, until its log ends there again
-//! or later, by term and then by index. Meanwhile it follows leaders as usual.
+//! a committed entry. If it knows where its log ended, it can still be refilled safely. Until its log
+//! ends there again or later, by term and then by index, it **abstains**: it follows leaders as usual,
+//! but never campaigns, and does not vote by the log that it has left. There are two forms:
+//!
+//! - [`Raft::vote_by_lost_end`]: it votes as if its log still ended where it did. A server with a
+//!   complete log can then be elected, however many others lost entries.
+//! - [`Raft::abstain_until`]: it grants no vote or pre-vote at all. This is for a caller that has only
+//!   a bound for the end, or doubts the rest of the disk.
 //!
 //! # Why that is safe
 //!
@@ -11,59 +16,97 @@
 //! not. That matters: an acknowledgement may still be in flight, or a leader may have committed the
 //! entry without saying so yet. The commit index would not be enough.
 //!
-//! Compare the server with a twin that lost nothing and receives the same messages.
-//!
-//! - **While it abstains, it promises nothing that the twin would not.** It has the twin's term, so
-//!   it refuses the same old leaders. It acknowledges only entries that it holds. To an election it
-//!   is a server that is down, and Raft is safe with any number of those. A leader may still count
-//!   an acknowledgement from before the loss, as it would for a server that is down.
-//! - **When it stops abstaining, it holds what the twin holds.** Its log is now a prefix of a
+//! - **Its votes keep Leader Completeness.** The proof (paper §5.4.3) takes a voter that acknowledged
+//!   a committed entry, and needs one fact about it: it votes only for logs that are at least as up to
+//!   date as one that holds the entry. The voter's entries are never used, only the position of its
+//!   last one. An entry acknowledged before the loss is in the log that ended at E. One acknowledged
+//!   since is in its present log, which ends before E. So a vote for a log that ends at E or later is
+//!   one that the proof allows.
+//! - **It votes once a term**, and refuses old leaders, because it has kept its term and vote.
+//! - **It acknowledges only entries that it holds.** A leader may still count an acknowledgement from
+//!   before the loss, as it would for a server that is down. E covers that one.
+//! - **It never leads with a short log**, because it does not campaign.
+//! - **When it stops abstaining, it has lost nothing that counts.** Its log is now a prefix of a
 //!   leader's. If that prefix contains E, it contains all entries before E (Log Matching). If not,
-//!   it ends in a later term than E, so the twin would have replaced its own end with the same
-//!   entries. Either way, the election restriction protects what it protected before.
+//!   it ends in a later term than E, so a server without the loss would have replaced its own end with
+//!   the same entries.
 //! - **It stops abstaining as soon as a leader reaches it.** The leader of E's term has E, and every
 //!   later leader appends an entry of a later term.
 //!
-//! If the servers that do not abstain are no quorum, nobody is elected. The cluster then stays
-//! unavailable rather than guess what was committed.
+//! If every copy of E is lost and no log ends later, nobody gets this server's vote. Where that vote is
+//! needed, the cluster stays unavailable: nobody can tell whether E was committed.
 //!
 //! # Where servers sign
 //!
 //! A server is convicted for two votes in one term, two blocks of one term, or a vote for a log that
 //! ends below a block that it answered for in an earlier term. It has kept its vote and never leads
 //! a term twice, which excludes the first two. Its log's end never went back, so E is at least every
-//! block that it answered for. It votes only once its log ends at E or later, and only for logs that
-//! end no earlier than its own, which excludes the third.
+//! block that it answered for. It votes only for logs that end at E or later, and no earlier than its
+//! own, which excludes the third.
 
 use super::log::Position;
 use super::{Entry, Raft, Role};
 
+/// A loss of entries that no leader has made good yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Loss {
+    /// The end of the lost log.
+    end: Position,
+    /// Whether the server votes for logs that end there or later.
+    may_vote: bool,
+}
+
 impl<E: Entry> Raft<E> {
-    /// Makes a server that has just started abstain until its log ends at `end` or later. The caller
-    /// must keep `end` on the disk until then, and call this again after each restart.
+    /// Makes a server that has just started neither vote nor campaign until its log ends at `end` or
+    /// later. The caller must keep `end` on the disk until then, and call this again after each restart.
     ///
     /// # Panics
     /// If the server is no follower.
     pub fn abstain_until(&mut self, end: Position) {
-        assert!(self.role() == Role::Follower, "a server abstains from its start");
-        self.lost_end = Some(end);
-        self.end_abstention_if_refilled();
+        self.begin_abstention(Loss { end, may_vote: false });
     }
 
-    /// True while it neither votes nor campaigns, because it lost entries.
+    /// Like [`Self::abstain_until`], but the server still votes for logs that are at least as up to
+    /// date as `end`. No entry that it ever acknowledged and kept may lie after `end`.
+    ///
+    /// # Panics
+    /// If the server is no follower.
+    pub fn vote_by_lost_end(&mut self, end: Position) {
+        self.begin_abstention(Loss { end, may_vote: true });
+    }
+
+    /// True while it lacks entries that it once had. It then never campaigns, and votes only as
+    /// [`Self::vote_threshold`] says.
     pub fn is_abstaining(&self) -> bool {
-        self.lost_end.is_some()
+        self.loss.is_some()
     }
 
-    /// Where its log must end before it votes again, while it abstains.
+    /// The position that its log must reach again, while it abstains.
     pub fn lost_end(&self) -> Option<Position> {
-        self.lost_end
+        self.loss.map(|loss| loss.end)
+    }
+
+    /// The earliest end of a log that gets its vote while it abstains. `None` if it does not abstain,
+    /// or votes for nobody.
+    pub fn vote_threshold(&self) -> Option<Position> {
+        self.loss.filter(|loss| loss.may_vote).map(|loss| loss.end)
+    }
+
+    /// True if its loss keeps it from voting for a log that ends at `last`.
+    pub fn withholds_vote_from(&self, last: Position) -> bool {
+        self.loss.is_some_and(|loss| !loss.may_vote || last < loss.end)
+    }
+
+    fn begin_abstention(&mut self, loss: Loss) {
+        assert!(self.role() == Role::Follower, "a server abstains from its start");
+        self.loss = Some(loss);
+        self.end_abstention_if_refilled();
     }
 
     /// The new entries need not be durable yet, because no vote overtakes an earlier write.
     pub(super) fn end_abstention_if_refilled(&mut self) {
         let last = self.log.last();
-        self.lost_end.take_if(|end| last >= *end);
+        self.loss.take_if(|loss| last >= loss.end);
     }
 }
 
@@ -101,8 +144,12 @@ mod tests {
     }
 
     fn grants(raft: &Raft<TermOnly>, pre_vote: bool) -> bool {
+        grants_to(raft, at(8, 8), pre_vote)
+    }
+
+    fn grants_to(raft: &Raft<TermOnly>, last_log: Position, pre_vote: bool) -> bool {
         let mut raft = raft.clone();
-        let request = RequestVote { term: Term(9), last_log: at(8, 8), pre_vote, transfer: true };
+        let request = RequestVote { term: Term(9), last_log, pre_vote, transfer: true };
         raft.step(id(3), Message::RequestVote(request), Time::ZERO);
         matches!(raft.messages.last(), Some((_, Message::RequestVoteReply(it))) if it.granted)
     }
@@ -115,6 +162,25 @@ mod tests {
         raft.campaign(Time::ZERO);
         raft.step(id(1), Message::TimeoutNow(TimeoutNow { term: Term(2) }), Time::ZERO);
         assert_eq!((raft.role(), raft.term()), (Role::Follower, Term(2)));
+    }
+
+    #[test]
+    fn a_server_that_votes_by_its_lost_end_refuses_shorter_logs_and_never_campaigns() {
+        let mut raft = damaged();
+        raft.vote_by_lost_end(at(2, 3));
+        for (last, granted) in [
+            (at(1, 1), false),
+            (at(1, 9), false),
+            (at(2, 2), false),
+            (at(2, 3), true),
+            (at(3, 2), true),
+        ] {
+            assert_eq!(grants_to(&raft, last, true), granted, "{last:?}");
+            assert_eq!(grants_to(&raft, last, false), granted, "{last:?}");
+        }
+        raft.campaign(Time::ZERO);
+        raft.step(id(1), Message::TimeoutNow(TimeoutNow { term: Term(2) }), Time::ZERO);
+        assert_eq!((raft.role(), raft.next_wake()), (Role::Follower, None));
     }
 
     #[test]

@@ -22,7 +22,7 @@ impl Revision {
     pub const UNSTATED: Self = Self(1);
 
     /// The revision of new runs.
-    pub const CURRENT: Self = Self(2);
+    pub const CURRENT: Self = Self(3);
 
     /// Fails if this engine is too old for the revision.
     pub fn check(self) -> Result<Self, NewerRevision> {
@@ -67,6 +67,11 @@ pub enum Change {
     SnapshotWindow,
     /// An append carries up to 256 blocks, and not 16.
     LargeAppends,
+    /// A repair changes one seat of the committed membership at a time, erases nothing before a quorum
+    /// holds the log, yields to the administrator, and can be cancelled.
+    SafeRepair,
+    /// A server that lost blocks votes for a log that is at least as up to date as its recorded end.
+    VoteByRecordedEnd,
 }
 
 impl Change {
@@ -86,6 +91,7 @@ impl Change {
             Self::RecordLogEnd | Self::PreVoteRaisesTerm => Revision(2),
             Self::RetainedLog | Self::SnapshotWindow | Self::LargeAppends => Revision(2),
             Self::LiveSuccessor => Revision(2),
+            Self::SafeRepair | Self::VoteByRecordedEnd => Revision(3),
         }
     }
 }
