@@ -106,38 +106,56 @@ impl ClusterView {
             .then(|| Tally::of(members, reaches))
     }
 
-    /// The running voters that are known to reach a quorum of servers that vote. Only these can be
-    /// elected.
+    /// The running voters that are known to reach a quorum of servers that may vote for them. Only
+    /// these can be elected.
     pub fn connected_voters(&self) -> Vec<ServerId> {
-        self.connected_among(|id| !self.abstains(id))
+        self.connected_among(|voter, candidate| {
+            !self.abstains(candidate) && !self.withholds(voter, candidate)
+        })
     }
 
     /// The voters that abstain, if nobody can be elected only because they do.
     pub fn blocking_abstainers(&self) -> Vec<ServerId> {
         let is_blocked =
-            self.connected_voters().is_empty() && !self.connected_among(|_| true).is_empty();
+            self.connected_voters().is_empty() && !self.connected_among(|_, _| true).is_empty();
         let members = self.members().filter(|_| is_blocked).into_iter();
         members.flat_map(|members| Tally::of(members, |id| self.abstains(id)).counted).collect()
     }
 
-    /// The voters whose disks are not known to be damaged. Without a quorum of them, nobody is elected.
+    /// The voters that no known damage keeps from voting. One that lost entries counts if an undamaged
+    /// voter has a log that it would vote for, or is down and may have one. Without a quorum of them,
+    /// nobody is elected.
     pub fn sound_voters(&self) -> Option<Tally> {
+        let members = self.members()?;
         let is_damaged =
             |it: &ServerView| it.abstains || matches!(it.status, Some(Status::Unreadable(_)));
-        Some(Tally::of(self.members()?, |id| !self.server(id).is_some_and(is_damaged)))
+        let candidates =
+            self.servers.iter().filter(|it| members.is_voter(it.id) && !is_damaged(it));
+        let may_vote = |voter: &ServerView| {
+            let is_acceptable = |it: &ServerView| !it.is_up() || !voter.withholds_vote_from(it);
+            !is_damaged(voter)
+                || voter.vote_threshold.is_some() && candidates.clone().any(is_acceptable)
+        };
+        Some(Tally::of(members, |id| self.server(id).is_none_or(may_vote)))
+    }
+
+    fn withholds(&self, voter: ServerId, candidate: ServerId) -> bool {
+        let both = self.server(voter).zip(self.server(candidate));
+        both.is_some_and(|(voter, candidate)| voter.withholds_vote_from(candidate))
     }
 
     fn abstains(&self, id: ServerId) -> bool {
         self.server(id).is_some_and(|server| server.abstains)
     }
 
-    fn connected_among(&self, counts: impl Fn(ServerId) -> bool) -> Vec<ServerId> {
-        let is_quorum = |mut reach: Tally| {
-            reach.counted.retain(|id| counts(*id));
-            reach.is_quorum()
+    fn connected_among(&self, votes_for: impl Fn(ServerId, ServerId) -> bool) -> Vec<ServerId> {
+        let is_connected = |id| {
+            self.is_running(id)
+                && self.reach(id).is_some_and(|mut reach| {
+                    reach.counted.retain(|voter| votes_for(*voter, id));
+                    reach.is_quorum()
+                })
         };
-        let is_connected =
-            |id| counts(id) && self.is_running(id) && self.reach(id).is_some_and(is_quorum);
         self.members()
             .into_iter()
             .flat_map(|members| Tally::of(members, is_connected).counted)

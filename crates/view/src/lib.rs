@@ -54,8 +54,11 @@ pub struct ServerView {
     pub members: Option<Membership>,
     pub commit: Option<Index>,
     pub log: LogView,
-    /// True if it is known to stay out of elections, because it lost entries.
+    /// True if it is known to have lost entries. It does not campaign, and votes only as
+    /// `vote_threshold` says.
     pub abstains: bool,
+    /// The earliest end of a log that gets its vote while it abstains. `None` if no log does.
+    pub vote_threshold: Option<(Term, Index)>,
     /// A leader's match index and next index for each follower.
     pub progress: Map<ServerId, (Index, Index)>,
 }
@@ -149,8 +152,15 @@ impl ServerView {
             commit,
             log,
             abstains,
+            vote_threshold: None,
             progress,
         }
+    }
+
+    /// True if a loss of entries keeps it from voting for this candidate.
+    pub fn withholds_vote_from(&self, candidate: &Self) -> bool {
+        let end = candidate.log.last_term.zip(candidate.log.last);
+        self.abstains && self.vote_threshold.is_none_or(|threshold| end < Some(threshold))
     }
 
     pub fn is_up(&self) -> bool {

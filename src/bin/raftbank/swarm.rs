@@ -6,7 +6,7 @@ use crate::findings::{self, Outcome};
 use crate::seed_thread::{report_panics, with_seed};
 use crate::terminal::{errln, outln};
 use clap::Args;
-use raftbank::base::{Rule, Rules};
+use raftbank::base::{Revision, Rule, Rules};
 use raftbank::check::Defence;
 use raftbank::sim::shrink;
 use raftbank::sim::swarm::{self, Failure, Options};
@@ -47,6 +47,9 @@ pub struct Arguments {
     /// Has the servers and clients of all runs sign what they say.
     #[arg(long)]
     signatures: bool,
+    /// Runs an earlier engine revision, with the faults that it had.
+    #[arg(long, value_name = "NUMBER", value_parser = parse_revision, conflicts_with = "prove")]
+    revision: Option<Revision>,
     /// Stops at the first seed that fails.
     #[arg(long)]
     first: bool,
@@ -63,6 +66,11 @@ pub struct Arguments {
 pub struct Seeds {
     pub first: u64,
     pub end: u64,
+}
+
+fn parse_revision(text: &str) -> Result<Revision, String> {
+    let revision = text.parse().ok().and_then(|number| Revision(number).check().ok());
+    revision.ok_or_else(|| format!("write a number from 0 to {}", Revision::CURRENT))
 }
 
 pub fn parse_seeds(text: &str) -> Result<Seeds, String> {
@@ -87,7 +95,8 @@ pub fn main(arguments: &Arguments) -> ExitCode {
 
 fn look(arguments: &Arguments) -> bool {
     let off = arguments.rule_off.iter();
-    let usual = Rules::ALL_ON;
+    let mut usual = Rules::ALL_ON;
+    usual.revision = arguments.revision.unwrap_or_default();
     let first = if arguments.signatures { usual.with(Rule::Signatures) } else { usual };
     let rules = off.fold(first, |rules, rule| rules.without(*rule));
     let mut sums = findings::Sums::default();

@@ -1,27 +1,29 @@
 //! What can be done to a cluster from outside, as data and as text.
 //!
 //! An [`Action`] is the same value everywhere: people, scripts and chaos take it, the world carries
-//! it out, the trace records it, and whatever explains a run matches on it. It has one text form,
+//! it out, and the trace records it. It has one text form,
 //! the one that scenarios use: `crash S1`, `Alice: transfer Bob 4 via S2`. [`print`](mod@print)
 //! writes it, and [`parse_action`] reads it back. Only the world knows whether an action is
 //! possible.
 //!
-//! The enum is released, so it cannot gain a variant. [`Action::repair`] shows how to add an
-//! action all the same.
+//! The enum is released, so it cannot gain a variant. It is the stored form: build an `Action`, but
+//! match on its [`ActionKind`], which has a variant for the newer actions too.
 
 mod chaos;
 pub(crate) mod cursor;
 mod error;
 mod json;
+mod kind;
 mod load_rate;
 pub(crate) mod parse;
 mod print;
-mod repair;
 mod trick;
 pub(crate) mod values;
 
+pub use crate::disk::order::Order as RepairOrder;
 pub use chaos::Chaos;
 pub use error::TextError;
+pub use kind::ActionKind;
 pub use load_rate::LoadRate;
 pub use parse::parse_action;
 pub use trick::Trick;
@@ -92,7 +94,7 @@ pub enum Action {
     /// Makes a server's election timer run out now. The election is an ordinary one.
     Nudge { server: ServerId },
     /// Changes what a server's disk holds under a key, while the server is down. Without a value it
-    /// removes the key. [`Action::repair`] is such an edit.
+    /// removes the key. Newer actions are stored in this form too: see [`Action::kind`].
     Edit { server: ServerId, key: String, value: Option<String> },
     /// Makes clients send requests by themselves at a rate, or no longer.
     Load { rate: LoadRate },
@@ -107,35 +109,18 @@ pub enum Action {
 impl Action {
     /// Whether it changes which messages pass, or how well.
     pub fn changes_network(&self) -> bool {
-        match self {
-            Self::Isolate { .. }
-            | Self::Partition { .. }
-            | Self::Heal
-            | Self::Unite
-            | Self::Cut { .. }
-            | Self::Mend { .. }
-            | Self::Network { .. }
-            | Self::Link { .. }
-            | Self::Chaos { .. } => true,
-            Self::Crash { .. }
-            | Self::Restart { .. }
-            | Self::Submit { .. }
-            | Self::Tamper { .. }
-            | Self::Pause { .. }
-            | Self::Resume { .. }
-            | Self::Clock { .. }
-            | Self::Members { .. }
-            | Self::TransferLeadership { .. }
-            | Self::Stop { .. }
-            | Self::Snapshot { .. }
-            | Self::Drop { .. }
-            | Self::Delay { .. }
-            | Self::Duplicate { .. }
-            | Self::Nudge { .. }
-            | Self::Edit { .. }
-            | Self::Load { .. }
-            | Self::FillDisk { .. }
-            | Self::Lie { .. } => false,
-        }
+        use ActionKind::{Chaos, Cut, Heal, Isolate, Link, Mend, Network, Partition, Unite};
+        matches!(
+            self.kind(),
+            Isolate { .. }
+                | Partition { .. }
+                | Heal
+                | Unite
+                | Cut { .. }
+                | Mend { .. }
+                | Network { .. }
+                | Link { .. }
+                | Chaos { .. }
+        )
     }
 }

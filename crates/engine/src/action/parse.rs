@@ -6,14 +6,15 @@ use super::values::{
 };
 use super::{Action, Chaos, LoadRate, TextError, Trick};
 use crate::bank::Operation;
-use crate::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Set};
+use crate::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Set, Span};
 use crate::channel::{Groups, LinkSettings, Settings};
 
 /// What an action can begin with, for error messages.
 pub(crate) const AN_ACTION: &str = "an action: crash, restart, isolate, partition, heal, unite, cut, \
                                     mend, network, link, tamper, pause, resume, clock, \
                                     members, transfer leadership, stop, snapshot, drop, delay, \
-                                    duplicate, nudge, load, chaos, edit, repair, fill disk, lie, or a client and a colon, such as \
+                                    duplicate, nudge, load, chaos, edit, repair, cancel repair, disk, \
+                                    fill disk, lie, or a client and a colon, such as \
                                     'Alice: transfer Bob 4'";
 
 /// What `network` may be followed by.
@@ -39,6 +40,14 @@ pub(crate) fn action(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
         "crash" => Ok(Action::Crash { server: cursor.server()? }),
         "restart" => Ok(Action::Restart { server: cursor.server()? }),
         "repair" => cursor.server().map(Action::repair),
+        "cancel" => {
+            cursor.require("repair")?;
+            cursor.server().map(Action::cancel_repair)
+        }
+        "disk" => {
+            let server = cursor.server()?;
+            Ok(Action::disk_sync(server, duration(cursor)?))
+        }
         "isolate" => Ok(Action::Isolate { server: cursor.server()? }),
         "partition" => partition(cursor),
         "heal" => Ok(Action::Heal),
@@ -257,10 +266,14 @@ fn message(cursor: &mut Cursor<'_>) -> Result<MessageId, TextError> {
 /// The world checks whether a message can be delayed for so long.
 fn delay(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let message = message(cursor)?;
-    let by = cursor.peek().and_then(|word| span(word.text));
-    let by = by.ok_or_else(|| cursor.unexpected(A_SPAN))?;
+    Ok(Action::Delay { message, by: duration(cursor)? })
+}
+
+fn duration(cursor: &mut Cursor<'_>) -> Result<Span, TextError> {
+    let duration = cursor.peek().and_then(|word| span(word.text));
+    let duration = duration.ok_or_else(|| cursor.unexpected(A_SPAN))?;
     cursor.word(A_SPAN)?;
-    Ok(Action::Delay { message, by })
+    Ok(duration)
 }
 
 fn edit(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {

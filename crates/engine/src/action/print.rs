@@ -1,17 +1,18 @@
 //! Actions as text: `crash S1`, `Alice: transfer Bob 4 via S2`.
 
-use super::Action;
+use super::{Action, ActionKind};
 use crate::bank::Operation;
 use crate::base::random::percent;
+use crate::disk::order::ORDER_KEY;
 use std::fmt;
 
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Crash { server } => write!(f, "crash {server}"),
-            Self::Restart { server } => write!(f, "restart {server}"),
-            Self::Isolate { server } => write!(f, "isolate {server}"),
-            Self::Partition { groups } => {
+        match self.kind() {
+            ActionKind::Crash { server } => write!(f, "crash {server}"),
+            ActionKind::Restart { server } => write!(f, "restart {server}"),
+            ActionKind::Isolate { server } => write!(f, "isolate {server}"),
+            ActionKind::Partition { groups } => {
                 f.write_str("partition ")?;
                 for (position, group) in groups.iter().enumerate() {
                     f.write_str(if position == 0 { "" } else { " | " })?;
@@ -21,11 +22,11 @@ impl fmt::Display for Action {
                 }
                 Ok(())
             }
-            Self::Heal => f.write_str("heal"),
-            Self::Unite => f.write_str("unite"),
-            Self::Cut { from, to } => write!(f, "cut {from} -> {to}"),
-            Self::Mend { from, to } => write!(f, "mend {from} -> {to}"),
-            Self::Submit { client, operation, via } => {
+            ActionKind::Heal => f.write_str("heal"),
+            ActionKind::Unite => f.write_str("unite"),
+            ActionKind::Cut { from, to } => write!(f, "cut {from} -> {to}"),
+            ActionKind::Mend { from, to } => write!(f, "mend {from} -> {to}"),
+            ActionKind::Submit { client, operation, via } => {
                 match operation {
                     Operation::Transfer { to, amount } => {
                         write!(f, "{client}: transfer {to} {amount}")?;
@@ -34,37 +35,45 @@ impl fmt::Display for Action {
                 }
                 via.map_or(Ok(()), |server| write!(f, " via {server}"))
             }
-            Self::Network { settings } => write!(f, "network {settings}"),
-            Self::Link { from, to, settings: Some(settings) } => {
+            ActionKind::Network { settings } => write!(f, "network {settings}"),
+            ActionKind::Link { from, to, settings: Some(settings) } => {
                 write!(f, "link {from} -> {to} {settings}")
             }
-            Self::Link { from, to, settings: None } => {
+            ActionKind::Link { from, to, settings: None } => {
                 write!(f, "link {from} -> {to} like the others")
             }
-            Self::Tamper { from, to } => write!(f, "tamper {from} -> {to}"),
-            Self::Pause { server } => write!(f, "pause {server}"),
-            Self::Resume { server } => write!(f, "resume {server}"),
-            Self::Clock { server, rate } => write!(f, "clock {server} {}", percent(*rate)),
-            Self::Members { membership } => write!(f, "members {membership}"),
-            Self::TransferLeadership { to } => write!(f, "transfer leadership {to}"),
-            Self::Stop { server } => write!(f, "stop {server}"),
-            Self::Snapshot { server } => write!(f, "snapshot {server}"),
-            Self::Drop { message } => write!(f, "drop m{}", message.0),
-            Self::Delay { message, by } => write!(f, "delay m{} {by}", message.0),
-            Self::Duplicate { message } => write!(f, "duplicate m{}", message.0),
-            Self::Nudge { server } => write!(f, "nudge {server}"),
-            Self::Edit { server, .. } if self.repaired().is_some() => write!(f, "repair {server}"),
-            Self::Edit { server, key, value: Some(value) } => {
+            ActionKind::Tamper { from, to } => write!(f, "tamper {from} -> {to}"),
+            ActionKind::Pause { server } => write!(f, "pause {server}"),
+            ActionKind::Resume { server } => write!(f, "resume {server}"),
+            ActionKind::Clock { server, rate } => write!(f, "clock {server} {}", percent(rate)),
+            ActionKind::Members { membership } => write!(f, "members {membership}"),
+            ActionKind::TransferLeadership { to } => write!(f, "transfer leadership {to}"),
+            ActionKind::Stop { server } => write!(f, "stop {server}"),
+            ActionKind::Snapshot { server } => write!(f, "snapshot {server}"),
+            ActionKind::Drop { message } => write!(f, "drop m{}", message.0),
+            ActionKind::Delay { message, by } => write!(f, "delay m{} {by}", message.0),
+            ActionKind::Duplicate { message } => write!(f, "duplicate m{}", message.0),
+            ActionKind::Nudge { server } => write!(f, "nudge {server}"),
+            ActionKind::Repair { server } => write!(f, "repair {server}"),
+            ActionKind::CancelRepair { server } => write!(f, "cancel repair {server}"),
+            ActionKind::RepairStep { server, order: Some(order) } => {
+                write!(f, "edit {server} {ORDER_KEY} \"{order}\"")
+            }
+            ActionKind::RepairStep { server, order: None } => {
+                write!(f, "edit {server} {ORDER_KEY} removed")
+            }
+            ActionKind::DiskSync { server, sync } => write!(f, "disk {server} {sync}"),
+            ActionKind::Edit { server, key, value: Some(value) } => {
                 write!(f, "edit {server} {} {value:?}", Key(key))
             }
-            Self::Edit { server, key, value: None } => {
+            ActionKind::Edit { server, key, value: None } => {
                 write!(f, "edit {server} {} removed", Key(key))
             }
-            Self::Load { rate } => write!(f, "load {rate}"),
-            Self::Chaos { strength } => write!(f, "chaos {}", strength.word()),
-            Self::FillDisk { server } => write!(f, "fill disk {server}"),
-            Self::Lie { server, trick: Some(trick) } => write!(f, "lie {server} {trick}"),
-            Self::Lie { server, trick: None } => write!(f, "lie {server} off"),
+            ActionKind::Load { rate } => write!(f, "load {rate}"),
+            ActionKind::Chaos { strength } => write!(f, "chaos {}", strength.word()),
+            ActionKind::FillDisk { server } => write!(f, "fill disk {server}"),
+            ActionKind::Lie { server, trick: Some(trick) } => write!(f, "lie {server} {trick}"),
+            ActionKind::Lie { server, trick: None } => write!(f, "lie {server} off"),
         }
     }
 }

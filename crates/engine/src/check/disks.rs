@@ -8,6 +8,7 @@
 use super::Property::{Durability, NothingGoesBack, OneVote, SoundDisk};
 use super::committed::Committed;
 use super::docket::Docket;
+use super::erasure::Copies;
 use super::replica::{Replica, is_quorum};
 use crate::base::{Hash, Index, Map, ServerId, Set, Term};
 use crate::chain::Block;
@@ -72,6 +73,12 @@ impl Disks {
         if let Some(disk) = self.disks.get_mut(&server) {
             *disk = Disk { term: disk.term, vote: disk.vote, ..Disk::default() };
         }
+    }
+
+    /// The blocks on a server's disk, if it is known.
+    pub fn copies(&self, server: ServerId) -> Option<Copies> {
+        let disk = self.disks.get(&server)?;
+        Some(Copies { base: disk.base(), blocks: disk.blocks.clone() })
     }
 
     /// A server's disk is emptied for a repair.

@@ -3,7 +3,10 @@
 use super::Property::{ElectionSafety, LeaderAppendOnly};
 use super::docket::Docket;
 use super::replica::{Replica, is_quorum};
-use crate::base::{Index, Map, ServerId, Set, Term};
+use crate::base::{Endpoint, Index, Map, ServerId, Set, Term};
+use crate::raft::Message;
+use crate::server::Packet;
+use crate::trace::Passage;
 
 /// How many elected leaders are remembered. An older term comes back only if a server forgot
 /// thousands of elections; a day's page must not remember every one of them.
@@ -15,9 +18,27 @@ pub(super) struct Elections {
     leaders: Map<Term, ServerId>,
     /// The latest term in which a vote reached each candidate, and whose votes did.
     votes: Map<ServerId, (Term, Set<ServerId>)>,
+    /// The latest term in which each candidate asked for votes, and the end of the log that it named.
+    requests: Map<ServerId, (Term, (Term, Index))>,
 }
 
 impl Elections {
+    /// Records a request for votes, if the message is one.
+    pub fn note_request(&mut self, passage: &Passage) {
+        if let (Endpoint::Server(candidate), Packet::Raft(Message::RequestVote(request), _)) =
+            (passage.from, &*passage.packet)
+            && !request.pre_vote
+        {
+            let end = (request.last_log.term, request.last_log.index);
+            self.requests.insert(candidate, (request.term, end));
+        }
+    }
+
+    /// The end of the log with which a candidate asked for votes, if this is its latest term.
+    pub fn log_end(&self, candidate: ServerId, term: Term) -> Option<(Term, Index)> {
+        self.requests.get(&candidate).filter(|(of, _)| *of == term).map(|(_, end)| *end)
+    }
+
     /// A vote has reached its candidate.
     pub fn voted(&mut self, voter: ServerId, term: Term, candidate: ServerId) {
         let (latest, voters) = self.votes.entry(candidate).or_default();

@@ -5,7 +5,7 @@
 //! break without a bug ([`Docket::excuse_from_now`](super::docket::Docket::excuse_from_now)).
 
 use super::{Judges, Violation};
-use crate::action::{Action, Trick};
+use crate::action::{ActionKind, Trick};
 use crate::base::{Endpoint, ServerId, Set};
 use crate::raft::{AppendOutcome, Message};
 use crate::server::Packet;
@@ -26,7 +26,7 @@ impl Judges {
     pub(super) fn observe_lies(&mut self, event: &Event) {
         match &event.what {
             What::Acted(action) => {
-                if let Action::Lie { server, trick } = **action {
+                if let ActionKind::Lie { server, trick } = action.kind() {
                     self.tricks.set(server, trick);
                 }
             }

@@ -66,11 +66,13 @@ mod defence;
 mod disks;
 mod docket;
 mod elections;
+mod erasure;
 mod forks;
 pub mod history;
 mod lies;
 mod logs;
 mod matching;
+mod members;
 mod money;
 mod progress;
 mod property;
@@ -87,20 +89,23 @@ pub use docket::{Ruling, Violation};
 pub use property::Property;
 pub use trial::Trial;
 
+use crate::action::ActionKind;
 use crate::bank::Ledger;
 use crate::base::{AccountId, Hash, Index, Map, Membership, ServerId, Term};
 use crate::chain::Block;
 use crate::client;
 use crate::server::Fact;
 use crate::sign::Verifier;
-use crate::trace::{Event, Kept, What};
+use crate::trace::{Event, EventId, Kept, What};
 use answers::Answers;
 use disks::Disks;
 use docket::{Docket, Moment};
 use elections::Elections;
+use erasure::Erasures;
 use history::Live;
 use lies::Tricks;
 use matching::Holdings;
+use members::MemberRequests;
 use replica::{Prefix, Replica, Role};
 
 /// The judges. What they find depends on the events alone, in their order.
@@ -125,6 +130,8 @@ pub struct Judges {
     disks: Disks,
     /// True if servers can notice that they lost blocks.
     allows_damage: bool,
+    erasures: Erasures,
+    members: MemberRequests,
     answers: Answers,
     live: Live,
     /// Where servers sign.
@@ -160,6 +167,8 @@ impl Judges {
             anchors: Map::new(),
             disks: Disks::default(),
             allows_damage: false,
+            erasures: Erasures::default(),
+            members: MemberRequests::default(),
             answers: Answers::default(),
             live: Live::new(opening),
             trial: None,
@@ -180,6 +189,9 @@ impl Judges {
     /// Looks at the next event.
     pub fn observe(&mut self, event: &Event) {
         self.settle_claim(&event.what);
+        if event.id == EventId(1) {
+            self.members.reloaded();
+        }
         self.docket.hear(event.into());
         if let Some(trial) = &mut self.trial {
             trial.observe(event);
@@ -198,12 +210,13 @@ impl Judges {
                 self.disks.synced(&mut self.docket, *server);
             }
             What::Sent(passage) => {
+                self.elections.note_request(passage);
                 if let Some((voter, term, candidate)) = progress::vote_told(passage) {
                     self.replica(voter);
                     let Self { docket, replicas, .. } = self;
                     let replica = replicas.get_mut(&voter).expect("the server is known");
                     progress::voted(docket, replica, term, candidate);
-                    self.disks.votes(docket, &self.committed, voter);
+                    self.observe_vote(voter, term, candidate);
                 }
             }
             What::Arrived(passage) => {
@@ -211,7 +224,12 @@ impl Judges {
                     self.elections.voted(voter, term, candidate);
                 }
             }
-            What::Acted(action) => self.observe_edit(action),
+            What::Acted(action) => match action.kind() {
+                ActionKind::Members { membership } => {
+                    self.members.requested(&self.committed, membership, event.cause.is_some());
+                }
+                other => self.observe_damage(other),
+            },
             What::Duplicated(_) | What::Tampered(_) | What::Dropped(..) | What::Timer(_) => {}
         }
     }
@@ -243,8 +261,9 @@ impl Judges {
                 self.recovered = Some(server);
                 let snapshot = snapshot.as_deref();
                 self.recovered(server, *term, snapshot, blocks);
-                let Self { docket, committed, disks, .. } = self;
+                let Self { docket, committed, disks, erasures, replicas, .. } = self;
                 disks.recovered(docket, committed, server, (*term, *vote), (snapshot, blocks));
+                erasures.recovered(docket, (committed, disks), server, replicas.keys().copied());
             }
             Fact::EnteredTerm(term) => self.entered(server, *term),
             Fact::SnapshotTaken(checkpoint) | Fact::SnapshotInstalled { checkpoint, .. } => {
@@ -269,6 +288,10 @@ impl Judges {
                 self.claim = Some(Claim { server, height: *height, moment, is_inherited });
             }
             Fact::Applied { block, balances } => self.applied(server, block, balances),
+            Fact::Mined { block, .. } if block.body().membership.is_some() => {
+                let before = self.replica(server).log.membership().clone();
+                self.members.mined(block, &before);
+            }
             Fact::Voted(..)
             | Fact::BecamePreCandidate(_)
             | Fact::SnapshotRefused { .. }
@@ -348,7 +371,7 @@ impl Judges {
     /// A server knows its log as committed up to a height.
     fn commit(&mut self, server: ServerId, height: Index, is_inherited: bool) {
         self.replica(server);
-        let Self { docket, committed, replicas, disks, answers, live, .. } = self;
+        let Self { docket, committed, replicas, disks, answers, live, members, .. } = self;
         let replica = replicas.get_mut(&server).expect("the server is known");
         let agrees = agreement::claimed(docket, committed, replica, height);
         progress::committed(docket, replica, height);
@@ -361,6 +384,7 @@ impl Judges {
                 let Some(entry) = replica.log.get(Index(at)) else { break };
                 committed.push(docket, &entry.block, term);
                 live.committed(docket, &entry.block);
+                members.committed(docket, &entry.block);
             }
         }
         if committed.height() > before {

@@ -17,7 +17,8 @@ pub enum Property {
     LeaderCompleteness,
     /// No two servers commit or apply different blocks at one height.
     StateMachineSafety,
-    /// Every block in every log links to the one before it, has its work, and is what it says.
+    /// Every block in every log links to the one before it, has its work, and is what it says. The
+    /// members change only as somebody asked.
     ValidChain,
     /// All accounts together always hold what they held at the opening.
     Conservation,
@@ -44,7 +45,8 @@ pub enum Property {
     /// of a balance follows from its log.
     NoPhantoms,
     /// What is committed is on the leader's disk and on those of a quorum, and no quorum is ever
-    /// without it. No disk says that more is committed than its server knew.
+    /// without it. No disk says that more is committed than its server knew. No repair erases the last
+    /// copy of a committed block.
     Durability,
     /// After every single write a disk holds one chain to recover from, and what its snapshot
     /// replaced is soon gone.
@@ -142,7 +144,7 @@ impl Property {
             }
             Self::ValidChain => {
                 "Every block in every log links to the one before it, has its work, \
-                 and is what it says."
+                 and is what it says. The members change only as somebody asked."
             }
             Self::Conservation => {
                 "All accounts together always hold what they held at the opening."
@@ -175,7 +177,7 @@ impl Property {
             }
             Self::Durability => {
                 "What is committed is on the leader's disk and on those of a quorum, \
-                 and no quorum is ever without it."
+                 and no quorum is ever without it. No repair erases its last copy."
             }
             Self::SoundDisk => {
                 "After every single write a disk holds one chain to recover from, \

@@ -19,7 +19,7 @@ use super::damage::Edits;
 use super::forks::{Evidence, Forks};
 use super::replica::Replica;
 use super::{BLOCKS_KEPT, certificates};
-use crate::action::Action;
+use crate::action::ActionKind;
 use crate::audit::{Conviction, Lie, Pair, Statements};
 use crate::base::{Endpoint, Hash, Index, Map, ServerId, Set};
 use crate::chain::Block;
@@ -102,9 +102,13 @@ impl Trial {
         self.liars.extend(self.edits.as_mut().and_then(|edits| edits.observe(&event.what)));
         let objection = match &event.what {
             What::Acted(action) => {
-                self.liars.extend(match **action {
-                    Action::Lie { server, .. } => Some(server),
-                    Action::Edit { server, .. } if self.edits.is_none() => Some(server),
+                self.liars.extend(match action.kind() {
+                    ActionKind::Lie { server, .. } => Some(server),
+                    ActionKind::Edit { server, .. } | ActionKind::RepairStep { server, .. }
+                        if self.edits.is_none() =>
+                    {
+                        Some(server)
+                    }
                     _ => None,
                 });
                 None

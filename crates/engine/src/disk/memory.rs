@@ -127,7 +127,9 @@ impl MemoryDisk {
         Ok(differences)
     }
 
-    fn apply_one(&mut self, write: &Write) -> Result<(), DiskError> {
+    /// Makes a write durable at once, ahead of the staged ones. Their order is kept only if none of
+    /// them has the same key.
+    pub(crate) fn apply_one(&mut self, write: &Write) -> Result<(), DiskError> {
         let before = self.room(write.key());
         match write {
             Write::Put { key, value } => {

@@ -2,7 +2,7 @@
 //!
 //! It is kept there so that a repair goes on after a power cut.
 
-use crate::base::{Index, Term};
+use crate::base::{Index, Membership, ServerId, Set, Term};
 use std::fmt;
 
 /// The key that holds a server's [`Order`].
@@ -10,12 +10,13 @@ pub(crate) const ORDER_KEY: &str = "repair";
 
 const REQUESTED: &str = "requested";
 
-/// How far a repair has come.
+/// The state of a repair, as it is kept on the server's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Order {
-    pub step: Step,
-    /// What the server was before the repair removed it from the members.
-    pub rejoin: Option<Seat>,
+#[non_exhaustive]
+pub struct Order {
+    pub(crate) step: Step,
+    /// The seat that the server gets in the end, if the repair changes the members.
+    pub(crate) rejoin: Option<Seat>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,6 +25,8 @@ pub(crate) enum Step {
     Requested,
     /// Remove what cannot be read, and keep the rest.
     Salvage,
+    /// Start from what can be read, and leave the rest on the disk until a leader has replaced it.
+    Refill,
     /// Keep only the term and the vote.
     Discard,
     /// Keep nothing. Begin in this term, and abstain until the log has reached this height in it.
@@ -32,16 +35,47 @@ pub(crate) enum Step {
     Rejoin,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// A server's place in a membership, from the lowest to the highest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Seat {
-    Voter,
-    Learner,
-    /// No member. It is one only for as long as it takes to refill it.
+    /// No member.
     Outsider,
+    Learner,
+    Voter,
+}
+
+impl Seat {
+    pub fn of(server: ServerId, members: &Membership) -> Self {
+        match (members.is_voter(server), members.contains(server)) {
+            (true, _) => Self::Voter,
+            (false, true) => Self::Learner,
+            (false, false) => Self::Outsider,
+        }
+    }
+
+    /// The same members, but with this seat for one server. `None` if no voter would be left.
+    pub fn given_to(self, server: ServerId, members: &Membership) -> Option<Membership> {
+        let seated = |servers: &Set<ServerId>, seat| {
+            let others = servers.iter().copied().filter(|other| *other != server);
+            others.chain((self == seat).then_some(server)).collect()
+        };
+        let voters = seated(members.voters(), Self::Voter);
+        Membership::new(voters, seated(members.learners(), Self::Learner)).ok()
+    }
+}
+
+impl Step {
+    /// True if it removes keys from the disk.
+    pub fn erases(self) -> bool {
+        matches!(self, Self::Salvage | Self::Discard | Self::Reset(..))
+    }
 }
 
 impl Order {
-    pub fn parse(text: &str) -> Option<Self> {
+    /// The order with which a repair begins.
+    pub(crate) const REQUEST: Self = Self { step: Step::Requested, rejoin: None };
+
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let (step, rejoin) = match text.split_once(" as ") {
             Some((step, "voter")) => (step, Some(Seat::Voter)),
             Some((step, "learner")) => (step, Some(Seat::Learner)),
@@ -51,6 +85,7 @@ impl Order {
         let step = match step.split(' ').collect::<Vec<_>>()[..] {
             [REQUESTED] => Step::Requested,
             ["salvage"] => Step::Salvage,
+            ["refill"] => Step::Refill,
             ["discard"] => Step::Discard,
             ["reset", "term", term, "height", height] => {
                 Step::Reset(Term(term.parse().ok()?), Index(height.parse().ok()?))
@@ -61,8 +96,8 @@ impl Order {
         Some(Self { step, rejoin })
     }
 
-    /// What is left to do once the server has started.
-    pub fn after_start(self) -> Option<Self> {
+    /// The order that is left once the disk is sound.
+    pub(crate) fn after_start(self) -> Option<Self> {
         self.rejoin.map(|_| Self { step: Step::Rejoin, ..self })
     }
 }
@@ -72,6 +107,7 @@ impl fmt::Display for Order {
         match self.step {
             Step::Requested => f.write_str(REQUESTED)?,
             Step::Salvage => f.write_str("salvage")?,
+            Step::Refill => f.write_str("refill")?,
             Step::Discard => f.write_str("discard")?,
             Step::Reset(term, height) => write!(f, "reset term {term} height {height}")?,
             Step::Rejoin => f.write_str("rejoin")?,
@@ -95,9 +131,9 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
         #[test]
-        fn orders_parse_as_they_are_printed(step in 0..5_usize, seat in 0..4_usize, at: (u64, u64)) {
+        fn orders_parse_as_they_are_printed(step in 0..6_usize, seat in 0..4_usize, at: (u64, u64)) {
             let reset = Step::Reset(Term(at.0), Index(at.1));
-            let step = [Step::Requested, Step::Salvage, Step::Discard, reset, Step::Rejoin][step];
+            let step = [Step::Requested, Step::Salvage, Step::Refill, Step::Discard, reset, Step::Rejoin][step];
             let order = Order { step, rejoin: [Seat::Voter, Seat::Learner, Seat::Outsider].get(seat).copied() };
             let text = order.to_string();
             prop_assert_eq!(Order::parse(&text), Some(order));

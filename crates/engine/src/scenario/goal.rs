@@ -18,7 +18,7 @@ use crate::action::cursor::Cursor;
 use crate::action::values::{A_SPAN, number};
 use crate::action::{Chaos, parse_action};
 use crate::base::{Span, Time};
-use crate::sim::{Action, Stamped, World};
+use crate::sim::{Action, ActionKind, Stamped, World};
 use std::fmt;
 
 /// What the reader must achieve.
@@ -91,9 +91,9 @@ impl Goal {
     /// False for what no reader may do: lies, and chaos where it could do something forbidden in the
     /// reader's place.
     pub fn is_fair(&self, action: &Action) -> bool {
-        match action {
-            Action::Lie { .. } => false,
-            Action::Chaos { strength } => *strength == Chaos::Off || self.forbidden.is_empty(),
+        match action.kind() {
+            ActionKind::Lie { .. } => false,
+            ActionKind::Chaos { strength } => strength == Chaos::Off || self.forbidden.is_empty(),
             _ => true,
         }
     }

@@ -7,7 +7,7 @@
 //! - **It is never ahead of an undamaged disk.** It is lowered before blocks are removed. Where
 //!   servers sign, the log's end never goes back, and that is not needed.
 //!
-//! A server that starts with less abstains from elections until a leader has refilled it. Until then
+//! A server that starts with less votes by the recorded end until a leader has refilled it. Until then
 //! the record keeps the lost end. The `refill` module of the Raft crate has the safety argument.
 
 use super::Server;

@@ -7,9 +7,11 @@
 //!
 //! The disk also says how far the chain was known to be committed, so that balances are right
 //! before anybody leads. That counts only if the last block that it names is still there. If that
-//! block or the log's [recorded end](super::log_end) is gone, the server starts but abstains from
-//! elections. A disk of an earlier revision does not say where its log ended, only that this was in
-//! its term or before. Its server enters the next term, and waits for a block of that or a later one.
+//! block or the log's [recorded end](super::log_end) is gone, the server starts but abstains: it
+//! never campaigns, and votes only for a log that reaches the recorded end. A disk of an earlier revision
+//! does not say where its log ended, only that this was in its term or before. Its server enters the next
+//! term, and votes for nobody until it has a block of that or a later one. Nor does a server vote whose
+//! chain was replaced, since it could not follow the leader that it elects.
 
 use super::damage;
 use super::ledgers::Ledgers;
@@ -85,8 +87,13 @@ impl Server {
         };
         let snapshot = checkpoint.as_ref().map(|checkpoint| checkpoint.to_snapshot());
         let mut raft = Raft::new(raft_config(&setup, id), hard_state, snapshot, blocks, rng, now);
-        if let Some(end) = lost_end {
-            raft.abstain_until(end);
+        let knows_end = loss == Some(Loss::Shortened) && end.is_some_and(|end| end.hash.is_some());
+        match lost_end {
+            Some(end) if knows_end && setup.rules.has(Change::VoteByRecordedEnd) => {
+                raft.vote_by_lost_end(end);
+            }
+            Some(end) => raft.abstain_until(end),
+            None => {}
         }
         let is_lost = raft.is_abstaining();
         let (ledger, members) = match &checkpoint {
@@ -299,7 +306,7 @@ impl Kept {
     }
 
     /// Everything that the server must write before anything else.
-    fn take_unfinished(&mut self, setup: &Setup) -> Vec<Write> {
+    pub fn take_unfinished(&mut self, setup: &Setup) -> Vec<Write> {
         let first = self.is_state_new.then_some((self.hard_state, self.end));
         let state = StateWrites { first, ..StateWrites::default() };
         let changes = storage::Changes { state, ..storage::Changes::default() };

@@ -1,11 +1,12 @@
-//! A server's part in a repair: at its start, it removes from its disk what its order says.
+//! Examines a damaged disk, and reads it as a repair's order says.
 //!
-//! The order stays on the disk until all removals are durable, so a crash only repeats them.
-//! [`sim`](crate::sim) gives the orders, and says when each of them is safe.
+//! [`sim`](crate::sim) gives the orders, and says when each of them is safe. A server that starts with
+//! an order to erase something carries it out first. The order stays on the disk until all removals are
+//! durable, so a crash only repeats them.
 
 use super::log_end::{LogEnd, Loss};
 use super::recovery::{Kept, unreadable};
-use super::storage::State;
+use super::storage::{State, Stored};
 use super::{Batch, Server, Setup, Unreadable};
 use crate::base::{Change, Index, Term, Time};
 use crate::chain::Block;
@@ -13,6 +14,7 @@ use crate::disk::layout::ServerKey;
 use crate::disk::order::{ORDER_KEY, Order, Step};
 use crate::disk::{Image, Write, record};
 use crate::raft::Position;
+use std::sync::Arc;
 
 /// What is wrong with a disk.
 #[derive(Clone, Debug)]
@@ -27,6 +29,8 @@ pub(crate) enum Damage {
         blocks: Vec<Block>,
         /// If damaged blocks must go: a term whose leaders can replace them.
         needs_leader_of: Option<Term>,
+        /// The recorded end of its log, if the server can start with [`Step::Refill`].
+        refill_to: Option<Position>,
     },
 }
 
@@ -40,21 +44,47 @@ impl Damage {
             return Self::ChainReplaced;
         }
         let is_destructive = rest.len() < keys && kept.loss.is_some();
-        let last_term = kept.end.filter(|end| end.hash.is_some()).map_or(Term(0), |end| end.term);
+        let end = kept.end.filter(|end| end.hash.is_some()).map(LogEnd::position);
+        let last_term = end.map_or(Term(0), |end| end.term);
+        let refill_to = end.filter(|_| !disk.contains_key(change_key().as_str()));
         let base = kept.checkpoint.map(|checkpoint| checkpoint.block);
         let blocks = base.into_iter().chain(kept.blocks).collect();
-        Self::Salvageable { blocks, needs_leader_of: is_destructive.then_some(last_term) }
+        Self::Salvageable {
+            blocks,
+            needs_leader_of: is_destructive.then_some(last_term),
+            refill_to,
+        }
     }
 }
 
 /// The order on a disk, if it has one.
 pub(crate) fn order_on(setup: &Setup, disk: &Image) -> Option<Order> {
-    Order::parse(disk.get(ORDER_KEY).filter(|_| setup.rules.has(Change::RecordLogEnd))?)
+    let order =
+        Order::parse(disk.get(ORDER_KEY).filter(|_| setup.rules.has(Change::RecordLogEnd))?);
+    order.filter(|order| order.step != Step::Refill || setup.rules.has(Change::SafeRepair))
+}
+
+/// The writes that carry out an order, the last of which replaces the order itself.
+pub(crate) fn writes_for(
+    setup: &Setup,
+    disk: &Image,
+    order: Order,
+) -> Result<Vec<Write>, Unreadable> {
+    Ok(read_repaired(setup, disk, order)?.take_unfinished(setup))
+}
+
+/// True if a disk was emptied, or lost blocks without knowing which, and has not been refilled.
+pub(crate) fn awaits_first_log(disk: &Image) -> bool {
+    state_on(disk).and_then(|state| state.end).is_some_and(|end| end.hash.is_none())
 }
 
 /// The term on a disk, if its record is sound.
 pub(crate) fn term_on(disk: &Image) -> Option<Term> {
-    record::read::<State>(disk.get(state_key().as_str())?).ok().map(|state| state.term)
+    state_on(disk).map(|state| state.term)
+}
+
+fn state_on(disk: &Image) -> Option<State> {
+    record::read(disk.get(state_key().as_str())?).ok()
 }
 
 /// Reads a disk as it is once its order is carried out. The writes for that are in `unfinished`.
@@ -63,7 +93,7 @@ pub(super) fn read_repaired(setup: &Setup, disk: &Image, order: Order) -> Result
     rest.remove(ORDER_KEY);
     let mut kept = match order.step {
         Step::Requested | Step::Rejoin => read_with_state(setup, &rest, false)?,
-        Step::Salvage => salvage(setup, &mut rest)?,
+        Step::Salvage | Step::Refill => salvage(setup, &mut rest)?,
         Step::Discard => {
             rest.retain(|key, _| **key == state_key());
             read_with_state(setup, &rest, true)?
@@ -76,8 +106,11 @@ pub(super) fn read_repaired(setup: &Setup, disk: &Image, order: Order) -> Result
         }
     };
     let gone = disk.keys().filter(|key| !rest.contains_key(*key) && &***key != ORDER_KEY);
+    // A change that stayed could be replayed over newer blocks at a later start.
+    let gone = gone.filter(|key| order.step != Step::Refill || ***key == change_key());
     kept.unfinished.splice(..0, gone.map(|key| Write::remove(key.clone())));
     kept.next_order = match order.after_start() {
+        _ if setup.rules.has(Change::SafeRepair) && !order.step.erases() => None,
         Some(next) if next == order => None,
         Some(next) => Some(Write::put(ORDER_KEY, next.to_string())),
         None => Some(Write::remove(ORDER_KEY)),
@@ -103,7 +136,7 @@ fn salvage(setup: &Setup, disk: &mut Image) -> Result<Kept, Unreadable> {
             Err(error) => error,
         };
         // A change that was under way may hold the faulty block, so it goes first.
-        let has_change = disk.contains_key(ServerKey::Change.to_string().as_str());
+        let has_change = disk.contains_key(change_key().as_str());
         let faulty = match error.key.parse() {
             Ok(ServerKey::Block(_)) if has_change => ServerKey::Change..=ServerKey::Change,
             Ok(first @ ServerKey::Block(_)) => first..=ServerKey::Block(Index(u64::MAX)),
@@ -119,6 +152,10 @@ fn state_key() -> String {
     ServerKey::State.to_string()
 }
 
+fn change_key() -> String {
+    ServerKey::Change.to_string()
+}
+
 impl Unreadable {
     pub(crate) fn missing_state() -> Self {
         unreadable(&state_key(), "it is missing, and this is not the server's first start")
@@ -126,7 +163,18 @@ impl Unreadable {
 }
 
 impl Server {
-    /// The repair is complete: removes the order from the disk.
+    /// The keys on its idle disk that a repair left there, and that no leader has overwritten.
+    pub(crate) fn leftovers<'a>(&self, disk: &'a Image) -> impl Iterator<Item = &'a Arc<str>> {
+        let Stored { base, last } = self.stored;
+        disk.keys().filter(move |key| match key.parse() {
+            Ok(ServerKey::State) => false,
+            Ok(ServerKey::Snapshot) => base == Index::ZERO,
+            Ok(ServerKey::Block(height)) => height <= base || height > last,
+            Ok(ServerKey::Change) | Err(_) => &***key != ORDER_KEY,
+        })
+    }
+
+    /// Removes the order from the disk, as revision 2 ends a repair.
     pub(crate) fn end_repair(&mut self, now: Time) {
         self.last_ticket += 1;
         let writes = vec![Write::remove(ORDER_KEY)];

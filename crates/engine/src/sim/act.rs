@@ -3,12 +3,12 @@
 use super::clock::{RATE_FASTEST, RATE_SLOWEST};
 use super::node::Down;
 use super::stamped::Stamped;
-use super::{ActError, Action, World};
+use super::{ActError, Action, ActionKind, World};
 use crate::bank::Operation;
 use crate::base::random::{Ppm, Rng};
 use crate::base::{ClientId, Endpoint, ServerId};
 use crate::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
-use crate::disk::{Disk, DiskError, Write};
+use crate::disk::{DiskError, Write};
 use crate::trace::{EventId, Kept, StopReason, What};
 use rand::RngExt;
 use std::sync::Arc;
@@ -25,7 +25,7 @@ impl World {
         };
         Arc::make_mut(&mut self.actions).push(stamped);
         let cause = self.record(None, What::Acted(action.clone().into()));
-        self.carry_out_action(action, cause)?;
+        self.carry_out_action(&action, cause)?;
         self.pursue_repairs();
         Ok(())
     }
@@ -38,58 +38,62 @@ impl World {
             return false;
         }
         let cause = self.record(cause, What::Acted(action.clone().into()));
-        self.carry_out_action(action, cause).is_ok()
+        self.carry_out_action(&action, cause).is_ok()
     }
 
-    fn carry_out_action(&mut self, action: Action, cause: EventId) -> Result<(), ActError> {
-        match action {
-            Action::Crash { server } => self.crash(server, cause),
-            Action::Restart { server } => self.boot(server, Some(cause)),
-            Action::Isolate { server } => {
+    fn carry_out_action(&mut self, action: &Action, cause: EventId) -> Result<(), ActError> {
+        match action.kind() {
+            ActionKind::Crash { server } => self.crash(server, cause),
+            ActionKind::Restart { server } => self.boot(server, Some(cause)),
+            ActionKind::Isolate { server } => {
                 self.network.channel.isolate(server, self.origin.config.server_ids())
             }
-            Action::Partition { groups } => self.network.channel.partition(groups),
-            Action::Heal => self.network.channel.heal(),
-            Action::Unite => self.network.channel.unite(),
-            Action::Cut { from, to } => self.network.channel.cut(from, to),
-            Action::Mend { from, to } => self.network.channel.mend(from, to),
-            Action::Submit { client, operation, via } => {
+            ActionKind::Partition { groups } => self.network.channel.partition(groups.clone()),
+            ActionKind::Heal => self.network.channel.heal(),
+            ActionKind::Unite => self.network.channel.unite(),
+            ActionKind::Cut { from, to } => self.network.channel.cut(from, to),
+            ActionKind::Mend { from, to } => self.network.channel.mend(from, to),
+            ActionKind::Submit { client, operation, via } => {
                 return self.submit(client, operation, via, cause);
             }
-            Action::Network { settings } => self.network.channel.set(settings),
-            Action::Link { from, to, settings } => {
+            ActionKind::Network { settings } => self.network.channel.set(settings),
+            ActionKind::Link { from, to, settings } => {
                 self.network.channel.set_link(from, to, settings)
             }
-            Action::Tamper { from, to } => _ = self.network.tampers.insert((from, to)),
-            Action::Pause { server } => self.pause(server),
-            Action::Resume { server } => self.resume(server, cause),
-            Action::Clock { server, rate } => self.set_clock_rate(server, rate, cause),
-            Action::Members { membership } => return self.change_members(membership, cause),
-            Action::TransferLeadership { to } => return self.transfer_leadership(to, cause),
-            Action::Stop { server } => self.stop_in_order(server, cause),
-            Action::Snapshot { server } => self.take_snapshot(server, cause),
-            Action::Drop { message } => self.drop_message(message, cause),
-            Action::Delay { message, by } => self.delay_message(message, by),
-            Action::Duplicate { message } => self.duplicate_message(message),
-            Action::Nudge { server } => {
+            ActionKind::Tamper { from, to } => _ = self.network.tampers.insert((from, to)),
+            ActionKind::Pause { server } => self.pause(server),
+            ActionKind::Resume { server } => self.resume(server, cause),
+            ActionKind::Clock { server, rate } => self.set_clock_rate(server, rate, cause),
+            ActionKind::Members { membership } => return self.change_members(membership, cause),
+            ActionKind::TransferLeadership { to } => return self.transfer_leadership(to, cause),
+            ActionKind::Stop { server } => self.stop_in_order(server, cause),
+            ActionKind::Snapshot { server } => self.take_snapshot(server, cause),
+            ActionKind::Drop { message } => self.drop_message(message, cause),
+            ActionKind::Delay { message, by } => self.delay_message(message, by),
+            ActionKind::Duplicate { message } => self.duplicate_message(message),
+            ActionKind::Nudge { server } => {
                 let now = self.local(server);
                 self.up(server).nudge(now);
                 self.after_server(server, Some(cause));
             }
-            Action::Load { rate } => self.set_load(rate, cause),
-            Action::Chaos { strength } => self.set_chaos(strength, cause),
-            Action::Edit { server, .. } if action.repaired().is_some() => {
-                self.request_repair(server, cause);
+            ActionKind::Load { rate } => self.set_load(rate, cause),
+            ActionKind::Chaos { strength } => self.set_chaos(strength, cause),
+            ActionKind::Repair { server } => self.request_repair(server, cause),
+            ActionKind::RepairStep { server, order } => self.write_order(server, order, cause),
+            ActionKind::CancelRepair { server } => self.cancel_repair(server, cause),
+            ActionKind::DiskSync { server, sync } => self.set_disk_sync(server, sync),
+            ActionKind::Edit { server, key, value } => {
+                let write = value.map_or(Write::remove(key), |value| Write::put(key, value));
+                self.edit(server, &[write], cause);
             }
-            Action::Edit { server, key, value } => self.edit(server, &key, value.as_deref(), cause),
-            Action::FillDisk { server } => {
+            ActionKind::FillDisk { server } => {
                 let key = match self.nodes[&server].syncing().first() {
                     Some(write) => write.key().to_string(),
                     None => "the next write".to_owned(),
                 };
                 self.stop(server, StopReason::DiskFull { key }, Some(cause));
             }
-            Action::Lie { server, trick } => {
+            ActionKind::Lie { server, trick } => {
                 self.nodes.get_mut(&server).expect("the server was checked").lie(trick);
             }
         }
@@ -98,62 +102,65 @@ impl World {
 
     /// Whether an action is possible now. Nothing is changed.
     pub fn check(&self, action: &Action) -> Result<(), ActError> {
-        match action {
-            Action::Crash { server } => self.check_is_up(*server, true),
-            Action::Nudge { server }
-            | Action::FillDisk { server }
-            | Action::Pause { server }
-            | Action::Stop { server }
-            | Action::Snapshot { server } => self.check_goes_on(*server),
-            Action::Members { membership } => self.check_members(membership),
-            Action::TransferLeadership { to } => self.check_transfer(*to),
-            Action::Resume { server } => self.check_stands_still(*server),
-            Action::Restart { server } => self.check_is_up(*server, false),
-            Action::Edit { server, .. } if action.repaired().is_some() => {
-                self.check_repair(*server)
-            }
-            Action::Edit { server, key, value } => {
-                let value = value.as_ref().map_or(0, String::len);
+        match action.kind() {
+            ActionKind::Crash { server } => self.check_is_up(server, true),
+            ActionKind::Nudge { server }
+            | ActionKind::FillDisk { server }
+            | ActionKind::Pause { server }
+            | ActionKind::Stop { server }
+            | ActionKind::Snapshot { server } => self.check_goes_on(server),
+            ActionKind::Members { membership } => self.check_members(membership),
+            ActionKind::TransferLeadership { to } => self.check_transfer(to),
+            ActionKind::Resume { server } => self.check_stands_still(server),
+            ActionKind::Restart { server } => self.check_is_up(server, false),
+            ActionKind::Repair { server } => self.check_repair(server),
+            ActionKind::RepairStep { server, .. } => self.check_is_up(server, false),
+            ActionKind::CancelRepair { server } => self.check_cancel_repair(server),
+            ActionKind::DiskSync { server, sync } => self.check_disk_sync(server, sync),
+            ActionKind::Edit { server, key, value } => {
+                let value = value.map_or(0, str::len);
                 if key.len() > KEY_LONGEST || value > VALUE_LONGEST {
                     return Err(ActError::Edit);
                 }
-                self.check_is_up(*server, false)
+                self.check_is_up(server, false)
             }
-            Action::Isolate { server } => self.check_server(*server),
-            Action::Lie { server, .. } => {
-                self.check_server(*server)?;
+            ActionKind::Isolate { server } => self.check_server(server),
+            ActionKind::Lie { server, .. } => {
+                self.check_server(server)?;
                 let signs = self.origin.setup.keys.is_some();
                 if signs { Ok(()) } else { Err(ActError::NobodySigns) }
             }
-            Action::Partition { groups } => groups
+            ActionKind::Partition { groups } => groups
                 .check(self.origin.config.server_ids(), self.origin.config.client_ids())
                 .map_err(ActError::Groups),
-            Action::Heal | Action::Unite | Action::Chaos { .. } => Ok(()),
-            Action::Load { rate } if rate.is_valid() => Ok(()),
-            Action::Load { rate } => Err(ActError::Load(*rate)),
-            Action::Cut { from, to } | Action::Mend { from, to } => self.check_link(*from, *to),
-            Action::Submit { client, via, .. } => {
-                via.map_or(Ok(()), |server| self.check_server(server))?;
-                self.check_client(*client)?;
-                self.clients[client].client.may_submit(*via).map_err(ActError::Submit)
+            ActionKind::Heal | ActionKind::Unite | ActionKind::Chaos { .. } => Ok(()),
+            ActionKind::Load { rate } if rate.is_valid() => Ok(()),
+            ActionKind::Load { rate } => Err(ActError::Load(rate)),
+            ActionKind::Cut { from, to } | ActionKind::Mend { from, to } => {
+                self.check_link(from, to)
             }
-            Action::Network { settings } => settings.validate().map_err(ActError::Network),
-            Action::Link { from, to, settings } => {
-                self.check_link(*from, *to)?;
+            ActionKind::Submit { client, via, .. } => {
+                via.map_or(Ok(()), |server| self.check_server(server))?;
+                self.check_client(client)?;
+                self.clients[&client].client.may_submit(via).map_err(ActError::Submit)
+            }
+            ActionKind::Network { settings } => settings.validate().map_err(ActError::Network),
+            ActionKind::Link { from, to, settings } => {
+                self.check_link(from, to)?;
                 settings.map_or(Ok(()), |own| own.validate()).map_err(ActError::Network)
             }
-            Action::Tamper { from, to } => {
-                self.check_link(Endpoint::Server(*from), Endpoint::Server(*to))
+            ActionKind::Tamper { from, to } => {
+                self.check_link(Endpoint::Server(from), Endpoint::Server(to))
             }
-            Action::Clock { server, rate } => {
-                self.check_server(*server)?;
-                let runs = (RATE_SLOWEST..=RATE_FASTEST).contains(rate);
-                if runs { Ok(()) } else { Err(ActError::Clock(*rate)) }
+            ActionKind::Clock { server, rate } => {
+                self.check_server(server)?;
+                let runs = (RATE_SLOWEST..=RATE_FASTEST).contains(&rate);
+                if runs { Ok(()) } else { Err(ActError::Clock(rate)) }
             }
-            Action::Drop { message } | Action::Duplicate { message } => {
-                self.check_message(*message)
+            ActionKind::Drop { message } | ActionKind::Duplicate { message } => {
+                self.check_message(message)
             }
-            Action::Delay { message, by } => self.check_delay(*message, *by),
+            ActionKind::Delay { message, by } => self.check_delay(message, by),
         }
     }
 
@@ -235,14 +242,11 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn edit(&mut self, id: ServerId, key: &str, value: Option<&str>, cause: EventId) {
+    /// Changes keys on a disk at once. While its server is up, they must be keys that it does not write.
+    pub(super) fn edit(&mut self, id: ServerId, writes: &[Write], cause: EventId) {
         let node = self.nodes.get_mut(&id).expect("the server was checked");
         node.had_state |= node.has_state();
-        let disk = &mut node.disk;
-        let result = match value {
-            Some(value) => disk.write(key, value),
-            None => disk.remove(key),
-        };
+        let result = writes.iter().try_for_each(|write| node.disk.apply_one(write));
         if let Err(DiskError::Full { key } | DiskError::Blocked { why: key }) = result {
             self.stop(id, StopReason::DiskFull { key }, Some(cause));
             self.repairs.remove(&id);

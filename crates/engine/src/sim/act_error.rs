@@ -69,7 +69,8 @@ pub enum ActError {
     /// The groups do not fit this cluster.
     #[error(transparent)]
     Groups(GroupsError),
-    /// The network's settings are out of bounds, or the run's engine revision lacks the action.
+    /// The network's settings are out of bounds. This enum is released and cannot grow, so newer
+    /// refusals have this variant too.
     #[error("{0}")]
     Network(String),
     /// No disk is edited with so long a key or value.
@@ -84,4 +85,11 @@ pub enum ActError {
     /// The client cannot send this request now.
     #[error(transparent)]
     Submit(SubmitError),
+}
+
+impl ActError {
+    /// A refusal that has no variant of its own.
+    pub(super) fn other(why: impl Into<String>) -> Self {
+        Self::Network(why.into())
+    }
 }

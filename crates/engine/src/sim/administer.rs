@@ -15,7 +15,7 @@
 
 use super::node::Down;
 use super::{ActError, Action, World};
-use crate::base::{Change, Membership, ServerId};
+use crate::base::{Change, Membership, ServerId, reached_by_quorum};
 use crate::raft::{ChangeRefused, Role};
 use crate::server::Server;
 use crate::trace::{EventId, StopReason, What};
@@ -37,6 +37,24 @@ impl World {
             .map(Server::id)
     }
 
+    /// The leader, if it provably knows all that is committed: it has committed a block of its own
+    /// term, and a quorum of sound servers is in that term and has that much on disk.
+    pub(super) fn confirmed_leader(&self) -> Option<&Server> {
+        let leader = self.up_ref(self.leader()?);
+        let (term, commit) = (leader.raft().term(), leader.raft().commit());
+        let last = leader.block_at(commit).filter(|block| block.term() == term)?;
+        let confirms = |id| {
+            self.server(id).is_some_and(|server| {
+                let has_last = server.base() > commit
+                    || server.block_at(commit).is_some_and(|block| block.hash() == last.hash());
+                let raft = server.raft();
+                raft.term() == term && !raft.is_abstaining() && raft.durable() >= commit && has_last
+            })
+        };
+        let memberships = [leader.raft().membership_at(commit).1, leader.raft().membership()];
+        memberships.iter().all(|members| reached_by_quorum(members, confirms)).then_some(leader)
+    }
+
     /// Whether a planned stop, a repair or a membership change was requested and is not complete.
     pub(super) fn has_pending_administration(&self) -> bool {
         self.wanted_members.is_some()
@@ -47,26 +65,40 @@ impl World {
 
     pub(super) fn check_members(&self, membership: &Membership) -> Result<(), ActError> {
         membership.all().try_for_each(|member| self.check_server(member))?;
-        if let Some(wanted) = self.wanted_members.as_ref().filter(|wanted| *wanted != membership) {
+        let staged = self.staged_members(membership)?;
+        if let Some(wanted) = self.wanted_members.as_ref().filter(|wanted| **wanted != staged) {
             return Err(ActError::MembersUnderWay(wanted.clone()));
         }
         let leader = self.leader().ok_or(ActError::NoLeader)?;
-        let planned = self.up_ref(leader).raft().plan_change(membership);
-        planned.map(drop).map_err(ActError::Change)
+        // During a repair, the members that the leader has or is changing to may be only temporary.
+        let overrules = self.has_safe_repair() && !self.repairs.is_empty();
+        match self.up_ref(leader).raft().plan_change(membership) {
+            Err(ChangeRefused::UnderWay(_) | ChangeRefused::Unchanged) if overrules => Ok(()),
+            planned => planned.map(drop).map_err(ActError::Change),
+        }
     }
 
     pub(super) fn change_members(
         &mut self,
-        membership: Membership,
+        membership: &Membership,
         cause: EventId,
     ) -> Result<(), ActError> {
         let leader = self.leader().ok_or(ActError::NoLeader)?;
-        let now = self.local(leader);
-        let changed = self.up(leader).change_membership(membership.clone(), now);
-        changed.map_err(ActError::Change)?;
+        let (staged, now) = (self.staged_members(membership)?, self.local(leader));
+        if self.has_safe_repair() {
+            self.note_wanted_seats(membership, cause);
+            // If the leader is busy with a repair's step, it is asked again afterwards.
+            if staged == *membership && self.leader() == Some(leader) {
+                let _ = self.up(leader).change_membership(staged.clone(), now);
+            }
+        } else {
+            self.up(leader).change_membership(staged.clone(), now).map_err(ActError::Change)?;
+        }
         self.wanted_members =
-            self.config().rules.has(Change::RetryReconfiguration).then_some(membership);
-        self.after_server(leader, Some(cause));
+            self.config().rules.has(Change::RetryReconfiguration).then_some(staged);
+        if self.server(leader).is_some() {
+            self.after_server(leader, Some(cause));
+        }
         Ok(())
     }
 
@@ -77,16 +109,25 @@ impl World {
         if self.leader() != Some(id) || self.up_ref(id).is_changing_membership() {
             return;
         }
+        // A deposed leader may still have the wanted members from an earlier time.
+        let is_current = || !self.has_safe_repair() || self.confirmed_leader().is_some();
+        // Without a cause, a repeated request would look like a new one in the trace.
+        let cause = cause.or(self.has_safe_repair().then_some(self.last_event));
         match self.up_ref(id).raft().plan_change(wanted) {
-            Ok(_) => self.ask_again(id, wanted.clone(), cause),
-            Err(ChangeRefused::Unchanged) => self.wanted_members = None,
+            Ok(_) => self.ask_leader(id, wanted.clone(), cause),
+            Err(ChangeRefused::Unchanged) if is_current() => self.wanted_members = None,
             Err(_) => {}
         }
     }
 
-    /// Asks a leader for the wanted members. Its output does not lead back to
+    /// Asks a leader once for other members. Its output does not lead back to
     /// [`Self::pursue_members`], so a leader that forgets the request is asked once a step at most.
-    fn ask_again(&mut self, leader: ServerId, membership: Membership, cause: Option<EventId>) {
+    pub(super) fn ask_leader(
+        &mut self,
+        leader: ServerId,
+        membership: Membership,
+        cause: Option<EventId>,
+    ) {
         let action = Action::Members { membership: membership.clone() };
         let cause = self.record(cause, What::Acted(action.into()));
         let now = self.local(leader);

@@ -19,7 +19,7 @@ use super::fault;
 use super::node::Down;
 use super::schedule::{Due, Entry, Life, Wake};
 use super::world::World;
-use crate::action::{Action, Chaos};
+use crate::action::{Action, ActionKind, Chaos};
 use crate::base::random::{CERTAIN, Ppm, Rng, happens, span_between, stream};
 use crate::base::{Endpoint, ServerId, Span, Time};
 use crate::channel::{DELAY_LONGEST, DELAY_SHORTEST, Groups, LinkSettings, RATE_HIGHEST, Settings};
@@ -298,7 +298,7 @@ impl World {
             return None;
         }
         let action = action(server);
-        let crashes = matches!(action, Action::Crash { .. });
+        let crashes = matches!(action.kind(), ActionKind::Crash { .. });
         if !self.take_action(action) {
             return None;
         }

@@ -147,7 +147,7 @@ impl Config {
         check("heartbeat_interval", ms(self.heartbeat_interval), 1..=60_000, " ms");
         check("client_timeout", ms(self.client_timeout), 10..=600_000, " ms");
         check("compact_after", self.compact_after, 2..=100_000, " blocks");
-        check("disk_sync", self.disk_sync.0, 0..=10_000_000, " microseconds");
+        check("disk_sync", self.disk_sync.0, 0..=super::slow_disk::SYNC_LONGEST.0, " microseconds");
         self.check_relations(&mut errors);
         errors
     }

@@ -223,7 +223,7 @@ impl World {
 
     /// Schedules the server's next wake-up and the end of its next sync.
     fn arrange(&mut self, id: ServerId) {
-        let (now, disk_sync) = (self.schedule.now, self.origin.config.disk_sync);
+        let (now, disk_sync) = (self.schedule.now, self.disk_sync(id));
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster are woken");
         if let Some(sync) = node.begin_sync() {
             self.schedule.push(now + disk_sync, Due::Sync(id, sync));

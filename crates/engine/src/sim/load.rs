@@ -10,7 +10,7 @@
 
 use super::schedule::{Due, Wake};
 use super::world::World;
-use crate::action::{Action, LoadRate};
+use crate::action::{Action, ActionKind, LoadRate};
 use crate::bank::Operation;
 use crate::base::random::{CERTAIN, Ppm, Rng, happens, span_between, stream};
 use crate::base::{AccountId, ClientId, Span};
@@ -90,7 +90,7 @@ impl World {
         let (clients, opening) = (self.origin.config.clients, self.origin.config.opening_balance);
         let supply = self.origin.setup.opening.balances().values().sum();
         let action = self.load.draw(clients, opening, supply);
-        let Action::Submit { client, .. } = action else { unreachable!("load asks") };
+        let ActionKind::Submit { client, .. } = action.kind() else { unreachable!("load asks") };
         if self.clients[&client].client.unanswered() < PATIENCE {
             self.act_by_itself(action, self.load.cause);
         }

@@ -4,7 +4,7 @@
 //! server acknowledges anything that the storage does not hold. If the storage refuses a write, the
 //! server's disk counts as full, which enters the run as an action.
 
-use super::{ActError, Action, Disks, Simulation, World};
+use super::{ActError, Action, ActionKind, Disks, Simulation, World};
 use crate::base::{ClientId, ServerId, Time};
 use crate::client::Client;
 use crate::disk::layout::{KEY_LONGEST, Key, VALUE_LONGEST, server_prefix};
@@ -63,13 +63,12 @@ impl<D: Disk> Mirror<D> {
     /// Like [`Simulation::act`], and updates the storage. A server that restarts reads what the
     /// storage holds now, which somebody may have edited.
     pub fn act(&mut self, simulation: &mut Simulation, action: Action) -> Result<(), ActError> {
-        match &action {
-            Action::Restart { server } => self.take_edits(simulation, *server)?,
-            Action::Edit { server, .. } if action.repaired().is_some() => {
-                self.take_edits(simulation, *server)?;
-            }
+        match action.kind() {
+            ActionKind::Restart { server }
+            | ActionKind::Repair { server }
+            | ActionKind::CancelRepair { server } => self.take_edits(simulation, server)?,
             // Ending chaos restarts the servers that it crashed.
-            Action::Chaos { .. } => {
+            ActionKind::Chaos { .. } => {
                 self.take_edits_of(simulation, |world| world.restarts_by(Time(u64::MAX)));
             }
             _ => {}
@@ -147,7 +146,10 @@ impl<D: Disk> Mirror<D> {
             match &event.what {
                 What::Crashed { server, .. } => self.copy_server(simulation, *server),
                 What::Acted(action) => {
-                    if let Action::Edit { server, .. } = **action {
+                    if let ActionKind::Edit { server, .. }
+                    | ActionKind::Repair { server }
+                    | ActionKind::RepairStep { server, .. } = action.kind()
+                    {
                         self.copy_server(simulation, server);
                     }
                 }

@@ -58,6 +58,7 @@ pub mod run;
 mod schedule;
 pub mod shrink;
 mod simulation;
+mod slow_disk;
 mod stamped;
 pub mod swarm;
 mod tamper;
@@ -79,7 +80,7 @@ pub use simulation::{Simulation, TRACE_CAPACITY};
 pub use stamped::Stamped;
 pub use world::{World, WorldError};
 
-pub use crate::action::{Action, Chaos, LoadRate, Trick};
+pub use crate::action::{Action, ActionKind, Chaos, LoadRate, Trick};
 
 #[cfg(test)]
 mod fault_tests;

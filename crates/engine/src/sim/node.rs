@@ -3,6 +3,7 @@
 use super::clock::Clock;
 use super::liar::Liar;
 use super::schedule::{Entry, Life, Wake};
+use crate::base::Span;
 use crate::disk::layout::ServerKey;
 use crate::disk::{MemoryDisk, Write};
 use crate::server::{Batch, Server, Ticket};
@@ -14,6 +15,8 @@ pub struct Node {
     pub(super) disk: MemoryDisk,
     /// True if its disk held a term and a vote before somebody edited it.
     pub(super) had_state: bool,
+    /// The time that a sync takes, if it was set for this disk alone.
+    pub(super) disk_sync: Option<Span>,
     pub(super) state: State,
     pub(super) life: Life,
     /// Its clock, which keeps running while the server is down.
@@ -78,6 +81,7 @@ impl Node {
         Self {
             disk,
             had_state: false,
+            disk_sync: None,
             state: State::Down(Down::Crashed),
             life: Life::default(),
             clock: Clock::default(),

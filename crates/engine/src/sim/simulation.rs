@@ -34,7 +34,8 @@ impl Simulation {
         let mut judges = judges.with_trial(keys.as_ref().map(|keys| keys.verifier.clone()));
         if world.config().rules.has(Change::RecordLogEnd) {
             let servers = world.nodes().filter_map(|(_, node)| node.server());
-            judges.allow_damage(servers.filter(|it| it.raft().is_abstaining()).map(|it| it.id()));
+            let damaged = servers.filter(|it| it.raft().is_abstaining()).map(|it| it.id());
+            judges.allow_damage(damaged, world.repair_orders());
         }
         let trace = Trace::new(TRACE_CAPACITY);
         let initial_disks = Arc::new(disks);

@@ -1,6 +1,6 @@
 //! What each server was when: whether it followed, stood for election, led, was paused or was down.
 
-use crate::action::Action;
+use crate::action::ActionKind;
 use crate::base::{MAX_SERVERS, ServerId, Term, Time};
 use crate::server::Fact;
 use crate::trace::{Event, What};
@@ -53,36 +53,11 @@ impl Roles {
             What::Crashed { server, .. } | What::Stopped(server, _) => {
                 self.interrupt(*server, Role::Down, event.at);
             }
-            What::Acted(action) => match **action {
-                Action::Pause { server } => self.interrupt(server, Role::Paused, event.at),
-                Action::Resume { server } => self.resume(server, event.at),
-                // What these do to a role shows in the events that they cause.
-                Action::Crash { .. }
-                | Action::Restart { .. }
-                | Action::Isolate { .. }
-                | Action::Partition { .. }
-                | Action::Heal
-                | Action::Unite
-                | Action::Cut { .. }
-                | Action::Mend { .. }
-                | Action::Submit { .. }
-                | Action::Network { .. }
-                | Action::Link { .. }
-                | Action::Tamper { .. }
-                | Action::Clock { .. }
-                | Action::Members { .. }
-                | Action::TransferLeadership { .. }
-                | Action::Stop { .. }
-                | Action::Snapshot { .. }
-                | Action::Drop { .. }
-                | Action::Delay { .. }
-                | Action::Duplicate { .. }
-                | Action::Nudge { .. }
-                | Action::Edit { .. }
-                | Action::Load { .. }
-                | Action::Chaos { .. }
-                | Action::FillDisk { .. }
-                | Action::Lie { .. } => {}
+            What::Acted(action) => match action.kind() {
+                ActionKind::Pause { server } => self.interrupt(server, Role::Paused, event.at),
+                ActionKind::Resume { server } => self.resume(server, event.at),
+                // Other actions change a role only through the events that they cause.
+                _ => {}
             },
             _ => {}
         }
@@ -132,7 +107,7 @@ fn place(server: ServerId) -> usize {
 mod tests {
     use super::*;
     use crate::sim::history::History;
-    use crate::sim::{Config, Disks, Simulation};
+    use crate::sim::{Action, Config, Disks, Simulation};
 
     #[test]
     fn roles_are_those_of_the_servers() {

@@ -5,7 +5,7 @@
 //! what grows on the way is watched here.
 
 use super::RunError;
-use crate::sim::{Action, World};
+use crate::sim::{ActionKind, World};
 
 /// The most that all disks may hold together, in UTF-16 units: three times what a browser keeps.
 /// Logs, ledgers and the judges' copies grow with it.
@@ -32,8 +32,9 @@ impl Budget {
         let acted = world.actions().len() > self.actions;
         if acted {
             self.actions += 1;
-            if let Some(Action::Restart { server }) = world.actions().last().map(|it| &it.action) {
-                self.read += world.node(*server).map_or(0, |node| node.disk().used());
+            let last = world.actions().last().map(|it| it.action.kind());
+            if let Some(ActionKind::Restart { server } | ActionKind::Repair { server }) = last {
+                self.read += world.node(server).map_or(0, |node| node.disk().used());
             }
         }
         if acted || world.steps().is_multiple_of(STEPS_A_LOOK) {
@@ -52,7 +53,7 @@ mod tests {
     use super::*;
     use crate::base::{ServerId, Time};
     use crate::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
-    use crate::sim::{ActError, Config, Disks, LoadRate, Simulation, Stamped};
+    use crate::sim::{ActError, Action, Config, Disks, LoadRate, Simulation, Stamped};
 
     fn replay(run: Run) -> Result<Replay, RunError> {
         let mut replay = run.replay()?;

@@ -36,11 +36,11 @@ mod ddmin;
 pub use ddmin::ddmin;
 
 use super::swarm::{Failure, Play, Wrong, guarded};
-use super::{Action, Config, Disks, Run, Simulation};
+use super::{Action, ActionKind, Config, Disks, Run, Simulation};
 use crate::base::{Span, Time};
 use crate::channel::Settings;
 use crate::server::Setup;
-use std::mem::{Discriminant, discriminant};
+use std::mem::discriminant;
 
 /// How many candidates are played at the most, unless somebody says otherwise.
 pub const EXECUTIONS: u32 = 50_000;
@@ -208,20 +208,24 @@ impl Shrinker<'_> {
 
     /// Leaves out every kind of action that does not matter, what acts by itself first.
     fn fewer_kinds(&mut self, mut case: Case) -> Case {
-        let mut kinds: Vec<Discriminant<Action>> = Vec::new();
-        let acts_by_itself =
-            |action: &Action| matches!(action, Action::Load { .. } | Action::Chaos { .. });
+        // One action of each kind.
+        let mut kinds: Vec<Action> = Vec::new();
+        let is_alike =
+            |one: &Action, other: &Action| discriminant(&one.kind()) == discriminant(&other.kind());
+        let acts_by_itself = |action: &Action| {
+            matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. })
+        };
         for first in [true, false] {
             let some = case.actions.iter().filter(|(_, it)| acts_by_itself(it) == first);
-            for kind in some.map(|(_, action)| discriminant(action)) {
-                if !kinds.contains(&kind) {
-                    kinds.push(kind);
+            for (_, action) in some {
+                if !kinds.iter().any(|kind| is_alike(kind, action)) {
+                    kinds.push(action.clone());
                 }
             }
         }
         for kind in kinds {
             let mut candidate = case.clone();
-            candidate.actions.retain(|(_, action)| discriminant(action) != kind);
+            candidate.actions.retain(|(_, action)| !is_alike(action, &kind));
             if candidate.actions.len() < case.actions.len() {
                 case = self.try_case(candidate).unwrap_or(case);
             }

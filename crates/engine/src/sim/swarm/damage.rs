@@ -4,13 +4,13 @@
 //! numbers of its own, so that a seed draws the same faults with and without it.
 
 use super::super::{Action, Config, Down, World};
-use super::{Play, Swarm};
+use super::{Play, Swarm, Wrong};
 use crate::base::random::{CERTAIN, Rng, happens, stream};
-use crate::base::{Change, Rule, ServerId, Set, reached_by_quorum};
+use crate::base::{Change, Membership, Rule, ServerId, Set, reached_by_quorum};
 use crate::disk::layout::ServerKey;
 use crate::trace::StopReason;
 use rand::RngExt;
-use rand::seq::IndexedRandom;
+use rand::seq::{IndexedRandom, SliceRandom};
 
 /// The damage of a run.
 #[derive(Clone, Debug)]
@@ -59,23 +59,73 @@ impl Damage {
 }
 
 impl Swarm {
-    /// Now and then damages a disk, or asks for a repair.
-    pub(super) fn damage(&mut self) {
+    /// Now and then damages a disk, or asks for a repair or cancels one.
+    pub(super) fn damage(&mut self) -> Result<(), Wrong> {
         if self.damage.at_once == 0 || !happens(&mut self.damage.rng, CERTAIN / 6) {
-            return;
+            return Ok(());
         }
+        if happens(&mut self.damage.rng, CERTAIN / 8) {
+            return self.damage_behind_a_former_leader();
+        }
+        self.damage_any();
+        // An administrator may want other members at any stage of a repair.
+        if happens(&mut self.damage.rng, CERTAIN / 4) {
+            self.linger()?;
+            self.reform();
+        }
+        Ok(())
+    }
+
+    /// The leader is paused while the others go on, perhaps with other members. It resumes, still
+    /// believing that it leads, just after disks were damaged.
+    fn damage_behind_a_former_leader(&mut self) -> Result<(), Wrong> {
+        let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
+        let patience = self.plan.config.election_timeout_max.times(4);
+        self.act(Action::Pause { server: former });
+        if happens(&mut self.damage.rng, CERTAIN / 2) {
+            self.act(Action::Isolate { server: former });
+        }
+        self.wait_for(patience, |world| world.confirmed_leader().is_some());
+        self.reform();
+        self.wait_for(patience, |world| world.wanted_members.is_none());
+        let client = self.any_client();
+        self.submit_transfer(client, self.play.simulation.world().leader());
+        self.linger()?;
+        let mut others: Vec<ServerId> =
+            self.plan.config.server_ids().filter(|id| *id != former).collect();
+        others.shuffle(&mut self.damage.rng);
+        let room = self.damage.at_once.saturating_sub(self.damaged_now().len());
+        others.into_iter().take(room).for_each(|server| self.damage_disk(server));
+        self.act(Action::Resume { server: former });
+        self.play.verdict()
+    }
+
+    /// The servers with a damaged disk, whether they have noticed it or not.
+    fn damaged_now(&mut self) -> Set<ServerId> {
         let world = self.play.simulation.world();
         self.damage.unnoticed.retain(|id| world.server(*id).is_none());
         let mut damaged = damaged(world);
         damaged.extend(self.damage.unnoticed.iter().copied());
+        damaged
+    }
+
+    fn damage_any(&mut self) {
+        let damaged = self.damaged_now();
         let is_full = damaged.len() >= self.damage.at_once;
         let servers = self.plan.config.server_ids().filter(|id| !is_full || damaged.contains(id));
         let servers: Vec<ServerId> = servers.collect();
         let Some(&server) = servers.choose(&mut self.damage.rng) else { return };
-        if damaged.contains(&server) && happens(&mut self.damage.rng, CERTAIN / 4 * 3) {
-            self.act(Action::repair(server));
-            return;
+        if !damaged.contains(&server) || happens(&mut self.damage.rng, CERTAIN / 4) {
+            return self.damage_disk(server);
         }
+        // Without its order, an emptied disk would look like a new one after a power cut.
+        let node = self.play.simulation.world().node(server);
+        let may_cancel = node.is_some_and(|node| node.disk().image().len() > 1);
+        let cancels = may_cancel && happens(&mut self.damage.rng, CERTAIN / 6);
+        self.act(if cancels { Action::cancel_repair(server) } else { Action::repair(server) });
+    }
+
+    fn damage_disk(&mut self, server: ServerId) {
         self.act(Action::Crash { server });
         let node = self.play.simulation.world().node(server).expect("it is one of the cluster's");
         let mut keys: Vec<ServerKey> =
@@ -115,9 +165,20 @@ impl Play {
         let mut memberships = memberships.chain(&world.wanted_members).peekable();
         damaged.is_empty()
             || memberships.peek().is_some()
-                && memberships
-                    .all(|members| reached_by_quorum(members, |id| !damaged.contains(&id)))
+                && memberships.all(|members| can_elect(world, members, &damaged))
     }
+}
+
+/// True if some sound voter has a quorum among the sound servers and those that would vote for its log
+/// despite their loss.
+fn can_elect(world: &World, members: &Membership, damaged: &Set<ServerId>) -> bool {
+    let sound = members.all().filter(|id| members.is_voter(*id) && !damaged.contains(id));
+    let best = sound.filter_map(|id| Some(world.server(id)?.raft().log().last())).max();
+    let votes_despite_loss = |id| {
+        let threshold = world.server(id).and_then(|server| server.raft().vote_threshold());
+        threshold.is_some() && threshold <= best
+    };
+    reached_by_quorum(members, |id| !damaged.contains(&id) || votes_despite_loss(id))
 }
 
 /// The servers that cannot start, abstain or are being repaired.

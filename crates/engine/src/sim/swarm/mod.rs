@@ -15,7 +15,7 @@
 //!
 //! Deeds come in families, each in a file: [`load`], [`reads`], [`network`], [`hand`],
 //! [`machines`], [`members`], [`leaders`]. There is one for every action that somebody can take.
-//! Disks are damaged in some runs ([`damage`]). Lies are told in runs of their own ([`liars`]),
+//! Disks are damaged ([`damage`]) or slow ([`slow_disks`]) in some runs. Lies are told in runs of their own ([`liars`]),
 //! and where servers sign, an auditor looks at what is left ([`audit`]). Crashes are aimed: a deed may
 //! wait for the moment between a write and its sync, for a miner at work, or for a snapshot that is
 //! being taken or sent, before it strikes.
@@ -40,6 +40,7 @@ mod races;
 mod reads;
 mod reload;
 pub mod search;
+mod slow_disks;
 mod votes;
 
 pub use plan::Plan;
@@ -182,6 +183,7 @@ struct Swarm {
     requests: u64,
     liars: Liars,
     damage: Damage,
+    slow_disks: Option<Rng>,
     /// The judges when all power went, if it did.
     before: Option<Box<Judges>>,
 }
@@ -200,23 +202,25 @@ impl Swarm {
         let play = Play::new(simulation, options.digest, options.sought);
         let liars = Liars::draw(seed, &plan.config);
         let damage = Damage::draw(seed, &plan.config);
-        Self { play, rng, plan, requests: 0, liars, damage, before: None }
+        let slow_disks = slow_disks::draw(seed, &plan.config);
+        Self { play, rng, plan, requests: 0, liars, damage, slow_disks, before: None }
     }
 
     /// Does one deed after the other until peace comes.
     fn hostile(&mut self) -> Result<(), Wrong> {
         self.play_deeds(|swarm| {
             swarm.lie();
-            swarm.damage();
+            swarm.change_disk_speed();
+            swarm.damage()
         })?;
         self.play.audit()
     }
 
-    fn play_deeds(&mut self, before_each: fn(&mut Self)) -> Result<(), Wrong> {
+    fn play_deeds(&mut self, before_each: fn(&mut Self) -> Result<(), Wrong>) -> Result<(), Wrong> {
         while self.play.now() < self.plan.hostile_until {
             let pause = span_between(&mut self.rng, Span::us(1), self.plan.pause_max);
             self.play.run_until(self.play.now() + pause)?;
-            before_each(self);
+            before_each(self)?;
             self.deed()?;
         }
         Ok(())

@@ -76,6 +76,10 @@ impl Play {
             if rate != TRUE_RATE {
                 self.act(Action::Clock { server, rate: TRUE_RATE });
             }
+            let usual = self.config().disk_sync;
+            if self.simulation.world().disk_sync(server) != usual {
+                self.act(Action::disk_sync(server, usual));
+            }
             if paused {
                 self.act(Action::Resume { server });
             }
@@ -147,7 +151,10 @@ impl Play {
             let leader = play.leader();
             leader.is_some_and(|it| *it.raft().membership() == membership) && play.is_settled()
         };
-        let bound = self.bounds().change(height, term);
+        // A server with an emptied disk joins as a learner first, which may cost an election.
+        let staged = self.simulation.world().repair_orders().count() as u64;
+        let (change, election) = (self.bounds().change(height, term), self.bounds().election());
+        let bound = change + (change + election).times(staged);
         self.within(bound, &format!("the members are {membership}, as asked"), is_so)
     }
 

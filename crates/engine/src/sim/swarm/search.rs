@@ -164,7 +164,7 @@ impl Search<'_> {
             if happens(&mut swarm.rng, CERTAIN / 8) {
                 swarm.contest_election()?;
             }
-            swarm.play_deeds(|_| {})?;
+            swarm.play_deeds(|_| Ok(()))?;
             swarm.play.verdict()
         });
         let play = swarm.play;

@@ -113,6 +113,7 @@ fn server(id: ServerId, node: &Node) -> ServerView {
     view.members = Some(raft.membership().clone());
     view.commit = Some(raft.commit());
     view.abstains = raft.is_abstaining();
+    view.vote_threshold = raft.vote_threshold().map(|end| (end.term, end.index));
     (view.log.last, view.log.last_term) = (Some(raft.last_index()), Some(raft.last_term()));
     let peers = ServerId::first(MAX_SERVERS).filter_map(|peer| Some((peer, raft.progress(peer)?)));
     view.progress = peers.map(|(peer, it)| (peer, (it.match_index(), it.next_index()))).collect();

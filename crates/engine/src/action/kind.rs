@@ -1,0 +1,274 @@
+//! Decodes an [`Action`] into what it means.
+//!
+//! `Action` is released and cannot gain a variant, so newer actions are stored as an [`Action::Edit`]
+//! of a special key. This file alone knows that encoding. All other code matches on [`ActionKind`].
+
+use super::{Action, Chaos, LoadRate, Trick};
+use crate::bank::Operation;
+use crate::base::random::Ppm;
+use crate::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Span};
+use crate::channel::{Groups, LinkSettings, Settings};
+use crate::disk::order::{ORDER_KEY, Order};
+
+/// The keys of actions that change no key. They begin with NUL, so that no real edit has them.
+const CANCEL_REPAIR_KEY: &str = "\0cancel repair";
+const DISK_SYNC_KEY: &str = "\0disk sync";
+
+/// The meaning of an [`Action`]. Variants without a comment are those of `Action` with the same name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ActionKind<'a> {
+    Crash {
+        server: ServerId,
+    },
+    Restart {
+        server: ServerId,
+    },
+    Isolate {
+        server: ServerId,
+    },
+    Partition {
+        groups: &'a Groups,
+    },
+    Heal,
+    Unite,
+    Cut {
+        from: Endpoint,
+        to: Endpoint,
+    },
+    Mend {
+        from: Endpoint,
+        to: Endpoint,
+    },
+    Submit {
+        client: ClientId,
+        operation: Operation,
+        via: Option<ServerId>,
+    },
+    Network {
+        settings: Settings,
+    },
+    Link {
+        from: Endpoint,
+        to: Endpoint,
+        settings: Option<LinkSettings>,
+    },
+    Tamper {
+        from: ServerId,
+        to: ServerId,
+    },
+    Pause {
+        server: ServerId,
+    },
+    Resume {
+        server: ServerId,
+    },
+    Clock {
+        server: ServerId,
+        rate: Ppm,
+    },
+    Members {
+        membership: &'a Membership,
+    },
+    TransferLeadership {
+        to: ServerId,
+    },
+    Stop {
+        server: ServerId,
+    },
+    Snapshot {
+        server: ServerId,
+    },
+    Drop {
+        message: MessageId,
+    },
+    Delay {
+        message: MessageId,
+        by: Span,
+    },
+    Duplicate {
+        message: MessageId,
+    },
+    Nudge {
+        server: ServerId,
+    },
+    Load {
+        rate: LoadRate,
+    },
+    Chaos {
+        strength: Chaos,
+    },
+    FillDisk {
+        server: ServerId,
+    },
+    Lie {
+        server: ServerId,
+        trick: Option<Trick>,
+    },
+    /// Changes or removes a key on a disk. None of the variants below is an edit.
+    Edit {
+        server: ServerId,
+        key: &'a str,
+        value: Option<&'a str>,
+    },
+    /// Asks for a repair: [`Action::repair`].
+    Repair {
+        server: ServerId,
+    },
+    /// A repair's own step, which replaces the order on the server's disk or removes it.
+    RepairStep {
+        server: ServerId,
+        order: Option<Order>,
+    },
+    /// Ends a repair early: [`Action::cancel_repair`].
+    CancelRepair {
+        server: ServerId,
+    },
+    /// Sets the time that a server's disk takes to sync: [`Action::disk_sync`].
+    DiskSync {
+        server: ServerId,
+        sync: Span,
+    },
+}
+
+impl Action {
+    /// Repairs a server's disk from the other servers: `repair S2`. A server that is up crashes first.
+    pub fn repair(server: ServerId) -> Self {
+        Self::set_order(server, Some(Order::REQUEST))
+    }
+
+    /// Ends a server's repair: `cancel repair S2`. Its disk and the members stay as they are, but a
+    /// membership change that the leader has begun still completes.
+    pub fn cancel_repair(server: ServerId) -> Self {
+        Self::Edit { server, key: CANCEL_REPAIR_KEY.to_owned(), value: None }
+    }
+
+    /// Makes each sync of one server's disk take this long: `disk S1 800ms`. It lasts through restarts.
+    pub fn disk_sync(server: ServerId, sync: Span) -> Self {
+        Self::Edit { server, key: DISK_SYNC_KEY.to_owned(), value: Some(sync.0.to_string()) }
+    }
+
+    pub(crate) fn set_order(server: ServerId, order: Option<Order>) -> Self {
+        Self::Edit { server, key: ORDER_KEY.to_owned(), value: order.map(|it| it.to_string()) }
+    }
+
+    /// Decodes the action.
+    pub fn kind(&self) -> ActionKind<'_> {
+        use ActionKind as Kind;
+        match *self {
+            Self::Crash { server } => Kind::Crash { server },
+            Self::Restart { server } => Kind::Restart { server },
+            Self::Isolate { server } => Kind::Isolate { server },
+            Self::Partition { ref groups } => Kind::Partition { groups },
+            Self::Heal => Kind::Heal,
+            Self::Unite => Kind::Unite,
+            Self::Cut { from, to } => Kind::Cut { from, to },
+            Self::Mend { from, to } => Kind::Mend { from, to },
+            Self::Submit { client, operation, via } => Kind::Submit { client, operation, via },
+            Self::Network { settings } => Kind::Network { settings },
+            Self::Link { from, to, settings } => Kind::Link { from, to, settings },
+            Self::Tamper { from, to } => Kind::Tamper { from, to },
+            Self::Pause { server } => Kind::Pause { server },
+            Self::Resume { server } => Kind::Resume { server },
+            Self::Clock { server, rate } => Kind::Clock { server, rate },
+            Self::Members { ref membership } => Kind::Members { membership },
+            Self::TransferLeadership { to } => Kind::TransferLeadership { to },
+            Self::Stop { server } => Kind::Stop { server },
+            Self::Snapshot { server } => Kind::Snapshot { server },
+            Self::Drop { message } => Kind::Drop { message },
+            Self::Delay { message, by } => Kind::Delay { message, by },
+            Self::Duplicate { message } => Kind::Duplicate { message },
+            Self::Nudge { server } => Kind::Nudge { server },
+            Self::Load { rate } => Kind::Load { rate },
+            Self::Chaos { strength } => Kind::Chaos { strength },
+            Self::FillDisk { server } => Kind::FillDisk { server },
+            Self::Lie { server, trick } => Kind::Lie { server, trick },
+            Self::Edit { server, ref key, ref value } => {
+                let value = value.as_deref();
+                encoded(server, key, value).unwrap_or(Kind::Edit { server, key, value })
+            }
+        }
+    }
+
+    /// The server, if this action asks for its repair.
+    pub fn repaired(&self) -> Option<ServerId> {
+        let ActionKind::Repair { server } = self.kind() else { return None };
+        Some(server)
+    }
+
+    /// The server, if this action asks for its repair or is a later step of one on its disk.
+    pub fn repair_step(&self) -> Option<ServerId> {
+        match self.kind() {
+            ActionKind::Repair { server } | ActionKind::RepairStep { server, order: Some(_) } => {
+                Some(server)
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The action that an edit stands for, if it is not a plain one.
+fn encoded(server: ServerId, key: &str, value: Option<&str>) -> Option<ActionKind<'static>> {
+    Some(match (key, value) {
+        (ORDER_KEY, None) => ActionKind::RepairStep { server, order: None },
+        (ORDER_KEY, Some(text)) => match Order::parse(text)? {
+            Order::REQUEST => ActionKind::Repair { server },
+            // Only its own spelling is a step, so that every action prints as it was written.
+            order if order.to_string() == text => {
+                ActionKind::RepairStep { server, order: Some(order) }
+            }
+            _ => return None,
+        },
+        (CANCEL_REPAIR_KEY, None) => ActionKind::CancelRepair { server },
+        (DISK_SYNC_KEY, Some(text)) => {
+            let micros = text.parse().ok().filter(|micros: &u64| micros.to_string() == text)?;
+            ActionKind::DiskSync { server, sync: Span(micros) }
+        }
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::parse_action;
+
+    #[test]
+    fn encoded_actions_have_a_kind_and_a_text_of_their_own() {
+        let (server, sync) = (ServerId::new(2).unwrap(), Span::ms(800));
+        for (text, action, kind) in [
+            ("repair S2", Action::repair(server), ActionKind::Repair { server }),
+            (
+                "cancel repair S2",
+                Action::cancel_repair(server),
+                ActionKind::CancelRepair { server },
+            ),
+            (
+                "disk S2 800ms",
+                Action::disk_sync(server, sync),
+                ActionKind::DiskSync { server, sync },
+            ),
+        ] {
+            assert_eq!(parse_action(text).as_ref(), Ok(&action));
+            assert_eq!((action.to_string().as_str(), action.kind()), (text, kind));
+        }
+    }
+
+    #[test]
+    fn edits_and_repair_steps_keep_the_text_that_seals_cover() {
+        for (text, is_step) in [
+            (r#"edit S2 repair "salvage""#, true),
+            (r#"edit S2 repair "reset term 1 height 2 as voter""#, true),
+            ("edit S2 repair removed", true),
+            (r#"edit S2 repair "reset term +1 height 2""#, false),
+            (r#"edit S2 repair "garbage""#, false),
+            (r#"edit S2 state "requested""#, false),
+            (r#"edit S2 disk "800ms""#, false),
+        ] {
+            let action = parse_action(text).unwrap();
+            assert_eq!(action.to_string(), text);
+            assert_eq!(matches!(action.kind(), ActionKind::RepairStep { .. }), is_step, "{text}");
+            assert_eq!(matches!(action.kind(), ActionKind::Edit { .. }), !is_step, "{text}");
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! Part of Durability: no repair erases the last copy of a committed block.
+//!
+//! The other checks treat an edited disk as unknown. This one follows it key by key, since its intact
+//! blocks may be the only ones left. A disk that was never seen may hold anything.
+
+use super::Property::Durability;
+use super::committed::Committed;
+use super::disks::Disks;
+use super::docket::Docket;
+use crate::base::{Hash, Index, Map, ServerId};
+use crate::chain::Block;
+use crate::disk::layout::ServerKey;
+use crate::trace::Kept;
+
+/// The blocks of which one disk has a copy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Copies {
+    /// The height up to which its snapshot stands for the blocks.
+    pub base: Index,
+    pub blocks: Map<Index, Hash>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Erasures {
+    /// The disks that were changed since their servers last started; `None` where unknown.
+    changed: Map<ServerId, Option<Copies>>,
+    /// The server whose disk a repair is erasing. Its start shows what is left.
+    erasing: Option<ServerId>,
+}
+
+impl Erasures {
+    /// Records that somebody has changed a key.
+    pub fn edited(&mut self, disks: &Disks, server: ServerId, key: &str, value: Option<&str>) {
+        self.erasing = None;
+        let copies = self.changed.entry(server).or_insert_with(|| disks.copies(server));
+        let (Some(copies), Ok(key)) = (copies, key.parse()) else { return };
+        match (key, value.and_then(|value| Kept::read(key, value))) {
+            (_, Some(Kept::Block { height, hash, .. })) => _ = copies.blocks.insert(height, hash),
+            (_, Some(Kept::Snapshot { height, .. })) => copies.base = height,
+            (ServerKey::Block(height), _) => _ = copies.blocks.remove(&height),
+            (ServerKey::Snapshot, _) => copies.base = Index::ZERO,
+            (ServerKey::State | ServerKey::Change, _) => {}
+        }
+    }
+
+    /// Records that a repair removes keys from a disk.
+    pub fn erases(&mut self, disks: &Disks, server: ServerId) {
+        self.changed.entry(server).or_insert_with(|| disks.copies(server));
+        self.erasing = Some(server);
+    }
+
+    /// Checks what a server that has just started is missing. `servers` are all of the cluster's.
+    pub fn recovered(
+        &mut self,
+        docket: &mut Docket,
+        (committed, disks): (&Committed, &Disks),
+        server: ServerId,
+        servers: impl Iterator<Item = ServerId>,
+    ) {
+        let before = self.changed.remove(&server).flatten();
+        let Some(before) = before.filter(|_| self.erasing.take() == Some(server)) else { return };
+        let now = |id| self.changed.get(&id).map_or_else(|| disks.copies(id), Clone::clone);
+        let now: Vec<Option<Copies>> = servers.map(now).collect();
+        let is_gone =
+            |block: &Block| now.iter().all(|it| it.as_ref().is_some_and(|it| !it.holds(block)));
+        let heights = committed.base().0.max(1)..=committed.height().0;
+        let mut blocks = heights.filter_map(|height| committed.block(Index(height)));
+        let erased = blocks.find(|block| before.holds(block) && is_gone(block)).map(Block::height);
+        docket.check(Durability, erased.is_none(), || {
+            let height = erased.unwrap_or_default();
+            format!(
+                "the repair of {server} erases the last copy of block {height}, which is committed"
+            )
+        });
+    }
+}
+
+impl Copies {
+    fn holds(&self, block: &Block) -> bool {
+        block.height() <= self.base || self.blocks.get(&block.height()) == Some(&block.hash())
+    }
+}

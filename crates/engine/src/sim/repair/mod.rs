@@ -1,0 +1,255 @@
+//! Repairs a server from the others, as an administrator would. Each step is an action in the trace.
+//!
+//! A repair is an [`Order`] on the server's disk, so it goes on after a power cut. This file takes
+//! requests and reports the stage; [`steps`] decides what comes next.
+//!
+//! # Only a confirmed leader counts
+//!
+//! A server that was paused or isolated may still believe that it leads, with old members and an old
+//! log. So the repair acts only on a leader that has committed a block of its own term, and whose term
+//! and committed log a quorum of sound servers has right now ([`World::confirmed_leader`]). As with a
+//! read (dissertation §6.4), that leader knows everything that is committed. The repair decides and
+//! erases in the same instant, so the confirmation cannot go stale in between.
+//!
+//! # A server that has its term and vote
+//!
+//! What cannot be read is removed, and the server starts. It then knows that it lost blocks, and
+//! abstains until a leader has refilled it; the Raft crate's `refill` module says why that is safe.
+//!
+//! Without a confirmed leader nothing is removed, since a damaged block may be the last copy. But if a
+//! running server's log reaches the damaged one's recorded end, the damaged server starts from what it
+//! can read, and may elect that server. The other keys stay until a leader is confirmed, or its log is
+//! complete again.
+//!
+//! # A server that lost them
+//!
+//! It may have voted in a term that it no longer knows, or acknowledged any block. So it must not
+//! come back as the same voter:
+//!
+//! 1. The others remove it from the members. That takes a quorum of sound servers; without one the
+//!    repair waits, and the disk stays as it is.
+//! 2. Its disk is emptied. It starts in the highest term that any other disk holds, and votes for
+//!    nobody until it has the leader's log, the removal included.
+//! 3. It joins as a learner, and becomes a voter once it has caught up. One that was no member stays out.
+//!
+//! Each of these changes one seat of the committed membership. A change that is lost with its leader
+//! is never repeated, but worked out again from what the next leader has committed.
+//!
+//! The removal is committed by a quorum without it, after the loss. Every election or commit that
+//! it was part of has therefore either ended up in the log of that leader, or can no longer succeed.
+//! Its term makes it refuse older leaders, and abstaining keeps it out of elections among servers
+//! that still count on an older membership. If another disk is in a later term than the leader, that
+//! leader may be deposed; the server then starts one term above all of them, and waits for a block
+//! of that term or a later one.
+//!
+//! **Where servers sign**, it always does so, and is never convicted. A voter enters the term of
+//! whoever asks for a pre-vote, so a server campaigns at most one term above what a quorum has on
+//! disk. Everything that it signed is thus of its new term or an earlier one. From now on it answers
+//! for no block of an earlier term, and votes only in later ones, for logs that end in its new term
+//! or later. This bound needs the pre-vote rule, and voters that tell the truth about their term.
+//!
+//! # The administrator's request wins
+//!
+//! A request for other members sets the seat in which each repair ends, and repairs wait until it is
+//! done. A server that cannot vote yet becomes a voter by way of step 3: a quorum that needed its vote
+//! could never elect the leader that refills it.
+
+mod revision_2;
+mod steps;
+
+use super::{ActError, Action, World};
+use crate::base::{Change, Membership, ServerId};
+use crate::chain::Block;
+use crate::disk::Write;
+use crate::disk::order::{ORDER_KEY, Order, Seat, Step};
+use crate::server::Server;
+use crate::server::repair::{Damage, awaits_first_log, order_on, writes_for};
+use crate::trace::{EventId, What};
+
+/// A repair that is not complete.
+#[derive(Clone, Debug)]
+pub(super) struct Repair {
+    order: Order,
+    /// The damage on the disk, until the next step is decided.
+    damage: Option<Damage>,
+    /// The event that asked for it, or that found its order at the start of the run.
+    cause: Option<EventId>,
+}
+
+/// The stage of a repair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RepairStage {
+    /// It waits for a leader with a quorum of sound servers, and the disk is untouched.
+    NeedsLeader,
+    /// The server lost its term and vote, and the others are removing it from the members.
+    Leaving,
+    /// It has an empty disk, and is joining or catching up as a learner.
+    Learning,
+    /// It has caught up, and is becoming a voter again.
+    Promoting,
+}
+
+impl World {
+    /// The stage of a server's repair, if there is one. A server that only lacks blocks needs
+    /// none once it is up: see [`Raft::is_abstaining`](crate::raft::Raft::is_abstaining).
+    pub fn repair_stage(&self, id: ServerId) -> Option<RepairStage> {
+        let repair = self.repairs.get(&id)?;
+        let leader = self.leader().map(|leader| self.up_ref(leader));
+        let is_voter = leader.is_some_and(|leader| leader.raft().membership().is_voter(id));
+        let can_remove =
+            || leader.is_some() && !self.has_safe_repair() || self.confirmed_leader().is_some();
+        match (repair.order.step, &repair.damage, repair.order.rejoin) {
+            (Step::Requested, Some(Damage::StateLost), _) if can_remove() => {
+                Some(RepairStage::Leaving)
+            }
+            (Step::Requested, ..) => Some(RepairStage::NeedsLeader),
+            (.., None) => None,
+            (.., Some(Seat::Outsider)) if self.has_safe_repair() => None,
+            _ if is_voter => Some(RepairStage::Promoting),
+            _ => Some(RepairStage::Learning),
+        }
+    }
+
+    /// True if this run's engine repairs servers, and no request for this one is waiting.
+    pub fn can_repair(&self, id: ServerId) -> bool {
+        let is_waiting = self.repairs.get(&id).is_some_and(|it| it.order.step == Step::Requested);
+        !is_waiting && self.check_repair(id).is_ok()
+    }
+
+    /// The orders of all repairs that are not complete.
+    pub(super) fn repair_orders(&self) -> impl Iterator<Item = (ServerId, Order)> {
+        self.repairs.iter().map(|(id, repair)| (*id, repair.order))
+    }
+
+    pub(super) fn has_safe_repair(&self) -> bool {
+        self.config().rules.has(Change::SafeRepair)
+    }
+
+    pub(super) fn check_repair(&self, id: ServerId) -> Result<(), ActError> {
+        self.check_server(id)?;
+        if !self.config().rules.has(Change::RecordLogEnd) {
+            return Err(ActError::other(
+                "an older engine wrote this run, and it cannot repair servers",
+            ));
+        }
+        Ok(())
+    }
+
+    pub(super) fn check_cancel_repair(&self, id: ServerId) -> Result<(), ActError> {
+        self.check_server(id)?;
+        if !self.has_safe_repair() {
+            return Err(ActError::other(
+                "an older engine wrote this run, and it cannot cancel a repair",
+            ));
+        }
+        match self.repair_stage(id) {
+            Some(_) => Ok(()),
+            None => Err(ActError::other(format!("no repair of {id} is in progress"))),
+        }
+    }
+
+    /// Writes the request to the server's disk. An earlier repair may have removed it from the members.
+    pub(super) fn request_repair(&mut self, id: ServerId, cause: EventId) {
+        self.act_by_itself(Action::Crash { server: id }, Some(cause));
+        let rejoin = self.repairs.remove(&id).and_then(|repair| repair.order.rejoin);
+        self.write_order(id, Some(Order { rejoin, ..Order::REQUEST }), cause);
+    }
+
+    pub(super) fn cancel_repair(&mut self, id: ServerId, cause: EventId) {
+        // A server that runs beside unreadable keys needs its order to start again.
+        let refill = self.repairs.get(&id).filter(|repair| repair.order.step == Step::Refill);
+        self.take_step(id, refill.map(|it| Order { rejoin: None, ..it.order }), Some(cause));
+    }
+
+    /// Records a step and carries it out, also while the server is up.
+    fn take_step(&mut self, id: ServerId, order: Option<Order>, cause: Option<EventId>) {
+        let event = self.record(cause, What::Acted(Action::set_order(id, order).into()));
+        self.write_order(id, order, event);
+    }
+
+    /// Replaces the order on a disk, and erases at once what it says.
+    pub(super) fn write_order(&mut self, id: ServerId, order: Option<Order>, cause: EventId) {
+        let image = self.nodes[&id].disk().image();
+        let erasure = order.filter(|order| order.step.erases() && self.has_safe_repair());
+        let writes = erasure.and_then(|order| writes_for(self.setup(), image, order).ok());
+        let write =
+            order.map_or(Write::remove(ORDER_KEY), |it| Write::put(ORDER_KEY, it.to_string()));
+        self.edit(id, &writes.unwrap_or(vec![write]), cause);
+    }
+
+    /// Reads the order of a server whose disk was edited, or that has tried to start.
+    pub(super) fn note_order(&mut self, id: ServerId, cause: Option<EventId>) {
+        let node = &self.nodes[&id];
+        let order = order_on(self.setup(), node.disk().image());
+        // A server that starts with such an order replaces it by itself.
+        let is_done = |order: &Order| order.step.erases() || !self.has_safe_repair();
+        let order = match order {
+            Some(order) if node.server().is_some() && is_done(&order) => order.after_start(),
+            order => order,
+        };
+        let requested = order.filter(|order| order.step == Step::Requested);
+        let damage = requested.map(|_| Damage::of(self.setup(), node.disk().image()));
+        // Without a cause, a step would look like an administrator's request in the trace.
+        let cause = cause.or(self.has_safe_repair().then_some(self.last_event));
+        let cause = self.repairs.remove(&id).map_or(cause, |repair| repair.cause);
+        self.repairs.extend(order.map(|order| (id, Repair { order, damage, cause })));
+    }
+
+    /// Takes the next step of each repair that can go on.
+    pub(super) fn pursue_repairs(&mut self) {
+        match self.repairs.is_empty() {
+            true => {}
+            false if self.has_safe_repair() => self.pursue_repairs_safely(),
+            false => self.pursue_repairs_unchecked(),
+        }
+    }
+
+    /// The members to ask the leader for when the administrator wants these: voters that cannot vote
+    /// yet are learners at first. Fails if no voter is left.
+    pub(super) fn staged_members(&self, wanted: &Membership) -> Result<Membership, ActError> {
+        let mut unready = wanted.voters().iter().filter(|id| self.must_catch_up(**id));
+        unready.try_fold(wanted.clone(), |members, id| {
+            Seat::Learner.given_to(*id, &members).ok_or_else(|| {
+                ActError::other(format!(
+                    "{id} cannot vote until it has caught up; keep another voter"
+                ))
+            })
+        })
+    }
+
+    /// Makes every repair end in the seat that the administrator has asked for.
+    pub(super) fn note_wanted_seats(&mut self, wanted: &Membership, cause: EventId) {
+        for id in self.config().server_ids().collect::<Vec<_>>() {
+            let (old, seat) = (self.repairs.get(&id).map(|it| it.order), Seat::of(id, wanted));
+            let has_seat = old.is_some_and(|order| order.rejoin.is_some());
+            if has_seat || (seat == Seat::Voter && self.must_catch_up(id)) {
+                let step = old.map_or(Step::Rejoin, |order| order.step);
+                let new = Some(Order { step, rejoin: Some(seat) });
+                if new != old {
+                    self.take_step(id, new, Some(cause));
+                }
+            }
+        }
+    }
+
+    /// True if a repair has emptied the server's disk or is about to, and no leader has refilled it.
+    fn must_catch_up(&self, id: ServerId) -> bool {
+        let has_seat = self.repairs.get(&id).is_some_and(|repair| repair.order.rejoin.is_some());
+        let is_voter =
+            self.leader().is_some_and(|it| self.up_ref(it).raft().membership().is_voter(id));
+        match self.server(id).map(Server::raft) {
+            _ if !self.has_safe_repair() || (is_voter && !has_seat) => false,
+            Some(raft) => raft.is_abstaining() && raft.vote_threshold().is_none(),
+            None => has_seat || awaits_first_log(self.nodes[&id].disk().image()),
+        }
+    }
+}
+
+/// True if a server has another block of the same term at some height. Raft would never replace it.
+fn contradicts(blocks: &[Block], server: &Server) -> bool {
+    blocks.iter().any(|block| {
+        let theirs = server.block_at(block.height());
+        theirs.is_some_and(|it| it.term() == block.term() && it.hash() != block.hash())
+    })
+}

@@ -1,0 +1,103 @@
+//! The repair of engine revision 2, kept so that its runs replay to their seals.
+//!
+//! It is unsafe: it takes the membership from any server that believes that it leads, and goes on asking
+//! later leaders for that whole list.
+
+use super::{Repair, contradicts};
+use crate::base::{Membership, ServerId};
+use crate::disk::order::{Order, Seat, Step};
+use crate::raft::ChangeRefused;
+use crate::server::Server;
+use crate::server::repair::Damage;
+use crate::sim::{Action, World};
+use crate::trace::EventId;
+
+impl World {
+    /// Takes the next step of each repair that can go on.
+    pub(super) fn pursue_repairs_unchecked(&mut self) {
+        for id in self.repairs.keys().copied().collect::<Vec<_>>() {
+            let Repair { order, cause, .. } = self.repairs[&id];
+            let actions = match (order.step, order.rejoin) {
+                (Step::Requested, _) => self.rebuild(id, order),
+                (Step::Rejoin, Some(seat)) => self.rejoin(id, seat, cause).into_iter().collect(),
+                _ => Vec::new(),
+            };
+            for action in actions {
+                // A disk that has no room for its order ends the repair.
+                if self.repairs.contains_key(&id) {
+                    self.act_by_itself(action, cause);
+                }
+            }
+        }
+    }
+
+    /// The next actions for a server that is down.
+    fn rebuild(&self, id: ServerId, order: Order) -> Vec<Action> {
+        let leader = self.leader().map(|leader| self.up_ref(leader));
+        let step = match (&self.repairs[&id].damage, leader) {
+            (Some(Damage::StateLost), Some(leader)) => return self.reset(id, order, leader),
+            (Some(Damage::ChainReplaced), Some(_)) => Step::Discard,
+            (Some(Damage::Salvageable { blocks, needs_leader_of, .. }), leader)
+                if *needs_leader_of <= leader.map(|leader| leader.raft().term()) =>
+            {
+                let is_forged = leader.is_some_and(|leader| contradicts(blocks, leader));
+                if is_forged { Step::Discard } else { Step::Salvage }
+            }
+            _ => return Vec::new(),
+        };
+        start(id, Order { step, ..order })
+    }
+
+    /// The next actions for a server that lost its term and vote.
+    fn reset(&self, id: ServerId, order: Order, leader: &Server) -> Vec<Action> {
+        let Some(members) = self.settled_members(leader) else { return Vec::new() };
+        if members.contains(id) {
+            let seat = members.is_voter(id).then_some(Seat::Voter).or(order.rejoin);
+            let noted = Order { rejoin: seat.or(Some(Seat::Learner)), ..order };
+            let note = (noted != order).then(|| Action::set_order(id, Some(noted)));
+            return note.into_iter().chain(with_seat(members, id, Seat::Outsider)).collect();
+        }
+        let step = self.reset_step(id, leader);
+        start(id, Order { step, rejoin: order.rejoin.or(Some(Seat::Outsider)) })
+    }
+
+    /// The next change of members for a server that is up again. Ends the repair if none is left.
+    fn rejoin(&mut self, id: ServerId, seat: Seat, cause: Option<EventId>) -> Option<Action> {
+        let server = self.server(id).filter(|_| !self.nodes[&id].is_paused())?;
+        let leader = self.up_ref(self.leader()?);
+        let members = self.settled_members(leader)?;
+        let abstains = server.raft().is_abstaining();
+        if members.contains(id) {
+            if abstains || server.applied() < leader.raft().membership_index() {
+                return None;
+            }
+            if seat != Seat::Learner && !members.is_voter(id) {
+                return with_seat(members, id, seat);
+            }
+        } else if abstains || seat != Seat::Outsider {
+            return with_seat(members, id, Seat::Learner);
+        }
+        self.repairs.remove(&id);
+        let now = self.local(id);
+        self.up(id).end_repair(now);
+        self.after_server(id, cause);
+        None
+    }
+
+    /// A leader's members, if it has committed them and nobody has asked for others.
+    fn settled_members<'a>(&self, leader: &'a Server) -> Option<&'a Membership> {
+        let members = leader.raft().membership();
+        let is_wanted = self.wanted_members.is_none() && !leader.is_changing_membership();
+        let is_committed = leader.raft().plan_change(members) == Err(ChangeRefused::Unchanged);
+        (is_wanted && is_committed).then_some(members)
+    }
+}
+
+fn start(server: ServerId, order: Order) -> Vec<Action> {
+    vec![Action::set_order(server, Some(order)), Action::Restart { server }]
+}
+
+/// Asks for the same members, but with this seat for one server.
+fn with_seat(members: &Membership, id: ServerId, seat: Seat) -> Option<Action> {
+    seat.given_to(id, members).map(|membership| Action::Members { membership })
+}
