@@ -2,12 +2,12 @@
 //! the engine's behaviour does, or the words in which its events are told.
 
 use raftbank::base::{Endpoint, Hash, Index, ServerId, Term};
-use raftbank::scenario::{Scenario, prepare};
+use raftbank::scenario::{Scenario, prepare_exactly};
 use raftbank::sign::{BlockId, Keyring, Signer, Text, Verifier};
 
 /// Seed, and the digest of all events of its run.
 pub const DIGESTS: [(u64, &str); 4] = [
-    (1, "bdd422f2fc7666043ee9848f85b48406fc6d0975f9a750637f5ab8b8428c3d6f"),
+    (1, "362b6490576a32103ebd5dbbdd6117dd0755dd3a3c082a901b5776d7973bda1c"),
     (6, "b95750290de9fd21b823065d5b1fce685eada30db5f06eedc7c4cce14fb233da"),
     (10, "089fbf8afbbc5564019bed850645c5f0d83506c2b86cd4c8cdae9a62da95c239"),
     (37, "caf6b18465dfee909458aa1a0dd0740022fbba40bcd27db00a1108459fc2c3ff"),
@@ -36,7 +36,7 @@ pub const RESTLESS_DIGEST: &str =
 /// The same, computed here.
 pub fn restless() -> String {
     let scenario = Scenario::parse(RESTLESS).expect("it can be read");
-    let run = prepare(&scenario).expect("it goes well").run;
+    let run = prepare_exactly(&scenario).expect("it goes well").run;
     let mut replay = run.replay_sealing().expect("it can begin");
     while !replay.advance(1000).expect("it repeats itself") {}
     replay.seal().expect("it was asked for").hash.to_string()

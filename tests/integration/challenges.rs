@@ -17,7 +17,7 @@ use raftbank::base::{ServerId, Span};
 use raftbank::raft::Role;
 use raftbank::scenario::library::{Chapter, Entry, find};
 use raftbank::scenario::{
-    Attempt, Outcome, Past, Player, Scenario, Statement, parse_action, prepare,
+    Attempt, Outcome, Past, Player, Scenario, Statement, parse_action, prepare_exactly,
 };
 use raftbank::sim::{Action, Simulation, World};
 use std::fs;
@@ -105,7 +105,7 @@ fn following_a_hint_reaches_the_goal() {
         let text = find(name).expect("it is a challenge").text();
         let (task, _) = text.split_once("\nsolution\n").expect("it has a solution");
         let scenario = Scenario::parse(&format!("{task}\nsolution\n{actions}")).expect(name);
-        assert_eq!(prepare(&scenario).err(), None, "{name}");
+        assert_eq!(prepare_exactly(&scenario).err(), None, "{name}");
     }
 }
 
@@ -113,7 +113,7 @@ fn following_a_hint_reaches_the_goal() {
 #[test]
 fn success_does_not_describe_one_solution() {
     each(|entry| {
-        let told = prepare(&scenario(entry)).map_err(|error| error.to_string())?;
+        let told = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
         let goal = told.challenge.ok_or("it sets no task")?.goal;
         let success = goal.success.ok_or("it has no 'success'")?;
         let mut servers = (1..=9).map(|number| format!("S{number}"));
@@ -130,7 +130,7 @@ fn no_shorter_solution_is_found() {
     };
     let (most, moments) = (number("DEEDS", 1), number("MOMENTS", MOMENTS));
     each(|entry| {
-        let told = prepare(&scenario(entry)).map_err(|error| error.to_string())?;
+        let told = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
         let challenge = told.challenge.ok_or("it sets no task")?;
         let mut replay = challenge.from.part_of(&told.run).replay().expect("it can begin");
         while !replay.advance(1_000).expect("it is exact") {}

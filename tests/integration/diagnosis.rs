@@ -5,7 +5,7 @@
 
 use raftbank::base::Time;
 use raftbank::foreign::{CauseKind, Diagnosis, Examination, FileSet, Health, Options};
-use raftbank::scenario::{Scenario, parse_action, play};
+use raftbank::scenario::{Scenario, parse_action, play_exactly};
 use raftbank::sim::Simulation;
 use raftbank::trace::{self, EventId};
 use rand::rngs::ChaCha8Rng;
@@ -81,7 +81,7 @@ struct Cluster {
 impl Cluster {
     fn new(settings: &str) -> Self {
         let scenario = Scenario::parse(&format!("# A fault.\ncluster {settings}\n"));
-        let (_, simulation) = play(&scenario.expect(settings)).expect(settings);
+        let (_, simulation) = play_exactly(&scenario.expect(settings)).expect(settings);
         Self { simulation, seen: EventId(0), lines: Vec::new() }
     }
 

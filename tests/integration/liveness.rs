@@ -2,7 +2,7 @@
 
 use raftbank::base::{ServerId, Span};
 use raftbank::raft::MAX_RETAINED_ENTRIES;
-use raftbank::scenario::{Scenario, play};
+use raftbank::scenario::{Scenario, play_exactly};
 use raftbank::server::{Fact, Server};
 use raftbank::sim::{Action, Simulation};
 use raftbank::trace::What;
@@ -19,7 +19,7 @@ fn id(number: u8) -> ServerId {
 fn cluster(settings: &str, steps: &str) -> Simulation {
     let text = format!("# A test.\ncluster leader=S1 {settings}\nrun until quiet\n{steps}\n");
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{text}{error}"));
-    play(&scenario).unwrap_or_else(|error| panic!("{text}{error}")).1
+    play_exactly(&scenario).unwrap_or_else(|error| panic!("{text}{error}")).1
 }
 
 fn server(simulation: &Simulation, number: u8) -> &Server {

@@ -1,6 +1,6 @@
 //! What `docs/scenarios.md` shows is what the engine accepts.
 
-use raftbank::scenario::{Scenario, play};
+use raftbank::scenario::{Scenario, play_exactly};
 
 const MANUAL: &str = include_str!("../../docs/scenarios.md");
 
@@ -21,7 +21,7 @@ fn the_examples_play() {
     assert_eq!(examples.len(), 4);
     for example in examples {
         let text = example.split("```").next().unwrap().trim_start();
-        assert_eq!(play(&parse(text)).err(), None, "{text}");
+        assert_eq!(play_exactly(&parse(text)).err(), None, "{text}");
     }
 }
 

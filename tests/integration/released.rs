@@ -182,6 +182,33 @@ fn a_scenario_falls_back_to_the_oldest_engine_unless_it_names_one() {
 }
 
 #[test]
+fn an_older_engine_that_violates_an_invariant_is_no_fallback() {
+    let text = "# A lost block keeps the bank closed; revision 1 elects a leader without it.
+        cluster servers=3 leader=S1 Alice=10 Bob=0 difficulty=4 on=signatures
+        run until quiet
+        isolate S3
+        Alice: transfer Bob 4 via S1
+        run until Alice #1 committed
+        crash S1
+        crash S2
+        edit S2 block/2 removed
+        restart S2
+        heal
+        run until a leader within 10s";
+    let scenario = Scenario::parse(text).unwrap();
+    assert_eq!(play(&scenario).err().map(|error| error.line), Some(12));
+    let mut preparation = raftbank::scenario::Preparation::new(scenario, u64::MAX);
+    assert_eq!(preparation.advance(u64::MAX).err().map(|error| error.line), Some(12));
+    assert_eq!(preparation.engine_note(), None);
+    let today = preparation.into_player().unwrap().into_simulation();
+    assert!(today.judges().is_clean());
+    assert_eq!(today.world().config().rules.revision, raftbank::base::Revision::CURRENT);
+    // A text that expects the violation was written for that engine.
+    let expecting = Scenario::parse(&format!("{text}\nexpect broken \"Durability\"")).unwrap();
+    assert!(!play(&expecting).unwrap().1.judges().is_clean());
+}
+
+#[test]
 fn saved_banks_start_with_all_their_money() {
     for release in RELEASES {
         let image = serde_json::from_str(&read(&format!("{release}/localStorage.json"))).unwrap();
@@ -200,7 +227,8 @@ fn saved_banks_start_with_all_their_money() {
 fn the_text_of_a_released_run_plays_on_its_engine() {
     let run = Run::from_json(&read("fa2ac1b/faults.run.json")).unwrap();
     let text = raftbank::scenario::to_text(&run, "A claim.").unwrap();
-    assert!(!text.contains("revision="), "{text}");
+    assert!(text.contains(" revision=1"), "{text}");
+    let text = text.replace(" revision=1", "");
     let (_, played) = raftbank::scenario::play(&Scenario::parse(&text).unwrap()).unwrap();
     assert_eq!(played.world().config().rules, run.config.rules);
     assert_eq!(played.world().steps(), run.steps);

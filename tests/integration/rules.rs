@@ -9,7 +9,7 @@
 
 use raftbank::base::{Rule, Rules};
 use raftbank::check::Defence;
-use raftbank::scenario::{Condition, Player, Scenario, Statement, play};
+use raftbank::scenario::{Condition, Player, Scenario, Statement, play_exactly};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -44,7 +44,8 @@ fn prove(rule: Rule) -> Result<(), String> {
 
 /// With the rule off: all goes as the file says.
 fn without(rule: Rule, scenario: &Scenario, text: &str) -> Result<(), String> {
-    let (outputs, simulation) = play(scenario).map_err(|error| format!("{rule}: {error}"))?;
+    let (outputs, simulation) =
+        play_exactly(scenario).map_err(|error| format!("{rule}: {error}"))?;
     let broken: Vec<_> = simulation.judges().violations().map(|it| it.property).collect();
     match Defence::of(rule) {
         Defence::Safety(property) if !broken.contains(&property) => {

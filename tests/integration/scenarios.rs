@@ -4,7 +4,7 @@
 //! `UPDATE=1 cargo test --test integration scenarios` writes what came of it into the files instead. Accept
 //! only a change that you can explain.
 
-use raftbank::scenario::{Scenario, ScenarioError, play};
+use raftbank::scenario::{Scenario, ScenarioError, play_exactly};
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -42,7 +42,8 @@ fn a_server_that_cannot_confirm_balances_starves_nobody() {
              run 10s\n"
         );
         let scenario = Scenario::parse(&text).expect("it is a scenario");
-        let (_, simulation) = play(&scenario).unwrap_or_else(|error| panic!("{fault}: {error}"));
+        let (_, simulation) =
+            play_exactly(&scenario).unwrap_or_else(|error| panic!("{fault}: {error}"));
         let mut servers = simulation.world().nodes().filter_map(|(_, node)| node.server());
         assert!(servers.all(|it| it.waiting_reads().next().is_none()), "{fault}: a check waits");
     }
@@ -55,10 +56,7 @@ fn played(file: &Path, update: bool) -> Result<(), String> {
     let at =
         |error: ScenarioError| format!("{name}:{}:{}: {}", error.line, error.column, error.message);
     let scenario = Scenario::parse(&text).map_err(at)?;
-    let (outputs, simulation) = play(&scenario).map_err(at)?;
-    if simulation.world().config().rules != scenario.opening().config.rules {
-        return Err(format!("{name}: it plays only on an older engine"));
-    }
+    let (outputs, _) = play_exactly(&scenario).map_err(at)?;
     let printed = scenario.print(&outputs);
     if printed == text {
         return Ok(());

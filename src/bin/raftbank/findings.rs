@@ -2,7 +2,7 @@
 
 use crate::seed_thread::with_seed;
 use crate::terminal::{errln, outln};
-use raftbank::base::Rule;
+use raftbank::base::{Revision, Rule};
 use raftbank::scenario::to_text;
 use raftbank::sim::run::OPEN_END;
 use raftbank::sim::shrink::{Shrunk, shrink};
@@ -102,7 +102,10 @@ fn again(failure: &Failure) {
     let (seed, rules) = (failure.seed, failure.run.config.rules);
     let signs = if rules.is_on(Rule::Signatures) { " --signatures" } else { "" };
     let off: String = rules.off().map(|rule| format!(" --rule-off {rule}")).collect();
-    outln!("  again: raftbank swarm --seeds {seed}..{}{signs}{off}", seed.saturating_add(1));
+    let older =
+        (rules.revision != Revision::CURRENT).then(|| format!(" --revision {}", rules.revision));
+    let (end, older) = (seed.saturating_add(1), older.unwrap_or_default());
+    outln!("  again: raftbank swarm --seeds {seed}..{end}{signs}{off}{older}");
 }
 
 fn passed(report: &Report) -> serde_json::Value {
@@ -181,7 +184,7 @@ pub fn row(rule: Rule, from: u64, tried: u64, found: Option<&Failure>, execution
 mod tests {
     use super::*;
     use raftbank::base::Rules;
-    use raftbank::scenario::{Scenario, play};
+    use raftbank::scenario::{Scenario, play_exactly};
     use raftbank::sim::swarm::{Wrong, sample};
 
     fn shrunk(kind: Kind) -> Shrunk {
@@ -197,7 +200,7 @@ mod tests {
             let shrunk = shrunk(kind);
             let scenario = Scenario::parse(&story(&shrunk)).expect("it is a scenario");
             assert!(scenario.claim.ends_with("this must not be"), "{}", scenario.claim);
-            let (_, simulation) = play(&scenario).expect("it plays");
+            let (_, simulation) = play_exactly(&scenario).expect("it plays");
             assert_eq!(simulation.world().steps() + missing, shrunk.run.steps);
         }
     }

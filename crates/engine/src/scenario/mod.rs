@@ -12,6 +12,7 @@
 //! Every failure is a [`ScenarioError`] with its line and column. Nothing here reads a file.
 
 mod condition;
+mod fallback;
 mod goal;
 mod holds;
 mod identity;
@@ -46,10 +47,11 @@ pub use goal::{Attempt, Forbidden, Goal, Outcome};
 pub use identity::Difference;
 pub use opening::Opening;
 pub use past::Past;
-pub use playback::{Answer, Challenge, Moment, Playback, Question, Step, prepare, prepare_within};
+pub use playback::{Answer, Challenge, Moment, Playback, Question, Step};
+pub use playback::{prepare, prepare_exactly, prepare_within};
 pub use preparation::Preparation;
 pub use prepared::{LessonStep, PreparedLesson, prepare_lesson};
-pub use runner::{Player, play};
+pub use runner::{Player, play, play_exactly};
 pub use script::{Block, Scenario};
 pub use seek::Seek;
 pub use statement::{LONGEST_RUN, PATIENCE, Statement};

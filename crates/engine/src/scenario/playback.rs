@@ -103,6 +103,13 @@ pub fn prepare(scenario: &Scenario) -> Result<Playback, ScenarioError> {
     prepare_within(scenario, u64::MAX)
 }
 
+/// Like [`prepare`], but never on an older engine than the scenario says.
+pub fn prepare_exactly(scenario: &Scenario) -> Result<Playback, ScenarioError> {
+    let mut preparation = Preparation::new(scenario.clone(), u64::MAX).exactly();
+    while !preparation.advance(u64::MAX)? {}
+    Ok(preparation.into_playback())
+}
+
 /// Like [`prepare`], with a limit on the number of steps.
 pub fn prepare_within(scenario: &Scenario, steps: u64) -> Result<Playback, ScenarioError> {
     let mut preparation = Preparation::new(scenario.clone(), steps);

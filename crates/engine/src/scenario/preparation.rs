@@ -26,7 +26,16 @@ pub struct Preparation {
     /// How far the first attempt came. Progress never goes back.
     min_progress: f64,
     /// How the first attempt ended, while the scenario is tried on older engines.
-    first_failure: Option<Box<(ScenarioError, Option<Player>)>>,
+    first_failure: Option<Box<Failure>>,
+    may_fall_back: bool,
+}
+
+/// An attempt that failed, with its players.
+#[derive(Clone, Debug)]
+struct Failure {
+    error: ScenarioError,
+    finished: Vec<Player>,
+    player: Option<Player>,
 }
 
 impl Preparation {
@@ -44,6 +53,7 @@ impl Preparation {
             max_steps: steps,
             min_progress: 0.0,
             first_failure: None,
+            may_fall_back: true,
             to_come,
             scenario,
         }
@@ -54,28 +64,44 @@ impl Preparation {
     ///
     /// Like [`play`](super::play), it tries a text that fails on older engines too.
     pub fn advance(&mut self, steps: u64) -> Result<bool, ScenarioError> {
-        self.advance_attempt(steps).or_else(|mut error| {
-            let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
-            let Some(older) = self.scenario.for_older_engine(&error).filter(|_| !is_too_long)
-            else {
-                if let Some(first) = self.first_failure.take() {
-                    (error, self.player) = *first;
-                }
-                return Err(error);
-            };
-            let min_progress = self.progress();
-            let first_failure =
-                self.first_failure.take().or_else(|| Some(Box::new((error, self.player.take()))));
-            *self = Self { first_failure, min_progress, ..Self::new(older, self.max_steps) };
-            self.advance(steps)
-        })
+        let failure = match self.advance_attempt(steps) {
+            Ok(true) if self.first_failure.is_some() && !self.is_accepted() => None,
+            Ok(is_done) => return Ok(is_done),
+            Err(error) => Some(error),
+        };
+        let is_too_long = self.player.as_ref().is_some_and(|player| player.steps_left == 0);
+        let may_retry = self.may_fall_back && !is_too_long;
+        let older = self.scenario.for_older_engine(failure.as_ref()).filter(|_| may_retry);
+        let min_progress = self.progress();
+        let first = self.first_failure.take().unwrap_or_else(|| {
+            let error = failure.expect("the first attempt is retried only if it fails");
+            let (finished, player) = (std::mem::take(&mut self.finished), self.player.take());
+            Box::new(Failure { error, finished, player })
+        });
+        let Some(older) = older else {
+            (self.finished, self.player) = (first.finished, first.player);
+            return Err(first.error);
+        };
+        *self =
+            Self { first_failure: Some(first), min_progress, ..Self::new(older, self.max_steps) };
+        self.advance(steps)
+    }
+
+    /// Never tries an older engine than the scenario says.
+    pub(super) fn exactly(self) -> Self {
+        Self { may_fall_back: false, ..self }
+    }
+
+    fn is_accepted(&self) -> bool {
+        self.finished.iter().chain(&self.player).all(|it| self.scenario.accepts(it.simulation()))
     }
 
     /// What to tell the user if the scenario plays only on an older engine. Call this at the end.
     pub fn engine_note(&self) -> Option<String> {
-        let line = self.first_failure.as_ref()?.0.line;
+        let line = self.first_failure.as_ref()?.error.line;
+        let revision = self.scenario.opening().config.rules.revision;
         Some(format!(
-            "This scenario plays on an older engine. On the current one, line {line} fails."
+            "This scenario plays on an older engine, revision {revision}. On the current one, line {line} fails."
         ))
     }
 

@@ -40,13 +40,31 @@ pub struct Player {
 /// judge finds a violation. The message then ends with the transcript of that block so far.
 ///
 /// A text that fails, and that may have been written for an older engine, is tried on that one too.
+/// That result counts only if the scenario passes there.
 pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
-    play_once(scenario).or_else(|error| {
-        scenario.for_older_engine(&error).and_then(|older| play(&older).ok()).ok_or(error)
-    })
+    play_exactly(scenario).or_else(|error| play_older(scenario, Some(&error)).ok_or(error))
 }
 
-fn play_once(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
+fn play_older(
+    scenario: &Scenario,
+    failure: Option<&ScenarioError>,
+) -> Option<(Vec<Vec<String>>, Simulation)> {
+    let older = scenario.for_older_engine(failure)?;
+    match play_runs(&older) {
+        Ok((outputs, last, true)) => Some((outputs, last)),
+        Ok(_) => play_older(&older, None),
+        Err(error) => play_older(&older, Some(&error)),
+    }
+}
+
+/// Like [`play`], but never on an older engine than the scenario says.
+pub fn play_exactly(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
+    play_runs(scenario).map(|(outputs, last, _)| (outputs, last))
+}
+
+/// The transcripts, the last run, and whether the scenario accepts all its runs.
+fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool), ScenarioError> {
+    let mut is_accepted = true;
     let mut player: Option<Player> = None;
     let mut outputs = Vec::new();
     for block in &scenario.blocks {
@@ -54,6 +72,7 @@ fn play_once(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), Scen
         for (line, statement) in &block.statements {
             if let (Some(earlier), Statement::Cluster(_)) = (&mut player, statement) {
                 output.extend(earlier.take_output());
+                is_accepted &= scenario.accepts(&earlier.simulation);
             }
             let result = Player::carry_out(&mut player, *line, statement);
             result.map_err(|error| with_transcript(error, player.as_mut()))?;
@@ -63,7 +82,8 @@ fn play_once(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), Scen
     }
     let mut player = player.expect("a scenario that was read sets up a cluster");
     player.finish()?;
-    Ok((outputs, player.simulation))
+    is_accepted &= scenario.accepts(&player.simulation);
+    Ok((outputs, player.simulation, is_accepted))
 }
 
 fn with_transcript(mut error: ScenarioError, player: Option<&mut Player>) -> ScenarioError {

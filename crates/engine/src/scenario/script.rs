@@ -22,7 +22,6 @@ use super::opening::Opening;
 use super::statement::{Statement, statement};
 use super::view::{View, show};
 use super::{ScenarioError, order};
-use crate::base::Revision;
 use crate::input::{self, InputError};
 use std::fmt::Write;
 
@@ -109,43 +108,6 @@ impl Scenario {
             _ => None,
         });
         opening.expect("a scenario that was read sets up a cluster")
-    }
-
-    /// The same scenario on the engine before, if it may have been written for that one: it names no
-    /// revision, and uses only the statements that existed then. A text that depends on lucky timing
-    /// plays only on its own engine. The oldest engine refused fewer actions, so it is not tried for
-    /// those.
-    pub(super) fn for_older_engine(&self, failure: &ScenarioError) -> Option<Self> {
-        use Statement::{Act, Because, Caption, Cluster, Hint, Know, Later, Spotlight, Success};
-        let mut lines = self.blocks.iter().flat_map(|block| &block.source);
-        if lines.any(|line| line.trim_start().starts_with("cluster") && line.contains("revision="))
-        {
-            return None;
-        }
-        let clusters = self.statements().filter(|(_, it)| matches!(it, Cluster(_))).count();
-        let is_current = self.opening().config.rules.revision > Revision::UNSTATED;
-        if (clusters > 1 && !is_current) || self.views().iter().any(Option::is_some) {
-            return None;
-        }
-        let mut older = self.clone();
-        for (line, statement) in older.blocks.iter_mut().flat_map(|block| &mut block.statements) {
-            match statement {
-                Cluster(opening) if is_current => {
-                    opening.config.rules.revision = Revision::UNSTATED
-                }
-                Act(action) if action.repaired().is_some() => return None,
-                _ if is_current => {}
-                Cluster(opening) => {
-                    opening.config.rules = opening.config.rules.for_oldest_engine()?
-                }
-                Act(_) if *line == failure.line => return None,
-                Because(_) | Caption(_) | Hint(_) | Know(_) | Later | Spotlight(_) | Success(_) => {
-                    return None;
-                }
-                _ => {}
-            }
-        }
-        Some(older)
     }
 
     /// Its name, if it has one.

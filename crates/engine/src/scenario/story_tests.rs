@@ -12,11 +12,11 @@ fn parsed(lines: &str) -> Result<Scenario, ScenarioError> {
 }
 
 fn prepared(lines: &str) -> Playback {
-    prepare(&parsed(lines).unwrap_or_else(|error| panic!("{error}"))).unwrap()
+    prepare_exactly(&parsed(lines).unwrap_or_else(|error| panic!("{error}"))).unwrap()
 }
 
 fn error(lines: &str) -> String {
-    match parsed(lines).and_then(|scenario| prepare(&scenario)) {
+    match parsed(lines).and_then(|scenario| prepare_exactly(&scenario)) {
         Ok(_) => panic!("it is accepted:\n{lines}"),
         Err(error) => error.to_string(),
     }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::scenario::library::{self, Chapter};
-use crate::scenario::{Difference, Scenario, parse_action, prepare};
+use crate::scenario::{Difference, Scenario, parse_action, prepare_exactly};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -11,7 +11,7 @@ const CHALLENGE: &str = "# A claim.\ntitle \"Depose\"\ncluster servers=3 leader=
     solution\nisolate S1\nrun 3s\n";
 
 fn playback(text: &str) -> Playback {
-    prepare(&Scenario::parse(text).unwrap()).unwrap()
+    prepare_exactly(&Scenario::parse(text).unwrap()).unwrap()
 }
 
 fn grade(playback: &Playback, submission: &Submission) -> Result<Grade, SubmissionError> {

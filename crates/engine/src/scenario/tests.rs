@@ -13,7 +13,7 @@ fn error_of_line(line: &str) -> String {
 fn error_of_play(lines: &str) -> String {
     let text = format!("# A claim.\ncluster servers=3 clients=2 leader=S1\n{lines}\n");
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{lines}: {error}"));
-    play(&scenario).map(drop).expect_err(lines).to_string()
+    play_exactly(&scenario).map(drop).expect_err(lines).to_string()
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn errors_point_to_the_place_in_a_line() {
     check(
         "explode",
         expect![
-            "line 2, column 1: expected 'title', 'cluster', 'seek', 'step', 'spotlight', 'caption', 'show', 'predict', 'answer', 'because', 'later', 'know', 'goal', 'forbid', 'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', 'change' or an action: crash, restart, isolate, partition, heal, unite, cut, mend, network, link, tamper, pause, resume, clock, members, transfer leadership, stop, snapshot, drop, delay, duplicate, nudge, load, chaos, edit, repair, fill disk, lie, or a client and a colon, such as 'Alice: transfer Bob 4', found 'explode'"
+            "line 2, column 1: expected 'title', 'cluster', 'seek', 'step', 'spotlight', 'caption', 'show', 'predict', 'answer', 'because', 'later', 'know', 'goal', 'forbid', 'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', 'change' or an action: crash, restart, isolate, partition, heal, unite, cut, mend, network, link, tamper, pause, resume, clock, members, transfer leadership, stop, snapshot, drop, delay, duplicate, nudge, load, chaos, edit, repair, cancel repair, disk, fill disk, lie, or a client and a colon, such as 'Alice: transfer Bob 4', found 'explode'"
         ],
     );
     check(

@@ -1,7 +1,7 @@
 //! Writes a run as a scenario that plays to the same run.
 
 use super::statement::LONGEST_RUN;
-use crate::base::{Revision, Rule, Time};
+use crate::base::{Rule, Time};
 use crate::sim::run::OPEN_END;
 use crate::sim::{Config, Run, RunError, Simulation};
 
@@ -128,9 +128,7 @@ fn opening(config: &Config, seed: u64) -> String {
     if let Some(quota) = disk_quota {
         add(format!("quota={quota}"));
     }
-    if rules.revision != Revision::UNSTATED {
-        add(format!("revision={}", rules.revision));
-    }
+    add(format!("revision={}", rules.revision));
     if let Some(identity) = rules.identity {
         add(format!("identity={identity}"));
     }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::base::{AccountId, Rules, Span};
 use crate::channel::Settings;
-use crate::scenario::{Player, Scenario, parse_action, play};
+use crate::scenario::{Player, Scenario, parse_action, play_exactly};
 use crate::sim::run::LATEST;
 use crate::sim::swarm;
 use crate::sim::{Disks, Stamped};
@@ -149,7 +149,7 @@ fn a_run_with_an_open_end_ends_with_its_steps() {
     simulation.run_until(Time(2_000_000));
     let mut run = simulation.to_run();
     let text = to_text(&Run { until: OPEN_END, ..run.clone() }, "A claim.").unwrap();
-    let (_, again) = play(&Scenario::parse(&text).unwrap()).unwrap();
+    let (_, again) = play_exactly(&Scenario::parse(&text).unwrap()).unwrap();
     assert_eq!(again.world().steps(), simulation.world().steps());
     assert_eq!(again.trace().last_id(), simulation.trace().last_id());
     run.steps = 1_000_000;

@@ -105,7 +105,7 @@ pub const LIBRARY: &[Entry] = lessons! {
             "When the power fails everywhere, everything final is still there afterwards.",
             "outage blackout durable recovery";
         "a_damaged_disk": "A damaged disk",
-            "A server that lost a block stays out of elections until the others have repaired it.",
+            "A server that lost a block votes only for a candidate that has it, until it is repaired.",
             "repair corruption recovery amnesia lost data learner";
         "restart_them_all": "Restart them all",
             "All servers can restart one after the other while the bank stays open.",

@@ -1,0 +1,92 @@
+//! Retries a failing scenario on the engines of earlier releases.
+//!
+//! A text that depends on lucky timing plays only on its own engine, and old texts do not name theirs.
+//! An older engine's result is used only if the scenario passes there. Otherwise the failure on the
+//! current engine is reported.
+
+use super::{Condition, Scenario, ScenarioError, Standing, Statement};
+use crate::action::ActionKind;
+use crate::base::{Change, Revision, Rules};
+use crate::sim::Simulation;
+
+impl Scenario {
+    /// The same scenario on the previous engine, if it may have been written for that one: it names no
+    /// revision, and uses only the statements that existed then.
+    pub(super) fn for_older_engine(&self, failure: Option<&ScenarioError>) -> Option<Self> {
+        let mut lines = self.blocks.iter().flat_map(|block| &block.source);
+        if lines.any(|line| line.trim_start().starts_with("cluster") && line.contains("revision="))
+        {
+            return None;
+        }
+        let revision = Revision(self.opening().config.rules.revision.0.checked_sub(1)?);
+        let is_oldest = revision == Revision::OLDEST;
+        let clusters =
+            self.statements().filter(|(_, it)| matches!(it, Statement::Cluster(_))).count();
+        let has_views = self.views().iter().any(Option::is_some);
+        if (clusters > 1 && is_oldest) || (has_views && revision <= Revision::UNSTATED) {
+            return None;
+        }
+        let mut older = self.clone();
+        for (line, statement) in older.blocks.iter_mut().flat_map(|block| &mut block.statements) {
+            // The oldest engine refused fewer actions, so it is not tried for a refused one.
+            let was_refused = matches!(statement, Statement::Act(_))
+                && failure.is_some_and(|failure| failure.line == *line);
+            if first_revision(statement) > revision || (is_oldest && was_refused) {
+                return None;
+            }
+            if let Statement::Cluster(opening) = statement {
+                let rules: &mut Rules = &mut opening.config.rules;
+                match is_oldest {
+                    true => *rules = rules.for_oldest_engine()?,
+                    false => rules.revision = rules.revision.min(revision),
+                }
+            }
+        }
+        Some(older)
+    }
+
+    /// True if a run that played to its end has violated no invariant, or the text says that it does.
+    pub(super) fn accepts(&self, run: &Simulation) -> bool {
+        let mut transcript = self.blocks.iter().flat_map(|block| block.expected.iter().flatten());
+        run.judges().is_clean()
+            || transcript.any(|line| line.contains("BROKEN"))
+            || self.statements().filter_map(|(_, it)| condition_of(it)).any(expects_violation)
+    }
+}
+
+/// The first engine whose scenarios could hold this statement.
+fn first_revision(statement: &Statement) -> Revision {
+    use Statement::{Act, Because, Caption, Hint, Know, Later, Spotlight, Success};
+    match statement {
+        Act(action) => match action.kind() {
+            ActionKind::Repair { .. } => Change::RecordLogEnd.since(),
+            ActionKind::CancelRepair { .. } | ActionKind::DiskSync { .. } => {
+                Change::SafeRepair.since()
+            }
+            _ => Revision::OLDEST,
+        },
+        Because(_) | Caption(_) | Hint(_) | Know(_) | Later | Spotlight(_) | Success(_) => {
+            Revision::UNSTATED
+        }
+        _ => Revision::OLDEST,
+    }
+}
+
+fn condition_of(statement: &Statement) -> Option<&Condition> {
+    match statement {
+        Statement::RunUntil { condition, .. }
+        | Statement::Expect(condition)
+        | Statement::Answer { condition, .. } => Some(condition),
+        Statement::Goal(goal) => Some(&goal.reach),
+        Statement::Seek(seek) => Some(&seek.condition),
+        _ => None,
+    }
+}
+
+fn expects_violation(condition: &Condition) -> bool {
+    match condition {
+        Condition::Broken(_) | Condition::Server(_, Standing::Convicted) => true,
+        Condition::All(parts) | Condition::Any(parts) => parts.iter().any(expects_violation),
+        _ => false,
+    }
+}
