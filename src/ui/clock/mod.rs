@@ -18,9 +18,10 @@ pub use crate::ui::command::Seek;
 
 use crate::bank::Operation;
 use crate::base::{Span, Time};
-use crate::sim::Action;
 use crate::sim::history::BranchId;
+use crate::sim::{Action, ActionKind};
 use crate::ui::command::SearchTab;
+use crate::ui::kit::link::ms;
 use crate::ui::workspace::axis::Window;
 use std::rc::Rc;
 
@@ -204,40 +205,45 @@ pub fn branch_name(action: &Action, at: Time) -> String {
 
 /// What somebody did, as a sentence without its stop.
 pub fn deed_name(action: &Action) -> String {
-    match action {
-        Action::Crash { server } => format!("{server} crashes"),
-        Action::Restart { server } => format!("{server} restarts"),
-        Action::Isolate { server } => format!("{server} is cut off"),
-        Action::Partition { .. } => "The network is cut".to_owned(),
-        Action::Heal | Action::Unite => "The network heals".to_owned(),
-        Action::Cut { from, to } => format!("{from} to {to} is cut"),
-        Action::Mend { from, to } => format!("{from} to {to} is mended"),
-        Action::Submit { client, operation: Operation::Transfer { .. }, .. } => {
+    match action.kind() {
+        ActionKind::Crash { server } => format!("{server} crashes"),
+        ActionKind::Restart { server } => format!("{server} restarts"),
+        ActionKind::Isolate { server } => format!("{server} is cut off"),
+        ActionKind::Partition { .. } => "The network is cut".to_owned(),
+        ActionKind::Heal | ActionKind::Unite => "The network heals".to_owned(),
+        ActionKind::Cut { from, to } => format!("{from} to {to} is cut"),
+        ActionKind::Mend { from, to } => format!("{from} to {to} is mended"),
+        ActionKind::Submit { client, operation: Operation::Transfer { .. }, .. } => {
             format!("{client} pays")
         }
-        Action::Submit { client, .. } => format!("{client} checks the balance"),
-        Action::Load { .. } => "The load changes".to_owned(),
-        Action::Chaos { .. } => "Random faults change".to_owned(),
-        Action::Network { .. } => "The network changes".to_owned(),
-        Action::Link { from, to, .. } => format!("{from} to {to} changes"),
-        Action::Tamper { .. } => "A block is altered".to_owned(),
-        Action::Pause { server } => format!("{server} pauses"),
-        Action::Resume { server } => format!("{server} resumes"),
-        Action::Clock { server, .. } => format!("{server}’s clock changes"),
-        Action::Members { .. } => "The members change".to_owned(),
-        Action::TransferLeadership { to } => format!("{to} is asked to lead"),
-        Action::Stop { server } => format!("{server} shuts down"),
-        Action::Snapshot { server } => format!("{server} takes a snapshot"),
-        Action::Drop { .. } => "A message is lost".to_owned(),
-        Action::Delay { .. } => "A message is late".to_owned(),
-        Action::Duplicate { .. } => "A message comes twice".to_owned(),
-        Action::Nudge { server } => format!("{server} asks for votes"),
-        Action::Edit { server, .. } if action.repair_step().is_some() => {
+        ActionKind::Submit { client, .. } => format!("{client} checks the balance"),
+        ActionKind::Load { .. } => "The load changes".to_owned(),
+        ActionKind::Chaos { .. } => "Random faults change".to_owned(),
+        ActionKind::Network { .. } => "The network changes".to_owned(),
+        ActionKind::Link { from, to, .. } => format!("{from} to {to} changes"),
+        ActionKind::Tamper { .. } => "A block is altered".to_owned(),
+        ActionKind::Pause { server } => format!("{server} pauses"),
+        ActionKind::Resume { server } => format!("{server} resumes"),
+        ActionKind::Clock { server, .. } => format!("{server}’s clock changes"),
+        ActionKind::Members { .. } => "The members change".to_owned(),
+        ActionKind::TransferLeadership { to } => format!("{to} is asked to lead"),
+        ActionKind::Stop { server } => format!("{server} shuts down"),
+        ActionKind::Snapshot { server } => format!("{server} takes a snapshot"),
+        ActionKind::Drop { .. } => "A message is lost".to_owned(),
+        ActionKind::Delay { .. } => "A message is late".to_owned(),
+        ActionKind::Duplicate { .. } => "A message comes twice".to_owned(),
+        ActionKind::Nudge { server } => format!("{server} asks for votes"),
+        ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } => {
             format!("{server} is repaired")
         }
-        Action::Edit { server, .. } => format!("{server}’s disk is edited"),
-        Action::FillDisk { server } => format!("{server}’s disk is full"),
-        Action::Lie { server, trick: Some(_) } => format!("{server} lies"),
-        Action::Lie { server, trick: None } => format!("{server} stops lying"),
+        ActionKind::CancelRepair { server } => format!("{server}’s repair is cancelled"),
+        ActionKind::DiskSync { server, sync } => {
+            format!("{server}’s disk syncs in {} ms", ms(sync))
+        }
+        ActionKind::Edit { server, .. } => format!("{server}’s disk is edited"),
+        ActionKind::FillDisk { server } => format!("{server}’s disk is full"),
+        ActionKind::Lie { server, trick: Some(_) } => format!("{server} lies"),
+        ActionKind::Lie { server, trick: None } => format!("{server} stops lying"),
+        _ => action.to_string(),
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::base::{ServerId, Span, Time};
 use crate::disk::MemoryDisk;
-use crate::scenario::{Scenario, parse_action, play};
+use crate::scenario::{Scenario, parse_action, play_exactly};
 use crate::sim::history::{BranchId, Branches, History, Moment};
 use crate::sim::{Action, Config, Disks, Mirror, Simulation};
 use crate::ui::reading::leader_id;
@@ -40,7 +40,7 @@ pub fn of_history(history: History) -> Bank {
 /// The bank at the end of a scenario.
 pub fn played(text: &str) -> Bank {
     let scenario = Scenario::parse(text).expect("it can be read");
-    let (_, simulation) = play(&scenario).expect("it can be played");
+    let (_, simulation) = play_exactly(&scenario).expect("it can be played");
     let mut replay = History::replay(simulation.to_run()).expect("it is a run");
     while !replay.advance(1_000).expect("it repeats itself") {}
     of_history(replay.into_history())

@@ -59,7 +59,7 @@ fn real_decision(
     Some(match (request, reply?) {
         _ if request.term() < state.term() => Decision::StaleTerm(state.term()),
         (Message::RequestVote(request), Message::RequestVoteReply(reply)) if !reply.granted => {
-            if state.is_abstaining() {
+            if state.withholds_vote_from(request.last_log) {
                 return Some(Decision::Abstains);
             }
             // Only a voter that stays with its leader refuses a pre-vote for the best of all logs.

@@ -203,7 +203,7 @@ fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
     if says("has lost blocks") || says("has other blocks") {
         return (!raft.is_abstaining()).then(|| "it votes".to_owned());
     }
-    if says("is back with an empty disk") || says("has caught up") {
+    if says("must catch up") || says("has caught up") {
         return world.repair_stage(id).is_none().then(|| "it is not being repaired".to_owned());
     }
     let is_newest = leader(world).is_some_and(|leader| leader.id() == id);

@@ -8,7 +8,7 @@ use crate::scenario::{Scenario, ScenarioError};
 pub const TEMPLATE: &str = "\
 # A payment is made once, even if its leader crashes.
 title \"A crash during a payment\"
-cluster servers=3 leader=S1 Alice=10 Bob=0
+cluster servers=3 leader=S1 Alice=10 Bob=0 revision=3
 step \"Alice pays, and the leader crashes.\"
 predict \"Is Bob paid twice?\"
 answer \"No\" if Bob 4
@@ -64,6 +64,7 @@ mod tests {
         let scenario = Scenario::parse(TEMPLATE).unwrap();
         let lesson = crate::scenario::prepare_lesson(&scenario).unwrap();
         assert_eq!(lesson.title(), "A crash during a payment");
+        assert!(TEMPLATE.contains(&format!(" revision={}\n", crate::base::Revision::CURRENT)));
         assert_eq!(Problem::at_a_glance(TEMPLATE), None);
     }
 

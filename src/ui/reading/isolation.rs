@@ -5,7 +5,7 @@
 
 use crate::base::{Endpoint, ServerId, Set};
 use crate::channel::Groups;
-use crate::sim::{Action, World};
+use crate::sim::{Action, ActionKind, World};
 
 pub fn is_cut_off(world: &World, id: ServerId) -> bool {
     world.view().is_cut_off(id)
@@ -44,10 +44,10 @@ fn peers(world: &World, id: ServerId) -> Vec<Endpoint> {
 /// True if a server was isolated, and none of its links was mended since.
 fn was_isolated(world: &World, id: ServerId) -> bool {
     let own = Endpoint::Server(id);
-    let last = world.actions().iter().rev().find_map(|stamped| match stamped.action {
-        Action::Isolate { server } if server == id => Some(true),
-        Action::Mend { from, to } if from == own || to == own => Some(false),
-        Action::Heal => Some(false),
+    let last = world.actions().iter().rev().find_map(|stamped| match stamped.action.kind() {
+        ActionKind::Isolate { server } if server == id => Some(true),
+        ActionKind::Mend { from, to } if from == own || to == own => Some(false),
+        ActionKind::Heal => Some(false),
         _ => None,
     });
     last == Some(true)

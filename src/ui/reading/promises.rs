@@ -16,7 +16,7 @@ pub fn sentence(promise: Property) -> &'static str {
             "Two servers never have different final blocks with the same number."
         }
         Property::ValidChain => {
-            "Every block fits the one before it, has its work and shows the right balances."
+            "Every block fits its parent, has its work and the right balances, and changes members only on request."
         }
         Property::Conservation => "All accounts together always hold the same amount.",
         Property::NoOverdraft => {
@@ -41,7 +41,9 @@ pub fn sentence(promise: Property) -> &'static str {
         Property::NoPhantoms => {
             "The bank answers a payment only after the answer is in a final block."
         }
-        Property::Durability => "A final block is always on the disks of a majority.",
+        Property::Durability => {
+            "A final block is on the disks of a majority, and no repair erases its last copy."
+        }
         Property::SoundDisk => "A server can always start again from what is on its disk.",
     }
 }

@@ -22,15 +22,15 @@ pub fn repair_sentence(server: ServerId, stage: RepairStage) -> String {
     match stage {
         RepairStage::Leaving => {
             format!(
-                "{server} has lost its term and vote. Its repair first takes it out of the bank."
+                "{server} has lost its term and vote. Its repair first removes it from the cluster."
             )
         }
         RepairStage::Learning => {
-            format!(
-                "{server} is back with an empty disk. It copies the chain as a learner, without a vote."
-            )
+            format!("{server} must catch up. It copies the chain as a learner, without a vote.")
         }
         RepairStage::Promoting => format!("{server} has caught up, and gets its vote back."),
-        _ => format!("{server} waits for its repair. That takes a leader among the others."),
+        _ => format!(
+            "{server} waits for its repair. That takes a leader and a majority of sound servers."
+        ),
     }
 }

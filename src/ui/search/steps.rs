@@ -3,7 +3,7 @@
 use crate::base::random::percent;
 use crate::base::{Span, Time};
 use crate::sim::history::{History, MarkKind};
-use crate::sim::{ActError, Action, Stamped};
+use crate::sim::{ActError, ActionKind, Stamped};
 use crate::trace::MessageId;
 use crate::ui::kit::prose::{NBSP, block};
 use crate::ui::kit::words::{capital, list};
@@ -48,31 +48,31 @@ pub fn steps(
 
 /// What the action's name leaves out.
 fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<String> {
-    match action {
-        Action::Crash { server }
-        | Action::Isolate { server }
-        | Action::Pause { server }
-        | Action::Stop { server }
-        | Action::FillDisk { server } => {
-            let mut reigns = history.reigns().iter().filter(|reign| reign.leader == *server);
+    match action.kind() {
+        ActionKind::Crash { server }
+        | ActionKind::Isolate { server }
+        | ActionKind::Pause { server }
+        | ActionKind::Stop { server }
+        | ActionKind::FillDisk { server } => {
+            let mut reigns = history.reigns().iter().filter(|reign| reign.leader == server);
             let leads =
                 reigns.any(|it| it.span.from <= *at && it.span.until.is_none_or(|end| end >= *at));
             leads.then(|| "It was leading.".to_owned())
         }
-        Action::Members { membership } => {
+        ActionKind::Members { membership } => {
             Some(format!("Only {} should vote.", list(&Vec::from_iter(membership.voters()))))
         }
-        Action::Tamper { from, to } => Some(format!("It is the next one from {from} to {to}.")),
-        Action::Clock { rate, .. } => Some(format!("It runs at {} speed.", percent(*rate))),
-        Action::Link { settings: None, .. } => Some("It uses the default again.".to_owned()),
-        Action::Link { settings: Some(link), .. } => {
+        ActionKind::Tamper { from, to } => Some(format!("It is the next one from {from} to {to}.")),
+        ActionKind::Clock { rate, .. } => Some(format!("It runs at {} speed.", percent(rate))),
+        ActionKind::Link { settings: None, .. } => Some("It uses the default again.".to_owned()),
+        ActionKind::Link { settings: Some(link), .. } => {
             Some(format!("Messages take up to {}.", milliseconds(link.delay_max)))
         }
-        Action::Drop { message } | Action::Duplicate { message } => {
-            Some(format!("{}.", name(history, *message)?))
+        ActionKind::Drop { message } | ActionKind::Duplicate { message } => {
+            Some(format!("{}.", name(history, message)?))
         }
-        Action::Delay { message, by } => {
-            Some(format!("{}, by {}.", name(history, *message)?, milliseconds(*by)))
+        ActionKind::Delay { message, by } => {
+            Some(format!("{}, by {}.", name(history, message)?, milliseconds(by)))
         }
         _ => None,
     }

@@ -13,7 +13,7 @@ mod tests;
 
 pub use super::share_options::{self as options, Form, SHAPES, Shape, ShareOptions, Theme};
 
-use crate::action::Action;
+use crate::action::ActionKind;
 use crate::base::{Rules, Span, Time};
 use crate::sim::history::Branches;
 use crate::sim::run::link::{LONGEST, SHORT};
@@ -212,9 +212,11 @@ impl Share {
 fn openings(branches: &Branches) -> Vec<(&'static str, Time)> {
     let tip = branches.viewed().history().tip().world();
     let fault = tip.actions().iter().rev().find_map(|done: &Stamped| {
-        let name = match done.action {
-            Action::Crash { .. } => "At the crash",
-            Action::Isolate { .. } | Action::Partition { .. } | Action::Cut { .. } => "At the cut",
+        let name = match done.action.kind() {
+            ActionKind::Crash { .. } => "At the crash",
+            ActionKind::Isolate { .. } | ActionKind::Partition { .. } | ActionKind::Cut { .. } => {
+                "At the cut"
+            }
             _ => return None,
         };
         // It has happened by then.

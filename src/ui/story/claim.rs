@@ -132,7 +132,7 @@ impl Claim {
             Self::Abstain { servers } => repair::abstain(servers),
             Self::Repair { server, stage } => repair_sentence(*server, *stage),
             Self::Refill { server, leader } => {
-                format!("{server} has lost blocks and can’t vote. {leader} sends them again.")
+                format!("{server} has lost blocks. {leader} sends them again.")
             }
             Self::Rivals { candidates, open, nobody_leads } => {
                 let (who, both) = (list(candidates), by(candidates.len() - 1, "both", "all"));

@@ -7,7 +7,7 @@ use super::words::{by, number};
 use crate::base::{Endpoint, ServerId, Span};
 use crate::raft::Role;
 use crate::server::{PacketKind, Server};
-use crate::sim::{Action, Chaos, LoadRate, World};
+use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
 use crate::ui::command::Command;
 use crate::ui::kit::Icon;
 use crate::ui::kit::words::list;
@@ -60,8 +60,8 @@ impl Deed {
 
 fn pay_somebody(sight: &Sight, is_closed: bool) -> Option<Deed> {
     let (name, action) = pay(sight.world)?;
-    let Action::Submit { client, via, .. } = &action else { return None };
-    sight.world.client(*client)?.may_submit(*via).ok()?;
+    let ActionKind::Submit { client, via, .. } = action.kind() else { return None };
+    sight.world.client(client)?.may_submit(via).ok()?;
     let about = match sight.leader {
         _ if is_closed => "and see it wait".to_owned(),
         None => "and see it wait for a leader".to_owned(),

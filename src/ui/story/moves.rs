@@ -6,7 +6,7 @@
 
 use crate::bank::Operation;
 use crate::base::{Endpoint, Time};
-use crate::sim::{Action, Stamped};
+use crate::sim::{Action, ActionKind, Stamped};
 use crate::ui::clock::deed_name;
 use crate::ui::kit::words::list;
 
@@ -37,8 +37,8 @@ pub fn moves(actions: &[Stamped], servers: usize) -> Vec<Move> {
 
 /// Mends of one server's links that come from one press: Rejoin, or a drag into a group.
 fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
-    let mend = |action: &&Action| match action {
-        Action::Mend { from, to } => Some((*from, *to)),
+    let mend = |action: &&Action| match action.kind() {
+        ActionKind::Mend { from, to } => Some((from, to)),
         _ => None,
     };
     let links_of = |own: Endpoint| {
@@ -47,7 +47,9 @@ fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
     };
     let (one, other) = mend(actions.first()?)?;
     let (own, links) = [one, other].map(links_of).into_iter().max_by_key(|(_, it)| it.len())?;
-    if let Some(regroup @ (Action::Unite | Action::Partition { .. })) = actions.get(links.len()) {
+    if let Some(regroup) = actions.get(links.len())
+        && matches!(regroup.kind(), ActionKind::Unite | ActionKind::Partition { .. })
+    {
         return Some((links.len() + 1, describe(regroup)));
     }
     // Pressing links one by one gives both directions of each in turn.
@@ -60,11 +62,11 @@ fn rejoin(actions: &[&Action], servers: usize) -> Option<(usize, String)> {
 
 /// The same change to both directions of a link.
 fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
-    use Action::{Cut, Link, Mend};
-    let (link, back, verb) = match actions {
-        [Cut { from, to }, Cut { from: a, to: b }, ..] => ((from, to), (b, a), "is cut"),
-        [Mend { from, to }, Mend { from: a, to: b }, ..] => ((from, to), (b, a), "is mended"),
-        [Link { from, to, .. }, Link { from: a, to: b, .. }, ..] => ((from, to), (b, a), "changes"),
+    use ActionKind::{Cut, Link, Mend};
+    let (link, back, verb) = match [actions.first()?.kind(), actions.get(1)?.kind()] {
+        [Cut { from, to }, Cut { from: a, to: b }] => ((from, to), (b, a), "is cut"),
+        [Mend { from, to }, Mend { from: a, to: b }] => ((from, to), (b, a), "is mended"),
+        [Link { from, to, .. }, Link { from: a, to: b, .. }] => ((from, to), (b, a), "changes"),
         _ => return None,
     };
     (link == back).then(|| (2, format!("The link {}–{} {verb}", link.0, link.1)))
@@ -72,20 +74,20 @@ fn both_ways(actions: &[&Action]) -> Option<(usize, String)> {
 
 /// One action as a sentence without its full stop.
 pub fn describe(action: &Action) -> String {
-    match action {
-        Action::Submit { client, operation, via } => {
+    match action.kind() {
+        ActionKind::Submit { client, operation, via } => {
             let via = via.map_or(String::new(), |server| format!(" via {server}"));
             match operation {
                 Operation::Transfer { to, amount } => format!("{client} pays {to} {amount}{via}"),
                 _ => format!("{client} checks the balance{via}"),
             }
         }
-        Action::Partition { groups } => {
+        ActionKind::Partition { groups } => {
             let names = |group| list(&Vec::from_iter(group));
             let groups: Vec<String> = groups.iter().map(names).collect();
             format!("The network splits: {}", groups.join(" | "))
         }
-        action => deed_name(action),
+        _ => deed_name(action),
     }
 }
 

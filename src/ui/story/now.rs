@@ -90,7 +90,9 @@ fn not_led(sight: &Sight, steps: bool) -> Vec<Claim> {
         claims.push(Claim::Leaderless);
     } else {
         let is_paused = sight.world.nodes().any(|(_, node)| node.is_paused());
-        let plain = !joint && !is_paused && !sight.up.is_empty();
+        let mut up = sight.world.nodes().filter_map(|(_, node)| node.server());
+        let agree = up.all(|server| *server.raft().membership() == sight.members);
+        let plain = agree && !joint && !is_paused && !sight.up.is_empty();
         claims.push(if plain { Claim::NoGroup { needed, of } } else { Claim::Stuck });
     }
     claims
@@ -145,7 +147,7 @@ fn may_win(sight: &Sight, candidate: &Server) -> bool {
         server.raft().vote() == Some(id)
             || (is_free(server, raft.term())
                 && sight.talk(server.id(), id)
-                && raft.log().last() >= server.raft().log().last())
+                && accepts_log(server, candidate))
     };
     Tally::of(raft.membership(), |voter| {
         raft.votes().get(&voter) == Some(&true)
@@ -158,7 +160,8 @@ fn may_win(sight: &Sight, candidate: &Server) -> bool {
 /// True if a server still has its vote of a term.
 fn is_free(server: &Server, term: Term) -> bool {
     let raft = server.raft();
-    !raft.is_abstaining() && (raft.term() < term || (raft.term() == term && raft.vote().is_none()))
+    let may_vote = !raft.is_abstaining() || raft.vote_threshold().is_some();
+    may_vote && (raft.term() < term || (raft.term() == term && raft.vote().is_none()))
 }
 
 /// True if a server that has its vote gives it to this candidate, if it is asked.
@@ -168,8 +171,13 @@ fn would_choose(sight: &Sight, voter: &Server, candidate: &Server) -> bool {
         timer.armed + config.election_timeout_min <= sight.world.local_time(voter.id())
     });
     let is_loyal = raft.role() == Role::Leader || (raft.leader().is_some() && !waited);
-    let is_up_to_date = candidate.raft().log().last() >= raft.log().last();
-    !is_loyal && is_up_to_date && sight.talk(voter.id(), candidate.id())
+    !is_loyal && accepts_log(voter, candidate) && sight.talk(voter.id(), candidate.id())
+}
+
+/// True if a candidate's log is as up to date as the voter's, and as any that the voter has lost.
+fn accepts_log(voter: &Server, candidate: &Server) -> bool {
+    let last = candidate.raft().log().last();
+    last >= voter.raft().log().last() && !voter.raft().withholds_vote_from(last)
 }
 
 /// Whose timer runs out first, while nobody leads or asks for votes.

@@ -82,6 +82,7 @@ pub fn says(simulation: &Simulation, found: &Violation) -> String {
         (Property::OneVote, Some(event)) => two_votes(simulation, event),
         (Property::Linearizability, Some(event)) => stale(event),
         (Property::ExactlyOnce, _) => twice(world),
+        (Property::ValidChain, Some(event)) => unasked_members(event),
         _ => None,
     };
     in_detail.unwrap_or_else(|| {
@@ -89,6 +90,12 @@ pub fn says(simulation: &Simulation, found: &Violation) -> String {
         let who = server.map_or_else(|| "A server".to_owned(), |id| id.to_string());
         in_general(found.property).replace("{who}", &who)
     })
+}
+
+/// Blocks are checked when they are appended, and their members when they are committed.
+fn unasked_members(event: &Event) -> Option<String> {
+    matches!(event.what, What::Server(_, Fact::Committed(_) | Fact::Applied { .. }))
+        .then(|| "The members have changed, although nobody asked for that.".to_owned())
 }
 
 /// What it means that a promise is broken, by whom.

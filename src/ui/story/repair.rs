@@ -37,15 +37,12 @@ pub fn progress(sight: &Sight, leader: ServerId) -> Option<Claim> {
 
 pub fn too_damaged(servers: &[ServerId]) -> String {
     let disks = by(servers.len(), "has a damaged disk", "have damaged disks");
-    format!("{} {disks}. Too few sound copies remain, so the bank stays closed.", list(servers))
+    format!("{} {disks}. Too few servers can vote, so the bank stays closed.", list(servers))
 }
 
 pub fn abstain(servers: &[ServerId]) -> String {
     let have = by(servers.len(), "has", "have");
-    format!(
-        "{} {have} lost blocks and can’t vote. The others are too few to elect a leader.",
-        list(servers)
-    )
+    format!("{} {have} lost blocks, and no candidate can get enough votes.", list(servers))
 }
 
 /// A repair to ask for; or a new start, once nothing else can open the bank.

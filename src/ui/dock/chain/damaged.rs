@@ -45,13 +45,13 @@ pub fn row(logs: &Logs, heights: &Heights) -> Option<Row> {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::scenario::{Scenario, library, prepare};
+    use crate::scenario::{Scenario, library, prepare_exactly};
     use crate::ui::dock::heights::Position;
 
     #[test]
     fn the_lesson_on_hashes_shows_where_the_chain_stops_fitting() {
         let text = library::find("what_a_hash_holds_together").unwrap().text();
-        let lesson = prepare(&Scenario::parse(text).unwrap()).unwrap();
+        let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
         let heights = Position::default().heights((1, 4), 4, None);
         let at = |step: usize| {
             let mut replay = lesson.steps[step].from.part_of(&lesson.run).replay().unwrap();

@@ -13,7 +13,7 @@ use crate::chain::Block;
 use crate::client;
 use crate::raft::Message;
 use crate::server::{Fact, Packet};
-use crate::sim::{Action, Simulation};
+use crate::sim::{ActionKind, Simulation};
 use crate::trace::{Event, Trace, What};
 use crate::ui::kit::find::Wanted;
 use crate::ui::kit::time::bare;
@@ -138,7 +138,7 @@ fn concerns(what: &What, end: Endpoint) -> bool {
 fn matters(trace: &Trace, event: &Event) -> bool {
     match &event.what {
         // The client tells of it.
-        What::Acted(action) => !matches!(**action, Action::Submit { .. }),
+        What::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
         What::Tampered(_) | What::Crashed { .. } | What::Stopped(..) => true,
         What::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),
         // Who asks for votes has its own.

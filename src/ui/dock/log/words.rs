@@ -6,7 +6,7 @@ use crate::bank::{Operation, Refusal, Reply, Request, Verdict};
 use crate::base::Term;
 use crate::client;
 use crate::server::{Checkpoint, Fact};
-use crate::sim::Action;
+use crate::sim::{Action, ActionKind};
 use crate::trace::{Event, Passage, StopReason, What};
 use crate::ui::kit::time::exact;
 use crate::ui::kit::words::{count, list, thousands};
@@ -48,13 +48,13 @@ pub fn told(event: &Event) -> (String, String) {
 }
 
 fn deed(action: &Action) -> String {
-    match action {
-        Action::Partition { groups } => {
+    match action.kind() {
+        ActionKind::Partition { groups } => {
             format!("cut the network: {}", groups.to_string().replace('-', " ").replace(';', " | "))
         }
-        Action::Cut { from, to } => format!("cut the link from {from} to {to}"),
-        Action::Mend { from, to } => format!("mend the link from {from} to {to}"),
-        action => action.to_string(),
+        ActionKind::Cut { from, to } => format!("cut the link from {from} to {to}"),
+        ActionKind::Mend { from, to } => format!("mend the link from {from} to {to}"),
+        _ => action.to_string(),
     }
 }
 

@@ -68,7 +68,10 @@ fn nobody_leads(world: &World) -> String {
         return "Nobody leads because too many disks are damaged.".to_owned();
     }
     if let abstaining @ [_, ..] = &view.blocking_abstainers()[..] {
-        return format!("Nobody leads because {} lost blocks and can't vote.", list(abstaining));
+        return format!(
+            "Nobody leads because {} lost blocks, and no candidate can get enough votes.",
+            list(abstaining)
+        );
     }
     if !Tally::of(&members, |id| world.server(id).is_some()).is_quorum() {
         let (are, needed) = (by(up.len(), "is", "are"), needed(&members));

@@ -1,6 +1,6 @@
 //! What can be done to a server now.
 
-use crate::base::ServerId;
+use crate::base::{ServerId, Span};
 use crate::raft::Role;
 use crate::server::Server;
 use crate::sim::{Action, World};
@@ -10,6 +10,9 @@ use crate::ui::reading::isolation::{is_cut_off, rejoin};
 use crate::ui::reading::membership::with;
 use crate::ui::reading::repair::{REPAIR, needs_repair};
 use crate::ui::reading::{can_talk, leader};
+
+/// The sync time of a slow disk, unless all disks take more than half of that.
+const SLOW_SYNC: Span = Span::ms(800);
 
 /// The deeds that the world would accept, those first that people do most.
 pub fn of_server(world: &World, id: ServerId) -> Vec<Deed> {
@@ -23,6 +26,7 @@ pub fn of_server(world: &World, id: ServerId) -> Vec<Deed> {
     if needs_repair(world, id) {
         deeds.insert(0, Deed::act(REPAIR, vec![Action::repair(id)]).best());
     }
+    deeds.push(Deed::act("Cancel the repair", vec![Action::cancel_repair(id)]));
     deeds.extend((world.nodes().count() > 1).then(|| cut_off(world, id)));
     deeds.extend(server.and_then(|server| leadership(world, server)));
     let pause = match is_paused {
@@ -34,6 +38,7 @@ pub fn of_server(world: &World, id: ServerId) -> Vec<Deed> {
         deeds.push(Deed::act("Take a snapshot", vec![Action::Snapshot { server: id }]));
     }
     deeds.extend(membership(world, id));
+    deeds.push(disk_speed(world, id));
     deeds.push(pause);
     deeds.retain(|deed| is_possible(world, deed));
     let best = deeds.iter().position(|deed| deed.is_best);
@@ -59,6 +64,17 @@ fn cut_off(world: &World, id: ServerId) -> Deed {
     match is_cut_off(world, id) {
         true => Deed::act("Rejoin", rejoin(world, id)).with_key("I").best(),
         false => Deed::act("Cut off", vec![Action::Isolate { server: id }]).with_key("I"),
+    }
+}
+
+fn disk_speed(world: &World, id: ServerId) -> Deed {
+    let usual = world.config().disk_sync;
+    match world.disk_sync(id) == usual {
+        true => Deed::act(
+            "Slow down its disk",
+            vec![Action::disk_sync(id, usual.times(2).max(SLOW_SYNC))],
+        ),
+        false => Deed::act("Restore disk speed", vec![Action::disk_sync(id, usual)]),
     }
 }
 

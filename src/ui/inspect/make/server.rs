@@ -12,6 +12,7 @@ use crate::sim::{Action, Simulation, World};
 use crate::trace::{Event, Trace, What};
 use crate::ui::command::Command;
 use crate::ui::inspect::{Cell, CellState, Chain, Fact, File, Inspector, TrickChoice};
+use crate::ui::kit::link::ms;
 use crate::ui::kit::prose::more_copies;
 use crate::ui::kit::words::{count, thousands};
 use crate::ui::reading::{block_copies, leader};
@@ -30,12 +31,14 @@ pub fn of(simulation: &Simulation, id: ServerId, newest: Option<u64>, kept: Kept
     let elected = server.and_then(|server| Elected::of(trace, server));
     let disk = files(id, node.disk().image(), kept);
     let say = say((world, trace), id, node, elected.as_ref());
+    let mut facts = match server {
+        Some(server) => facts(simulation, server, elected.as_ref()),
+        None => down_since(trace, id).into_iter().collect(),
+    };
+    facts.extend(disk_speed(world, id));
     Inspector {
         ask: Some(Question::Server(id)),
-        facts: match server {
-            Some(server) => facts(simulation, server, elected.as_ref()),
-            None => down_since(trace, id).into_iter().collect(),
-        },
+        facts,
         deeds: deeds::of_server(world, id),
         tricks: tricks(world, id),
         chain: chain(simulation, id, newest, None),
@@ -51,6 +54,12 @@ pub fn sentence(simulation: &Simulation, id: ServerId) -> String {
     let Some(node) = world.node(id) else { return format!("There is no {id} in this bank.") };
     let elected = node.server().and_then(|server| Elected::of(trace, server));
     say((world, trace), id, node, elected.as_ref())
+}
+
+/// The sync time of a disk that differs from the others.
+fn disk_speed(world: &World, id: ServerId) -> Option<Fact> {
+    let (own, usual) = (world.disk_sync(id), world.config().disk_sync);
+    (own != usual).then(|| fact("Disk sync", format!("{} ms, normally {} ms", ms(own), ms(usual))))
 }
 
 fn down_since(trace: &Trace, id: ServerId) -> Option<Fact> {

@@ -86,6 +86,9 @@ fn abstains(server: &Server) -> Option<String> {
     let id = server.id();
     server.raft().is_abstaining().then(|| match server.has_foreign_chain() {
         true => format!("{id} has other blocks than it saved. It can't vote until it is repaired."),
+        false if server.raft().vote_threshold().is_some() => format!(
+            "{id} has lost blocks. Until it has them again, it votes only for a log as up to date as the one it lost."
+        ),
         false => format!("{id} has lost blocks. It can't vote until a leader has sent them again."),
     })
 }

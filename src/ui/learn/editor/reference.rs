@@ -64,7 +64,7 @@ pub const SECTIONS: [Section; 6] = [
                 "running the cluster; nudge starts an election",
             ),
             (
-                "clock S1 105%\nfill disk S1\nedit S1 block/2 \"…\"\nchange S1 block/2 '4' to '5'\nrepair S1\nlie S3 two-chains",
+                "clock S1 105%\ndisk S1 800ms\nfill disk S1\nedit S1 block/2 \"…\"\nchange S1 block/2 '4' to '5'\nrepair S1\ncancel repair S1\nlie S3 two-chains",
                 "faulty machines",
             ),
             ("load 20/s\nchaos hostile", "payments and faults by themselves"),

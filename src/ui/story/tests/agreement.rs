@@ -4,7 +4,7 @@ use super::super::claim::Claim;
 use super::super::now::{Tempo, claims};
 use crate::base::Rules;
 use crate::base::{Endpoint, Index, ServerId, reached_by_quorum};
-use crate::scenario::{Scenario, library, prepare};
+use crate::scenario::{Scenario, library, prepare_exactly};
 use crate::server::Server;
 use crate::sim::Simulation;
 use crate::sim::World;
@@ -71,7 +71,7 @@ fn a_block_that_can_still_win_is_not_said_to_be_lost() {
 /// The lesson on figure 8 of the paper, at the beginning of a step.
 fn old_blocks(step: usize) -> Branches {
     let text = library::find("old_blocks_do_not_count").unwrap().text();
-    let lesson = prepare(&Scenario::parse(text).unwrap()).unwrap();
+    let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
     let mut replay = History::replay(lesson.steps[step].from.part_of(&lesson.run)).unwrap();
     while !replay.advance(1_000).unwrap() {}
     Branches::new(replay.into_history())

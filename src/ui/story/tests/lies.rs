@@ -4,7 +4,7 @@ use super::super::teller::Teller;
 use super::super::{Check, Scene, Tempo, Voice, lie, receipt};
 use super::promises::broken;
 use crate::base::ClientId;
-use crate::scenario::{Scenario, play};
+use crate::scenario::{Scenario, play_exactly};
 use crate::sim::Simulation;
 use expect_test::{Expect, expect};
 
@@ -85,7 +85,7 @@ fn a_bad_signature_fails_its_check() {
 
 fn signed_bank(settings: &str, then: &str) -> Simulation {
     let text = format!("# A bank.\ncluster servers=3 leader=S1 on=signatures {settings}\n{then}");
-    play(&Scenario::parse(&text).unwrap()).unwrap().1
+    play_exactly(&Scenario::parse(&text).unwrap()).unwrap().1
 }
 
 #[test]

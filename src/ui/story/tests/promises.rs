@@ -2,7 +2,7 @@
 
 use super::super::promise;
 use crate::base::Rule;
-use crate::scenario::{Scenario, prepare};
+use crate::scenario::{Scenario, prepare_exactly};
 use crate::sim::Simulation;
 use crate::trace::EventId;
 use crate::ui::command::Command;
@@ -10,7 +10,8 @@ use expect_test::expect;
 
 /// The end of a scenario in which a promise breaks.
 pub fn broken(text: &str) -> Simulation {
-    let told = prepare(&Scenario::parse(text).expect("it can be read")).expect("it can be played");
+    let told =
+        prepare_exactly(&Scenario::parse(text).expect("it can be read")).expect("it can be played");
     let mut replay = told.run.replay().expect("it can be repeated");
     while !replay.advance(1_000).expect("it is repeated") {}
     replay.into_simulation()

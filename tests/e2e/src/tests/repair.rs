@@ -55,7 +55,7 @@ pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
     page.server(server).press(&char::from(Key::Enter).to_string()).await;
     let inspector = page.region("Inspector");
     inspector.button("Repair from the others").click().await;
-    inspector.shows("Its repair first takes it out of the bank").await;
+    inspector.shows("Its repair first removes it from the cluster").await;
 
     page.reload().await;
     page.at_full_speed().await;

@@ -174,7 +174,7 @@ impl List<'_> {
             }
         }
         if *decision == Decision::Abstains {
-            let refusal = "I lost some, so I vote for nobody until a leader has sent them again.";
+            let refusal = "I lost some, and I cannot be sure that this candidate has them.";
             self.ask(
                 "Do I have all entries that I saved? (Not in Figure 2.)",
                 Some(refusal.to_owned()),
