@@ -3,9 +3,10 @@
 use raftbank::base::{AccountId, Index, Membership, Revision, Rule, Rules, ServerId, Span};
 use raftbank::chain::forge::Forgery;
 use raftbank::disk::{Disk, MemoryDisk};
-use raftbank::scenario::parse_action;
+use raftbank::raft::ChangeRefused;
+use raftbank::scenario::{Scenario, parse_action, play_exactly};
 use raftbank::server::Fact;
-use raftbank::sim::{Action, Config, Disks, Mirror, RepairStage, Run, Simulation};
+use raftbank::sim::{ActError, Action, Config, Disks, Mirror, RepairStage, Run, Simulation};
 use raftbank::trace::What;
 use raftbank::why::{self, Question};
 
@@ -163,8 +164,11 @@ fn a_disk_of_the_previous_revision_is_not_trusted_after_a_loss() {
 
 #[test]
 fn with_too_few_sound_copies_the_bank_stays_closed_and_nothing_is_removed() {
-    for damage in ["block/3 'garbage'", "state 'garbage'"] {
+    for (damage, first) in
+        [("block/3 'garbage'", "block/4 removed"), ("state 'garbage'", "stray removed")]
+    {
         let mut bank = Bank::new(Rules::ALL_ON);
+        bank.act(&format!("crash S1, edit S1 {first}, restart S1"));
         bank.act(&format!("crash S2, crash S3, edit S2 {damage}, edit S3 {damage}")).run(2_000);
         let mut before = bank.0.world().disks();
         bank.act("restart S2, restart S3, repair S2, repair S3").run(10_000);
@@ -175,6 +179,101 @@ fn with_too_few_sound_copies_the_bank_stays_closed_and_nothing_is_removed() {
         let disk = before.servers.get_mut(&id(2)).unwrap();
         disk.insert("repair".into(), "requested".into());
         assert_eq!(bank.0.world().disks().servers[&id(2)], *disk);
+    }
+}
+
+#[test]
+fn one_complete_copy_opens_the_bank_and_nothing_is_erased_before() {
+    for rules in [Rules::ALL_ON, SIGNED] {
+        for damage in ["block/4 removed", "block/3 removed", "block/3 'garbage'", "snapshot '{}'"] {
+            let mut bank = Bank::new(rules);
+            bank.act("crash S1, crash S2, crash S3");
+            bank.act(&format!("edit S2 {damage}, edit S3 block/2 removed"));
+            let keys = |bank: &Bank| bank.0.world().disks().servers[&id(2)].clone();
+            let before = keys(&bank);
+            bank.act("restart S1, isolate S1, repair S2, repair S3").run(3_000);
+            assert_eq!(bank.0.world().leader(), None, "{damage}");
+            let after = keys(&bank);
+            let mut log = before.iter().filter(|(key, _)| &***key != "state");
+            assert!(log.all(|(key, value)| after.get(key) == Some(value)), "{damage}");
+            bank.reloaded(rules).run(5_000).assert_whole(130, damage);
+            bank.act("heal").run(5_000).assert_whole(130, damage);
+            bank.reloaded(rules).run(5_000).assert_whole(130, damage);
+        }
+    }
+}
+
+#[test]
+fn the_administrators_request_wins_at_every_moment_of_a_repair() {
+    for rules in [Rules::ALL_ON, SIGNED] {
+        for wanted in ["S1-S3", "S1-S3 learners S2", "S1-S2", "S1-S2-S3"] {
+            let mut repair = Bank::new(rules);
+            repair.act("crash S2, edit S2 state removed, repair S2");
+            let request = parse_action(&format!("members {wanted}")).unwrap();
+            let mut accepted = 0;
+            while repair.0.world().repair_stage(id(2)).is_some() {
+                let mut bank = Bank(repair.0.clone());
+                repair.run(25);
+                match bank.0.act(request.clone()) {
+                    Ok(()) => accepted += 1,
+                    // Signing servers elect a new leader on the way.
+                    Err(ActError::NoLeader | ActError::Change(ChangeRefused::TooEarly)) => continue,
+                    Err(error) => panic!("{wanted}: {error}"),
+                }
+                for bank in [&mut bank.run(2_000).reloaded(rules), &mut bank] {
+                    let world = bank.run(2_000).0.world();
+                    let leader = world.server(world.leader().unwrap()).unwrap();
+                    assert_eq!(leader.raft().membership().to_string(), wanted);
+                    assert_eq!(world.repair_stage(id(2)), None, "{wanted}");
+                    assert_eq!(bank.0.judges().violations().next(), None, "{wanted}");
+                }
+            }
+            assert!(accepted >= 5, "{wanted}: {accepted}");
+        }
+    }
+}
+
+#[test]
+fn refusals_name_their_cause() {
+    let mut bank = Bank::new(Rules::ALL_ON);
+    bank.act("crash S2, edit S2 state removed, repair S2");
+    for (action, why) in [
+        ("cancel repair S3", "no repair of S3 is in progress"),
+        ("cancel repair S7", "there is no server S7"),
+        ("members S2", "S2 cannot vote until it has caught up"),
+        ("disk S1 11s", "a disk syncs in 0s to 10s"),
+        ("disk S7 1s", "there is no server S7"),
+    ] {
+        let refusal = bank.0.act(parse_action(action).unwrap()).unwrap_err().to_string();
+        assert!(refusal.contains(why), "{action}: {refusal}");
+    }
+}
+
+/// Before it lost its disk, S2 had signed a vote in a term that no other disk has.
+#[test]
+fn a_server_that_signed_in_a_term_nobody_else_knows_is_not_convicted_after_its_reset() {
+    let mut bank = Bank::new(SIGNED);
+    bank.act("cut S2 -> S1, cut S2 -> S3, transfer leadership S2").run(100);
+    let term = |bank: &Bank, server| bank.0.world().server(id(server)).unwrap().raft().term();
+    assert_eq!(term(&bank, 2), term(&bank, 1).next());
+    bank.act("crash S2, edit S2 state removed, heal, repair S2").run(5_000);
+    let leader = bank.0.world().leader().unwrap();
+    let successor = if leader == id(3) { id(1) } else { id(3) };
+    bank.act(&format!("transfer leadership {successor}")).run(2_000).assert_whole(130, "vote");
+}
+
+#[test]
+fn the_invariants_catch_the_repair_of_revision_2() {
+    for (name, violation) in [
+        ("erases_the_last_copy", "the repair of S4 erases the last copy of block 6"),
+        ("undoes_members", "changes the members to S1-S2-S3 learners S4, which nobody asked for"),
+        ("brings_back_a_removed_server", "which nobody asked for"),
+    ] {
+        let path = format!("{}/tests/scenarios/repair_{name}.txt", env!("CARGO_MANIFEST_DIR"));
+        let text =
+            std::fs::read_to_string(path).unwrap().replace("\ncluster ", "\ncluster revision=2 ");
+        let error = play_exactly(&Scenario::parse(&text).unwrap()).unwrap_err().to_string();
+        assert!(error.contains(violation), "{name}: {error}");
     }
 }
 
@@ -193,10 +292,11 @@ fn a_repaired_spare_stays_out_and_can_become_a_voter_at_once() {
     let config = Config { servers: 2, spares: 1, rules: SIGNED, ..Config::default() };
     let mut bank = Bank(Simulation::new(config, 1, Disks::default()).unwrap());
     bank.run(2_000).act("repair S2").run(5_000);
-    assert_eq!(bank.memberships(), ["S1 learners S2", "S1"]);
-    assert!(!bank.abstains(2) && bank.0.world().repair_stage(id(2)).is_none());
-    bank.act("members S1-S2").run(2_000);
-    assert_eq!(bank.memberships().last().unwrap(), "S1-S2");
+    assert!(bank.memberships().is_empty());
+    assert!(bank.0.world().server(id(2)).is_some() && bank.0.world().repair_stage(id(2)).is_none());
+    bank.act("members S1-S2").run(3_000);
+    assert_eq!(bank.memberships(), ["S1 learners S2", "S1-S2"]);
+    assert!(!bank.abstains(2) && bank.0.world().leader().is_some());
 }
 
 #[test]
