@@ -72,11 +72,12 @@ impl MemberRequests {
         if is_repeated && has_cause && self.justified.back() == Some(members) {
             return;
         }
+        let may_be_a_repairs = has_cause || is_repeated || !self.inherited.is_empty();
         if !has_cause {
-            self.note_wanted(members, is_repeated || !self.inherited.is_empty());
+            self.note_wanted(members, may_be_a_repairs);
         }
         let now = committed.membership_at(committed.height());
-        if !has_cause || now.is_some_and(|now| self.is_justified(now, members)) {
+        if !may_be_a_repairs || now.is_none_or(|now| self.is_justified(now, members)) {
             push_bounded(&mut self.justified, members.clone());
         }
     }

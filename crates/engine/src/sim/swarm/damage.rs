@@ -6,7 +6,7 @@
 use super::super::{Action, Config, Down, World};
 use super::{Play, Swarm, Wrong};
 use crate::base::random::{CERTAIN, Rng, happens, stream};
-use crate::base::{Change, Membership, Rule, ServerId, Set, reached_by_quorum};
+use crate::base::{Change, Index, Membership, Rule, ServerId, Set, reached_by_quorum};
 use crate::disk::layout::ServerKey;
 use crate::trace::StopReason;
 use rand::RngExt;
@@ -81,6 +81,7 @@ impl Swarm {
     fn damage_behind_a_former_leader(&mut self) -> Result<(), Wrong> {
         let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
         let patience = self.plan.config.election_timeout_max.times(4);
+        let known = self.play.simulation.world().up_ref(former).raft().last_index();
         self.act(Action::Pause { server: former });
         if happens(&mut self.damage.rng, CERTAIN / 2) {
             self.act(Action::Isolate { server: former });
@@ -94,10 +95,44 @@ impl Swarm {
         let mut others: Vec<ServerId> =
             self.plan.config.server_ids().filter(|id| *id != former).collect();
         others.shuffle(&mut self.damage.rng);
-        let room = self.damage.at_once.saturating_sub(self.damaged_now().len());
-        others.into_iter().take(room).for_each(|server| self.damage_disk(server));
+        if self.damage.at_once > 1
+            && !self.liars.are_there()
+            && happens(&mut self.damage.rng, CERTAIN / 2)
+        {
+            self.damage_all(&others, known);
+        } else {
+            let room = self.damage.at_once.saturating_sub(self.damaged_now().len());
+            others.into_iter().take(room).for_each(|server| self.damage_disk(server));
+        }
         self.act(Action::Resume { server: former });
         self.play.verdict()
+    }
+
+    /// A failure of shared storage: the first server loses its term and vote, and all others their blocks
+    /// above a height.
+    fn damage_all(&mut self, servers: &[ServerId], above: Index) {
+        for (place, &server) in servers.iter().enumerate() {
+            self.act(Action::Crash { server });
+            let is_lost = |key: &ServerKey| match key {
+                ServerKey::State => place == 0,
+                ServerKey::Block(height) => place > 0 && *height > above,
+                ServerKey::Snapshot | ServerKey::Change => false,
+            };
+            for key in self.keys_of(server).into_iter().filter(is_lost) {
+                self.act(Action::Edit { server, key: key.to_string(), value: None });
+            }
+            self.damage.unnoticed.insert(server);
+            self.act(Action::repair(server));
+        }
+    }
+
+    /// The keys on a server's disk, in order.
+    fn keys_of(&self, server: ServerId) -> Vec<ServerKey> {
+        let node = self.play.simulation.world().node(server).expect("it is one of the cluster's");
+        let mut keys: Vec<ServerKey> =
+            node.disk().image().keys().filter_map(|key| key.parse().ok()).collect();
+        keys.sort();
+        keys
     }
 
     /// The servers with a damaged disk, whether they have noticed it or not.
@@ -127,10 +162,7 @@ impl Swarm {
 
     fn damage_disk(&mut self, server: ServerId) {
         self.act(Action::Crash { server });
-        let node = self.play.simulation.world().node(server).expect("it is one of the cluster's");
-        let mut keys: Vec<ServerKey> =
-            node.disk().image().keys().filter_map(|key| key.parse().ok()).collect();
-        keys.sort();
+        let keys = self.keys_of(server);
         // Liars may have hidden a term from every other disk.
         for (key, value) in self.damage.edits(&keys, !self.liars.are_there()) {
             self.act(Action::Edit { server, key, value });
@@ -189,4 +221,29 @@ fn damaged(world: &World) -> Set<ServerId> {
             || world.repair_stage(*id).is_some()
     });
     damaged.map(|(id, _)| id).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Options, run_with};
+    use super::*;
+    use crate::base::{Revision, Rules};
+    use crate::check::Property;
+
+    #[test]
+    fn the_swarm_finds_both_faults_of_the_repair_in_revision_2() {
+        let mut rules = Rules::ALL_ON;
+        rules.revision = Revision(2);
+        let config = Config { rules, ..Config::default() };
+        for (property, fault) in
+            [(Property::ValidChain, "nobody asked for"), (Property::Durability, "the last copy")]
+        {
+            let options = Options { rules, digest: false, sought: Some(property) };
+            let mut seeds = (0..5_000).filter(|seed| Damage::draw(*seed, &config).at_once > 1);
+            let failure = seeds.find_map(|seed| run_with(seed, &options).err()).expect(fault);
+            assert!(failure.wrong.why.contains(fault), "{}", failure.wrong);
+            let today = Options { rules: Rules::ALL_ON, digest: false, sought: None };
+            assert!(run_with(failure.seed, &today).is_ok(), "seed {}", failure.seed);
+        }
+    }
 }
