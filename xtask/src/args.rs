@@ -87,6 +87,9 @@ pub struct PlantedOptions {
     /// Tries only this bug. Can be given several times.
     #[arg(long, value_name = "BUG", value_parser = PossibleValuesParser::new(planted::names()))]
     pub only: Vec<String>,
+    /// Runs only the directed tests, and not the swarm.
+    #[arg(long, conflicts_with = "seeds")]
+    pub directed: bool,
     /// Another checkout, whose swarm is measured instead.
     #[arg(long, value_name = "FOLDER")]
     pub sources: Option<PathBuf>,
@@ -108,6 +111,7 @@ mod tests {
             ("xtask measure --hours 2 --built", true),
             ("xtask test --only fmt --only e2e", true),
             ("xtask planted --seeds 10 --only none --only read-before-apply", true),
+            ("xtask planted --directed --only parent-hash-unchecked", true),
             ("xtask planted --only no-such-bug", false),
             ("xtask semver --only raftbank-raft --only raftbank", true),
             ("xtask semver --only xtask", false),

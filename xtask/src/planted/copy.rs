@@ -8,10 +8,13 @@ use std::{fs, io};
 /// The engine and the crates that it depends on.
 const CRATES: [&str; 4] = ["engine", "input", "raft", "view"];
 
-/// The start of the copy's manifest. The profile has all checks on, and panics unwind.
+/// The start of the copy's manifest. The release profile has all checks on, and panics unwind.
 const MANIFEST: &str = r#"[workspace]
 members = ["crates/*"]
 resolver = "3"
+
+[profile.dev]
+debug = false
 
 [profile.release]
 opt-level = 2

@@ -3,14 +3,18 @@
 //! The engine is copied to `target/planted`, with all [`BUGS`] in it, each behind a switch that an
 //! environment variable sets. So one build serves them all. For each bug, a small driver then runs
 //! seeds until one fails. Control runs without a bug come first: they must pass.
+//!
+//! A bug that the swarm misses has one of the [`DIRECTED_TESTS`], which is run in the same copy.
 
 mod bugs;
 mod copy;
+mod directed;
 
 use crate::args::PlantedOptions;
 use crate::child::run_with_signs_of_life;
 use crate::workshop::Workshop;
 use bugs::{BUGS, Mode};
+use directed::DIRECTED_TESTS;
 use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -37,6 +41,10 @@ pub enum PlantedError {
     Build(String),
     #[error("the swarm fails without a bug")]
     Control,
+    #[error("the test {test} is missing, or fails without a bug")]
+    BrokenTest { test: &'static str },
+    #[error("the test {test} does not catch '{bug}'")]
+    NotCaught { bug: &'static str, test: &'static str },
 }
 
 /// What running the seeds led to.
@@ -53,20 +61,43 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     std::iter::once(CONTROL).chain(BUGS.iter().map(|bug| bug.name))
 }
 
-/// Prints a table with a row for each bug. A missed bug is a measurement, and no error.
+/// Prints a table of the swarm's results, and one of the directed tests.
 pub fn planted(workshop: &Workshop, options: &PlantedOptions) -> Result<(), PlantedError> {
     let folder = workshop.target.join("planted");
     copy::plant(options.sources.as_ref().unwrap_or(&workshop.root), &folder)?;
+    if !options.directed {
+        measure_swarm(workshop, &folder, options)?;
+    }
+    let tests = DIRECTED_TESTS.iter().filter(|test| is_chosen(options, test.bug));
+    for (index, test) in tests.enumerate() {
+        test.verify(workshop, &folder)?;
+        if index == 0 {
+            println!("\n| bug | caught by the test |\n|---|---|");
+        }
+        println!("| {} | {} |", test.bug, test.name);
+    }
+    Ok(())
+}
+
+fn is_chosen(options: &PlantedOptions, bug: &str) -> bool {
+    options.only.is_empty() || options.only.iter().any(|it| it == bug)
+}
+
+/// Prints a row for each bug. A bug that the swarm misses is a measurement, and no error.
+fn measure_swarm(
+    workshop: &Workshop,
+    folder: &Path,
+    options: &PlantedOptions,
+) -> Result<(), PlantedError> {
     let mut build = workshop.cargo();
-    build.current_dir(&folder).args(["build", "--release", "--target-dir", "target"]);
+    build.current_dir(folder).args(["build", "--release", "--target-dir", "target"]);
     run_with_signs_of_life(&mut build, "the engine with its bugs").map_err(PlantedError::Build)?;
     let driver = folder.join(format!("target/release/driver{}", env::consts::EXE_SUFFIX));
 
     println!("| bug | mode | first seed of {} | failure |\n|---|---|---|---|", options.seeds);
     let controls = [(CONTROL, Mode::Plain), (CONTROL, Mode::Signed)];
     let all = controls.into_iter().chain(BUGS.iter().map(|bug| (bug.name, bug.mode)));
-    let is_chosen = |name| options.only.is_empty() || options.only.iter().any(|it| it == name);
-    for (name, mode) in all.filter(|(name, _)| is_chosen(*name)) {
+    for (name, mode) in all.filter(|(name, _)| is_chosen(options, name)) {
         let outcome = search(&driver, name, mode, options.seeds).map_err(io_error(&driver))?;
         println!("| {name} | {} | {outcome} |", mode.name());
         if name == CONTROL && !matches!(outcome, Outcome::Missed) {

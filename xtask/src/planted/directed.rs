@@ -1,0 +1,84 @@
+//! Directed tests: the tests that catch the bugs that the swarm misses.
+
+use super::{CONTROL, PlantedError, SWITCH, io_error};
+use crate::tally::Tally;
+use crate::workshop::Workshop;
+use std::path::Path;
+use std::process::Stdio;
+
+/// A test of a copied crate that must pass without a bug, and fail with it.
+pub struct DirectedTest {
+    pub bug: &'static str,
+    /// The arguments that make cargo select the test program.
+    target: &'static [&'static str],
+    /// The full path of the test in that program.
+    pub name: &'static str,
+}
+
+const ENGINE: &[&str] = &["--package", "raftbank-engine", "--lib"];
+const RAFT_CORE: &[&str] = &["--package", "raftbank-raft", "--test", "raft_core"];
+
+pub const DIRECTED_TESTS: &[DirectedTest] = &[
+    DirectedTest {
+        bug: "commit-counts-learners",
+        target: ENGINE,
+        name: "sign::tests::a_commit_covers_what_a_majority_has_on_the_chain",
+    },
+    DirectedTest {
+        bug: "parent-hash-unchecked",
+        target: ENGINE,
+        name: "chain::verify::tests::a_block_must_stand_on_its_parent",
+    },
+    DirectedTest {
+        bug: "own-vote-counts-before-sync",
+        target: RAFT_CORE,
+        name: "golden::own_vote_counts_only_when_durable",
+    },
+    DirectedTest {
+        bug: "change-before-first-commit",
+        target: RAFT_CORE,
+        name: "traps::members_change_only_after_an_entry_of_the_own_term_is_committed",
+    },
+];
+
+impl DirectedTest {
+    /// Runs the test in the planted copy, first without its bug and then with it.
+    pub fn verify(&self, workshop: &Workshop, copy: &Path) -> Result<(), PlantedError> {
+        let Self { bug, name: test, .. } = *self;
+        if self.run(workshop, copy, CONTROL)? != (Tally { passed: 1, failed: 0 }) {
+            return Err(PlantedError::BrokenTest { test });
+        }
+        if self.run(workshop, copy, bug)? != (Tally { passed: 0, failed: 1 }) {
+            return Err(PlantedError::NotCaught { bug, test });
+        }
+        Ok(())
+    }
+
+    /// Counts results, because an exit code would mistake a failed build for a caught bug, and a
+    /// renamed test for one that passed.
+    fn run(&self, workshop: &Workshop, copy: &Path, bug: &str) -> Result<Tally, PlantedError> {
+        let mut command = workshop.cargo();
+        command.current_dir(copy).args(["test", "--quiet", "--target-dir", "target"]);
+        command.args(self.target).args(["--", "--exact", self.name]).env(SWITCH, bug);
+        // With these set, a golden test would accept the bug's output.
+        command.env_remove("UPDATE_GOLDENFILES").env_remove("UPDATE_EXPECT");
+        // Cargo's complaint about a failure that we expect would only mislead.
+        command.stderr(if bug == CONTROL { Stdio::inherit() } else { Stdio::null() });
+        let output = command.output().map_err(io_error(Path::new(command.get_program())))?;
+        let summary = String::from_utf8_lossy(&output.stdout).lines().find_map(Tally::of_line);
+        Ok(summary.unwrap_or_default())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::planted::bugs::BUGS;
+
+    #[test]
+    fn every_directed_test_names_a_planted_bug() {
+        for test in DIRECTED_TESTS {
+            assert!(BUGS.iter().any(|bug| bug.name == test.bug), "{}", test.bug);
+        }
+    }
+}
