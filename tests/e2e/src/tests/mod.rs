@@ -142,6 +142,7 @@ pub const TESTS: &[Test] = tests![
     writers::two_tabs_without_locks_lose_no_payment,
     writers::a_superseded_tab_writes_nothing,
     released::released_runs_open_through_every_entrance,
+    released::released_links_open_a_step_a_solution_and_the_lab,
     released::files_open_as_people_save_them,
     released::a_newer_bank_is_left_untouched,
     faults::each_new_bank_has_its_own_keys,

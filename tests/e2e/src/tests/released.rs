@@ -3,7 +3,7 @@
 use e2e::Page;
 use serde_json::Value;
 
-pub const RELEASES: [&str; 2] = ["bef1916", "fa2ac1b"];
+pub const RELEASES: [&str; 3] = ["bef1916", "fa2ac1b", "b2d0f07"];
 
 fn read(path: &str) -> String {
     let path = format!("{}/../released/{path}", env!("CARGO_MANIFEST_DIR"));
@@ -34,12 +34,14 @@ pub async fn alice_has(page: &Page, balance: u64) {
 
 pub async fn released_runs_open_through_every_entrance(page: &Page) {
     page.state().await;
-    for release in RELEASES {
+    let current = page.run("return raftbank.export().config.revision", vec![]).await;
+    for (revision, release) in RELEASES.into_iter().enumerate() {
         let opens = async |balance| {
             alice_has(page, balance).await;
             page.wait_until("only an older engine is noted", async || {
                 let says = page.region("Story").texts().await.concat();
-                says.contains("An older engine") && !says.contains("Careful")
+                says.contains("An older engine") == (current != revision)
+                    && !says.contains("Careful")
             })
             .await;
         };
@@ -64,6 +66,20 @@ pub async fn released_runs_open_through_every_entrance(page: &Page) {
     page.drop_file(read("bef1916/figure_7.txt")).await;
     page.region("Story").shows("Figure 7").await;
     page.region("Story").shows("plays on an older engine").await;
+}
+
+pub async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
+    let story = page.region("Story");
+    let open = async |file: &str| {
+        page.go(&format!("{}{}", page.address(), read(&format!("b2d0f07/{file}")))).await;
+    };
+    open("lesson_step.link").await;
+    story.named("Step 3 of").appears().await;
+    open("solution.link").await;
+    story.shows("This link solves the course’s challenge.").await;
+    open("lab.link").await;
+    story.shows("How does the leader repair a follower?").await;
+    assert_eq!(story.choice("Follower").value().await, "S5");
 }
 
 pub async fn files_open_as_people_save_them(page: &Page) {
