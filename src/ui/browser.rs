@@ -1,5 +1,9 @@
 //! Small things that only a browser can do: files, the clipboard, storage, the focus, the window.
 
+mod history;
+
+pub use history::{address, reload, set_address, visit, was_visited};
+
 use crate::input;
 use crate::ui::address::Display;
 use crate::ui::form::Form;
@@ -283,6 +287,15 @@ pub fn select_field(selector: &str) {
     }
 }
 
+/// Gives a field the focus, with the caret after its text.
+pub fn focus_at_end(selector: &str) {
+    focus_on_found(selector);
+    if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+        let end = field.value().encode_utf16().count() as u32;
+        let _ = field.set_selection_range(end, end);
+    }
+}
+
 /// What a paste event carries.
 pub fn pasted(event: &Event) -> Option<web_sys::DataTransfer> {
     js_sys::Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()
@@ -313,47 +326,11 @@ pub fn hit_value(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector)?.get_attribute("value")
 }
 
-/// The page's address, with what mail did to its fragment undone.
-pub fn address() -> String {
-    let address = window().location().href().unwrap_or_default();
-    match address.split_once('#') {
-        Some((base, fragment)) => format!("{base}#{}", input::repair_fragment(fragment)),
-        None => address,
-    }
-}
-
-/// Shows another address for the page, without opening it.
-pub fn set_address(address: &str) {
-    if let Ok(history) = window().history() {
-        let state = history.state().unwrap_or(JsValue::NULL);
-        let _ = history.replace_state_with_url(&state, "", Some(address));
-    }
-}
-
-/// Adds an entry to the history, or replaces the current one, and marks it as visited.
-pub fn visit(address: &str, replaces: bool) {
-    if let Ok(history) = window().history() {
-        let _ = match replaces {
-            true => history.replace_state_with_url(&JsValue::TRUE, "", Some(address)),
-            false => history.push_state_with_url(&JsValue::TRUE, "", Some(address)),
-        };
-    }
-}
-
-/// True if the page has shown this entry of the history before, unlike a link that was just opened.
-pub fn was_visited() -> bool {
-    window().history().and_then(|history| history.state()).is_ok_and(|state| state.is_truthy())
-}
-
 /// Sends the window an event without contents.
 pub fn tell(name: &str) {
     if let Ok(event) = Event::new(name) {
         let _ = window().dispatch_event(&event);
     }
-}
-
-pub fn reload() {
-    let _ = window().location().reload();
 }
 
 pub fn set_title(title: &str) {

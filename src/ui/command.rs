@@ -13,7 +13,7 @@ use crate::sim::history::BranchId;
 use crate::sim::{Action, Config};
 use crate::trace::EventId;
 use crate::ui::address::Display;
-use crate::ui::share_options::ShareOptions;
+use crate::ui::share_options::ShareEdit;
 use crate::ui::tamper::TamperCommand;
 use crate::ui::workspace::{self, Query};
 use crate::why::Question;
@@ -81,7 +81,7 @@ pub enum Command {
     /// Asks why something is so, or asks no longer.
     Why(Option<Question>),
     Download(Download),
-    EditShare(Box<ShareOptions>),
+    EditShare(ShareEdit),
     /// Copies what Share offers: the link, the code of a frame, the picture.
     CopyShared,
     SendLink,

@@ -34,6 +34,27 @@ pub struct ShareOptions {
     pub has_answers: bool,
 }
 
+/// A new value for one of the [`ShareOptions`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ShareEdit {
+    Form(Form),
+    Name(String),
+    Caption(String),
+    Beside(Beside),
+    Width(u32),
+    Height(u32),
+    FillsPage(bool),
+    FrameTheme(Theme),
+    Shape(usize),
+    PictureTheme(Theme),
+    HasClients(bool),
+    HasKey(bool),
+    HasCaption(bool),
+    OpensAtStep(bool),
+    HasSolution(bool),
+    HasAnswers(bool),
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     Link,
@@ -85,6 +106,27 @@ impl Default for ShareOptions {
 }
 
 impl ShareOptions {
+    pub fn edit(&mut self, edit: ShareEdit) {
+        match edit {
+            ShareEdit::Form(value) => self.form = value,
+            ShareEdit::Name(value) => self.name = value,
+            ShareEdit::Caption(value) => self.caption = value,
+            ShareEdit::Beside(value) => self.beside = value,
+            ShareEdit::Width(value) => self.width = value,
+            ShareEdit::Height(value) => self.height = value,
+            ShareEdit::FillsPage(value) => self.fills_page = value,
+            ShareEdit::FrameTheme(value) => self.frame_theme = value,
+            ShareEdit::Shape(value) => self.shape = value,
+            ShareEdit::PictureTheme(value) => self.picture_theme = value,
+            ShareEdit::HasClients(value) => self.has_clients = value,
+            ShareEdit::HasKey(value) => self.has_key = value,
+            ShareEdit::HasCaption(value) => self.has_caption = value,
+            ShareEdit::OpensAtStep(value) => self.opens_at_step = value,
+            ShareEdit::HasSolution(value) => self.has_solution = value,
+            ShareEdit::HasAnswers(value) => self.has_answers = value,
+        }
+    }
+
     /// The run with its name, its caption, and the moment at which it opens; `None` is its end. What
     /// else it asks to look at stays.
     pub fn apply(&self, run: &Run, from: Option<Stamp>) -> Run {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 /// A row and a column, both from 0.
 pub type Cell = (usize, usize);
 
-/// Cheap to clone, because the listeners of every cell hold a copy.
+/// The text of every entry, row by row. Cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cells(Rc<Vec<Vec<String>>>);
 

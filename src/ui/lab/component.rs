@@ -4,7 +4,7 @@ mod column;
 mod paper;
 mod table;
 
-use super::{Cell, Cells, Change, Lab};
+use super::{Caret, Cells, Change, Edit, Lab};
 use crate::ui::command::Command;
 use crate::ui::kit::press::value_of;
 use crate::ui::kit::words::sentence;
@@ -32,17 +32,22 @@ pub struct LabPage {
     /// Whether the link could be copied.
     copied: Option<bool>,
     prints_answers: bool,
-    /// The selector of what gets the focus once it is drawn, and whether its text is selected.
-    focus: Option<(String, bool)>,
+    /// The selector of the element that gets the focus once it is drawn.
+    focus: Option<&'static str>,
+    /// The cell that gets the focus once it is drawn.
+    caret: Option<Caret>,
+    /// The fragment that was last sent to the address. It comes back as a property.
+    sent: Option<Rc<str>>,
 }
 
 pub enum Message {
     Change(Change),
-    /// The cells were edited, and typing goes on in this one.
-    Edit(Cells, Option<Cell>),
+    Edit(Edit),
     Random,
     Pasting(Option<String>),
     Paste(String),
+    /// Uses the text of the Paste field.
+    SubmitPasted,
     Copy,
     Copied(bool),
     Print {
@@ -56,13 +61,25 @@ impl Component for LabPage {
 
     fn create(context: &Context<Self>) -> Self {
         let lab = Lab::open(&context.props().fragment);
-        let focus = Some(("#lab-question".to_owned(), false));
-        Self { lab, pasted: None, notice: None, copied: None, prints_answers: false, focus }
+        let focus = Some("#lab-question");
+        Self {
+            lab,
+            pasted: None,
+            notice: None,
+            copied: None,
+            prints_answers: false,
+            focus,
+            caret: None,
+            sent: None,
+        }
     }
 
     fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
         let fragment = &context.props().fragment;
-        if *fragment != before.fragment && self.lab.fragment().as_deref() != Some(fragment) {
+        // Keys that came since may have made the logs invalid, so that they have no fragment.
+        let is_own = self.sent.as_ref() == Some(fragment)
+            || self.lab.fragment().as_deref() == Some(fragment);
+        if *fragment != before.fragment && !is_own {
             *self = Component::create(context);
         }
         true
@@ -73,27 +90,21 @@ impl Component for LabPage {
         let before = self.lab.fragment();
         match message {
             Message::Change(change) => self.change(change),
-            Message::Edit(cells, cell) => {
-                self.lab.apply(Change::Logs(cells));
-                self.focus = cell.map(|cell| (table::selector(&self.lab.cells, cell), true));
-            }
+            Message::Edit(edit) => self.edit(edit),
             Message::Random => {
                 self.change(Change::Logs(Cells::of(&Logs::random(browser::random()))))
             }
             Message::Pasting(text) => {
                 let field = if text.is_some() { "#lab-paste" } else { "#lab-paste-button" };
-                self.focus = Some((field.to_owned(), false));
+                (self.focus, self.caret) = (Some(field), None);
                 self.pasted = text;
             }
-            Message::Paste(text) => match Cells::paste(&text) {
-                Ok(cells) => {
-                    self.change(Change::Logs(cells));
-                    self.focus = Some(("#lab-question".to_owned(), false));
+            Message::Paste(text) => self.paste(text),
+            Message::SubmitPasted => {
+                if let Some(text) = self.pasted.take() {
+                    self.paste(text);
                 }
-                Err(error) => {
-                    (self.pasted, self.notice) = (Some(text), Some(sentence(&error.to_string())))
-                }
-            },
+            }
             Message::Copy => {
                 let link = context.link().clone();
                 browser::copy(self.link(), move |done| link.send_message(Message::Copied(done)));
@@ -105,16 +116,24 @@ impl Component for LabPage {
             }
         }
         if let Some(fragment) = self.lab.fragment().filter(|now| Some(now) != before.as_ref()) {
-            context.props().send.emit(Command::Lab(Some(fragment.into())));
+            self.sent = Some(fragment.into());
+            context.props().send.emit(Command::Lab(self.sent.clone()));
         }
         true
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        match self.focus.take() {
-            Some((selector, true)) => browser::select_field(&selector),
-            Some((selector, false)) => browser::focus_on_found(&selector),
-            None => {}
+        match (self.caret.take(), self.focus.take()) {
+            (Some(Caret { cell, is_selected }), _) => {
+                let selector = table::selector(&self.lab.cells, cell);
+                if is_selected {
+                    browser::select_field(&selector)
+                } else {
+                    browser::focus_at_end(&selector)
+                }
+            }
+            (None, Some(selector)) => browser::focus_on_found(selector),
+            (None, None) => {}
         }
     }
 
@@ -150,9 +169,32 @@ impl LabPage {
             Change::Ask(_) | Change::TryAgain | Change::Step(None) => Some("#lab-question"),
             _ => None,
         };
-        self.focus = focus.map(|selector| (selector.to_owned(), false));
+        (self.focus, self.caret) = (focus, None);
         self.pasted.take_if(|_| matches!(change, Change::Logs(_)));
         self.lab.apply(change);
+    }
+
+    fn edit(&mut self, edit: Edit) {
+        let mut cells = self.lab.cells.clone();
+        (self.caret, self.focus) = (cells.edit(edit, self.caret), None);
+        let count = |cells: &Cells| cells.rows().iter().map(Vec::len).sum::<usize>();
+        if let Some(caret) = self.caret.filter(|_| count(&cells) < count(&self.lab.cells)) {
+            // The next render may remove the focused field, and keys can come before `rendered`.
+            browser::select_field(&table::selector(&cells, caret.cell));
+        }
+        self.lab.apply(Change::Logs(cells));
+    }
+
+    fn paste(&mut self, text: String) {
+        match Cells::paste(&text) {
+            Ok(cells) => {
+                self.change(Change::Logs(cells));
+                self.focus = Some("#lab-question");
+            }
+            Err(error) => {
+                (self.pasted, self.notice) = (Some(text), Some(sentence(&error.to_string())))
+            }
+        }
     }
 
     fn link(&self) -> String {
@@ -184,7 +226,6 @@ impl LabPage {
 
     fn paste_form(&self, text: &str, link: &html::Scope<Self>) -> Html {
         let oninput = link.callback(|event: InputEvent| Message::Pasting(Some(value_of(&event))));
-        let pasted = text.to_owned();
         html! {
             <div class="lab-paste">
                 <label for="lab-paste">{ "One log on each line, as the terms of its entries. The lines become S1, S2 and so on." }</label>
@@ -193,7 +234,7 @@ impl LabPage {
                     <p class="lab-error" role="alert">{ notice }</p>
                 }
                 <p>
-                    <button class="button go" onclick={link.callback(move |_| Message::Paste(pasted.clone()))}>{ "Use these logs" }</button>
+                    <button class="button go" onclick={link.callback(|_| Message::SubmitPasted)}>{ "Use these logs" }</button>
                     <button class="button bare" onclick={link.callback(|_| Message::Pasting(None))}>{ "Cancel" }</button>
                 </p>
             </div>

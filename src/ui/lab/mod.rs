@@ -6,11 +6,13 @@
 mod cells;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod edit;
 mod quiz;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
 pub use cells::{Cell, Cells};
+pub use edit::{Caret, Edit, InputKind, Key};
 pub use quiz::{Choice, Explanation, Question, Quiz, Step};
 
 use crate::base::ServerId;

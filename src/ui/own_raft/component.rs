@@ -20,7 +20,7 @@ use file::{Initial, Input, News, Worker};
 use gloo_timers::future::TimeoutFuture;
 use log::Tab;
 use player::Player;
-use raftbank_log_worker::{Failure, Wording};
+use raftbank_log_worker::Failure;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -83,7 +83,7 @@ pub enum Message {
     },
     Open(Vec<File>),
     Add(Vec<File>),
-    Reword(Wording),
+    Reword(wording::Edit),
     Worker(News),
     Cancel,
     Close,
@@ -191,8 +191,12 @@ impl Component for OwnRaft {
                 input.add(files);
                 self.read(input, Reason::Opened);
             }
-            Message::Reword(wording) => {
-                self.read(Input { wording, ..self.input.clone() }, Reason::Reworded);
+            Message::Reword(edit) => {
+                // An earlier edit is only in the reading until that has succeeded.
+                let earlier = self.reading.as_ref().filter(|it| it.reason == Reason::Reworded);
+                let mut input = earlier.map_or(&self.input, |it| &it.input).clone();
+                edit.apply(&mut input.wording);
+                self.read(input, Reason::Reworded);
             }
             Message::Worker(News::Progress(done)) => {
                 self.reading.iter_mut().for_each(|reading| reading.done = Some(done));

@@ -47,8 +47,8 @@ impl Palette {
     pub fn open(&self, world: World) {
         let opener = browser::blur();
         self.open.replace(Some(Open { search: Search::new(world), opener }));
-        // The field is still there if the palette was closed just now.
-        browser::focus(FIELD);
+        // The field is still there if the palette was closed just now. The next key replaces its text.
+        browser::select_field(&format!("#{FIELD}"));
         self.redraw.force_update();
     }
 

@@ -123,7 +123,7 @@ impl Inner {
             }
             Command::Why(question) => self.screen.watch.why = question,
             Command::Download(what) => self.download(&what, runtime),
-            Command::EditShare(options) => self.edit_share(*options, runtime),
+            Command::EditShare(edit) => self.edit_share(edit, runtime),
             Command::CopyShared => self.copy_shared(runtime),
             Command::SendLink => self.send_link(),
             Command::Abandon => self.abandon(),

@@ -38,8 +38,8 @@ impl Inner {
                 dock.open.toggle(tab);
                 browser::keep(KEY, &dock.open.names());
             }
-            Ask::Query(query) => {
-                self.screen.watch.dock.query = query;
+            Ask::Query(edit) => {
+                self.screen.watch.dock.query.edit(edit);
                 self.screen.watch.jumped = None;
             }
             Ask::Show(tab, position) => self.blocks(tab).position = position,

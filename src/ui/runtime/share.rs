@@ -13,7 +13,7 @@ use crate::ui::address::{self, Display, Wanted};
 use crate::ui::kit::form;
 use crate::ui::look::Panel;
 use crate::ui::share::lesson::LessonShare;
-use crate::ui::share::{Form, Link, LinkReady, Share, ShareOptions, file_name};
+use crate::ui::share::{Form, Link, LinkReady, Share, ShareEdit, ShareOptions, file_name};
 use crate::ui::{browser, deflate, journal};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -116,10 +116,11 @@ impl Inner {
     }
 
     /// Takes other choices, and makes the link anew if they are in it.
-    pub(super) fn edit_share(&mut self, options: ShareOptions, runtime: &Runtime) {
+    pub(super) fn edit_share(&mut self, edit: ShareEdit, runtime: &Runtime) {
         let Some(sharing) = &mut self.sharing else { return };
         sharing.is_copied = false;
-        let before = std::mem::replace(&mut sharing.options, options);
+        let before = sharing.options.clone();
+        sharing.options.edit(edit);
         let now = &sharing.options;
         let is_other = (&before.name, &before.caption, before.opens_at_step, before.has_solution)
             != (&now.name, &now.caption, now.opens_at_step, now.has_solution);

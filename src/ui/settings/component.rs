@@ -71,13 +71,13 @@ fn overview(
     let oninput = on(typed.setter(), move |typed, event: InputEvent| {
         typed.set(Some(value_of(&event)));
     });
-    let start =
-        on((seed.clone().ok(), typed.setter(), send.clone()), move |(seed, typed, send), ()| {
-            if let Some(seed) = seed {
-                typed.set(None);
-                send.emit(Command::Reset { seed: *seed });
-            }
-        });
+    let current = run.seed;
+    let start = on((typed.clone(), send.clone()), move |(typed, send), ()| {
+        if let Ok(seed) = typed.as_deref().map_or(Ok(current), input::seed) {
+            typed.set(None);
+            send.emit(Command::Reset { seed });
+        }
+    });
     let onsubmit = start.reform(|event: SubmitEvent| event.prevent_default());
     let rate = RATES.iter().find(|(rate, _)| LoadRate::per_second(*rate) == run.load);
     let set_rate =

@@ -1,6 +1,6 @@
 //! The panel in the column, and what others will see in the picture's pane.
 
-use super::{Form, Link, LinkReady, Preview, Share, ShareOptions, Theme, bytes};
+use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, ShareOptions, Theme, bytes};
 use crate::sim::run::{MAX_CAPTION, MAX_NAME};
 use crate::ui::address::Beside;
 use crate::ui::browser;
@@ -8,7 +8,7 @@ use crate::ui::clock::Film;
 use crate::ui::clock::component::FilmView;
 use crate::ui::command::{Command, Download, Travel};
 use crate::ui::kit::decimal::whole;
-use crate::ui::kit::press::{press, value_of};
+use crate::ui::kit::press::{on, press, value_of};
 use crate::ui::kit::{Icon, choices, close_button};
 use crate::ui::story::component::Speaker;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ const ANSWERS: [(bool, &str); 2] = [(false, "Without"), (true, "With")];
 const WIDTHS: (u32, u32) = (320, 1600);
 const HEIGHTS: (u32, u32) = (240, 1200);
 
-type Set<T> = fn(&mut ShareOptions, T);
+type Set<T> = fn(T) -> ShareEdit;
 
 pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
     let options = &share.options;
@@ -59,7 +59,7 @@ pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
         <div class="shares">
             <p class="who"><b>{ "Share" }</b>{ close_button(press(send, Command::Show(None))) }</p>
             <h1 class="say">{ says.to_owned() }</h1>
-            { choice("As", &forms, options.form, options, |it, form| it.form = form, send) }
+            { choice("As", &forms, options.form, ShareEdit::Form, send) }
             { match options.form {
                 Form::Link if share.lesson.is_some() => html! { <>{ lesson(share, send) }{ link(share, send) }</> },
                 Form::Paper => paper_form(options, send),
@@ -71,26 +71,17 @@ pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
     }
 }
 
-fn edit(options: &ShareOptions, set: impl FnOnce(&mut ShareOptions)) -> Command {
-    let mut options = options.clone();
-    set(&mut options);
-    Command::EditShare(Box::new(options))
-}
-
 /// A row of choices, the first of which needs no title.
 fn choice<T: Copy + PartialEq + 'static>(
     name: &'static str,
     all: &[(T, &'static str)],
     chosen: T,
-    options: &ShareOptions,
     set: Set<T>,
     send: &Callback<Command>,
 ) -> Html {
     let values: Vec<T> = all.iter().map(|(value, _)| *value).collect();
     let place = values.iter().position(|value| *value == chosen).unwrap_or_default();
-    let options = options.clone();
-    let choose =
-        send.reform(move |place: usize| edit(&options, |options| set(options, values[place])));
+    let choose = send.reform(move |place: usize| Command::EditShare(set(values[place])));
     let all: Vec<_> = all.iter().enumerate().map(|(place, (_, words))| (place, *words)).collect();
     titled(name, choices(name, &all, place, &choose))
 }
@@ -106,14 +97,9 @@ fn titled(name: &'static str, inside: Html) -> Html {
     }
 }
 
-/// What a field changes, with every letter.
-fn typed(
-    options: &ShareOptions,
-    set: Set<String>,
-    send: &Callback<Command>,
-) -> Callback<InputEvent> {
-    let options = options.clone();
-    send.reform(move |event: InputEvent| edit(&options, |options| set(options, value_of(&event))))
+/// Sends a field's text after every letter.
+fn typed(set: Set<String>, send: &Callback<Command>) -> Callback<InputEvent> {
+    send.reform(move |event: InputEvent| Command::EditShare(set(value_of(&event))))
 }
 
 /// Name, caption, the moment at which it opens, and the link or the file.
@@ -131,12 +117,12 @@ fn run(share: &Share, send: &Callback<Command>) -> Html {
             <label class="set">
                 <h3>{ "Name" }</h3>
                 <input class="field wide" autocomplete="off" maxlength={MAX_NAME.to_string()} value={options.name.clone()}
-                    oninput={typed(options, |it, name| it.name = name, send)} />
+                    oninput={typed(ShareEdit::Name, send)} />
             </label>
             <label class="set caption">
                 <h3>{ "What to watch for" }</h3>
                 <textarea class="field wide" rows="3" maxlength={MAX_CAPTION.to_string()} value={options.caption.clone()}
-                    oninput={typed(options, |it, caption| it.caption = caption, send)} />
+                    oninput={typed(ShareEdit::Caption, send)} />
             </label>
             { titled("Opens", choices("Opens", &openings, share.opening.unwrap_or(usize::MAX), &go)) }
             if share.opening.is_none() {
@@ -153,9 +139,9 @@ fn lesson(share: &Share, send: &Callback<Command>) -> Html {
     html! {
         <>
             if lesson.solution.is_some() {
-                { choice("Holds", &SOLUTION, options.has_solution, options, |it, has| it.has_solution = has, send) }
+                { choice("Holds", &SOLUTION, options.has_solution, ShareEdit::HasSolution, send) }
             } else if lesson.step.is_some() {
-                { choice("Opens", &STEP, options.opens_at_step, options, |it, at| it.opens_at_step = at, send) }
+                { choice("Opens", &STEP, options.opens_at_step, ShareEdit::OpensAtStep, send) }
             }
             if let Some(fingerprint) = &lesson.fingerprint {
                 <p class="barred">{ format!("This challenge has the fingerprint {fingerprint}. Links with its solutions show the same.") }</p>
@@ -171,7 +157,7 @@ fn paper_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
     });
     html! {
         <>
-            { choice("Answers", &ANSWERS, options.has_answers, options, |it, has| it.has_answers = has, send) }
+            { choice("Answers", &ANSWERS, options.has_answers, ShareEdit::HasAnswers, send) }
             <div class="deeds"><button class="button go" onclick={print}>{ "Print" }</button></div>
         </>
     }
@@ -229,32 +215,52 @@ fn file(share: &Share, send: &Callback<Command>) -> Html {
     })
 }
 
+#[derive(Properties, PartialEq)]
+struct SizeProps {
+    name: &'static str,
+    value: u32,
+    /// The least and the greatest value.
+    range: (u32, u32),
+    on_change: Callback<u32>,
+}
+
+/// A field for the frame's width or height. It keeps unfinished text while the page is redrawn.
+#[component]
+fn SizeField(props: &SizeProps) -> Html {
+    let SizeProps { name, value, range: (least, most), .. } = *props;
+    let draft = use_state(|| None::<String>);
+    let oninput = on(draft.setter(), |draft, event: InputEvent| draft.set(Some(value_of(&event))));
+    let onchange =
+        on((draft.setter(), props.on_change.clone()), move |(draft, on_change), event: Event| {
+            draft.set(None);
+            on_change.emit(value_of(&event).trim().parse().unwrap_or(value).clamp(least, most));
+        });
+    let text = (*draft).clone().unwrap_or_else(|| value.to_string());
+    html! { <input class="field" inputmode="numeric" autocomplete="off" aria-label={name} value={text} {oninput} {onchange} /> }
+}
+
 fn frame(share: &Share, send: &Callback<Command>) -> Html {
     let options = &share.options;
-    let size = |name: &'static str, value: u32, set: Set<u32>, (least, most): (u32, u32)| {
-        let options = options.clone();
-        let onchange = send.reform(move |event: Event| {
-            let typed: u32 = value_of(&event).trim().parse().unwrap_or(value);
-            edit(&options, |options| set(options, typed.clamp(least, most)))
-        });
-        html! { <input class="field" inputmode="numeric" autocomplete="off" aria-label={name} value={value.to_string()} {onchange} /> }
+    let size = |name: &'static str, value: u32, set: Set<u32>, range: (u32, u32)| {
+        let on_change = send.reform(move |size| Command::EditShare(set(size)));
+        html! { <SizeField {name} {value} {range} {on_change} /> }
     };
-    let fit = press(send, edit(options, |it| it.fills_page = !options.fills_page));
+    let fit = press(send, Command::EditShare(ShareEdit::FillsPage(!options.fills_page)));
     html! {
         <>
-            { choice("With the picture", &BESIDE, options.beside, options, |it, beside| it.beside = beside, send) }
+            { choice("With the picture", &BESIDE, options.beside, ShareEdit::Beside, send) }
             <div class="set">
                 <h3>{ "Size" }</h3>
                 <div>
                     if !options.fills_page {
-                        { size("Width", options.width, |it, width| it.width = width, WIDTHS) }
+                        { size("Width", options.width, ShareEdit::Width, WIDTHS) }
                         { "by" }
                     }
-                    { size("Height", options.height, |it, height| it.height = height, HEIGHTS) }
+                    { size("Height", options.height, ShareEdit::Height, HEIGHTS) }
                     <button class="why" onclick={fit}>{ if options.fills_page { "Set a width" } else { "Fit my page" } }</button>
                 </div>
             </div>
-            { choice("Colours", &FRAME_THEMES, options.frame_theme, options, |it, theme| it.frame_theme = theme, send) }
+            { choice("Colours", &FRAME_THEMES, options.frame_theme, ShareEdit::FrameTheme, send) }
             { made(share, |ready| match ready.frame(options) {
                 Some(code) => html! {
                     <>
@@ -272,7 +278,7 @@ fn frame(share: &Share, send: &Callback<Command>) -> Html {
 fn picture(share: &Share, send: &Callback<Command>) -> Html {
     let options = &share.options;
     let switch = |name: &'static str, is_on: bool, set: Set<bool>| {
-        let onclick = press(send, edit(options, |options| set(options, !is_on)));
+        let onclick = press(send, Command::EditShare(set(!is_on)));
         html! {
             <li>
                 <button role="switch" aria-checked={is_on.to_string()} {onclick}>
@@ -286,12 +292,12 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
     };
     html! {
         <>
-            { choice("For", &SHAPES, options.shape, options, |it, shape| it.shape = shape, send) }
-            { choice("Colours", &PICTURE_THEMES, options.picture_theme, options, |it, theme| it.picture_theme = theme, send) }
+            { choice("For", &SHAPES, options.shape, ShareEdit::Shape, send) }
+            { choice("Colours", &PICTURE_THEMES, options.picture_theme, ShareEdit::PictureTheme, send) }
             <ul class="switches all also">
-                { switch("Clients and their money", options.has_clients, |it, on| it.has_clients = on) }
-                { switch("Key", options.has_key, |it, on| it.has_key = on) }
-                { switch("The sentence, as a caption", options.has_caption, |it, on| it.has_caption = on) }
+                { switch("Clients and their money", options.has_clients, ShareEdit::HasClients) }
+                { switch("Key", options.has_key, ShareEdit::HasKey) }
+                { switch("The sentence, as a caption", options.has_caption, ShareEdit::HasCaption) }
             </ul>
             <div class="deeds">
                 { copy(share, "Copy", true, send) }

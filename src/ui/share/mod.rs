@@ -11,7 +11,9 @@ pub mod picture;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use super::share_options::{self as options, Form, SHAPES, Shape, ShareOptions, Theme};
+pub use super::share_options::{
+    self as options, Form, SHAPES, Shape, ShareEdit, ShareOptions, Theme,
+};
 
 use crate::action::ActionKind;
 use crate::base::{Rules, Span, Time};

@@ -37,7 +37,23 @@ impl Default for Query {
     }
 }
 
+/// A change of one part of a [`Query`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum QueryEdit {
+    Text(String),
+    ToggleEverything,
+    AddPage,
+}
+
 impl Query {
+    pub fn edit(&mut self, edit: QueryEdit) {
+        match edit {
+            QueryEdit::Text(text) => (self.text, self.pages) = (text, 1),
+            QueryEdit::ToggleEverything => (self.everything, self.pages) = (!self.everything, 1),
+            QueryEdit::AddPage => self.pages += 1,
+        }
+    }
+
     pub fn find(text: &str) -> Self {
         Self { text: text.trim().to_owned(), everything: true, ..Self::default() }
     }

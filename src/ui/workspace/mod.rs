@@ -7,7 +7,7 @@ pub mod heights;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use filters::{FollowState, MessageKind, Query, Search};
+pub use filters::{FollowState, MessageKind, Query, QueryEdit, Search};
 
 use heights::{BlocksPane, Position};
 
@@ -153,5 +153,5 @@ pub enum Ask {
     Axis(axis::AxisCommand),
     /// Hides a kind of messages in Space-time, or shows it again.
     ToggleMessages(MessageKind),
-    Query(Query),
+    Query(QueryEdit),
 }

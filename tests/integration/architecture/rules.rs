@@ -46,11 +46,12 @@ const PAGE: &[&str] = &[
 
 /// Where a browser may be known. In the page's other files are view models: plain structs, made and
 /// tested natively.
-const BROWSER_PLACES: [&str; 9] = [
+const BROWSER_PLACES: [&str; 10] = [
     "disk/local_storage.rs",
     "ui/api.rs",
     "ui/app/",
     "ui/browser.rs",
+    "ui/browser/",
     "ui/deflate.rs",
     "ui/journal.rs",
     "ui/kit/",

@@ -1,28 +1,22 @@
 //! The log: a field to find something, and the lines.
 
-use super::{Before, Line, Log, Query};
+use super::{Before, Line, Log};
 use crate::base::ServerId;
 use crate::ui::browser;
 use crate::ui::command::{Command, Download};
 use crate::ui::dock::Ask;
 use crate::ui::kit::Icon;
 use crate::ui::kit::press::{on, press, value_of};
+use crate::ui::workspace::QueryEdit;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     let query = &log.query;
-    let ask = |query: Query| Command::Dock(Ask::Query(query));
-    let oninput = {
-        let query = query.clone();
-        send.reform(move |event: InputEvent| {
-            let text = value_of(&event);
-            ask(Query { text, pages: 1, ..query.clone() })
-        })
-    };
-    let everything = ask(Query { everything: !query.everything, pages: 1, ..query.clone() });
-    let older = ask(Query { pages: query.pages + 1, ..query.clone() });
+    let ask = |edit| Command::Dock(Ask::Query(edit));
+    let oninput = send.reform(move |event: InputEvent| ask(QueryEdit::Text(value_of(&event))));
+    let (everything, older) = (ask(QueryEdit::ToggleEverything), ask(QueryEdit::AddPage));
     // One listener for all lines: they come and go.
     let onclick = on(send.clone(), move |send, event: MouseEvent| {
         let event = browser::hit_value(&event, "button");

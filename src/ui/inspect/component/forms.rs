@@ -4,7 +4,7 @@ use crate::sim::Action;
 use crate::ui::command::Command;
 use crate::ui::inspect::{Direction, Edit, TrickChoice};
 use crate::ui::kit::link::{loss, ms, read};
-use crate::ui::kit::press::{press, press_all};
+use crate::ui::kit::press::{on, press, press_all};
 use crate::ui::tamper::TamperCommand;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -40,17 +40,14 @@ pub fn DirectionForm(props: &DirectionProps) -> Html {
             }
         })
     };
+    let fields = [use_node_ref(), use_node_ref(), use_node_ref()];
+    let oninput = on((draft.setter(), fields.clone()), |(draft, fields), _: InputEvent| {
+        let text = |field: &NodeRef| field.cast::<HtmlInputElement>().map(|it| it.value());
+        draft.set(Some((fields.each_ref().map(|field| text(field).unwrap_or_default()), None)));
+    });
     let field = |place: usize, name: &'static str| {
-        let oninput = {
-            let (draft, texts) = (draft.clone(), texts.clone());
-            Callback::from(move |event: InputEvent| {
-                let mut after = texts.clone();
-                after[place] = event.target_unchecked_into::<HtmlInputElement>().value();
-                draft.set(Some((after, None)));
-            })
-        };
         html! {
-            <input aria-label={name} inputmode="decimal" autocomplete="off" value={texts[place].clone()} {oninput}
+            <input ref={&fields[place]} aria-label={name} inputmode="decimal" autocomplete="off" value={texts[place].clone()} oninput={&oninput}
                 onchange={take.clone()} aria-invalid={problem.is_some().to_string()} />
         }
     };

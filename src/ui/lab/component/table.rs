@@ -7,7 +7,7 @@ use crate::ui::browser;
 use crate::ui::kit::Icon;
 use crate::ui::kit::press::value_of;
 use crate::ui::kit::words::sentence;
-use crate::ui::lab::{Cell, Cells, Change, Lab, Question};
+use crate::ui::lab::{Cell, Cells, Change, Edit, InputKind, Key, Lab, Question};
 use crate::ui::reading::term_tint;
 use raftbank_lab::{Ballot, Comparison, Logs, MAX_ENTRIES, MAX_LOGS, parse_term, words};
 use std::cmp::Ordering;
@@ -42,11 +42,7 @@ pub fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
     let candidate = lab.explanation().and_then(|it| it.candidate).zip(lab.logs());
     let ballots: Vec<_> =
         candidate.iter().flat_map(|(server, logs)| logs.ballots(*server)).collect();
-    let resize = |servers: usize| {
-        let mut cells = lab.cells.clone();
-        cells.resize(servers);
-        link.callback(move |_| Message::Edit(cells.clone(), None))
-    };
+    let edit = |edit: Edit| link.callback(move |_| Message::Edit(edit.clone()));
     let votes = candidate.map(|(server, _)| html! {
         <th scope="col" class="lab-vote">
             <p class="lab-wide"><span>{ "Last entry’s term" }</span><span>{ "If equal, log length" }</span><span>{ "Vote" }</span></p>
@@ -82,8 +78,8 @@ pub fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
                     <p>{ "Each box is an entry, and t2 means term 2. Press one to change it." }</p>
                     <p class="lab-wide">{ "Space goes to the next entry. Backspace removes an empty one." }</p>
                     <p>
-                        <button class="why" disabled={rows.len() >= MAX_LOGS} onclick={resize(rows.len() + 1)}>{ "Add a server" }</button>
-                        <button class="why" disabled={rows.len() == 1} onclick={resize(rows.len() - 1)}>{ format!("Remove S{}", rows.len()) }</button>
+                        <button class="why" disabled={rows.len() >= MAX_LOGS} onclick={edit(Edit::AddServer)}>{ "Add a server" }</button>
+                        <button class="why" disabled={rows.len() == 1} onclick={edit(Edit::RemoveServer)}>{ format!("Remove S{}", rows.len()) }</button>
                     </p>
                 </div>
                 if let Some((server, logs)) = candidate {
@@ -147,14 +143,7 @@ fn row(
     let (name, length) = (format!("S{}", at + 1), lab.cells.rows()[at].len());
     let is_candidate = ballot.is_some_and(|ballot| ballot.comparison() == Comparison::Itself);
     let class = classes!("lab-server", is_candidate.then_some("asks"));
-    let append = {
-        let cells = lab.cells.clone();
-        link.callback(move |_| {
-            let mut cells = cells.clone();
-            let cell = cells.append(at);
-            Message::Edit(cells, Some(cell))
-        })
-    };
+    let append = link.callback(move |_| Message::Edit(Edit::Append(at)));
     html! {
         <tr class={classes!(is_candidate.then_some("chosen"))}>
             <th scope="row">
@@ -202,48 +191,43 @@ fn field(lab: &Lab, cell @ (row, column): Cell, link: &Scope<LabPage>) -> Html {
                 aria-label={format!("S{}, index {index}", row + 1)} aria-invalid={is_bad.then_some("true")}
                 aria-describedby={is_bad.then_some("lab-error")} tabindex={(column > 0 && !is_bad).then_some("-1")}
                 ~style={format!("width:{}ch", texts[column].chars().count().max(1))}
-                onclick={move |_| browser::select_field(&format!("#lab-{row}-{column}"))}
-                oninput={edit(lab, link, move |cells, event: InputEvent| {
-                    let next = cells.type_into(cell, &value_of(&event));
-                    Some((next != cell).then_some(next))
+                onclick={link.callback(move |_| {
+                    browser::select_field(&format!("#lab-{row}-{column}"));
+                    Message::Edit(Edit::Refocus)
                 })}
-                onkeydown={edit(lab, link, move |cells, event| press_key(cells, cell, &event).map(Some))}
+                oninput={link.callback(move |event| Message::Edit(input_edit(cell, &event)))}
+                onkeydown={link.batch_callback(move |event| key_edit(cell, &event).map(Message::Edit))}
                 onpaste={link.batch_callback(paste_logs)} />
         </label>
     }
 }
 
-/// `change` edits the cells and says where the focus goes, or returns `None` to leave the event alone.
-fn edit<E: 'static>(
-    lab: &Lab,
-    link: &Scope<LabPage>,
-    change: impl Fn(&mut Cells, E) -> Option<Option<Cell>> + 'static,
-) -> Callback<E> {
-    let cells = lab.cells.clone();
-    link.batch_callback(move |event| {
-        let mut cells = cells.clone();
-        change(&mut cells, event).map(|focus| Message::Edit(cells, focus))
-    })
+fn input_edit(cell: Cell, event: &InputEvent) -> Edit {
+    let kind = match (event.input_type().as_str(), event.data()) {
+        ("insertCompositionText", Some(text)) => InputKind::Composed(text),
+        ("insertText" | "insertFromPaste", Some(letters)) => InputKind::Inserted(letters),
+        (kind, _) if kind.starts_with("delete") => InputKind::Deleted,
+        _ => InputKind::Other,
+    };
+    Edit::Input { cell, value: value_of(event), kind }
 }
 
-fn press_key(cells: &mut Cells, cell @ (row, column): Cell, event: &KeyboardEvent) -> Option<Cell> {
-    let (rows, is_empty) = (cells.rows().len(), cells.rows()[row][column].is_empty());
-    let next = match event.key().as_str() {
+/// Returns the edit for a key, or `None` if the key only changes the field's text.
+fn key_edit(cell: Cell, event: &KeyboardEvent) -> Option<Edit> {
+    let key = match event.key().as_str() {
         _ if event.alt_key() || event.ctrl_key() || event.meta_key() => return None,
-        " " | "," => cells.next(cell),
-        "ArrowRight" => (row, column + 1),
-        "ArrowLeft" => (row, column.saturating_sub(1)),
-        "ArrowUp" => (row.saturating_sub(1), column),
-        "ArrowDown" => ((row + 1).min(rows - 1), column),
-        "Enter" => ((row + 1) % rows, 0),
-        "Backspace" | "Delete" if is_empty => {
-            cells.remove(cell);
-            (row, column.saturating_sub(1))
-        }
+        "Tab" => return Some(Edit::Refocus),
+        " " | "," => Key::NextEntry,
+        "Enter" => Key::NextLog,
+        "ArrowLeft" => Key::Left,
+        "ArrowRight" => Key::Right,
+        "ArrowUp" => Key::Up,
+        "ArrowDown" => Key::Down,
+        "Backspace" | "Delete" if value_of(event).is_empty() => Key::Erase,
         _ => return None,
     };
     event.prevent_default();
-    Some(next)
+    Some(Edit::Key(cell, key))
 }
 
 /// Several logs that are pasted into one cell replace all logs.

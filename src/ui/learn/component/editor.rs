@@ -2,7 +2,7 @@
 
 use crate::ui::browser;
 use crate::ui::command::Command;
-use crate::ui::kit::press::{on, press, value_of};
+use crate::ui::kit::press::{on, value_of};
 use crate::ui::learn::Learn;
 use crate::ui::learn::editor::reference::{SECTIONS, Section};
 use crate::ui::learn::editor::{Problem, TEMPLATE};
@@ -63,11 +63,13 @@ pub fn Editor(props: &Props) -> Html {
             margin.set_scroll_top(area.scroll_top());
         }
     });
-    let play = Command::Scenario(draft.as_str().into());
-    let onkeydown = on((send.clone(), play.clone()), move |(send, play), event: KeyboardEvent| {
+    let play = on((send.clone(), draft.clone()), |(send, draft), ()| {
+        send.emit(Command::Scenario(draft.as_str().into()));
+    });
+    let onkeydown = on(play.clone(), move |play, event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
-            send.emit(play.clone());
+            play.emit(());
         }
     });
     let copy = on((draft.clone(), copied.setter()), move |(draft, copied), _: MouseEvent| {
@@ -106,7 +108,7 @@ pub fn Editor(props: &Props) -> Html {
                     } }</p>
                 }
                 <p class="own">
-                    <button type="button" class="button go" title="Ctrl+Enter" onclick={press(send, play)}>{ "Play it" }</button>
+                    <button type="button" class="button go" title="Ctrl+Enter" onclick={play.reform(|_: MouseEvent| ())}>{ "Play it" }</button>
                     <button type="button" class="button" onclick={copy}>{ "Copy" }</button>
                     if let Some(onclick) = bring_back {
                         <button type="button" class="why" {onclick}>{ "Bring the earlier text back" }</button>

@@ -19,26 +19,36 @@ pub fn has_questions(log: &Log, wording: &Wording) -> bool {
         || *wording != Wording::default()
 }
 
-/// `send` gets the whole wording after a change.
-pub fn view(log: &Log, wording: &Wording, rejection: &Rejection, send: &Callback<Wording>) -> Html {
-    let mean = {
-        let wording = wording.clone();
-        send.reform(move |(word, kind): (String, String)| {
-            let mut wording = wording.clone();
-            wording.words.retain(|(known, _)| *known != word);
-            wording.words.extend((!kind.is_empty()).then_some((word, kind)));
-            wording
-        })
-    };
-    // Replaces the pattern at this place, or adds one.
-    let apply = |place: usize| {
-        let wording = wording.clone();
-        send.reform(move |pattern: Option<String>| {
-            let mut wording = wording.clone();
-            wording.patterns.splice(place..(place + 1).min(wording.patterns.len()), pattern);
-            wording
-        })
-    };
+/// A change of the wording.
+pub enum Edit {
+    /// Gives a word a kind, or removes it if the kind is empty.
+    Word { word: String, kind: String },
+    /// Replaces a pattern. Without `old` it adds one, and without `new` it removes one.
+    Pattern { old: Option<String>, new: Option<String> },
+}
+
+impl Edit {
+    pub fn apply(self, Wording { words, patterns }: &mut Wording) {
+        match self {
+            Self::Word { word, kind } => {
+                words.retain(|(known, _)| *known != word);
+                words.extend((!kind.is_empty()).then_some((word, kind)));
+            }
+            Self::Pattern { old, new } => {
+                let replaced = old.as_ref().or(new.as_ref());
+                match patterns.iter().position(|it| Some(it) == replaced) {
+                    Some(place) => drop(patterns.splice(place..=place, new)),
+                    None => patterns.extend(new),
+                }
+            }
+        }
+    }
+}
+
+pub fn view(log: &Log, wording: &Wording, rejection: &Rejection, send: &Callback<Edit>) -> Html {
+    let mean = send.reform(|(word, kind)| Edit::Word { word, kind });
+    let apply =
+        |old: Option<String>| send.reform(move |new| Edit::Pattern { old: old.clone(), new });
     let known = wording.words.iter().map(|(word, kind)| choice(word, kind, String::new(), &mean));
     let unknown = log.unknown_words.iter().take(ASKED_MAX);
     let unknown = unknown.filter(|(word, _)| wording.words.iter().all(|(known, _)| known != word));
@@ -47,13 +57,13 @@ pub fn view(log: &Log, wording: &Wording, rejection: &Rejection, send: &Callback
         let (kind, template) = pattern.split_once('=').unwrap_or(("", pattern));
         html! {
             <PatternForm key={format!("pattern {place} {pattern}")} name={format!("Pattern {}", place + 1)} about="Your pattern"
-                kind={kind.to_owned()} template={template.to_owned()} rejection={rejection.clone()} apply={apply(place)} />
+                kind={kind.to_owned()} template={template.to_owned()} rejection={rejection.clone()} apply={apply(Some(pattern.clone()))} />
         }
     });
     let shapes = log.unread_shapes().iter().take(ASKED_MAX).enumerate().map(|(place, shape)| html! {
         <PatternForm key={format!("shape {}", shape.line)} name={format!("Shape {}", place + 1)}
             about={format!("{} like", count(shape.count, "line"))} example={cite::line(log, shape.line)}
-            kind="" template={shape.template.clone()} rejection={rejection.clone()} apply={apply(wording.patterns.len())} />
+            kind="" template={shape.template.clone()} rejection={rejection.clone()} apply={apply(None)} />
     });
     html! {
         <div class="wording">
@@ -116,10 +126,13 @@ fn PatternForm(props: &Props) -> Html {
     let pattern = format!("{}={}", *kind, *template);
     let error = props.rejection.as_ref().filter(|(rejected, _)| *rejected == pattern);
     let is_removal = kind.is_empty() && !props.kind.is_empty();
-    let onsubmit = props.apply.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        (!is_removal).then(|| pattern.clone())
-    });
+    let onsubmit = {
+        let (kind, template, exists) = (kind.clone(), template.clone(), !props.kind.is_empty());
+        props.apply.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            (!kind.is_empty() || !exists).then(|| format!("{}={}", *kind, *template))
+        })
+    };
     let set = |state: &UseStateHandle<String>| {
         let state = state.setter();
         move |event: &Event| state.set(value_of(event))

@@ -7,7 +7,7 @@ use crate::sim::Action;
 use crate::ui::browser;
 use crate::ui::command::Command;
 use crate::ui::kit::decimal::whole;
-use crate::ui::kit::press::value_of;
+use crate::ui::kit::press::{on, press, value_of};
 use crate::ui::kit::{choices, input};
 use crate::ui::look::Selection;
 use crate::ui::stage::controls::PayForm;
@@ -39,7 +39,11 @@ pub fn PayCard(props: &Props) -> Html {
         }
     });
     // Another bank may have fewer accounts than the one in which somebody was chosen.
-    let to_now = to.filter(|to| others.contains(to)).or(others.first().copied());
+    let payee = {
+        let (to, others) = (to.clone(), others.clone());
+        move || to.filter(|to| others.contains(to)).or(others.first().copied())
+    };
+    let to_now = payee();
     let amount = input::amount(&typed);
     let says = match (&amount, to_now) {
         (Err(wrong), _) => Some((true, wrong.clone())),
@@ -51,19 +55,29 @@ pub fn PayCard(props: &Props) -> Html {
     };
     let send = props.send.clone();
     let via = chosen_server.filter(|server| servers.contains(server));
-    let submit = move |operation| Command::Act(Action::Submit { client, operation, via });
+    let submit = on(
+        (send.clone(), chosen_server.clone(), servers.clone()),
+        move |(send, chosen, servers), operation| {
+            let via = chosen.filter(|server| servers.contains(server));
+            send.emit(Command::Act(Action::Submit { client, operation, via }));
+        },
+    );
     let choose_server = Callback::from(move |event: Event| {
         chosen_server.set(ServerId::of_bank(&value_of(&event)).ok());
     });
-    let onsubmit = {
-        let (amount, send) = (amount.clone().ok(), send.clone());
-        Callback::from(move |event: SubmitEvent| {
+    let pay = on((typed.clone(), submit.clone()), move |(typed, submit), ()| {
+        if let (Ok(amount), Some(to)) = (input::amount(typed), payee()) {
+            submit.emit(Operation::Transfer { to, amount });
+        }
+    });
+    let onsubmit = pay.reform(|event: SubmitEvent| event.prevent_default());
+    // The browser ignores Enter while the button is disabled, which it stays until the next render.
+    let on_enter = on(pay, |pay, event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.is_composing() {
             event.prevent_default();
-            if let (Some(amount), Some(to)) = (amount, to_now) {
-                send.emit(submit(Operation::Transfer { to, amount }));
-            }
-        })
-    };
+            pay.emit(());
+        }
+    });
     let onkeydown = {
         let send = send.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -81,8 +95,8 @@ pub fn PayCard(props: &Props) -> Html {
         })
     };
     let step = |name: &'static str, sign: &'static str, by: i64| {
-        let (typed, amount) = (typed.clone(), amount.clone().unwrap_or(0));
-        let onclick = Callback::from(move |_: MouseEvent| {
+        let onclick = on(typed.clone(), move |typed, _: MouseEvent| {
+            let amount = input::amount(typed).unwrap_or(0);
             typed.set(amount.saturating_add_signed(by).max(1).to_string().into());
         });
         html! { <button type="button" aria-label={name} {onclick}>{ sign }</button> }
@@ -103,8 +117,8 @@ pub fn PayCard(props: &Props) -> Html {
         whole(place.y),
         whole(place.width)
     );
-    let more = |name: &'static str, command: Command| {
-        html! { <button type="button" class="why" onclick={send.reform(move |_: MouseEvent| command.clone())}>{ name }</button> }
+    let more = |name: &'static str, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="why" {onclick}>{ name }</button> }
     };
     html! {
         <form class={classes!("pay", is_beside.then_some("beside"), (!servers.is_empty()).then_some("routed"), (others.len() < 3).then_some("few"))} ~style={style} aria-label={format!("{client} pays")}
@@ -115,7 +129,7 @@ pub fn PayCard(props: &Props) -> Html {
             <div class="sum">
                 { step("Less", "−", -1) }
                 <input ref={field} value={(*typed).clone()} inputmode="numeric" autocomplete="off" aria-label="Amount"
-                    aria-invalid={amount.is_err().to_string()} aria-describedby="pay-says" {oninput} />
+                    aria-invalid={amount.is_err().to_string()} aria-describedby="pay-says" {oninput} onkeydown={on_enter} />
                 { step("More", "+", 1) }
             </div>
             <button type="submit" class="button go" disabled={amount.is_err()}>{ deed }</button>
@@ -131,8 +145,8 @@ pub fn PayCard(props: &Props) -> Html {
                 if let Some((_, says)) = says {
                     { says }
                 } else {
-                    { more("Check balance", submit(Operation::Balance)) }
-                    { more("Payments", Command::Select(Some(Selection::Client(client)))) }
+                    { more("Check balance", press(&submit, Operation::Balance)) }
+                    { more("Payments", press(&send, Command::Select(Some(Selection::Client(client))))) }
                 }
             </p>
         </form>

@@ -7,6 +7,11 @@ async fn fragment(page: &Page) -> String {
     page.run("return location.hash", vec![]).await.as_str().unwrap().to_owned()
 }
 
+pub async fn wait_for_fragment(page: &Page, expected: &str) {
+    let what = format!("the address ends in {expected}");
+    page.wait_until(&what, async || fragment(page).await == expected).await;
+}
+
 async fn printed(page: &Page) -> String {
     let text = page.run("return document.querySelector('.paper').textContent", vec![]).await;
     text.as_str().unwrap().to_owned()
@@ -66,21 +71,13 @@ pub async fn logs_are_typed(page: &Page) {
     let (logs, story) = (page.region("Logs"), page.region("Story"));
     page.go(&format!("{}#lab=1-1-0&ask=occur", page.address())).await;
     logs.text_field("S1, index 1").click().await;
-    type_and_move(page, "1 ", "S1, index 2").await;
-    type_and_move(page, "2 ", "S1, index 3").await;
-    page.type_keys("x").await;
+    page.type_keys("1 2 x").await;
     page.alert().shows("S1, index 3: “x” is not a term").await;
     let marked = "return document.querySelector('[aria-invalid]').ariaLabel";
     assert_eq!(page.run(marked, vec![]).await, "S1, index 3");
     page.is_accessible("main", "a bad term").await;
-    type_and_move(page, &format!("{}3{}", Key::Backspace, Key::Enter), "S2, index 1").await;
-    type_and_move(page, "1 ", "S2, index 2").await;
-    type_and_move(page, "1 ", "S2, index 3").await;
-    page.type_keys("3").await;
-    page.wait_until("the address has the logs", async || {
-        fragment(page).await == "#lab=1.2.3-1.1.3-0&ask=occur"
-    })
-    .await;
+    page.type_keys(&format!("{}3{}1 1 3", Key::Backspace, Key::Enter)).await;
+    wait_for_fragment(page, "#lab=1.2.3-1.1.3-0&ask=occur").await;
     page.reload().await;
     story.button("No").press(&Key::Enter).await;
     story.shows("Right. No, they cannot occur.").await;
@@ -150,11 +147,42 @@ pub async fn back_and_forward_stay_on_the_site(page: &Page) {
     page.region("Logs").text_field("S7, index 11").appears().await;
 }
 
-/// Types keys that move the focus to a field. The driver is faster than a busy page draws that field.
-async fn type_and_move(page: &Page, keys: &str, next_field: &str) {
-    page.type_keys(keys).await;
-    page.wait_until(&format!("{next_field} has the focus"), async || {
-        page.run("return document.activeElement.ariaLabel", vec![]).await == next_field
+/// Browsers limit how often a page may change its address. The last edit still reaches it, survives
+/// Back, Forward and a reload, and changes no other entry of the history.
+pub async fn the_address_follows_a_burst_of_edits(page: &Page) {
+    let cell = page.region("Logs").text_field("S4, index 1");
+    let address = |term| format!("#lab=1.2.4-1.2-1.2-{term}-1.3&ask=election");
+    let edit = async |last_term: u8, afterwards: &str| {
+        let script = format!(
+            "const field = document.querySelector('#lab-3-0');
+             for (let left = 250; left >= 0; left--) {{
+               field.value = left ? 1 + (left % 2) : {last_term};
+               field.dispatchEvent(new InputEvent('input', {{ bubbles: true }}));
+             }}
+             return new Promise((done) => setTimeout(() => done(void ({afterwards}))))"
+        );
+        cell.appears().await;
+        page.run(&script, vec![]).await;
+    };
+    page.button("Learn").click().await;
+    page.region("Learn").named("Log lab").click().await;
+    edit(5, "null").await;
+    wait_for_fragment(page, &address(5)).await;
+
+    edit(6, "history.back()").await;
+    page.region("Learn").appears().await;
+    // Longer than a write is delayed.
+    page.run("return new Promise((done) => setTimeout(done, 1500))", vec![]).await;
+    assert_eq!(fragment(page).await, "#learn");
+    page.client().forward().await.unwrap();
+    wait_for_fragment(page, &address(6)).await;
+    assert_eq!(cell.value().await, "6");
+
+    edit(7, "window.isOld = true, setTimeout(() => location.reload())").await;
+    page.wait_until("the page is loaded again", async || {
+        page.client().execute("return !window.isOld", vec![]).await.is_ok_and(|it| it == true)
     })
     .await;
+    wait_for_fragment(page, &address(7)).await;
+    assert_eq!(cell.value().await, "7");
 }

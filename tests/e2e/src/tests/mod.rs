@@ -18,6 +18,7 @@ mod released;
 mod repair;
 mod search;
 mod share;
+mod slow_machine;
 mod storage;
 mod workspace;
 mod writers;
@@ -49,6 +50,7 @@ pub const FOR_EVERY_BROWSER: &[&str] = &[
     "the_past_can_be_branched",
     "a_link_cut_one_way_is_seen",
     "back_and_forward_stay_on_the_site",
+    "the_address_follows_a_burst_of_edits",
     "a_failure_is_found_beside_the_bank",
 ];
 
@@ -103,6 +105,13 @@ pub const TESTS: &[Test] = tests![
     lab::logs_are_typed,
     lab::a_repair_is_followed_on_a_phone,
     lab::back_and_forward_stay_on_the_site,
+    lab::the_address_follows_a_burst_of_edits,
+    slow_machine::a_slow_lab_loses_no_key,
+    slow_machine::a_slow_pay_form_pays_what_was_typed,
+    slow_machine::slow_settings_take_what_was_typed,
+    slow_machine::a_slow_share_form_keeps_every_field,
+    slow_machine::a_slow_workspace_keeps_every_field,
+    slow_machine::a_slow_editor_plays_what_was_typed,
     classroom::a_lesson_shows_a_view_and_a_second_run,
     classroom::a_solved_challenge_is_homework,
     classroom::altered_homework_is_not_shown_as_solved,

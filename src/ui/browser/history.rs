@@ -1,0 +1,196 @@
+//! The page's address and its entries in the browser's history. Every write goes through here.
+//!
+//! Browsers limit these writes: WebKit refuses more than 100 in 10 seconds, or in 30 in older
+//! versions. So a long burst of replacements is slowed down, and only the latest one is kept. A
+//! delayed write belongs to one entry, and is made only while that entry is the current one. Until
+//! then [`address`] reports it, and the tab's storage holds it, so that neither a reload nor Back
+//! and Forward lose it.
+
+use super::{clock_ms, forget_in_tab, keep_in_tab, kept_in_tab, listen_forever, random, window};
+use crate::input;
+use gloo_timers::callback::Timeout;
+use serde::{Deserialize, Serialize};
+use std::cell::RefCell;
+use wasm_bindgen::JsValue;
+
+/// The number of writes in a row that are made at once.
+const BURST: f64 = 20.0;
+
+/// The time between further writes. That makes at most 80 in 30 seconds, and leaves room for new
+/// entries, which never wait.
+const INTERVAL_MS: u32 = 500;
+
+/// The key of the delayed write in the tab's storage.
+const STORAGE_KEY: &str = "raftbank-address";
+
+thread_local! {
+    static WRITER: RefCell<Writer> = RefCell::new(Writer::start());
+}
+
+/// The page's address, with what mail did to its fragment undone.
+pub fn address() -> String {
+    let delayed = WRITER.with_borrow(|writer| writer.current().map(|it| it.to.address.clone()));
+    let address = delayed.unwrap_or_else(|| Entry::current().address);
+    match address.split_once('#') {
+        Some((base, fragment)) => format!("{base}#{}", input::repair_fragment(fragment)),
+        None => address,
+    }
+}
+
+/// Shows another address for the page, without opening it.
+pub fn set_address(address: &str) {
+    let to = Entry { id: current_id(), address: address.to_owned() };
+    WRITER.with_borrow_mut(|writer| writer.request(to, false));
+}
+
+/// Adds an entry to the history, or replaces the current one, and marks it as visited.
+pub fn visit(address: &str, replaces: bool) {
+    let id = current_id().filter(|_| replaces).unwrap_or_else(|| (random() as u32).max(1));
+    let to = Entry { id: Some(id), address: address.to_owned() };
+    WRITER.with_borrow_mut(|writer| writer.request(to, !replaces));
+}
+
+/// True if the page has shown this entry of the history before, unlike a link that was just opened.
+pub fn was_visited() -> bool {
+    // Earlier releases marked an entry with `true`.
+    current_id().is_some() || state().is_truthy()
+}
+
+pub fn reload() {
+    // The scripts that run before the page read the address from the browser.
+    WRITER.with_borrow_mut(Writer::flush);
+    let _ = window().location().reload();
+}
+
+fn current_id() -> Option<u32> {
+    let delayed = WRITER.with_borrow(|writer| writer.current().map(|it| it.to.id));
+    delayed.unwrap_or_else(|| Entry::current().id)
+}
+
+fn state() -> JsValue {
+    window().history().and_then(|history| history.state()).unwrap_or(JsValue::NULL)
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct Entry {
+    /// A random number in the entry's state, which tells it from others with the same address. Only
+    /// a visited entry has one.
+    id: Option<u32>,
+    address: String,
+}
+
+impl Entry {
+    fn current() -> Self {
+        let id = state().as_f64().map(|id| id as u32);
+        Self { id, address: window().location().href().unwrap_or_default() }
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+struct Write {
+    /// The entry that was current when the write was requested.
+    from: Entry,
+    to: Entry,
+    adds_entry: bool,
+}
+
+impl Write {
+    fn send(&self) -> Result<(), JsValue> {
+        let (history, address) = (window().history()?, Some(self.to.address.as_str()));
+        let state = self.to.id.map_or_else(state, JsValue::from);
+        match self.adds_entry {
+            true => history.push_state_with_url(&state, "", address),
+            false => history.replace_state_with_url(&state, "", address),
+        }
+    }
+}
+
+struct Writer {
+    /// The latest delayed write. It stays after it is made, because a reload that had begun by then
+    /// opens the old address and needs it again.
+    delayed: Option<Write>,
+    /// The time at which the writes so far would have ended, had each taken [`INTERVAL_MS`].
+    busy_until_ms: f64,
+    has_timer: bool,
+}
+
+impl Writer {
+    /// Resumes the write that was delayed when the page was reloaded.
+    fn start() -> Self {
+        listen_forever("popstate", || WRITER.with_borrow_mut(Self::schedule));
+        let delayed = kept_in_tab(STORAGE_KEY).and_then(|json| serde_json::from_str(&json).ok());
+        let mut writer = Self { delayed, busy_until_ms: 0.0, has_timer: false };
+        writer.schedule();
+        writer
+    }
+
+    /// The delayed write, if it belongs to the current entry.
+    fn current(&self) -> Option<&Write> {
+        self.delayed.as_ref().filter(|write| write.from == Entry::current())
+    }
+
+    fn request(&mut self, to: Entry, adds_entry: bool) {
+        if adds_entry {
+            // The entry that is left keeps its last address.
+            self.flush();
+        }
+        let adds_entry = adds_entry || self.current().is_some_and(|write| write.adds_entry);
+        let write = Write { from: Entry::current(), to, adds_entry };
+        let is_burst = self.busy_until_ms - clock_ms() >= BURST * f64::from(INTERVAL_MS);
+        // An entry without an id could not be recognised later.
+        let waits = is_burst && !adds_entry && write.from.id.is_some();
+        if self.delayed.as_ref().is_some_and(|earlier| earlier.from.id == write.from.id) {
+            self.forget();
+        }
+        if waits { self.delay(write) } else { self.send(write) }
+    }
+
+    /// Makes the delayed write now, if it belongs to the current entry.
+    fn flush(&mut self) {
+        let Some(write) = self.current().cloned() else { return };
+        // Neither of these could be repeated safely.
+        if write.adds_entry || write.from.id.is_none() {
+            self.forget();
+        }
+        self.send(write);
+    }
+
+    /// Makes a write, or delays it if the browser refuses.
+    fn send(&mut self, write: Write) {
+        match write.send() {
+            Ok(()) => {
+                self.busy_until_ms = self.busy_until_ms.max(clock_ms()) + f64::from(INTERVAL_MS);
+            }
+            Err(_) => self.delay(write),
+        }
+    }
+
+    fn delay(&mut self, write: Write) {
+        if let Ok(json) = serde_json::to_string(&write) {
+            keep_in_tab(STORAGE_KEY, &json);
+        }
+        self.delayed = Some(write);
+        self.schedule();
+    }
+
+    fn forget(&mut self) {
+        forget_in_tab(STORAGE_KEY);
+        self.delayed = None;
+    }
+
+    /// Starts the timer for a delayed write of the current entry.
+    fn schedule(&mut self) {
+        if self.current().is_none() {
+            // Added on a later return, an entry would cut off those that Forward leads to.
+            if self.delayed.as_ref().is_some_and(|write| write.adds_entry) {
+                self.forget();
+            }
+        } else if !std::mem::replace(&mut self.has_timer, true) {
+            let flush = |writer: &mut Self| {
+                writer.has_timer = false;
+                writer.flush();
+            };
+            Timeout::new(INTERVAL_MS, move || WRITER.with_borrow_mut(flush)).forget();
+        }
+    }
+}

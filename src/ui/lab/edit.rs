@@ -1,0 +1,209 @@
+//! Edits of the lab's cells, applied in the order in which they were made.
+//!
+//! A key such as Space moves the focus to a field that may not be drawn yet. On a slow machine the
+//! next keys still arrive in the old field. While such a move is pending, a [`Caret`] says where
+//! those keys belong, and the old field's text is ignored.
+
+use super::{Cell, Cells};
+use raftbank_lab::MAX_ENTRIES;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edit {
+    /// The browser changed the text of a cell's field to `value`.
+    Input {
+        cell: Cell,
+        value: String,
+        kind: InputKind,
+    },
+    /// A key was pressed in a cell's field.
+    Key(Cell, Key),
+    /// A click or Tab moved the focus, which cancels a pending move.
+    Refocus,
+    /// Adds an entry to this row.
+    Append(usize),
+    AddServer,
+    RemoveServer,
+}
+
+/// The change that an input event made, apart from the text around it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum InputKind {
+    Inserted(String),
+    /// An input method's whole text so far.
+    Composed(String),
+    Deleted,
+    /// Undo, for example.
+    Other,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Key {
+    NextEntry,
+    NextLog,
+    Left,
+    Right,
+    Up,
+    Down,
+    /// Backspace or Delete.
+    Erase,
+}
+
+/// The cell that gets the focus once it is drawn. In an empty row, that is the row's button.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Caret {
+    pub cell: Cell,
+    /// True if the next letter replaces the cell's text, and false if it follows the text.
+    pub is_selected: bool,
+}
+
+impl Cells {
+    /// Applies an edit, and returns the move of the focus that is pending after it.
+    pub fn edit(&mut self, edit: Edit, pending: Option<Caret>) -> Option<Caret> {
+        match (edit, pending) {
+            (Edit::Input { kind: InputKind::Inserted(letters), .. }, Some(caret)) => {
+                let kept = self.text(caret.cell).filter(|_| !caret.is_selected).unwrap_or_default();
+                Some(self.write(caret.cell, &format!("{kept}{letters}")))
+            }
+            (Edit::Input { kind: InputKind::Composed(text), .. }, Some(caret)) => {
+                Some(self.write(caret.cell, &text))
+            }
+            (Edit::Input { kind: InputKind::Deleted, .. }, Some(caret)) => {
+                Some(self.press(caret, Key::Erase))
+            }
+            (Edit::Input { cell, value, .. }, _) => {
+                Some(self.write(cell, &value)).filter(|caret| caret.cell != cell)
+            }
+            (Edit::Key(cell, key), _) => {
+                Some(self.press(pending.unwrap_or(Caret { cell, is_selected: false }), key))
+            }
+            (Edit::Refocus, _) => None,
+            (Edit::Append(row), _) => {
+                let has_room = self.rows().get(row)?.len() < MAX_ENTRIES;
+                has_room.then(|| Caret { cell: self.append(row), is_selected: true })
+            }
+            (Edit::AddServer, _) => {
+                self.resize(self.rows().len() + 1);
+                None
+            }
+            (Edit::RemoveServer, _) => {
+                self.resize(self.rows().len().saturating_sub(1));
+                None
+            }
+        }
+    }
+
+    /// The text of a cell. An event may name a cell that an earlier one has removed.
+    fn text(&self, (row, column): Cell) -> Option<&str> {
+        self.rows().get(row)?.get(column).map(String::as_str)
+    }
+
+    fn write(&mut self, cell: Cell, text: &str) -> Caret {
+        let next = if self.text(cell).is_some() { self.type_into(cell, text) } else { cell };
+        Caret { cell: next, is_selected: next != cell }
+    }
+
+    fn press(&mut self, caret: Caret, key: Key) -> Caret {
+        let cell @ (row, column) = caret.cell;
+        let Some(mut text) = self.text(cell).map(str::to_owned) else {
+            // Space and Enter press the button of an empty row.
+            let is_empty = self.rows().get(row).is_some_and(Vec::is_empty);
+            let appends = is_empty && matches!(key, Key::NextEntry | Key::NextLog);
+            return if appends {
+                Caret { cell: self.append(row), is_selected: true }
+            } else {
+                caret
+            };
+        };
+        let rows = self.rows().len();
+        let (row, column) = match key {
+            Key::NextEntry => self.next(cell),
+            Key::NextLog => ((row + 1) % rows, 0),
+            Key::Left => (row, column.saturating_sub(1)),
+            Key::Right => (row, column + 1),
+            Key::Up => (row.saturating_sub(1), column),
+            Key::Down => ((row + 1).min(rows - 1), column),
+            Key::Erase if text.is_empty() => {
+                self.remove(cell);
+                (row, column.saturating_sub(1))
+            }
+            Key::Erase => {
+                text.pop();
+                return self.write(cell, if caret.is_selected { "" } else { &text });
+            }
+        };
+        let last = self.rows()[row].len().saturating_sub(1);
+        Caret { cell: (row, column.min(last)), is_selected: true }
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+
+    /// Types keys into the first cell of `1; 1`, like a browser that draws only after the keys for
+    /// which `draws` holds. `<` is Backspace, and `^` and `v` are arrows.
+    fn typed(keys: &str, draws: impl Fn(usize) -> bool) -> Cells {
+        let (mut cells, mut pending) = (Cells::paste("1; 1").unwrap(), None);
+        let (mut field, mut value) = (Caret { cell: (0, 0), is_selected: true }, "1".to_owned());
+        for (count, key) in keys.chars().enumerate() {
+            let cell = field.cell;
+            let edit = match key {
+                ' ' => Edit::Key(cell, Key::NextEntry),
+                '\n' => Edit::Key(cell, Key::NextLog),
+                '^' => Edit::Key(cell, Key::Up),
+                'v' => Edit::Key(cell, Key::Down),
+                '<' if value.is_empty() => Edit::Key(cell, Key::Erase),
+                _ => {
+                    if std::mem::take(&mut field.is_selected) {
+                        value.clear();
+                    }
+                    let kind = if key == '<' {
+                        value.pop();
+                        InputKind::Deleted
+                    } else {
+                        value.push(key);
+                        InputKind::Inserted(key.to_string())
+                    };
+                    Edit::Input { cell, value: value.clone(), kind }
+                }
+            };
+            pending = cells.edit(edit, pending);
+            // The button of an empty row is no field, so the move to it stays pending here.
+            let next = pending.unwrap_or(field);
+            if let Some(text) = cells.text(next.cell).filter(|_| draws(count)) {
+                (field, value, pending) = (next, text.to_owned(), None);
+            }
+        }
+        cells
+    }
+
+    #[test]
+    fn keys_reach_their_cells_before_those_are_drawn() {
+        let cells = typed("1 1 2 2 13<2 <<3\n4 5", |_| false);
+        assert_eq!(cells.logs().unwrap().to_code(), "1.1.2.2.3-4.5");
+    }
+
+    #[test]
+    fn an_edit_of_a_removed_cell_changes_nothing() {
+        let mut cells = Cells::paste("1").unwrap();
+        let input = Edit::Input { cell: (0, 1), value: "2".to_owned(), kind: InputKind::Other };
+        for edit in [input, Edit::Key((1, 0), Key::Erase), Edit::Append(1), Edit::RemoveServer] {
+            cells.edit(edit, None);
+            assert_eq!(cells.rows(), [["1"]]);
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
+
+        #[test]
+        fn the_result_does_not_depend_on_when_the_page_is_drawn(
+            keys in "[12x  <\n^v]{0,60}",
+            draws in any::<u64>(),
+        ) {
+            prop_assert_eq!(typed(&keys, |count| draws >> count & 1 == 1), typed(&keys, |_| true));
+        }
+    }
+}

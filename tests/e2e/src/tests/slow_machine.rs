@@ -1,0 +1,155 @@
+//! Keys that arrive before the page has drawn the earlier ones.
+
+use super::lab::wait_for_fragment;
+use e2e::Page;
+use fantoccini::key::Key;
+use serde_json::json;
+
+/// Stops Yew from rendering during some steps. Yew yields with a timeout of 0 once its clock has
+/// advanced by 16 ms, so the clock races and those timeouts are held back.
+async fn without_rendering(page: &Page, steps: impl AsyncFnOnce()) {
+    let hold = "
+        const [now, later, held] = [Date.now, setTimeout, []];
+        let skipped = 0;
+        Date.now = () => now() + (skipped += 20);
+        window.setTimeout = (task, ms, ...rest) => (ms === 0 ? held.push(task) : later(task, ms, ...rest));
+        window.release = () => {
+          [Date.now, window.setTimeout] = [now, later];
+          held.forEach((task) => later(task, 0));
+          return held.length;
+        };
+        dispatchEvent(new Event('resize'))";
+    page.run(hold, vec![]).await;
+    steps().await;
+    assert_ne!(page.run("return release()", vec![]).await, 0, "no render was held back");
+}
+
+pub async fn a_slow_lab_loses_no_key(page: &Page) {
+    let logs = page.region("Logs");
+    page.go(&format!("{}#lab=1-1&ask=occur", page.address())).await;
+    logs.text_field("S1, index 1").click().await;
+    page.developer_tools("Emulation.setCPUThrottlingRate", json!({ "rate": 10 })).await;
+    page.type_keys("1 1 2 2 3 3 4 4 5 5 6 6").await;
+    page.developer_tools("Emulation.setCPUThrottlingRate", json!({ "rate": 1 })).await;
+    wait_for_fragment(page, "#lab=1.1.2.2.3.3.4.4.5.5.6.6-1&ask=occur").await;
+
+    logs.text_field("S2, index 1").click().await;
+    let keys = format!("1 2 x{0} {0}{0}3 1", Key::Backspace);
+    without_rendering(page, async || page.type_keys(&keys).await).await;
+    page.wait_until("the last cell has the focus", async || {
+        page.run("return document.activeElement.ariaLabel", vec![]).await == "S2, index 3"
+    })
+    .await;
+    page.type_keys("2").await;
+    wait_for_fragment(page, "#lab=1.1.2.2.3.3.4.4.5.5.6.6-1.3.12&ask=occur").await;
+
+    logs.button("Paste").click().await;
+    logs.any("textbox").fill("1").await;
+    without_rendering(page, async || {
+        page.type_keys(" 4; 1 5").await;
+        logs.button("Use these logs").click().await;
+    })
+    .await;
+    wait_for_fragment(page, "#lab=1.4-1.5&ask=occur").await;
+}
+
+pub async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {
+    page.at_full_speed().await;
+    page.leader().await;
+    let form = page.card("Alice").await;
+    form.text_field("Amount").fill("").await;
+    page.wait_until("nothing can be paid", async || !form.button("Pay").is_enabled().await).await;
+    without_rendering(page, async || {
+        form.find("radio", "Carol").click().await;
+        form.text_field("Amount").press("21").await;
+        for _ in 0..2 {
+            form.button("More").click().await;
+        }
+        form.text_field("Amount").press(&Key::Enter).await;
+    })
+    .await;
+    page.wait_until("Carol is paid", async || page.balance("Carol").await == Some(123)).await;
+}
+
+pub async fn slow_settings_take_what_was_typed(page: &Page) {
+    let story = page.region("Story");
+    let run = async || page.run("return raftbank.export()", vec![]).await;
+    page.button("More").click().await;
+    page.named("This run").click().await;
+    let seed = story.text_field("Seed");
+    seed.appears().await;
+    without_rendering(page, async || seed.fill(&format!("1234{}", Key::Enter)).await).await;
+    assert_eq!(run().await["seed"], 1234);
+
+    story.named("Servers and clients").click().await;
+    story.text_field("Servers, 1 to 9").appears().await;
+    without_rendering(page, async || {
+        story.text_field("Servers, 1 to 9").fill("3").await;
+        story.text_field("Clients, 1 to 8").fill(&format!("2{}", Key::Enter)).await;
+    })
+    .await;
+    let config = run().await["config"].take();
+    assert_eq!((&config["servers"], &config["clients"]), (&json!(3), &json!(2)));
+}
+
+pub async fn a_slow_share_form_keeps_every_field(page: &Page) {
+    let story = page.region("Story");
+    page.button("Share").click().await;
+    page.text_field("Link").appears().await;
+    let (name, caption) = (story.text_field("Name"), story.text_field("What to watch for"));
+    without_rendering(page, async || {
+        name.fill("Friday").await;
+        caption.fill("The leader").await;
+        story.find("radio", "File").click().await;
+    })
+    .await;
+    story.button("Save the file").appears().await;
+    assert_eq!([name.value().await, caption.value().await], ["Friday", "The leader"]);
+
+    story.find("radio", "Embed").click().await;
+    story.text_field("Height").fill("5").await;
+    page.run("dispatchEvent(new Event('resize'))", vec![]).await;
+    page.type_keys(&format!("55{}", Key::Enter)).await;
+    story.shows("height=\"555\"").await;
+}
+
+pub async fn a_slow_workspace_keeps_every_field(page: &Page) {
+    let workspace = page.region("Workspace");
+    page.state().await;
+    page.open_tab("Links").await;
+    workspace.button("S1 to S2: 10–30 ms").click().await;
+    let direction = page.region("Inspector").find("region", "S1 to S2");
+    direction.appears().await;
+    without_rendering(page, async || {
+        direction.text_field("Longest delay").fill("45").await;
+        direction.text_field("Shortest delay").fill(&format!("25{}", Key::Enter)).await;
+    })
+    .await;
+    workspace.named("S1 to S2: 25–45 ms").appears().await;
+
+    page.open_tab("Log").await;
+    let search = workspace.find("searchbox", "Find in the log");
+    search.appears().await;
+    without_rendering(page, async || {
+        search.fill("leader").await;
+        workspace.button("Every event").click().await;
+    })
+    .await;
+    let is_pressed = "return document.querySelector('.sift > button').ariaPressed";
+    page.wait_until("it is drawn", async || page.run(is_pressed, vec![]).await == "true").await;
+    assert_eq!(search.value().await, "leader");
+}
+
+pub async fn a_slow_editor_plays_what_was_typed(page: &Page) {
+    let learn = page.region("Learn");
+    page.button("Learn").click().await;
+    learn.named("Write").click().await;
+    let text = learn.text_field("Text of the lesson");
+    text.appears().await;
+    without_rendering(page, async || {
+        text.fill("# A claim.\ntitle \"Typed fast\"\ncluster servers=3\nrun 1s").await;
+        text.press(&format!("{}{}", Key::Control, Key::Enter)).await;
+    })
+    .await;
+    page.region("Story").shows("Typed fast").await;
+}
