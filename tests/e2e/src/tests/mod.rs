@@ -140,6 +140,8 @@ pub const TESTS: &[Test] = tests![
     recovery::a_killed_browser_loses_nothing,
     recovery::a_bug_loses_nothing,
     repair::a_repair_can_be_undone,
+    repair::a_repair_can_be_cancelled,
+    repair::one_disk_can_be_slow,
     repair::a_server_without_its_vote_comes_back_as_a_learner,
     storage::what_cannot_be_read_is_named,
     storage::what_is_deleted_is_missed,

@@ -66,3 +66,33 @@ pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
     assert_eq!(page.balance("Bob").await, Some(130));
     page.is_safe().await;
 }
+
+/// The inspector cancels a repair that waits, and the damaged disk stays as it is.
+pub async fn a_repair_can_be_cancelled(page: &Page) {
+    let (server, key) = damage(page, "state").await;
+    page.button("Pause").click().await;
+    page.server(server).press(&char::from(Key::Enter).to_string()).await;
+    let inspector = page.region("Inspector");
+    inspector.button("Repair from the others").click().await;
+    inspector.button("Cancel the repair").click().await;
+    inspector.button("Repair from the others").appears().await;
+    let order = json!(format!("raftbank/{server}/repair"));
+    assert!(page.run(READ, vec![order]).await.is_null());
+    assert_eq!(page.run(READ, vec![json!(key)]).await, json!("garbage"));
+}
+
+/// The inspector slows down one disk and restores its speed. Neither leaves a key in the storage.
+pub async fn one_disk_can_be_slow(page: &Page) {
+    page.at_full_speed().await;
+    let leader = page.leader().await;
+    page.server(&leader).press(&char::from(Key::Enter).to_string()).await;
+    let inspector = page.region("Inspector");
+    inspector.button("Slow down its disk").click().await;
+    inspector.shows("800 ms, normally 1 ms").await;
+    let keys = page.run("return Object.keys(localStorage).join()", vec![]).await;
+    assert!(keys.as_str().is_some_and(|keys| !keys.contains("sync")), "{keys}");
+    inspector.button("Restore disk speed").click().await;
+    inspector.button("Slow down its disk").appears().await;
+    page.pay("Alice", "Bob", 30).await;
+    page.is_safe().await;
+}
