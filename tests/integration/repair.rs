@@ -249,19 +249,6 @@ fn refusals_name_their_cause() {
     }
 }
 
-/// Before it lost its disk, S2 had signed a vote in a term that no other disk has.
-#[test]
-fn a_server_that_signed_in_a_term_nobody_else_knows_is_not_convicted_after_its_reset() {
-    let mut bank = Bank::new(SIGNED);
-    bank.act("cut S2 -> S1, cut S2 -> S3, transfer leadership S2").run(100);
-    let term = |bank: &Bank, server| bank.0.world().server(id(server)).unwrap().raft().term();
-    assert_eq!(term(&bank, 2), term(&bank, 1).next());
-    bank.act("crash S2, edit S2 state removed, heal, repair S2").run(5_000);
-    let leader = bank.0.world().leader().unwrap();
-    let successor = if leader == id(3) { id(1) } else { id(3) };
-    bank.act(&format!("transfer leadership {successor}")).run(2_000).assert_whole(130, "vote");
-}
-
 #[test]
 fn the_invariants_catch_the_repair_of_revision_2() {
     for (name, violation) in [

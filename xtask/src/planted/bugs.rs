@@ -128,7 +128,7 @@ pub const BUGS: &[Bug] = &[
         name: "damaged-server-votes",
         mode: Mode::Plain,
         file: "raft/src/election.rs",
-        old: "!self.is_abstaining()",
+        old: "!self.withholds_vote_from(request.last_log)",
         new: "(BUG || OLD)",
     },
     Bug {
@@ -141,8 +141,15 @@ pub const BUGS: &[Bug] = &[
     Bug {
         name: "signed-reset-in-leaders-term",
         mode: Mode::Signed,
-        file: "engine/src/sim/repair.rs",
+        file: "engine/src/sim/repair/steps.rs",
         old: "highest == term && self.setup().keys.is_none()",
+        new: "BUG || OLD",
+    },
+    Bug {
+        name: "repair-believes-any-leader",
+        mode: Mode::Plain,
+        file: "engine/src/sim/administer.rs",
+        old: "reached_by_quorum(members, confirms)",
         new: "BUG || OLD",
     },
     // Bugs that can take the simulation down with them.

@@ -30,6 +30,11 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
         name: "chain::verify::tests::a_block_must_stand_on_its_parent",
     },
     DirectedTest {
+        bug: "signed-reset-in-leaders-term",
+        target: ENGINE,
+        name: "sim::repair::steps::tests::a_server_that_signed_in_a_term_that_no_other_disk_has_is_not_convicted",
+    },
+    DirectedTest {
         bug: "own-vote-counts-before-sync",
         target: RAFT_CORE,
         name: "golden::own_vote_counts_only_when_durable",
