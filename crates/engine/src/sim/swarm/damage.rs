@@ -111,8 +111,8 @@ impl Swarm {
     /// A failure of shared storage: the first server loses its term and vote, and all others their blocks
     /// above a height.
     fn damage_all(&mut self, servers: &[ServerId], above: Index) {
+        servers.iter().for_each(|&server| _ = self.act(Action::Crash { server }));
         for (place, &server) in servers.iter().enumerate() {
-            self.act(Action::Crash { server });
             let is_lost = |key: &ServerKey| match key {
                 ServerKey::State => place == 0,
                 ServerKey::Block(height) => place > 0 && *height > above,
