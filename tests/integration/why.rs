@@ -7,11 +7,12 @@ use raftbank::bank::RequestId;
 use raftbank::base::random::stream;
 use raftbank::base::{Hash, Index, Membership, Rule, Rules, ServerId, Set};
 use raftbank::client::Status;
+use raftbank::disk::layout::ServerKey;
 use raftbank::raft::Role;
 use raftbank::scenario::{Scenario, play};
 use raftbank::server::Fact;
-use raftbank::sim::{Action, Simulation, World, swarm};
-use raftbank::trace::{Event, EventId, Trace, What};
+use raftbank::sim::{Action, Node, Simulation, World, swarm};
+use raftbank::trace::{Event, EventId, Kept, Trace, What};
 use raftbank::why::{Answer, Claim, Question, Reason, Remedy, answer};
 use rand::RngExt;
 
@@ -182,7 +183,17 @@ fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
             };
             knows_committed(world, *height, *hash) || simulation.trace().iter().any(applied)
         }
-        Claim::Committed { height, hash: None } => up().any(|server| server.base() > *height),
+        Claim::Committed { height, hash: None } => {
+            let stored = |(_, node): (ServerId, &Node)| match Kept::read(
+                ServerKey::Snapshot,
+                node.disk().image().get("snapshot")?,
+            )? {
+                Kept::Snapshot { height, .. } => Some(height),
+                _ => None,
+            };
+            up().any(|server| server.base() > *height)
+                || world.nodes().filter_map(stored).any(|base| base >= *height)
+        }
         Claim::Dropped { server, height, hash } => world.server(*server).is_some_and(|server| {
             server.block_at(*height).is_none_or(|block| block.hash() != *hash)
         }),
@@ -222,17 +233,10 @@ fn holders(world: &World, height: Index, hash: Hash) -> Set<ServerId> {
     let members = members.unwrap_or_else(founders);
     let holds = |image: &raftbank::disk::Image| {
         let block = image.get(format!("block/{height}").as_str());
-        let snapshot = image.get("snapshot");
-        let field = |text: &str, path: &[&str]| {
-            let value: serde_json::Value = serde_json::from_str(text).unwrap_or_default();
-            path.iter().try_fold(value, |value, key| value.get(*key).cloned())
+        let hash_in = |text: &str| {
+            serde_json::from_str::<serde_json::Value>(text).unwrap_or_default().get("hash").cloned()
         };
-        let has = block.is_some_and(|text| field(text, &["hash"]) == Some(hash.to_string().into()));
-        let stands_for = snapshot.is_some_and(|text| {
-            let last = field(text, &["value", "block", "height"]);
-            last.and_then(|last| last.as_u64()).is_some_and(|last| last >= height.0)
-        });
-        has || stands_for
+        block.is_some_and(|text| hash_in(text) == Some(hash.to_string().into()))
     };
     let nodes =
         world.nodes().filter(|(id, node)| members.is_voter(*id) && holds(node.disk().image()));

@@ -4,7 +4,7 @@ use super::words::{list, took};
 use crate::bank::RequestId;
 use crate::base::{Hash, Index, ServerId, Set, Span, Term};
 use crate::sim::Action;
-use crate::trace::{EventId, Trace};
+use crate::trace::{Event, EventId, Trace};
 use serde::Serialize;
 use std::fmt;
 
@@ -243,6 +243,22 @@ impl Reason {
     pub(super) fn at(mut self, moments: impl IntoIterator<Item = EventId>) -> Self {
         self.moments.extend(moments);
         self
+    }
+
+    /// Adds events as evidence.
+    pub(super) fn citing<'a>(self, events: impl IntoIterator<Item = &'a Event>) -> Self {
+        self.at(events.into_iter().map(|event| event.id))
+    }
+
+    /// Appends another sentence, with its evidence.
+    pub(super) fn and(self, next: Option<Reason>) -> Self {
+        let Some(next) = next else { return self };
+        Self { text: format!("{} {}", self.text, next.text), alike: None, ..self }.at(next.moments)
+    }
+
+    /// True if all of its evidence is older than an event, as that of a cause must be.
+    pub(super) fn precedes(&self, effect: &Event) -> bool {
+        self.moments.iter().all(|moment| *moment < effect.id)
     }
 
     pub(super) fn because(mut self, reasons: impl IntoIterator<Item = Reason>) -> Self {

@@ -1,10 +1,11 @@
 //! Explains why a block is committed, is not, or is missing.
 
-use super::leader::{self, hardly_leads, remedies, shares};
+use super::facts::BlockFact;
+use super::leader::{self, hardly_leads, remedies};
 use super::letter::{Fate, between};
 use super::replication::missing;
 use super::scene::{Scene, is_quorum};
-use super::words::{count, have, leader_of, list, took};
+use super::words::{count, leader_of, took};
 use super::{Answer, Claim, Reason, committed, fate};
 use crate::base::{Index, Membership, Rule, ServerId, Set};
 use crate::chain::Block;
@@ -14,6 +15,7 @@ use crate::server::{Fact, Packet, Server};
 use crate::sim::World;
 use crate::sim::view::is_superseded;
 use crate::trace::What;
+use crate::view::Tally;
 
 /// Explains a server's block at a height, whether it is there or not.
 pub fn answer(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
@@ -21,22 +23,13 @@ pub fn answer(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
         return Answer::nothing(format!("There is no server {id} in this cluster."));
     };
     let Some(server) = node.server() else {
-        return match block_on_disk(scene, id, height) {
-            Some(block) => {
-                let answer = about(scene, id, &block);
-                answer.because(scene.halted(id))
-            }
-            None => {
-                let headline = format!("The disk of {id} has no block {height}, and {id} is down.");
-                Answer::nothing(headline).because(scene.halted(id))
-            }
-        };
+        return while_down(scene, id, height).because(scene.halted(id));
     };
     if let Some(block) = server.block_at(height) {
         return about(scene, id, block);
     }
     if height < server.base() {
-        return compacted(scene, server, height);
+        return compacted(scene, id, height, server.base());
     }
     if let Some(mining) = server.mining().filter(|mining| mining.height() == height) {
         let claim = Claim::Mining { server: id, height: mining.height() };
@@ -44,6 +37,20 @@ pub fn answer(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
         return Answer::new(headline, claim).because([being_mined(scene, server)]);
     }
     fate::absent(scene, server, height)
+}
+
+/// Explains the block at a height on the disk of a server that is down.
+fn while_down(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
+    if let Some(block) = block_on_disk(scene, id, height) {
+        return about(scene, id, &block);
+    }
+    if let Some(base) = scene.snapshot_on_disk(id).filter(|base| *base >= height) {
+        return compacted(scene, id, height, base);
+    }
+    let is_unreadable = scene.stored(id, ServerKey::Block(height)).is_some();
+    let headline = scene.state(BlockFact::NotOnDisk { server: id, height, is_unreadable }).text;
+    let gone = fate::last_held(scene, id, height).map(|(_, block)| fate::gone(scene, id, block));
+    Answer::nothing(headline).because(gone.map(|it| Reason::new(it.headline).because(it.reasons)))
 }
 
 /// Explains the block whose hash begins with this prefix.
@@ -54,7 +61,8 @@ pub fn answer_hash(scene: &Scene<'_>, prefix: &str) -> Answer {
         let block = log.chain(server.block_at(server.base())).find(|block| is_it(block))?;
         Some((server.id(), block.clone()))
     });
-    if let Some((holder, block)) = held {
+    if let Some((holder, block)) = held.or_else(|| blocks_at_rest(scene).find(|(_, it)| is_it(it)))
+    {
         return about(scene, holder, &block);
     }
     let told = scene.back().find_map(|event| match &event.what {
@@ -64,29 +72,44 @@ pub fn answer_hash(scene: &Scene<'_>, prefix: &str) -> Answer {
         _ => None,
     });
     match told {
-        Some((holder, block)) if scene.server(holder).is_none() => about(scene, holder, &block),
+        Some((holder, block))
+            if scene.has_compacted(holder, block.height())
+                && committed::is_committed(scene, &block) =>
+        {
+            about(scene, holder, &block)
+        }
         Some((holder, block)) => fate::gone(scene, holder, &block),
         None => Answer::nothing(format!("No server has a block whose hash begins with {prefix}."))
             .lacking("Whether there was one", scene.trace),
     }
 }
 
+/// The blocks on the disks of the servers that are down.
+pub fn blocks_at_rest<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (ServerId, Block)> + use<'a> {
+    let down = scene.world.nodes().filter(|(_, node)| node.server().is_none());
+    down.flat_map(|(id, node)| {
+        let texts = node.disk().image().iter();
+        let blocks = texts.filter(|(key, _)| matches!(key.parse(), Ok(ServerKey::Block(_))));
+        blocks.filter_map(move |(_, text)| Some((id, serde_json::from_str(text).ok()?)))
+    })
+}
+
 fn block_on_disk(scene: &Scene<'_>, id: ServerId, height: Index) -> Option<Block> {
-    let key = ServerKey::Block(height).to_string();
-    let text = scene.world.node(id)?.disk().image().get(key.as_str())?.clone();
-    serde_json::from_str(&text).ok()
+    // Where servers sign, an unfinished change of the disk counts already.
+    if scene.stored(id, ServerKey::Change).is_some()
+        && let Ok(server) = scene.world.recover(id)
+    {
+        return server.block_at(height).cloned();
+    }
+    serde_json::from_str(scene.stored(id, ServerKey::Block(height))?).ok()
 }
 
 /// Explains a block that a server's snapshot has replaced.
-fn compacted(scene: &Scene<'_>, server: &Server, height: Index) -> Answer {
-    let (id, base) = (server.id(), server.base());
+fn compacted(scene: &Scene<'_>, id: ServerId, height: Index, base: Index) -> Answer {
     let taken = scene.newest_fact(id, |fact| {
         matches!(fact, Fact::SnapshotTaken(_) | Fact::SnapshotInstalled { .. })
     });
-    let headline = format!(
-        "Block {height} is committed: {id} has a snapshot of height {base}, which stands for all \
-         before it."
-    );
+    let headline = scene.state(BlockFact::Compacted { server: id, height, base }).text;
     let why = Reason::new("Only what is applied goes into a snapshot.");
     Answer::new(headline, Claim::Committed { height, hash: None })
         .because([why.at(taken.map(|event| event.id))])
@@ -116,13 +139,19 @@ pub fn not_committed(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answ
 fn holders(scene: &Scene<'_>, block: &Block) -> Set<ServerId> {
     let members = scene.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
-    voters.filter(|id| scene.has_durably(*id, block.height(), block.hash())).collect()
+    voters.filter(|id| scene.on_disk(*id, block.height()) == Some(block.hash())).collect()
 }
 
-/// Which disks hold a block: `S1 has it on disk, 1 of 3 voters, and 2 are needed.`
-fn on_disks(members: &Membership, holders: &Set<ServerId>) -> String {
-    let has = have(holders.len());
-    format!("{} {has} it on disk, {}", list(holders), shares(members, holders))
+/// Lists the voters that hold a block: `S1 has it on disk, 1 of 3 voters, and 2 are needed.`
+fn on_disks(scene: &Scene<'_>, members: &Membership, block: &Block) -> String {
+    let holders = Tally::of(members, |id| scene.on_disk(id, block.height()) == Some(block.hash()));
+    scene.state(BlockFact::OnDisks { block, holders }).text
+}
+
+/// `is not committed`, or less than that if the evidence does not show it.
+pub fn is_uncommitted(scene: &Scene<'_>, block: &Block) -> String {
+    let is_certain = committed::is_surely_uncommitted(scene, block);
+    scene.state(BlockFact::Uncommitted { block, is_certain }).text
 }
 
 fn claim(block: &Block, have: Set<ServerId>) -> Claim {
@@ -131,11 +160,11 @@ fn claim(block: &Block, have: Set<ServerId>) -> Claim {
 
 fn leaderless(scene: &Scene<'_>, block: &Block) -> Answer {
     let (height, have) = (block.height(), holders(scene, block));
-    let headline =
-        format!("Block {height} is not committed: only a leader commits, and there is none.");
+    let status = is_uncommitted(scene, block);
+    let headline = format!("Block {height} {status}: only a leader commits, and there is none.");
     let members = scene.members();
     let (now, reasons) = leader::now(scene, &members);
-    let holders = on_disks(&members, &have);
+    let holders = on_disks(scene, &members, block);
     Answer::new(headline, claim(block, have))
         .because([
             Reason::new(format!("There is no leader: {now}")).because(reasons),
@@ -160,17 +189,16 @@ fn in_leaders_log(scene: &Scene<'_>, leader: &Server, block: &Block) -> Answer {
     }
     let is_counted = is_quorum(members, &counted);
     let older = block.term() < leader.raft().term() && scene.is_on(Rule::CommitCurrentTerm);
+    let status = is_uncommitted(scene, block);
     let headline = if older && (is_counted || is_quorum(members, &have)) {
         format!(
-            "Block {height} is not committed, though a majority has it: it is of term {}, and {id} \
+            "Block {height} {status}, though a majority has it: it is of term {}, and {id} \
              leads term {}. What is older is not committed by counting (§5.4.2).",
             block.term(),
             leader.raft().term(),
         )
     } else if !is_counted && is_quorum(members, &have) {
-        format!(
-            "Block {height} is not committed yet: a majority has it, but {id} does not know it yet."
-        )
+        format!("Block {height} {status} yet: a majority has it, but {id} does not know it yet.")
     } else if is_counted && block.term() == leader.raft().term() {
         format!(
             "Block {height} is about to be committed: it is of {id}'s own term, and a majority has it."
@@ -178,7 +206,7 @@ fn in_leaders_log(scene: &Scene<'_>, leader: &Server, block: &Block) -> Answer {
     } else if is_counted {
         format!("Block {height} is about to be committed: a majority has it.")
     } else {
-        format!("Block {height} is not committed: {}", on_disks(members, &have))
+        format!("Block {height} {status}: {}", on_disks(scene, members, block))
     };
     let mut reasons: Vec<Reason> = hardly_leads(scene, leader).into_iter().collect();
     if !is_counted {
@@ -302,14 +330,20 @@ fn conflicts(
         None => format!("has a log that ends at height {}", leader.raft().last_index()),
     };
     let leader_is = leader_of(id, term);
-    let verb = will_or_may(scene.world, block);
+    let (status, verb) = (is_uncommitted(scene, block), will_or_may(scene.world, block));
+    if other.is_none() && height < leader.base() && !committed::is_surely_uncommitted(scene, block)
+    {
+        let headline = format!("Block {height} of {holder} {status}: {leader_is}, {place}.");
+        let answer = Answer::new(headline, claim(block, have)).because(scene.apart(id, holder));
+        return answer.lacking("Which block was committed there", scene.trace);
+    }
     let headline = format!(
-        "Block {height} of {holder} is not committed, and {verb} be dropped: it is not in the log of \
+        "Block {height} of {holder} {status}, and {verb} be dropped: it is not in the log of \
          {leader_is}."
     );
     let holders = Reason::new(format!(
         "As for {holder}'s block, {}",
-        on_disks(leader.raft().membership(), &have)
+        on_disks(scene, leader.raft().membership(), block)
     ));
     let differs = Reason::new(format!("{id} {place}.")).because([holders]);
     let coming = scene.newest_letter(|passage| {

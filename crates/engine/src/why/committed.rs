@@ -1,17 +1,37 @@
 //! Explains how a block was committed.
 
+use super::facts::{BlockFact, CommitBasis, Decider};
 use super::past::Past;
+use super::reply::raft_message;
 use super::scene::Scene;
-use super::words::{count, list, moment};
 use super::{Answer, Claim, Reason};
 use crate::base::{Hash, Index, Rule, ServerId};
 use crate::chain::Block;
-use crate::raft::Message;
-use crate::server::{Fact, Packet};
-use crate::trace::{Event, EventId, Kept, Passage, What};
+use crate::raft::{Message, Role};
+use crate::server::Fact;
+use crate::sim::Action;
+use crate::sim::view::is_superseded;
+use crate::trace::{Event, EventId, Kept, What};
 
 pub fn is_committed(scene: &Scene<'_>, block: &Block) -> bool {
     knows(scene, block).next().is_some() || first_applied(scene, block.hash()).is_some()
+}
+
+/// True if the evidence rules out that a block is committed, which no server that is up knows to be.
+pub fn is_surely_uncommitted(scene: &Scene<'_>, block: &Block) -> bool {
+    let height = block.height();
+    let is_rival = |what: &What| {
+        matches!(what, What::Server(_, Fact::Applied { block: other, .. })
+            if other.height() == height && other.hash() != block.hash())
+    };
+    let mined = mined(scene, block.hash()).map(|(event, ..)| event.id);
+    let mut since = scene.trace.after(mined.unwrap_or_default());
+    let was_reached = since
+        .any(|event| matches!(event.what, What::Server(_, Fact::Committed(it)) if it >= height));
+    let is_compacted = scene.up().any(|server| server.base() > height);
+    ((mined.is_some() || scene.is_complete()) && !was_reached && !is_compacted)
+        || is_superseded(scene.world, block)
+        || scene.newest(is_rival).is_some()
 }
 
 /// The servers that are up and know a block as committed.
@@ -42,93 +62,92 @@ pub fn answer(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
             Reason::new("Genesis holds the opening balances, and every server begins with it.");
         return Answer::new("Block 0 is committed from the beginning.", claim).because([why]);
     }
-    let applied = first_applied(scene, hash);
-    let headline = match applied {
-        Some(event) => {
-            let whose = event.what.server().map_or(String::new(), |id| id.to_string());
-            let term = event.what.server().and_then(|id| Past::before(scene, id, event.id).term);
-            let what = match term {
-                Some(term) if term == block.term() => "it in its own term",
-                Some(_) if scene.is_on(Rule::CommitCurrentTerm) => "a later block of its own term",
-                _ => "it",
-            };
-            format!(
-                "Block {height} is committed, since {whose} found a majority for {what} at {}.",
-                moment(event.at)
-            )
-        }
-        None => format!("Block {height} is committed."),
-    };
-    let unaware = scene.server(holder).filter(|server| server.raft().commit() < height);
-    let unaware = unaware.map(|_| {
-        let text = format!(
-            "{holder} does not know it yet: the leader's next append or heartbeat will tell it."
-        );
-        let leader = scene.leader().filter(|leader| leader.id() != holder);
-        Reason::new(text).because(leader.and_then(|leader| scene.apart(holder, leader.id())))
-    });
-    let answer = Answer::new(headline, claim).because(unaware);
-    match applied {
-        Some(event) => answer.because(chain(scene, block, event)),
+    let commit = first_commit(scene, block);
+    let by = commit.as_ref().map(|it| (it.leader, it.rose, it.basis));
+    let headline = scene.state(BlockFact::Committed { block, by }).text;
+    let is_unaware = scene.server(holder).is_some_and(|server| server.raft().commit() < height);
+    let answer = Answer::new(headline, claim).because(is_unaware.then(|| unaware(scene, holder)));
+    match commit {
+        Some(commit) => answer.because(history(scene, block, &commit)),
         None => answer.lacking("How that came about", scene.trace),
     }
 }
 
-/// The reasons for the commit: the block was mined, durable, and counted.
-fn chain(scene: &Scene<'_>, block: &Block, applied: &Event) -> Vec<Reason> {
-    let hash = block.hash();
-    let mut reasons = Vec::new();
-    if let Some((event, who, attempts)) = mined(scene, hash) {
-        let text = format!(
-            "{who} mined it at {}, after {}.",
-            moment(event.at),
-            count(usize::try_from(attempts).unwrap_or(usize::MAX), "nonce")
-        );
-        reasons.push(Reason::new(text).at([event.id]));
-    }
-    let (disks, moments): (Vec<ServerId>, Vec<EventId>) =
-        durable(scene, hash).into_iter().filter(|(_, event)| *event < applied.id).unzip();
-    if !disks.is_empty() {
-        let text = format!("By then it was on the disks of {}.", list(&disks));
-        reasons.push(Reason::new(text).at(moments));
-    }
-    let Some(leader) = applied.what.server() else { return reasons };
-    let rose = scene.before(applied.id).find(|event| match &event.what {
-        What::Server(who, Fact::Committed(height)) => *who == leader && *height >= block.height(),
-        _ => false,
-    });
-    reasons.extend(rose.map(|event| decision(scene, leader, block, event, applied)));
-    reasons
+/// Says that a server does not know of a commit, and whether it is about to learn of it.
+fn unaware(scene: &Scene<'_>, holder: ServerId) -> Reason {
+    let leader = scene.leader().filter(|leader| leader.raft().progress(holder).is_some());
+    let apart = leader.and_then(|leader| scene.apart(holder, leader.id()));
+    let soon = match leader.is_some() && apart.is_none() {
+        true => ": the leader's next append or heartbeat will tell it",
+        false => "",
+    };
+    Reason::new(format!("{holder} does not know it yet{soon}.")).because(apart)
 }
 
-/// The acknowledgement that completed the majority.
-fn decision(
-    scene: &Scene<'_>,
+/// A leader's decision that a block is committed.
+struct Commit<'a> {
     leader: ServerId,
-    block: &Block,
-    rose: &Event,
-    applied: &Event,
-) -> Reason {
-    let cause = scene.cause(rose);
-    let by = match cause.map(|cause| &cause.what) {
-        Some(What::Arrived(Passage { from, message, packet, .. })) => match &**packet {
-            Packet::Raft(Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_), _) => {
-                format!("{from}'s answer, m{}, made the majority", message.0)
+    /// The event in which its commit index rose to `index`.
+    rose: &'a Event,
+    index: Index,
+    basis: CommitBasis,
+    decider: Decider<'a>,
+}
+
+/// Finds the first commit of a block. Followers and restarted servers apply it too, so the oldest
+/// application in the trace is evidence only if the server led and nothing earlier is forgotten.
+fn first_commit<'a>(scene: &Scene<'a>, block: &Block) -> Option<Commit<'a>> {
+    if !scene.is_complete() {
+        mined(scene, block.hash())?;
+    }
+    let applied = first_applied(scene, block.hash())?;
+    let leader = applied.what.server()?;
+    let mut first = None;
+    for event in scene.before(applied.id).filter(|event| event.what.server() == Some(leader)) {
+        match event.what {
+            What::Server(_, Fact::Committed(index)) if index >= block.height() => {
+                first = Some((event, index));
             }
-            _ => format!("{from} said so, in m{}", message.0),
-        },
-        Some(What::Persisted(..)) => format!("{leader}'s own disk made the majority"),
-        _ => "a majority had it".to_owned(),
-    };
-    let together = match &rose.what {
-        What::Server(_, Fact::Committed(height)) if *height > block.height() => {
-            format!(" It was committed together with block {height}.")
+            What::Server(_, Fact::Committed(_) | Fact::Recovered { .. }) => break,
+            _ => {}
         }
-        _ => String::new(),
+    }
+    let (rose, index) = first?;
+    let cause = scene.cause(rose)?;
+    let past = Past::before(scene, leader, cause.id);
+    let (decider, term) = match &cause.what {
+        What::Arrived(passage) => match raft_message(passage)? {
+            reply @ (Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_)) => {
+                let (from, message) = (passage.from, passage.message);
+                (Decider::Acknowledgement { arrival: cause, from, message }, Some(reply.term()))
+            }
+            _ => return None,
+        },
+        What::Persisted(..) => (Decider::OwnDisk(cause), past.term),
+        _ if past.role == Some(Role::Leader) => (Decider::Unknown, past.term),
+        _ => return None,
     };
-    Reason::new(format!("{leader} committed it at {}: {by}.{together}", moment(rose.at)))
-        .at(cause.map(|cause| cause.id))
-        .at([rose.id, applied.id])
+    let basis = match term {
+        Some(term) if term == block.term() => CommitBasis::OwnTerm,
+        Some(_) if scene.is_on(Rule::CommitCurrentTerm) => CommitBasis::LaterBlock,
+        _ => CommitBasis::Unspecified,
+    };
+    Some(Commit { leader, rose, index, basis, decider })
+}
+
+/// The reasons for the commit: the block was mined, durable, and counted.
+fn history(scene: &Scene<'_>, block: &Block, commit: &Commit<'_>) -> Vec<Reason> {
+    let Commit { leader, rose, index, decider, .. } = *commit;
+    let mined = mined(scene, block.hash()).map(|(mined, miner, attempts)| BlockFact::Mined {
+        block,
+        miner,
+        mined,
+        attempts,
+    });
+    let disks = saved_by(scene, block, rose.id);
+    let saved = (!disks.is_empty()).then_some(BlockFact::SavedBy { block, by: rose, disks });
+    let decided = BlockFact::Decided { block, leader, rose, commit: index, decider };
+    [mined, saved, Some(decided)].into_iter().flatten().map(|fact| scene.state(fact)).collect()
 }
 
 /// Who mined a block, and with how many nonces.
@@ -141,18 +160,56 @@ pub fn mined<'a>(scene: &Scene<'a>, hash: Hash) -> Option<(&'a Event, ServerId, 
     })
 }
 
-/// The servers whose disks got a block, each with the event.
-pub fn durable(scene: &Scene<'_>, hash: Hash) -> Vec<(ServerId, EventId)> {
-    let mut found: Vec<(ServerId, EventId)> = Vec::new();
+/// The servers whose disks ever got a block, each with the first event that shows it.
+pub fn ever_saved<'a>(scene: &Scene<'a>, block: &Block) -> Vec<(ServerId, &'a Event)> {
+    let mut disks: Vec<(ServerId, &Event)> = Vec::new();
     for event in scene.trace.iter() {
-        let (server, kept) = match &event.what {
-            What::Persisted(server, kept) | What::Crashed { server, kept, .. } => (*server, kept),
-            _ => continue,
-        };
-        let is_it = |kept: &Kept| matches!(kept, Kept::Block { hash: it, .. } if *it == hash);
-        if kept.iter().any(is_it) && found.iter().all(|(who, _)| *who != server) {
-            found.push((server, event.id));
+        if let Some((server, true)) = disk_change(event, block)
+            && disks.iter().all(|(id, _)| *id != server)
+        {
+            disks.push((server, event));
         }
     }
-    found
+    disks
+}
+
+/// The servers whose disks are known to have held a block at an event, each with the event of saving.
+fn saved_by<'a>(scene: &Scene<'a>, block: &Block, at: EventId) -> Vec<(ServerId, &'a Event)> {
+    let mut disks: Vec<(ServerId, &Event)> = Vec::new();
+    for event in scene.trace.iter().take_while(|event| event.id < at) {
+        let edited = match &event.what {
+            What::Acted(action) => match **action {
+                Action::Edit { server, .. } => Some((server, false)),
+                _ => None,
+            },
+            _ => None,
+        };
+        match disk_change(event, block).or(edited) {
+            Some((server, false)) => disks.retain(|(id, _)| *id != server),
+            Some((server, true)) if disks.iter().all(|(id, _)| *id != server) => {
+                disks.push((server, event));
+            }
+            _ => {}
+        }
+    }
+    disks
+}
+
+/// Whether a server's disk holds a block after an event, if the server wrote or read its place then.
+pub fn disk_change(event: &Event, block: &Block) -> Option<(ServerId, bool)> {
+    match &event.what {
+        What::Persisted(server, kept) | What::Crashed { server, kept, .. } => {
+            kept.iter().rev().find_map(|kept| match *kept {
+                Kept::Block { height, hash, .. } if height == block.height() => {
+                    Some((*server, hash == block.hash()))
+                }
+                Kept::Removed(height) if height == block.height() => Some((*server, false)),
+                _ => None,
+            })
+        }
+        What::Server(server, Fact::Recovered { blocks, .. }) => {
+            Some((*server, blocks.iter().any(|it| it.hash() == block.hash())))
+        }
+        _ => None,
+    }
 }

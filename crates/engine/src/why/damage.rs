@@ -1,48 +1,57 @@
 //! Explains damaged disks: who abstains from elections, and what a repair waits for.
 
+use super::facts::DiskFact;
 use super::scene::Scene;
-use super::words::{end, list};
+use super::words::shares;
 use super::{Reason, Remedy};
-use crate::base::{Index, ServerId};
+use crate::base::ServerId;
+use crate::raft::Position;
 use crate::server::Server;
-use crate::sim::{Action, RepairStage};
+use crate::sim::{Action, Down};
+use crate::trace::StopReason;
+use crate::view::Tally;
 
-/// Why a server that is up neither votes nor campaigns, if it lost blocks.
-pub fn abstains(server: &Server) -> Option<Reason> {
-    let (id, raft) = (server.id(), server.raft());
-    let lost = raft.lost_end()?;
-    let until = match lost.index {
-        _ if server.has_foreign_chain() => {
-            return Some(Reason::new(format!(
-                "The disk of {id} holds other blocks than those that it saved. It neither votes \
-                 nor campaigns until it is repaired."
-            )));
-        }
-        Index::ZERO => format!("a block of term {} or later", lost.term),
-        _ => format!("the log up to {}, or a block of a later term", end(lost)),
-    };
-    Some(Reason::new(format!(
-        "{id} lost blocks that it may have acknowledged. It neither votes nor campaigns until a \
-         leader has sent it {until}."
-    )))
+/// True if lost blocks keep a server from voting for a candidate whose log ends at `_log`.
+pub fn withholds_vote(voter: &Server, _log: Position) -> bool {
+    voter.raft().is_abstaining()
 }
 
-/// What the repair of a server is doing, if there is one.
-pub fn repair_stage(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
-    Some(Reason::new(match scene.world.repair_stage(id)? {
-        RepairStage::NeedsLeader => format!(
-            "The repair of {id} waits for a leader. Its disk stays as it is until then, since it \
-             may hold the last copy of a block."
-        ),
-        RepairStage::Leaving => format!(
-            "{id} lost its term and vote. Its repair begins when the others have removed it from \
-             the members."
-        ),
-        RepairStage::Learning => {
-            format!("{id} is being repaired: it catches up as a learner before it votes again.")
+/// The voters with sound disks, if damaged disks keep the bank closed whatever else is healed.
+fn closure(scene: &Scene<'_>) -> Option<Tally> {
+    let sound = Tally::of(&scene.members(), |id| find(scene, id).is_none());
+    (!sound.is_quorum()).then_some(sound)
+}
+
+/// Finds the damage of a server's disk. A server that is down need not have noticed it yet.
+fn find(scene: &Scene<'_>, id: ServerId) -> Option<DiskFact<'static>> {
+    match scene.world.node(id)?.server() {
+        Some(server) if server.has_foreign_chain() => Some(DiskFact::ForeignChain { server: id }),
+        Some(server) => {
+            Some(DiskFact::Abstains { server: id, lost_end: server.raft().lost_end()? })
         }
-        RepairStage::Promoting => format!("{id} is repaired, and is becoming a voter again."),
-    }))
+        None => match scene.world.recover(id) {
+            Ok(it) => it.raft().is_abstaining().then_some(DiskFact::LacksBlocks { server: id }),
+            Err(error) => Some(DiskFact::CannotStart { server: id, error }),
+        },
+    }
+}
+
+/// Describes the damage of a server's disk, unless its failure to start has said the same.
+pub fn damage(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
+    let fact = find(scene, id)?;
+    let is_told = match (&fact, scene.world.node(id)?.down()) {
+        (
+            DiskFact::CannotStart { error, .. },
+            Some(Down::Stopped(StopReason::Unreadable(told))),
+        ) => error == told,
+        _ => false,
+    };
+    (!is_told).then(|| scene.state(fact))
+}
+
+/// Describes the stage of a server's repair, if there is one.
+pub fn repair_stage(scene: &Scene<'_>, server: ServerId) -> Option<Reason> {
+    Some(scene.state(DiskFact::Repairing { server, stage: scene.world.repair_stage(server)? }))
 }
 
 /// Asks for a repair, unless there is one or the run's engine has none.
@@ -53,25 +62,17 @@ pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Option<Remedy> {
 
 /// Why damage prevents an election, as the end of a sentence with its reasons; `None` if it does not.
 pub fn no_election(scene: &Scene<'_>) -> Option<(String, Vec<Reason>)> {
-    let sound = scene.view.sound_voters()?;
-    let damaged = sound.absent();
-    let abstaining = scene.view.blocking_abstainers();
-    let text = if !sound.is_quorum() {
-        let disks = if damaged.len() == 1 { "has a damaged disk" } else { "have damaged disks" };
-        format!("{} {disks}, and too few sound copies remain to elect one.", list(&damaged))
-    } else if !abstaining.is_empty() {
-        format!("{} lost blocks and may not vote, and too few others can.", list(&abstaining))
-    } else {
-        return None;
+    let (fact, counted) = match (closure(scene), scene.view.blocking_abstainers()) {
+        (Some(sound), _) => {
+            let text = format!("The sound servers are {}", shares(&sound.members, &sound.counted));
+            (DiskFact::Closed { sound }, Some(Reason::new(text)))
+        }
+        (None, servers) if servers.is_empty() => return None,
+        (None, servers) => (DiskFact::BlockedByAbstainers { servers }, None),
     };
-    let voters = sound.members.all().filter(|id| sound.members.is_voter(*id));
-    let reasons = voters.flat_map(|id| {
-        let state = scene.halted(id).or_else(|| scene.server(id).and_then(abstains));
-        state.into_iter().chain(repair_stage(scene, id))
-    });
-    let counted = Reason::new(format!(
-        "The sound servers are {}",
-        super::leader::shares(&sound.members, &sound.counted)
-    ));
-    Some((text, reasons.chain((!sound.is_quorum()).then_some(counted)).collect()))
+    let members = scene.members();
+    let voters = members.all().filter(|id| members.is_voter(*id));
+    let reasons =
+        voters.flat_map(|id| [scene.halted(id), damage(scene, id), repair_stage(scene, id)]);
+    Some((scene.state(fact).text, reasons.flatten().chain(counted).collect()))
 }

@@ -11,6 +11,7 @@ use crate::server::{Fact, Packet};
 use crate::trace::{Event, EventId, Passage, What};
 
 /// The reasons, in the order in which a voter checks a request.
+#[derive(Clone, Copy, Debug)]
 pub enum Denial {
     /// The voter was in this later term.
     StaleTerm(Term),

@@ -1,37 +1,55 @@
 //! Explains why a server does not have a block.
 
-use super::committed::durable;
+use super::facts::{BlockFact, BlockLoss};
 use super::replication::missing;
+use super::reply::raft_message;
 use super::scene::Scene;
-use super::words::{leader_of, list, moment};
-use super::{Answer, Claim, Reason, lag, removal, vote};
-use crate::base::{Hash, Index, ServerId};
+use super::words::{leader_of, moment};
+use super::{Answer, Claim, Reason, committed, damage, lag, loss, removal, vote};
+use crate::base::{Endpoint, Index, ServerId};
 use crate::chain::Block;
 use crate::raft::Message;
-use crate::server::{Fact, Packet, Server};
-use crate::trace::{Event, EventId, Passage, What};
+use crate::server::{Fact, Server};
+use crate::trace::{Event, What};
 
 /// Explains why a server that is up has no block at a height.
 pub fn absent(scene: &Scene<'_>, server: &Server, height: Index) -> Answer {
     let (id, last) = (server.id(), server.raft().last_index());
-    let newest = scene.back().find_map(|event| match &event.what {
-        What::Server(who, fact) if *who == id => match fact {
-            Fact::Appended(block) if block.height() == height => Some((event, Ok(block))),
-            Fact::BlockRefused { height: it, from, why } if *it == height => {
-                Some((event, Err((*from, why))))
-            }
-            _ => None,
-        },
-        _ => None,
-    });
-    match newest {
-        Some((_, Ok(block))) => gone(scene, id, block),
-        Some((event, Err((from, why)))) => refused(scene, id, height, event, from, why),
-        None => not_there(scene, server, height, last),
+    let held = last_held(scene, id, height);
+    let refusal = scene.newest_fact(
+        id,
+        |fact| matches!(fact, Fact::BlockRefused { height: it, .. } if *it == height),
+    );
+    if let Some(event) = refusal.filter(|it| held.is_none_or(|(held, _)| held.id < it.id))
+        && let What::Server(_, Fact::BlockRefused { from, why, .. }) = &event.what
+    {
+        return refused(scene, id, height, event, *from, why);
     }
+    let answer = match held {
+        Some((_, block)) => gone(scene, id, block),
+        None => not_there(scene, server, height, last),
+    };
+    let lacks_it = server.raft().lost_end().is_some_and(|end| height <= end.index);
+    answer.because(lacks_it.then(|| damage::damage(scene, id)).flatten())
 }
 
-/// The server never had one there.
+/// The newest block that the trace shows in a server's log at a height, and the event that shows it.
+pub fn last_held<'a>(
+    scene: &Scene<'a>,
+    id: ServerId,
+    height: Index,
+) -> Option<(&'a Event, &'a Block)> {
+    scene.back().find_map(|event| {
+        let blocks = match &event.what {
+            What::Server(who, Fact::Appended(block)) if *who == id => std::slice::from_ref(block),
+            What::Server(who, Fact::Recovered { blocks, .. }) if *who == id => blocks,
+            _ => return None,
+        };
+        Some((event, blocks.iter().find(|block| block.height() == height)?))
+    })
+}
+
+/// Explains a height at which the trace shows no block of this server.
 fn not_there(scene: &Scene<'_>, server: &Server, height: Index, last: Index) -> Answer {
     let id = server.id();
     let leader = scene.leader().filter(|leader| leader.id() != id);
@@ -82,92 +100,65 @@ fn refused(
         .because(again)
 }
 
-/// Explains why a server dropped a block.
-pub fn gone(scene: &Scene<'_>, id: ServerId, block: &Block) -> Answer {
-    let (height, hash) = (block.height(), block.hash());
-    let claim = Claim::Dropped { server: id, height, hash };
-    let appended =
-        scene.newest_fact(id, |fact| matches!(fact, Fact::Appended(it) if it.hash() == hash));
-    let began = appended.map_or(EventId(0), |event| event.id);
-    let end = scene.trace.after(began).find(|event| match &event.what {
-        What::Server(who, Fact::Truncated(from)) => *who == id && *from <= height,
-        What::Server(who, Fact::SnapshotInstalled { .. }) => *who == id,
-        What::Crashed { server, .. } | What::Stopped(server, _) => {
-            *server == id && scene.on_disk(id, height) != Some(hash)
+/// Explains why a server no longer has a block.
+pub fn gone(scene: &Scene<'_>, server: ServerId, block: &Block) -> Answer {
+    let claim = Claim::Dropped { server, height: block.height(), hash: block.hash() };
+    let copy = loss::history(scene, server, block);
+    let lost = scene.state(BlockFact::Lost { server, block, how: copy.loss });
+    let acknowledged = copy.acknowledged;
+    let reasons = match copy.loss {
+        BlockLoss::Truncated(truncated) => {
+            [overwritten(scene, truncated), never_committed(scene, block)]
         }
-        _ => false,
-    });
-    let had = appended.map(|event| {
-        Reason::new(format!("It added the block to its log at {}.", moment(event.at)))
-            .at([event.id])
-    });
-    let Some(end) = end else {
-        let headline = format!("{id} has block {height} with this hash no longer.");
-        return Answer::new(headline, claim).because(had).lacking("Why", scene.trace);
+        BlockLoss::Snapshot { event, .. } => {
+            let text = "A snapshot takes the place of the blocks before it, and of those that contradict it.";
+            [Some(Reason::new(text).citing([event])), None]
+        }
+        BlockLoss::Unsynced(ended) => {
+            let between = copy.appended.map(|appended| [appended, ended]);
+            let fact =
+                between.map(|between| BlockFact::Unsaved { server, block, between, acknowledged });
+            [fact.map(|fact| scene.state(fact)), None]
+        }
+        BlockLoss::Removed(_)
+        | BlockLoss::Edited(_)
+        | BlockLoss::Repaired(_)
+        | BlockLoss::Unknown => {
+            let fact =
+                copy.saved.map(|saved| BlockFact::Saved { server, block, saved, acknowledged });
+            [fact.map(|fact| scene.state(fact).at(lost.moments)), None]
+        }
     };
-    let at = moment(end.at);
-    match &end.what {
-        What::Server(_, Fact::Truncated(_)) => {
-            let headline =
-                format!("{id} dropped block {height} at {at}: it conflicts with its leader's log.");
-            Answer::new(headline, claim)
-                .because([replaced(scene, id, height, end)])
-                .because(never_committed(scene, hash))
-                .because(had)
-        }
-        What::Server(_, Fact::SnapshotInstalled { from, .. }) => {
-            let headline =
-                format!("{id} dropped block {height} at {at}, for the snapshot that {from} sent.");
-            Answer::new(headline, claim)
-                .because([Reason::new("What it had was not the leader's.").at([end.id])])
-                .because(had)
-        }
-        _ => {
-            let headline = format!(
-                "{id} lost block {height} when it went down at {at}: its disk did not have it yet."
-            );
-            let why = Reason::new("It had told nobody that it had it: that waits for the disk.")
-                .at([end.id]);
-            Answer::new(headline, claim).because([why]).because(had)
-        }
+    let appended =
+        copy.appended.map(|appended| scene.state(BlockFact::Appended { server, block, appended }));
+    let answer =
+        Answer::new(lost.text, claim).because(reasons.into_iter().flatten()).because(appended);
+    match copy.loss {
+        BlockLoss::Unknown => answer.lacking("Why", scene.trace),
+        _ => answer,
     }
 }
 
-/// The append that replaced a block.
-fn replaced(scene: &Scene<'_>, id: ServerId, height: Index, end: &Event) -> Reason {
-    let cause = scene.cause(end);
-    let append = cause.and_then(|cause| match &cause.what {
-        What::Arrived(Passage { from, message, packet, .. }) => match &**packet {
-            Packet::Raft(Message::AppendEntries(append), _) => Some((from, message, append.term)),
-            _ => None,
-        },
-        _ => None,
-    });
-    let Some((from, message, term)) = append else {
-        return Reason::new(format!("{id} truncated its log there.")).at([end.id]);
+/// Describes the append that made a server truncate its log.
+fn overwritten(scene: &Scene<'_>, truncated: &Event) -> Option<Reason> {
+    let What::Server(_, Fact::Truncated(from)) = truncated.what else { return None };
+    let passage = scene.cause(truncated)?.what.passage()?;
+    let (Endpoint::Server(leader), Message::AppendEntries(append)) =
+        (passage.from, raft_message(passage)?)
+    else {
+        return None;
     };
-    let won = match from {
-        crate::base::Endpoint::Server(leader) => vote::won(scene, *leader, term),
-        crate::base::Endpoint::Client(_) => None,
-    };
-    let text = format!(
-        "{from}, the leader of term {term}, sent another block {height} in m{}.",
-        message.0
-    );
-    Reason::new(text).at([end.id]).at(end.cause).because(won)
+    let (term, message) = (append.term, passage.message);
+    let fact = BlockFact::Overwritten { truncated, leader, term, message, from };
+    Some(scene.state(fact).because(vote::won(scene, leader, term)))
 }
 
-fn never_committed(scene: &Scene<'_>, hash: Hash) -> Option<Reason> {
-    let holders = durable(scene, hash);
-    (super::committed::first_applied(scene, hash).is_none()).then(|| {
-        let disks = match holders.as_slice() {
-            [] => "It never was on a disk".to_owned(),
-            [(only, _)] => format!("It was on the disk of {only} alone"),
-            several => {
-                format!("It was on the disks of {} alone", list(several.iter().map(|(id, _)| id)))
-            }
-        };
-        Reason::new(format!("{disks}, and it was never committed: no client was told of it."))
-            .at(holders.iter().map(|(_, event)| *event))
+/// Says that a block was never committed, if the trace has its whole history.
+fn never_committed(scene: &Scene<'_>, block: &Block) -> Option<Reason> {
+    committed::mined(scene, block.hash())?;
+    let is_so =
+        !committed::is_committed(scene, block) && committed::is_surely_uncommitted(scene, block);
+    is_so.then(|| {
+        scene.state(BlockFact::NeverCommitted { block, disks: committed::ever_saved(scene, block) })
     })
 }

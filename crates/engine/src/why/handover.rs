@@ -1,10 +1,11 @@
 //! Explains a leadership transfer that holds up the bank, or that left it without a leader.
 
 use super::Reason;
+use super::facts::{ElectionFact, HandoverOutcome};
 use super::letter::{Fate, Letter};
 use super::reply::raft_message;
 use super::scene::Scene;
-use super::words::{moment, took};
+use super::words::took;
 use crate::base::{Endpoint, ServerId};
 use crate::raft::Message;
 use crate::server::{Fact, Server};
@@ -70,26 +71,42 @@ pub fn failed(scene: &Scene<'_>) -> Option<(String, Reason)> {
     let (leader, Transfer { to, began, ended }) = last_leaders_transfer(scene)?;
     let stood = scene.newest_fact(to, |fact| matches!(fact, Fact::BecameCandidate(_)));
     let (outcome, cause) = if stood.is_some_and(|stood| stood.id > began.id) {
-        ("stopped running before it was elected", Some(scene.halted(to)?))
+        (HandoverOutcome::StoppedRunning, Some(scene.halted(to)?))
     } else {
-        let is_lost = |letter: &Letter<'_>| matches!(letter.fate, Fate::Dropped(..));
-        let request = timeout_now(scene, leader, began);
-        let lost = request.filter(is_lost).and_then(|letter| undelivered(scene, &letter, to));
-        let cause = scene.halted(to).or(lost).or_else(|| scene.link_broken(leader, to));
-        let is_given_up = matches!(ended?.what, What::Server(_, Fact::TransferGivenUp(_)));
-        if cause.is_none() && !is_given_up {
-            let on_its_way = undelivered(scene, &request?, to)?;
-            return Some((format!("{leader} has asked {to} to take over"), on_its_way));
+        let (ended, request) = (ended?, timeout_now(scene, leader, began));
+        match obstacle(scene, (leader, to), request.as_ref(), ended) {
+            Some(cause) => (HandoverOutcome::Unreachable, Some(cause)),
+            None if matches!(ended.what, What::Server(_, Fact::TransferGivenUp(_))) => {
+                (HandoverOutcome::TimedOut, None)
+            }
+            None => {
+                let on_its_way = undelivered(scene, &request?, to)?;
+                return Some((format!("{leader} has asked {to} to take over"), on_its_way));
+            }
         }
-        (if cause.is_some() { "did not answer" } else { "did not take over in time" }, cause)
     };
-    let text = format!(
-        "{leader} began to hand its leadership over to {to} at {}, but {to} {outcome}. So the others \
-         wait for their election timers, as after a crash.",
-        moment(began.at)
-    );
-    let clause = format!("{leader} tried to hand over to {to}, which {outcome}");
-    Some((clause, Reason::new(text).at([began.id]).because(cause)))
+    let fact = |is_brief| ElectionFact::HandoverFailed { leader, to, began, outcome, is_brief };
+    Some((scene.state(fact(true)).text, scene.state(fact(false)).because(cause)))
+}
+
+/// Finds the fault that kept the request to take over from the successor. A fault that began after the
+/// request was dropped, or after the transfer ended without one, is no cause.
+fn obstacle<'a>(
+    scene: &Scene<'a>,
+    (leader, to): (ServerId, ServerId),
+    request: Option<&Letter<'a>>,
+    ended: &Event,
+) -> Option<Reason> {
+    let halted_before = |event| scene.halted(to).filter(|it| it.precedes(event));
+    match request.map(|letter| (letter, letter.fate)) {
+        Some((letter, Fate::Dropped(dropped, _))) => {
+            halted_before(dropped).or_else(|| undelivered(scene, letter, to))
+        }
+        Some((_, Fate::OnItsWay(..))) => scene.apart(leader, to),
+        Some((_, Fate::Arrived(_) | Fate::Unknown)) => None,
+        None => halted_before(ended)
+            .or_else(|| scene.link_broken(leader, to).filter(|it| it.precedes(ended))),
+    }
 }
 
 /// The server that led last, if none does now, and the transfer with which its leadership ended.
@@ -103,7 +120,7 @@ fn last_leaders_transfer<'a>(scene: &Scene<'a>) -> Option<(ServerId, Transfer<'a
     }
     let transfer = newest(scene, leader, lost.id).filter(|transfer| transfer.began.id > won.id)?;
     // One that worked on after a transfer, beyond its last writes, was lost for another reason.
-    let last_writes = scene.world.config().disk_sync.times(2);
+    let last_writes = scene.sync_time(leader).times(2);
     (lost.at <= transfer.ended?.at + last_writes).then_some((leader, transfer))
 }
 

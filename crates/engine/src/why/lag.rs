@@ -2,9 +2,9 @@
 //! needs a snapshot.
 
 use super::Reason;
+use super::facts::{DiskFact, NetworkFact, ReplicationFact};
 use super::letter::between;
 use super::scene::Scene;
-use super::words::{count, moment, percent, took};
 use crate::base::{Change, Endpoint, Index, ServerId};
 use crate::channel::DropReason;
 use crate::raft::{Flow, MAX_RETAINED_ENTRIES};
@@ -27,7 +27,7 @@ pub fn lag(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag
 /// A block or snapshot that a follower refused.
 struct Refusal<'a> {
     event: &'a Event,
-    what: &'static str,
+    is_snapshot: bool,
     height: Index,
     why: &'a str,
 }
@@ -50,11 +50,10 @@ fn last_refusal<'a>(
         match fact {
             _ if *who != follower => {}
             Fact::BlockRefused { from, height, why } if *from == id => {
-                refusals.push(Refusal { event, what: "block", height: *height, why });
+                refusals.push(Refusal { event, is_snapshot: false, height: *height, why });
             }
             Fact::SnapshotRefused { from, height, why } if *from == id => {
-                let what = "the snapshot of height";
-                refusals.push(Refusal { event, what, height: *height, why });
+                refusals.push(Refusal { event, is_snapshot: true, height: *height, why });
             }
             Fact::Appended(_) | Fact::SnapshotInstalled { .. } | Fact::Recovered { .. } => break,
             _ => {}
@@ -67,14 +66,18 @@ fn last_refusal<'a>(
 /// The follower has refused what the leader sent, and has taken nothing since.
 pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
     let id = leader.id();
-    let (Refusal { event, what, height, why }, times) = last_refusal(scene, leader, follower)?;
-    let often = match times {
-        1 => String::new(),
-        times => format!(" That makes {times} refusals in a row."),
+    let (Refusal { event, is_snapshot, height, why }, times) =
+        last_refusal(scene, leader, follower)?;
+    let fact = ReplicationFact::Refused {
+        server: follower,
+        refused: event,
+        is_snapshot,
+        height,
+        why,
+        times,
     };
-    let text = format!("{follower} refused {what} {height} at {}: {why}.{often}", moment(event.at));
     let cause = altered(scene, event).or_else(|| fork(scene, leader, follower));
-    let reason = Reason::new(text).at(event.cause).at([event.id]).because(cause);
+    let reason = scene.state(fact).because(cause);
     Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
 }
 
@@ -86,10 +89,10 @@ pub fn keeps_refusing(scene: &Scene<'_>, leader: &Server, follower: ServerId) ->
 }
 
 /// An attacker altered the message that was refused in this event.
-pub fn altered(scene: &Scene<'_>, refusal: &Event) -> Option<Reason> {
-    let event = scene.cause(scene.cause(refusal)?)?;
-    let text = format!("Somebody altered it on its way, at {}.", moment(event.at));
-    matches!(event.what, What::Tampered(_)).then(|| Reason::new(text).at([event.id]))
+pub fn altered(scene: &Scene<'_>, refused: &Event) -> Option<Reason> {
+    let altered = scene.cause(scene.cause(refused)?)?;
+    let is_altered = matches!(altered.what, What::Tampered(_));
+    is_altered.then(|| scene.state(ReplicationFact::Altered { refused, altered }))
 }
 
 /// Leader and follower have different blocks of one term at one height, which Raft cannot see.
@@ -109,10 +112,11 @@ pub fn fork(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Re
     let edits = [follower, id].into_iter().filter_map(|whose| {
         let is_edit = |action: &Action| {
             matches!(action, Action::Edit { server, value: Some(_), .. } if *server == whose)
+                && action.repair_step().is_none()
         };
         let edit = scene.world.actions().iter().rev().find(|it| is_edit(&it.action))?;
-        let text = format!("Somebody edited the disk of {whose} at {}.", moment(edit.at));
-        Some(Reason::new(text).at(scene.acted(edit).map(|event| event.id)))
+        let event = scene.acted(edit).map(|event| event.id);
+        Some(scene.state(DiskFact::Edited { server: whose, edit, event }))
     });
     Some(Reason::new(text).because(edits))
 }
@@ -176,15 +180,14 @@ fn repeated(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Re
             "On the older engine of this run, it keeps no older blocks for a follower.".to_owned()
         }
     };
-    let text = format!(
-        "{follower} has installed {} since {}, and each time fell behind the blocks that \
-         {id} still has.",
-        count(installs.len(), "snapshot"),
-        moment(installs.last()?.at),
-    );
+    if installs.is_empty() {
+        return None;
+    }
     let every = leader.setup().limits.compact_after;
     let why = Reason::new(format!("{id} takes a snapshot every {every} blocks. {kept}"));
-    Some(Reason::new(text).at(installs.iter().take(3).map(|event| event.id)).because([why]))
+    Some(
+        scene.state(ReplicationFact::Reinstalled { leader: id, follower, installs }).because([why]),
+    )
 }
 
 /// The link between two servers is slower or loses more than the network, in either direction.
@@ -195,10 +198,6 @@ pub fn slow_link(scene: &Scene<'_>, one: ServerId, other: ServerId) -> Option<Re
     if there.delay_max.max(back.delay_max) <= usual.delay_max && loss <= usual.loss {
         return None;
     }
-    let lost =
-        if loss > 0 { format!(", and up to {} are lost", percent(loss)) } else { String::new() };
-    let round_trip = took(there.delay_max + back.delay_max);
-    Some(Reason::new(format!(
-        "Between {one} and {other}, a message and its answer take up to {round_trip}{lost}."
-    )))
+    let round_trip_max = there.delay_max + back.delay_max;
+    Some(scene.state(NetworkFact::Slow { one, other, round_trip_max, loss }))
 }

@@ -1,15 +1,16 @@
 //! Explains why there is no leader.
 
-use super::scene::{Scene, is_quorum};
-use super::vote::{self, Ballot, State};
-use super::words::{are, count, have, list, moment, took};
+use super::facts::{BallotState, ElectionFact, LeaderLoss, NetworkFact};
+use super::scene::{Scene, goes_down, is_quorum};
+use super::vote::{self, Ballot};
+use super::words::{have, list, took};
 use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, server};
 use crate::base::{Membership, ServerId, Set, Term};
 use crate::raft::{Position, Role};
 use crate::server::{Fact, Server};
 use crate::sim::Action;
 use crate::trace::{Event, What};
-use crate::view::{Obstacle, Share, Tally};
+use crate::view::{Obstacle, Tally};
 
 /// Explains why no server leads, or names the leader.
 pub fn answer(scene: &Scene<'_>) -> Answer {
@@ -67,7 +68,7 @@ pub fn hardly_leads(scene: &Scene<'_>, leader: &Server) -> Option<Reason> {
     }
     let reach = scene.reach(leader);
     let barriers = reach.absent().into_iter().filter_map(|other| scene.apart(id, other));
-    (!reach.is_quorum()).then(|| Reason::new(reaches(id, &reach)).because(barriers))
+    (!reach.is_quorum()).then(|| reaches(scene, leader).because(barriers))
 }
 
 /// A later term keeps this leader from committing, and it does not know yet.
@@ -144,10 +145,13 @@ fn next_election(scene: &Scene<'_>, running: &[&Server]) -> (String, Vec<Reason>
         .collect();
     let text = match timers.first() {
         Some((left, first)) => {
-            format!(
-                "no election timer has run out yet. {first}'s will be the first, in {}.",
-                took(*left)
-            )
+            let left = took(*left);
+            match no_timeout_yet(scene) {
+                Some(clause) => format!("{clause} {first}'s will be the first, in {left}."),
+                None => {
+                    format!("no election is under way. {first}'s timer runs out first, in {left}.")
+                }
+            }
         }
         None => "nobody who is up may stand for election.".to_owned(),
     };
@@ -158,6 +162,19 @@ fn next_election(scene: &Scene<'_>, running: &[&Server]) -> (String, Vec<Reason>
             .map(|(left, id)| Reason::new(format!("{id}'s timer runs out in {}.", took(*left)))),
     );
     (text, reasons)
+}
+
+/// Says that nobody has campaigned since the last leadership ended, if the trace shows that.
+fn no_timeout_yet(scene: &Scene<'_>) -> Option<String> {
+    let since = last_term_led(scene).map(|(_, _, ended)| ended);
+    let campaign = scene.newest(|what| {
+        matches!(what, What::Server(_, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_)))
+    });
+    let is_so = match since {
+        Some(since) => campaign.is_none_or(|campaign| campaign.id < since.id),
+        None => campaign.is_none() && scene.is_complete(),
+    };
+    is_so.then(|| scene.state(ElectionFact::NoTimeoutYet { since }).text)
 }
 
 fn running_voters<'a>(scene: &Scene<'a>, members: &Membership) -> impl Iterator<Item = &'a Server> {
@@ -176,7 +193,7 @@ fn no_majority(
         let (id, members) = (server.id(), server.raft().membership());
         let links = members.all().filter(|other| scene.runs(*other) && *other != id);
         let links = links.filter_map(|other| scene.link_broken(id, other));
-        Reason::new(reaches(id, &scene.reach(server))).because(links)
+        reaches(scene, server).because(links)
     }));
     let text = match running {
         [] => "no voter is up and running.",
@@ -185,30 +202,8 @@ fn no_majority(
     (text.to_owned(), reasons)
 }
 
-/// `S1 reaches S2 alone: with itself, 2 of 5 voters, and 3 are needed.`
-fn reaches(id: ServerId, reach: &Tally) -> String {
-    let shares = shares(&reach.members, &reach.counted);
-    match reach.others(id).as_slice() {
-        [] => format!("{id} reaches no other voter: {shares}"),
-        others => format!("{id} reaches {}: with itself, {shares}", list(others)),
-    }
-}
-
-/// How many voters these servers are: `2 of 5 voters, and 3 are needed.`
-pub fn shares(members: &Membership, servers: &Set<ServerId>) -> String {
-    let shares = Tally::of(members, |id| servers.contains(&id)).shares();
-    let share = |it: Share| (it.counted, format!("{} {} needed", it.needed, are(it.needed)));
-    let (number, needed) = share(shares[0]);
-    if !members.is_joint() {
-        return format!("{number} of {}, and {needed}.", count(members.voters().len(), "voter"));
-    }
-    let (before, needed_before) = share(shares[1]);
-    format!(
-        "{number} of the new voters {}, where {needed}, and {before} of the outgoing {}, where \
-         {needed_before}.",
-        list(members.voters()),
-        list(members.outgoing()),
-    )
+fn reaches(scene: &Scene<'_>, server: &Server) -> Reason {
+    scene.state(NetworkFact::Reaches { server: server.id(), voters: scene.reach(server) })
 }
 
 fn election(scene: &Scene<'_>, term: Term, candidates: &[&Server]) -> (String, Vec<Reason>) {
@@ -216,10 +211,10 @@ fn election(scene: &Scene<'_>, term: Term, candidates: &[&Server]) -> (String, V
     let mut reasons = Vec::new();
     for candidate in candidates {
         let ballots = vote::ballots(scene, candidate);
-        if !is_quorum(
-            candidate.raft().membership(),
-            &with(&ballots, &[State::Granted, State::UnderWay]),
-        ) {
+        let open = ballots
+            .iter()
+            .filter(|it| !matches!(it.state, BallotState::Refused | BallotState::Lost));
+        if !is_quorum(candidate.raft().membership(), &open.map(|it| it.voter).collect()) {
             hopeless.push(candidate.id());
         }
         reasons.push(stands(scene, candidate, ballots));
@@ -242,49 +237,36 @@ fn stand(number: usize) -> &'static str {
     if number == 1 { "stands" } else { "stand" }
 }
 
-fn with(ballots: &[Ballot], states: &[State]) -> Set<ServerId> {
-    let those = ballots.iter().filter(|ballot| states.contains(&ballot.state));
-    those.map(|ballot| ballot.voter).collect()
+/// The votes or pre-votes that a server has counted.
+fn counted(scene: &Scene<'_>, candidate: &Server) -> Reason {
+    let raft = candidate.raft();
+    scene.state(ElectionFact::Counted {
+        candidate: candidate.id(),
+        term: raft.term(),
+        pre_vote: raft.role() == Role::PreCandidate,
+        granted: Tally::of(raft.membership(), |voter| raft.votes().get(&voter) == Some(&true)),
+    })
 }
 
 /// The state of a candidate's election.
 pub fn stands(scene: &Scene<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Reason {
     let (id, raft) = (candidate.id(), candidate.raft());
-    let granted = with(&ballots, &[State::Granted]);
     let began = scene.newest_fact(
         id,
         |fact| matches!(fact, Fact::BecameCandidate(term) if *term == raft.term()),
     );
-    let again = raft.election_timer().map_or(String::new(), |timer| {
-        format!(" It tries again in {}.", took(scene.until(id, timer)))
-    });
-    let votes = match granted.len() {
-        0 => "no vote".to_owned(),
-        1 if granted.contains(&id) => "no vote but its own".to_owned(),
-        _ => format!("the votes of {}", list(&granted)),
-    };
-    let text = format!("{id} has {votes}: {}{again}", shares(raft.membership(), &granted));
+    let timer = raft.election_timer().filter(|_| scene.runs(id));
+    let again =
+        timer.map(|it| Reason::new(format!("It tries again in {}.", took(scene.until(id, it)))));
     let ballots =
-        ballots.into_iter().filter(|ballot| ballot.voter != id || ballot.state != State::Granted);
-    Reason::new(text).at(began.map(|event| event.id)).because(ballots.map(|ballot| ballot.reason))
+        ballots.into_iter().filter(|it| it.voter != id || it.state != BallotState::Granted);
+    counted(scene, candidate).and(again).citing(began).because(ballots.map(|ballot| ballot.reason))
 }
 
 /// The state of a server's pre-vote.
 pub fn asks(scene: &Scene<'_>, asker: &Server) -> Reason {
-    let (id, raft) = (asker.id(), asker.raft());
-    let ballots = vote::ballots(scene, asker);
-    let granted = with(&ballots, &[State::Granted]);
-    let whom = match granted.len() {
-        0 | 1 => "nobody else has said yes".to_owned(),
-        _ => format!("{} would vote for it", list(&granted)),
-    };
-    let text = format!(
-        "{id} asks in term {} whether it could win; {whom}: {}",
-        raft.term(),
-        shares(raft.membership(), &granted),
-    );
-    let others = ballots.into_iter().filter(|ballot| ballot.voter != id);
-    Reason::new(text).because(others.map(|ballot| ballot.reason))
+    let others = vote::ballots(scene, asker).into_iter().filter(|it| it.voter != asker.id());
+    counted(scene, asker).because(others.map(|ballot| ballot.reason))
 }
 
 /// Servers that cannot win because too many of the others have a more up-to-date log.
@@ -298,6 +280,10 @@ fn behind(scene: &Scene<'_>, running: &[&Server]) -> Vec<Reason> {
         let (id, own) = (server.id(), last(server));
         let reached = scene.reach(server).counted;
         let ahead = |other: &ServerId| scene.server(*other).is_some_and(|other| last(other) > own);
+        let votes = |other: &ServerId| {
+            scene.server(*other).is_some_and(|it| !damage::withholds_vote(it, own))
+        };
+        let reached: Set<ServerId> = reached.into_iter().filter(votes).collect();
         let for_it = reached.iter().copied().filter(|other| !ahead(other)).collect();
         let members = server.raft().membership();
         if is_quorum(members, &reached) && !is_quorum(members, &for_it) {
@@ -332,29 +318,22 @@ fn last_leader(scene: &Scene<'_>) -> Option<Reason> {
     let (id, won, ended) = last_term_led(scene)?;
     let What::Server(_, Fact::BecameLeader(term)) = won.what else { return None };
     // A leader that checks its quorum steps down at a timer, one that is removed at an answer or a sync.
-    let is_removed = scene
-        .cause(ended)
-        .is_some_and(|cause| matches!(cause.what, What::Arrived(_) | What::Persisted(..)))
-        && !scene.members().is_voter(id);
-    let how = match &ended.what {
-        What::Crashed { .. } => "it crashed".to_owned(),
-        What::Stopped(_, reason) => format!("it stopped, {reason}"),
-        What::Server(_, Fact::BecameFollower(later, _)) if *later > term => {
-            format!("it heard of term {later}")
+    let how = match (&ended.what, scene.cause(ended).map(|cause| &cause.what)) {
+        (What::Crashed { .. }, _) => LeaderLoss::Crashed,
+        (What::Stopped(_, reason), _) => LeaderLoss::Stopped(reason),
+        (What::Server(_, Fact::BecameFollower(later, _)), _) if *later > term => {
+            LeaderLoss::LaterTerm(*later)
         }
-        _ if is_removed => "it was removed from the voters".to_owned(),
-        _ => "no majority had answered it for an election timeout".to_owned(),
+        (_, Some(What::Timer(_))) => LeaderLoss::NoQuorum,
+        _ => LeaderLoss::Removed,
     };
-    let text = format!("{id} led term {term} until {}: {how}.", moment(ended.at));
-    Some(Reason::new(text).at([won.id, ended.id]))
+    Some(scene.state(ElectionFact::Led { leader: id, term, won, ended, how }))
 }
 
-fn ends(event: &Event, leader: ServerId) -> bool {
-    match &event.what {
-        What::Crashed { server, .. } | What::Stopped(server, _) => *server == leader,
-        What::Server(server, Fact::BecameFollower(..)) => *server == leader,
-        _ => false,
-    }
+/// True if an event ends the leadership of a server that leads.
+pub fn ends(event: &Event, leader: ServerId) -> bool {
+    goes_down(&event.what, leader)
+        || matches!(event.what, What::Server(server, Fact::BecameFollower(..)) if server == leader)
 }
 
 /// What would reconnect a majority.

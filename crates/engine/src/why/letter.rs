@@ -1,9 +1,9 @@
 //! The fate of a message.
 
 use super::Reason;
+use super::facts::{Label, NetworkFact, Whereabouts};
 use super::scene::Scene;
-use super::words::{list, moment, took};
-use crate::base::{Endpoint, Time};
+use crate::base::{Endpoint, ServerId, Time};
 use crate::channel::DropReason;
 use crate::sim::{Action, Stamped};
 use crate::trace::{Event, EventId, MessageId, Passage, What};
@@ -93,57 +93,43 @@ impl<'a> Scene<'a> {
     /// Explains where a message is that has not arrived. `what` names it: `S1's vote request to
     /// S2`.
     pub fn not_arrived(&self, letter: &Letter<'a>, what: &str) -> Option<Reason> {
-        let (rest, moments) = self.whereabouts(letter)?;
-        let message = letter.passage.message.0;
-        Some(Reason::new(format!("{what}, m{message}, {rest}")).at(moments))
+        self.undelivered(letter, Label::Whole(what.to_owned()))
     }
 
     /// Does the same for one of several similar messages. `before` is the text before the
     /// receiver's name.
     pub fn not_arrived_there(&self, letter: &Letter<'a>, before: String) -> Option<Reason> {
-        let (rest, moments) = self.whereabouts(letter)?;
-        let Passage { message, to, .. } = letter.passage;
-        Some(Reason::of(before, format!("{to} (m{})", message.0), format!(" {rest}")).at(moments))
+        self.undelivered(letter, Label::BeforeReceiver(before))
     }
 
-    /// Where a message is that has not arrived, as the end of a sentence.
-    fn whereabouts(&self, letter: &Letter<'a>) -> Option<(String, Vec<EventId>)> {
-        let Passage { from, to, .. } = letter.passage;
-        let mut moments = vec![letter.sent.id];
-        let rest = match letter.fate {
-            Fate::Arrived(_) => return None,
-            Fate::Unknown => "is no longer in the trace.".to_owned(),
-            Fate::OnItsWay(at, _) if at <= self.now() => {
-                format!("waits at {to}, which is paused.")
+    fn undelivered(&self, letter: &Letter<'a>, label: Label) -> Option<Reason> {
+        let Letter { passage, sent, fate } = *letter;
+        let link = (passage.from, passage.to);
+        let whereabouts = match fate {
+            Fate::Arrived(_) | Fate::Unknown => return None,
+            Fate::OnItsWay(at, copy) if self.is_buffered(passage.to, at) => {
+                Whereabouts::Buffered(copy)
             }
-            Fate::OnItsWay(at, copy) => {
-                let left = took(at.since(self.now()));
-                let doomed = self.world.channel().passes(*from, *to).is_err();
-                let but = if doomed { ", but the link is cut, so it will be lost" } else { "" };
-                let delays = self.delays(copy);
-                let held = match delays.as_slice() {
-                    [] => String::new(),
-                    _ => format!(", held back by {},", list(delays.iter().map(by_hand))),
-                };
-                moments.extend(delays.iter().filter_map(|delay| Some(self.acted(delay)?.id)));
-                format!("is on its way{held} and arrives in {left}{but}.")
+            Fate::OnItsWay(arrives_at, copy) => {
+                let with_event = |delay| (delay, self.acted(delay).map(|event| event.id));
+                let delays = self.delays(copy).into_iter().map(with_event).collect();
+                let is_link_broken = self.world.channel().passes(link.0, link.1).is_err();
+                Whereabouts::InFlight { copy, arrives_at, is_link_broken, delays }
             }
             Fate::Dropped(event, reason) => {
-                let why = self.why_dropped(event, *from, *to, reason);
-                moments.extend(why.moments);
-                format!("was dropped at {}: {}.", moment(event.at), why.text)
+                Whereabouts::Dropped(event, self.drop_cause(event, link, reason))
             }
         };
-        Some((rest, moments))
+        Some(self.state(NetworkFact::Undelivered { label, passage, sent, whereabouts }))
     }
-}
 
-/// An action and its time: `` `delay m12 200ms` at 0.249 s ``.
-fn by_hand(stamped: &&Stamped) -> String {
-    format!("`{}` at {}", stamped.action, moment(stamped.at))
+    /// True if a message that is due at this time waits for its paused receiver.
+    pub fn is_buffered(&self, receiver: Endpoint, due: Time) -> bool {
+        due <= self.now() && matches!(receiver, Endpoint::Server(id) if self.is_paused(id))
+    }
 }
 
 /// True if a message goes from one server to another.
-pub fn between(passage: &Passage, from: crate::base::ServerId, to: crate::base::ServerId) -> bool {
+pub fn between(passage: &Passage, from: ServerId, to: ServerId) -> bool {
     passage.from == Endpoint::Server(from) && passage.to == Endpoint::Server(to)
 }

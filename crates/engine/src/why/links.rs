@@ -3,6 +3,7 @@
 //! The world lists only the actions from outside. Those of chaos are in the trace alone, and either
 //! kind can undo the other, so both are read together.
 
+use super::past;
 use super::scene::{Scene, is_quorum};
 use super::words::moment;
 use crate::action::Action;
@@ -13,18 +14,22 @@ use crate::trace::{Event, EventId, What};
 use std::fmt;
 
 /// An action that changed the network.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub struct LinkChange<'a> {
     pub at: Time,
     /// `None` if the trace has forgotten it.
     pub event: Option<EventId>,
-    action: &'a Action,
-    by_chaos: bool,
+    pub action: &'a Action,
+    pub by_chaos: bool,
+    /// Its position among the world's actions, which orders the forgotten changes of one instant.
+    position: Option<usize>,
 }
 
 /// The changes of the network, oldest first.
 pub struct LinkHistory<'a> {
     changes: Vec<LinkChange<'a>>,
+    /// False if older changes are missing, because the trace has forgotten what chaos did.
+    is_complete: bool,
 }
 
 /// A link in one direction: from, to.
@@ -34,43 +39,60 @@ impl<'a> Scene<'a> {
     pub fn link_history(&self) -> LinkHistory<'a> {
         let actions = self.world.actions();
         let mut changes: Vec<LinkChange<'a>> = Vec::new();
-        for stamped in actions.iter().filter(|stamped| changes_network(&stamped.action)) {
+        let reliable = self.first_reliable_action();
+        let network = actions.iter().enumerate().filter(|(_, it)| changes_network(&it.action));
+        for (position, stamped) in network {
             // The same action may be taken twice in one moment.
             let previous = changes.last().and_then(|change| change.event);
             let event = self.acted_after(stamped, previous).map(|event| event.id);
             let (at, action) = (stamped.at, &stamped.action);
-            changes.push(LinkChange { at, event, action, by_chaos: false });
+            if event.is_some() || position >= reliable {
+                changes.push(LinkChange {
+                    at,
+                    event,
+                    action,
+                    by_chaos: false,
+                    position: Some(position),
+                });
+            }
         }
         if actions.iter().any(|stamped| matches!(stamped.action, Action::Chaos { .. })) {
             changes.extend(self.trace.iter().filter_map(|event| match &event.what {
                 What::Acted(action) if event.cause.is_some() && changes_network(action) => {
-                    Some(LinkChange { at: event.at, event: Some(event.id), action, by_chaos: true })
+                    Some(LinkChange {
+                        at: event.at,
+                        event: Some(event.id),
+                        action,
+                        by_chaos: true,
+                        position: None,
+                    })
                 }
                 _ => None,
             }));
-            changes.sort_by_key(|change| (change.at, change.event));
+            changes.sort_by_key(LinkChange::order);
         }
-        LinkHistory { changes }
+        LinkHistory { changes, is_complete: reliable == 0 }
     }
 
     /// The action that began to keep a server from its majority, if one did at an event, or does now.
     pub fn cut_off_by(&self, id: ServerId, at: Option<&Event>) -> Option<LinkChange<'a>> {
-        let (members, history) = (self.members(), self.link_history());
+        let members = match at {
+            Some(event) => past::members(self, id, event.id)?,
+            None => self.members(),
+        };
+        let history = self.link_history();
         let own = Endpoint::Server(id);
         let mut reached = Set::from([id]);
         let mut first = None;
-        for other in members.all().filter(|other| *other != id) {
+        for other in members.all().filter(|other| *other != id && members.is_voter(*other)) {
             let end = Endpoint::Server(other);
             let mut barriers = [
                 ((own, end), DropReason::Partition),
                 ((own, end), DropReason::Cut),
                 ((end, own), DropReason::Cut),
+                ((end, own), DropReason::Partition),
             ]
-            .into_iter()
-            // The trace may have forgotten that chaos mended it.
-            .filter(|((from, to), _)| {
-                at.is_some() || self.world.channel().passes(*from, *to).is_err()
-            });
+            .into_iter();
             match barriers.find_map(|(link, reason)| history.severed_by(link, reason, at)) {
                 Some(change) => first = first.or(Some(change)),
                 None => _ = reached.insert(other),
@@ -103,23 +125,52 @@ impl<'a> LinkHistory<'a> {
         later.find(|change| severs(change.action, link, reason) == Some(false))
     }
 
-    /// The action since which a link that works now has worked, if it was ever broken.
-    pub fn whole_since(&self, link: Link) -> Option<LinkChange<'a>> {
-        let (mut is_cut, mut is_divided, mut since) = (false, false, None);
-        for change in &self.changes {
-            let was_broken = is_cut || is_divided;
-            is_cut = severs(change.action, link, DropReason::Cut).unwrap_or(is_cut);
-            is_divided = severs(change.action, link, DropReason::Partition).unwrap_or(is_divided);
-            if was_broken {
-                since = (!is_cut && !is_divided).then_some(*change);
+    /// The action since which a link has worked that works now, and dropped a message for this reason.
+    pub fn whole_since(
+        &self,
+        link: Link,
+        reason: DropReason,
+        dropped: &Event,
+    ) -> Option<LinkChange<'a>> {
+        let since = |mut is_divided: bool| {
+            let (mut is_cut, mut since) = (reason == DropReason::Cut, None);
+            for change in self.split(Some(dropped)).1 {
+                let was_broken = is_cut || is_divided;
+                is_cut = severs(change.action, link, DropReason::Cut).unwrap_or(is_cut);
+                is_divided =
+                    severs(change.action, link, DropReason::Partition).unwrap_or(is_divided);
+                if was_broken {
+                    since = (!is_cut && !is_divided).then_some(*change);
+                }
             }
-        }
-        since
+            since
+        };
+        // A cut hides a partition, and an incomplete history may not show that there was one.
+        let was_divided = reason == DropReason::Partition
+            || self.severed_by(link, DropReason::Partition, Some(dropped)).is_some();
+        let found = since(was_divided)?;
+        let may_be_later =
+            !self.is_complete && since(true).is_some_and(|it| it.event != found.event);
+        (!may_be_later).then_some(found)
+    }
+
+    /// True if no action after an event set the loss rate of a link.
+    pub fn keeps_loss_since(&self, link: Link, at: &Event) -> bool {
+        self.split(Some(at)).1.iter().all(|change| match change.action {
+            Action::Network { .. } | Action::Heal => false,
+            Action::Link { from, to, .. } => (*from, *to) != link,
+            _ => true,
+        })
     }
 
     /// The loss rate of a link at an event, in a network that began with the rate `initial`, and the
-    /// first later action that changed it.
-    pub fn loss(&self, link: Link, initial: Ppm, at: &Event) -> (Ppm, Option<LinkChange<'a>>) {
+    /// first later action that changed it. `None` if the history is incomplete.
+    pub fn loss(
+        &self,
+        link: Link,
+        initial: Ppm,
+        at: &Event,
+    ) -> Option<(Ppm, Option<LinkChange<'a>>)> {
         let (mut common, mut own) = (initial, None);
         let mut rate_after = |change: &LinkChange<'_>| {
             match change.action {
@@ -134,7 +185,8 @@ impl<'a> LinkHistory<'a> {
         };
         let (earlier, later) = self.split(Some(at));
         let rate = earlier.iter().fold(initial, |_, change| rate_after(change));
-        (rate, later.iter().copied().find(|change| rate_after(change) != rate))
+        let changed = later.iter().copied().find(|change| rate_after(change) != rate);
+        self.is_complete.then_some((rate, changed))
     }
 
     /// The changes before an event, and those after it. Without one, all are before.
@@ -142,6 +194,13 @@ impl<'a> LinkHistory<'a> {
         let is_earlier =
             |change: &LinkChange<'_>| at.is_none_or(|event| change.event < Some(event.id));
         self.changes.split_at(self.changes.partition_point(is_earlier))
+    }
+}
+
+impl LinkChange<'_> {
+    /// A key that sorts changes in the order in which they happened.
+    pub fn order(&self) -> (Time, Option<EventId>, Option<usize>) {
+        (self.at, self.event, self.position)
     }
 }
 

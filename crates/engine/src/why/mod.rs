@@ -20,6 +20,12 @@
 //! Some causes are no lost message: a leadership transfer ([`handover`]), a follower that needs a
 //! snapshot or refuses blocks ([`lag`]), and a server that was removed ([`removal`]).
 //!
+//! # Evidence
+//!
+//! A claim about the past, the network or a disk is first a typed fact with the events that show it
+//! ([`facts`]), and its sentence is derived from that. A cause is named only if it came before its
+//! effect. Where the trace has no evidence, the answer says that it cannot tell.
+//!
 //! # What is known, and by whom
 //!
 //! An answer sees all servers at once, which no server can. Where it matters, it says who knows: a
@@ -39,6 +45,7 @@ mod committed;
 mod damage;
 mod delivery;
 mod denial;
+mod facts;
 mod fate;
 mod follow;
 mod handover;
@@ -46,6 +53,8 @@ mod lag;
 mod leader;
 mod letter;
 mod links;
+mod loss;
+mod lost_request;
 mod past;
 mod question;
 mod reach;
@@ -82,16 +91,19 @@ use scene::Scene;
 /// `trace` must belong to `world`.
 pub fn answer(world: &World, trace: &Trace, question: &Question) -> Answer {
     let view = world.view();
-    let scene = Scene::new(world, trace, &view);
+    explain(&Scene::new(world, trace, &view), question)
+}
+
+fn explain(scene: &Scene<'_>, question: &Question) -> Answer {
     let mut answer = match question {
-        Question::NoLeader => leader::answer(&scene),
-        Question::Server(server) => server::answer(&scene, *server),
-        Question::Vote { voter, candidate } => vote::answer(&scene, *voter, *candidate),
-        Question::Block { server, height } => block::answer(&scene, *server, *height),
-        Question::Hash(prefix) => block::answer_hash(&scene, prefix),
-        Question::Request(id) => request::answer(&scene, *id),
+        Question::NoLeader => leader::answer(scene),
+        Question::Server(server) => server::answer(scene, *server),
+        Question::Vote { voter, candidate } => vote::answer(scene, *voter, *candidate),
+        Question::Block { server, height } => block::answer(scene, *server, *height),
+        Question::Hash(prefix) => block::answer_hash(scene, prefix),
+        Question::Request(id) => request::answer(scene, *id),
     };
-    answer.settle(trace);
+    answer.settle(scene.trace);
     answer
 }
 

@@ -1,7 +1,7 @@
 //! A server's state at an earlier event, read from the facts that it reported.
 
 use super::scene::Scene;
-use crate::base::{Index, ServerId, Term, Time};
+use crate::base::{Index, Membership, ServerId, Term, Time};
 use crate::chain::Block;
 use crate::raft::{Position, Raft, Role};
 use crate::server::{Fact, Server};
@@ -130,6 +130,21 @@ pub fn term_at(
         }
         _ => None,
     })
+}
+
+/// The membership in force at a server just before an event; `None` if the trace cannot tell.
+pub fn members(scene: &Scene<'_>, server: ServerId, at: EventId) -> Option<Membership> {
+    let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
+    let reported = facts_of(server, scene.before(at)).find_map(|fact| match fact {
+        Fact::MembershipChanged(members) => Some(members),
+        Fact::Recovered { snapshot, blocks, .. } => {
+            let logged = blocks.iter().rev().find_map(|block| block.body().membership.as_ref());
+            let base = snapshot.as_ref().map(|checkpoint| &checkpoint.membership);
+            Some(logged.or(base).unwrap_or(&scene.world.setup().membership))
+        }
+        _ => None,
+    });
+    reported.or_else(|| unchanged(scene, server, at, changes).map(Raft::membership)).cloned()
 }
 
 /// What a server's clock showed at any earlier time, although its rate may have changed since.

@@ -4,7 +4,7 @@ use super::block::{self, being_mined};
 use super::letter::{Letter, between};
 use super::request::Place;
 use super::scene::{Scene, is_leader};
-use super::words::list;
+use super::words::{list, shares};
 use super::{Reason, leader, removal};
 use crate::base::{Index, ServerId, Set};
 use crate::raft::{Message, ReadId, ReadStage, Round};
@@ -142,10 +142,8 @@ fn in_round(scene: &Scene<'_>, server: &Server, round: Round) -> Place {
     };
     let voters = members.all().filter(|voter| members.is_voter(*voter));
     let (answered, silent): (Set<ServerId>, Set<ServerId>) = voters.partition(has_answered);
-    let text = format!(
-        "{id} asks a majority whether it still leads: {}",
-        leader::shares(members, &answered)
-    );
+    let text =
+        format!("{id} asks a majority whether it still leads: {}", shares(members, &answered));
     let silent_ones = silent.iter().map(|voter| {
         scene.apart(id, *voter).unwrap_or_else(|| why_silent(scene, id, *voter, round))
     });
@@ -167,7 +165,7 @@ fn why_silent(scene: &Scene<'_>, id: ServerId, voter: ServerId, round: Round) ->
         _ => false,
     });
     let Some(asked) = asked else {
-        return Reason::new(format!("{id} has not sent {voter} a heartbeat of this round yet."));
+        return Reason::new(format!("The trace holds no heartbeat of this round to {voter}."));
     };
     if let Some(missing) = scene.not_arrived(&asked, &format!("{id}'s heartbeat to {voter}")) {
         return missing;
@@ -181,7 +179,7 @@ fn why_silent(scene: &Scene<'_>, id: ServerId, voter: ServerId, round: Round) ->
     let answer =
         answer.and_then(|letter| scene.not_arrived(&letter, &format!("{voter}'s answer to {id}")));
     answer.unwrap_or_else(|| {
-        Reason::new(format!("{voter} has not answered yet; its disk may have to write first."))
+        Reason::new(format!("The heartbeat reached {voter}; {id} has counted no answer to it yet."))
             .at([asked.sent.id])
     })
 }

@@ -1,11 +1,12 @@
 //! Explains that a server was removed from the members.
 
+use super::committed::first_applied;
+use super::facts::ServerFact;
 use super::scene::{Scene, is_leader};
-use super::words::moment;
 use super::{Answer, Reason};
 use crate::base::{Index, ServerId};
 use crate::server::{Fact, Server};
-use crate::trace::What;
+use crate::trace::{Event, What};
 
 /// How a server that was a member came to be none, if a committed change has removed it.
 pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
@@ -24,22 +25,35 @@ pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
     if members.contains(id) || is_being_added || is_ahead || !was_member {
         return None;
     }
-    let mut removed = None;
+    // The servers that know of a later change may all be down.
+    let is_later = |what: &What| {
+        matches!(what, What::Server(_, Fact::Applied { block, .. })
+            if block.height() > farthest.commit() && block.body().membership.is_some())
+    };
+    if scene.newest(is_later).is_some() {
+        return None;
+    }
+    let is_abandoned = scene.up().all(|server| server.raft().progress(id).is_none());
+    let mined = removing_block(scene, id);
+    Some(scene.state(ServerFact::Removed { server: id, members, mined, is_abandoned }))
+}
+
+/// The event in which the committed block that last removed a server was mined.
+fn removing_block<'a>(scene: &Scene<'a>, id: ServerId) -> Option<&'a Event> {
+    let mut removing = None;
     for event in scene.back() {
-        let What::Server(who, Fact::MembershipChanged(members)) = &event.what else { continue };
-        if *who == farthest.id() {
-            if members.contains(id) {
-                break;
-            }
-            removed = Some(event);
+        let What::Server(_, Fact::Mined { block, .. }) = &event.what else { continue };
+        match &block.body().membership {
+            Some(_) if first_applied(scene, block.hash()).is_none() => {}
+            Some(members) if members.contains(id) => return removing,
+            Some(_) => removing = Some(event),
+            None => {}
         }
     }
-    let when = removed.map_or(String::new(), |event| format!(" at {}", moment(event.at)));
-    let text = format!(
-        "{id} was removed from the members{when}. They are {members} now, and no leader sends blocks \
-         to {id} any more."
-    );
-    Some(Reason::new(text).at(removed.map(|event| event.id)))
+    // Without a membership that contains it, only the start of the run shows that it was a member.
+    let before =
+        removing.and_then(|event| super::past::members(scene, event.what.server()?, event.id));
+    removing.filter(|_| before.is_some_and(|members| members.contains(id)))
 }
 
 /// Corrects the answer about a server that is up, if it was removed.

@@ -1,23 +1,18 @@
 //! Explains why a voter does not count for a block yet.
 
+use super::facts::{Hold, Rejection, ReplicationFact};
 use super::letter::{Fate, Letter, between};
+use super::reply::{self, Response, raft_message};
 use super::scene::Scene;
-use super::words::took;
-use super::{Reason, lag};
+use super::{Reason, fate, lag};
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::Block;
-use crate::disk::Write;
 use crate::disk::layout::ServerKey;
 use crate::raft::{AppendOutcome, Flow, Message};
 use crate::server::{Fact, Packet, Server};
-use crate::trace::{Kept, Passage, What};
+use crate::trace::{Event, Kept, Passage, What};
 
-impl Scene<'_> {
-    /// True if a server's disk holds this block or a snapshot that includes it.
-    pub fn has_durably(&self, id: ServerId, height: Index, hash: Hash) -> bool {
-        self.on_disk(id, height) == Some(hash) || self.stands_for(id, height)
-    }
-
+impl<'a> Scene<'a> {
     /// The hash of the block that a server's disk holds at a height.
     pub fn on_disk(&self, id: ServerId, height: Index) -> Option<Hash> {
         match self.kept(id, ServerKey::Block(height))? {
@@ -26,16 +21,26 @@ impl Scene<'_> {
         }
     }
 
-    /// True if the snapshot on a server's disk includes this height.
-    fn stands_for(&self, id: ServerId, height: Index) -> bool {
-        let kept = self.kept(id, ServerKey::Snapshot);
-        matches!(kept, Some(Kept::Snapshot { height: last, .. }) if last >= height)
+    /// The height of the snapshot on a server's disk.
+    pub fn snapshot_on_disk(&self, id: ServerId) -> Option<Index> {
+        match self.kept(id, ServerKey::Snapshot)? {
+            Kept::Snapshot { height, .. } => Some(height),
+            _ => None,
+        }
+    }
+
+    /// True if a server's snapshot, in memory or on disk, covers a height.
+    pub fn has_compacted(&self, id: ServerId, height: Index) -> bool {
+        self.server(id).map(Server::base).or_else(|| self.snapshot_on_disk(id)) >= Some(height)
+    }
+
+    /// The text under a key of a server's disk.
+    pub fn stored(&self, id: ServerId, key: ServerKey) -> Option<&'a str> {
+        Some(self.world.node(id)?.disk().image().get(key.to_string().as_str())?)
     }
 
     fn kept(&self, id: ServerId, key: ServerKey) -> Option<Kept> {
-        let key = key.to_string();
-        let text = self.world.node(id)?.disk().image().get(key.as_str())?;
-        Some(Kept::of(&Write::put(key, text.clone())))
+        Kept::read(key, self.stored(id, key)?)
     }
 }
 
@@ -50,18 +55,26 @@ pub fn missing(
     let id = leader.id();
     if voter == id {
         return (leader.raft().durable() < height).then(|| {
-            let sync = took(scene.world.config().disk_sync);
-            let appended = scene.newest_fact(id, |fact| appends(fact, hash));
-            Reason::new(format!("{id}'s own disk does not have it yet: a sync takes {sync}."))
-                .at(appended.map(|event| event.id))
+            let since = scene.newest_fact(id, |fact| appends(fact, hash));
+            let sync = scene.sync_time(id);
+            scene.state(ReplicationFact::Syncing {
+                server: id,
+                block,
+                is_leader: true,
+                since,
+                sync,
+            })
         });
     }
     let progress = leader.raft().progress(voter)?;
     if progress.match_index() >= height {
         return None;
     }
-    if scene.has_durably(voter, height, hash) {
-        return Some(unheard(scene, leader, voter, height));
+    // A snapshot stands for the committed block at that height, which may be another.
+    let is_in_snapshot =
+        leader.raft().commit() >= height && scene.snapshot_on_disk(voter) >= Some(height);
+    if is_in_snapshot || scene.on_disk(voter, height) == Some(hash) {
+        return Some(unheard(scene, leader, voter, block));
     }
     if let Some(halted) = scene.halted(voter) {
         return Some(halted);
@@ -71,21 +84,29 @@ pub fn missing(
     }
     let letter = scene
         .newest_letter(|passage| between(passage, id, voter) && carries(passage, leader, block));
+    let knows_term = || {
+        let is_start = |fact: &Fact| appends(fact, hash) || matches!(fact, Fact::BecameLeader(_));
+        scene.newest_fact(id, is_start).is_some()
+    };
+    let never_sent = letter.is_none() && knows_term();
     // Once the leader has gone back to earlier blocks, an old attempt explains nothing.
     let letter = letter.filter(|letter| {
         progress.next_index() > height
             || matches!(letter.fate, Fate::OnItsWay(..))
             || !has_sent_blocks_since(scene, letter)
     });
-    let Some(letter) = letter else { return Some(unsent(scene, leader, voter, block)) };
+    let Some(letter) = letter else { return unsent(scene, leader, voter, block, never_sent) };
     let before = format!("{id}'s append with it to ");
-    Some(match (letter.fate, scene.not_arrived_there(&letter, before)) {
-        (Fate::Arrived(_), _) | (_, None) => received(scene, leader, voter, block, &letter),
-        (Fate::Dropped(..), Some(reason)) => {
+    if let Fate::Arrived(arrival) = letter.fate {
+        return Some(received(scene, leader, voter, block, arrival));
+    }
+    let reason = scene.not_arrived_there(&letter, before)?;
+    Some(match letter.fate {
+        Fate::Dropped(..) => {
             let again = format!("After an answer to a heartbeat, {id} sends it again to ");
             reason.because([Reason::of(again, voter, ".".to_owned())])
         }
-        (_, Some(reason)) => reason.because(lag::slow_link(scene, id, voter)),
+        _ => reason.because(lag::slow_link(scene, id, voter)),
     })
 }
 
@@ -118,8 +139,8 @@ fn carries(passage: &Passage, leader: &Server, block: &Block) -> bool {
 }
 
 /// The voter has the block, but the leader does not know that.
-fn unheard(scene: &Scene<'_>, leader: &Server, voter: ServerId, height: Index) -> Reason {
-    let (id, term) = (leader.id(), leader.raft().term());
+fn unheard(scene: &Scene<'_>, leader: &Server, voter: ServerId, block: &Block) -> Reason {
+    let (id, term, height) = (leader.id(), leader.raft().term(), block.height());
     let answer = scene.newest_letter(|passage| {
         between(passage, voter, id)
             && match &*passage.packet {
@@ -136,8 +157,7 @@ fn unheard(scene: &Scene<'_>, leader: &Server, voter: ServerId, height: Index) -
                 _ => false,
             }
     });
-    let has = format!("{voter} has it on its disk, and {id} does not know it yet.");
-    let reason = Reason::new(has);
+    let reason = scene.state(ReplicationFact::Uncounted { leader: id, voter, block });
     match answer {
         Some(letter) => {
             let what = format!("{voter}'s answer to {id}");
@@ -145,75 +165,94 @@ fn unheard(scene: &Scene<'_>, leader: &Server, voter: ServerId, height: Index) -
             reason.because(missing).because(scene.apart(id, voter))
         }
         None => {
-            let from = "It has it from before, or its answer has not left yet.";
+            let from = "The trace holds no acknowledgement of it in this term.";
             reason.because([Reason::new(from)]).because(scene.apart(id, voter))
         }
     }
 }
 
-/// No append with the block was sent.
-fn unsent(scene: &Scene<'_>, leader: &Server, voter: ServerId, block: &Block) -> Reason {
-    let id = leader.id();
-    let flow = leader.raft().progress(voter).map(|progress| progress.flow().clone());
+/// Explains why no append with the block is under way.
+fn unsent(
+    scene: &Scene<'_>,
+    leader: &Server,
+    voter: ServerId,
+    block: &Block,
+    never_sent: bool,
+) -> Option<Reason> {
+    let (id, progress) = (leader.id(), leader.raft().progress(voter)?);
+    let hold = match progress.flow() {
+        _ if leader.raft().durable() < block.height() => Hold::OwnDisk,
+        Flow::Snapshot { snapshot, .. } => Hold::Snapshot(snapshot.last.index),
+        Flow::Probe { .. } => Hold::Probing,
+        Flow::Replicate { .. } if progress.next_index() > block.height() && never_sent => {
+            Hold::OwnDisk
+        }
+        Flow::Replicate { .. } if progress.next_index() > block.height() => Hold::Sent,
+        Flow::Replicate { in_flight } => Hold::Window(in_flight.len()),
+    };
     let link = scene.link_broken(id, voter).or_else(|| lag::slow_link(scene, id, voter));
-    match flow {
-        _ if leader.raft().durable() < block.height() => {
-            Reason::new(format!("{id} sends it to {voter} once its own disk has it."))
-        }
-        Some(Flow::Snapshot { snapshot, .. }) => Reason::new(format!(
-            "{voter} has the snapshot of height {}. {id} sends what follows once it hears that.",
-            snapshot.last.index,
-        )),
-        Some(Flow::Probe { .. }) => {
-            let after = ": it waits for an answer that says where their logs agree.".to_owned();
-            Reason::of(format!("{id} has not sent it to "), voter, after)
-        }
-        Some(Flow::Replicate { in_flight }) => Reason::new(format!(
-            "{id} has not sent it to {voter}: {} appends before it are not answered.",
-            in_flight.len()
-        )),
-        None => Reason::new(format!("{id} does not send to {voter}.")),
-    }
-    .because(link)
+    let fact = ReplicationFact::Withheld { leader: id, voter, block, never_sent, hold };
+    Some(scene.state(fact).because(link))
 }
 
-/// The append with it has arrived.
+/// Explains why a voter's disk lacks a block although an append with it has arrived.
 fn received(
     scene: &Scene<'_>,
     leader: &Server,
     voter: ServerId,
     block: &Block,
-    letter: &Letter<'_>,
+    arrival: &Event,
 ) -> Reason {
-    let Fate::Arrived(arrival) = letter.fate else {
-        return Reason::new(format!("What became of it at {voter} is not known."));
-    };
-    let at_once = scene.trace.after(arrival.id).take_while(|event| event.at == arrival.at);
-    for event in at_once {
-        let What::Server(who, Fact::BlockRefused { height, why, .. }) = &event.what else {
-            continue;
-        };
-        if *who == voter {
-            return Reason::new(format!("{voter} refused block {height}: {why}."))
-                .at([arrival.id, event.id]);
+    let in_log = scene.server(voter).and_then(|server| server.block_at(block.height()));
+    if in_log.is_some_and(|it| it.hash() == block.hash()) {
+        let (since, sync) = (Some(arrival), scene.sync_time(voter));
+        return scene.state(ReplicationFact::Syncing {
+            server: voter,
+            block,
+            is_leader: false,
+            since,
+            sync,
+        });
+    }
+    for refused in scene.caused_by(arrival) {
+        if let What::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.what {
+            let (server, height) = (voter, *height);
+            return scene.state(ReplicationFact::Refused {
+                server,
+                refused,
+                is_snapshot: false,
+                height,
+                why,
+                times: 1,
+            });
         }
     }
-    let holds = scene
-        .server(voter)
-        .and_then(|server| server.block_at(block.height()))
-        .is_some_and(|it| it.hash() == block.hash());
-    if holds {
-        let sync = took(scene.world.config().disk_sync);
-        return Reason::new(format!(
-            "{voter} has received it; its disk does not have it yet: a sync takes {sync}."
-        ))
-        .at([arrival.id]);
+    let appended = scene.newest_fact(voter, |fact| appends(fact, block.hash()));
+    if appended.is_some_and(|appended| appended.id > arrival.id) {
+        let gone = fate::gone(scene, voter, block);
+        return Reason::new(gone.headline).because(gone.reasons);
     }
-    let id = leader.id();
-    let next = leader.raft().progress(voter).map_or(Index::ZERO, |progress| progress.next_index());
-    Reason::new(format!(
-        "{voter} could not take it, because its log differs before; {id} goes on from height \
-         {next}."
-    ))
-    .at([arrival.id])
+    let rejection = rejection(scene, leader, voter, arrival).unwrap_or(Rejection::Unknown);
+    scene.state(ReplicationFact::Rejected { voter, block, arrival, rejection })
+}
+
+/// Reads from a voter's reply why it did not take an append.
+fn rejection(
+    scene: &Scene<'_>,
+    leader: &Server,
+    voter: ServerId,
+    arrival: &Event,
+) -> Option<Rejection> {
+    let Response::Sent(sent) = reply::find(scene, voter, arrival, arrival.what.passage()?) else {
+        return None;
+    };
+    let Message::AppendEntriesReply(reply) = raft_message(&sent)? else { return None };
+    match reply.outcome {
+        AppendOutcome::Rejected { .. } => {
+            let next = leader.raft().progress(voter)?.next_index();
+            Some(Rejection::LogMismatch { leader: leader.id(), next })
+        }
+        AppendOutcome::Stale => Some(Rejection::StaleTerm(reply.term)),
+        AppendOutcome::Accepted { .. } => None,
+    }
 }

@@ -1,13 +1,16 @@
 //! Explains where a request is, and why it is not answered.
 
 use super::block::{self, being_mined};
+use super::facts::RequestFact;
 use super::letter::{Fate, Letter};
 use super::scene::{Scene, is_leader};
 use super::trail::{Trail, holds};
-use super::words::{count, moment, took};
-use super::{Answer, Claim, Reason, Remedy, Stage, committed, handover, leader, read};
+use super::words::{count, took};
+use super::{
+    Answer, Claim, Reason, Remedy, Stage, committed, handover, leader, lost_request, read,
+};
 use crate::bank::{Operation, RequestId, Seen, Verdict};
-use crate::base::{Endpoint, Index, ServerId, Set};
+use crate::base::{Endpoint, Index, Rule, ServerId, Set};
 use crate::chain::Block;
 use crate::client::{self, RequestState, Status};
 use crate::server::{Fact, Packet, Server};
@@ -97,7 +100,10 @@ fn waits(scene: &Scene<'_>, trail: &Trail<'_>, state: &RequestState, place: Plac
     let id = state.request.id;
     let stuck = stuck(scene, trail, place.stage);
     let headline = match &stuck {
-        Some((at, _)) => format!("{id} is stuck: {at} has it, and reaches no majority."),
+        &Some((server, _)) => {
+            let (has_it, is_paused) = (place.stage != Stage::Nowhere, scene.is_paused(server));
+            scene.state(RequestFact::Stuck { id, server, has_it, is_paused }).text
+        }
         None => format!("{id} waits: {}", place.text),
     };
     let stuck_at = stuck.as_ref().map(|(at, _)| *at);
@@ -123,14 +129,10 @@ fn waits(scene: &Scene<'_>, trail: &Trail<'_>, state: &RequestState, place: Plac
     });
     let busy =
         trail.newest(None, |what| matches!(what, What::Client(_, client::Event::Busy { .. })));
-    let busy = busy.and_then(|event| match &event.what {
-        What::Client(_, client::Event::Busy { from, .. }) => Some(
-            Reason::new(format!(
-                "{from} was too busy for it at {}: its queue was full.",
-                moment(event.at)
-            ))
-            .at([event.id]),
-        ),
+    let busy = busy.and_then(|heard| match heard.what {
+        What::Client(_, client::Event::Busy { from: server, .. }) => {
+            Some(scene.state(RequestFact::Busy { id, server, heard }))
+        }
         _ => None,
     });
     Answer::new(headline, Claim::Waits { request: id, stage: place.stage, stuck_at })
@@ -175,6 +177,8 @@ fn answered(
     let answer = Answer::new(headline, Claim::Answered { request: id });
     let reason = match verdict {
         Verdict::Committed { height } => committed_at(scene, *height),
+        Verdict::Refused { .. } if !scene.is_on(Rule::ReceiptsInLog) => None,
+        Verdict::Balance { .. } if !scene.is_on(Rule::ReadConfirmation) => None,
         Verdict::Refused { height, .. } => Some(
             Reason::new(format!(
                 "Its place in block {height} decided: there the money was not there."
@@ -193,9 +197,9 @@ fn answered(
         )),
         Verdict::Busy => None,
     };
-    let replied = trail.newest(None, |what| matches!(what, What::Server(_, Fact::Replied(_))));
-    let by = replied.and_then(|event| Some((event, event.what.server()?))).map(|(event, who)| {
-        Reason::new(format!("{who} answered it at {}.", moment(event.at))).at([event.id])
+    let accepted = trail.answered().and_then(|event| scene.sending(scene.cause(event)?));
+    let by = accepted.and_then(|sent| {
+        Some(scene.state(RequestFact::Answered { id, server: sent.what.passage()?.from, sent }))
     });
     answer.because(reason).because(by).because(trail.mishaps(MISHAPS))
 }
@@ -212,7 +216,9 @@ fn committed_at(scene: &Scene<'_>, height: Index) -> Option<Reason> {
 /// Where a transfer waits: the farthest place that it has reached.
 fn transfer(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     if let Some(height) = executed(scene, trail, id) {
-        return reply_is_missing(scene, trail, height).at(Stage::Decided);
+        let place = missing_reply(scene, trail, Some(height))
+            .unwrap_or_else(|| no_reply(scene, trail, height));
+        return place.because(committed_at(scene, height));
     }
     let logged = in_a_log(scene, trail, id);
     // A log that is not the leader's tells of an earlier try.
@@ -235,16 +241,19 @@ fn transfer(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
         .or_else(|| reply_under_way(scene, trail))
         .or_else(|| under_way(scene, id, "transfer"))
         .or_else(|| logged.map(|(holder, block)| in_block(scene, holder, block)))
-        .or_else(|| reply_lost(scene, trail))
+        .or_else(|| missing_reply(scene, trail, None))
         .or_else(|| sent_away(scene, trail, id))
-        .unwrap_or_else(|| nowhere(scene, trail, id))
+        .unwrap_or_else(|| lost_request::transfer(scene, trail))
 }
 
 /// It stands in a block of a log that is not committed.
 fn in_block(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Place {
     let inner = block::about(scene, holder, block);
-    let text =
-        format!("it stands in block {} of {holder}, which is not committed.", block.height());
+    let status = match inner.claim {
+        Claim::Committed { .. } => "is not applied yet".to_owned(),
+        _ => block::is_uncommitted(scene, block),
+    };
+    let text = format!("it stands in block {} of {holder}, which {status}.", block.height());
     Place::new(text)
         .at(Stage::InLog(holder, block.height()))
         .because([Reason::new(inner.headline).because(inner.reasons)])
@@ -289,17 +298,19 @@ fn in_a_queue(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Pla
         None,
         |what| matches!(what, What::Server(it, Fact::Queued(_) | Fact::Held(_)) if *it == who),
     );
-    let long =
-        taken.map_or(String::new(), |event| format!(" for {}", took(scene.now().since(event.at))));
-    let moments = taken.map(|event| event.id);
+    let queued = scene.state(RequestFact::Queued {
+        id,
+        server: who,
+        is_leader: is_leader(server),
+        since: taken,
+    });
     if !is_leader(server) {
         let text = format!("{who} holds it until it knows a leader.");
         let why = super::server::answer(scene, who);
-        let held = Reason::new(format!("{who} has held it{long}.")).at(moments);
         return Some(
             Place::new(text)
                 .at(Stage::Held(who))
-                .because([held, Reason::new(why.headline).because(why.reasons)])
+                .because([queued, Reason::new(why.headline).because(why.reasons)])
                 .try_this(why.remedies),
         );
     }
@@ -310,7 +321,6 @@ fn in_a_queue(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Pla
             format!("it is in the queue of {who}, behind {}.", count(number, "other"))
         }
     };
-    let queued = Reason::new(format!("{who} has had it in its queue{long}.")).at(moments);
     let now = match server.mining() {
         Some(_) => Some(being_mined(scene, server)),
         None => handover::under_way(scene, server),
@@ -336,7 +346,7 @@ fn under_way(scene: &Scene<'_>, id: RequestId, what: &str) -> Option<Place> {
     let is_relay = |flight: &Flight| matches!(&*flight.packet, Packet::Relay { .. });
     let (message, flight) = flights.max_by_key(|(_, flight)| is_relay(flight))?;
     let (from, to) = (flight.from, flight.to);
-    let text = if flight.arrives_at <= scene.now() {
+    let text = if scene.is_buffered(to, flight.arrives_at) {
         format!("it waits at {to}, which is paused.")
     } else if is_relay(flight) {
         format!("{from} has passed it on to {to}.")
@@ -368,69 +378,13 @@ fn sending<'a>(scene: &Scene<'a>, message: MessageId) -> Option<Letter<'a>> {
     }
 }
 
-/// The transfer is committed, but the client does not know that.
-fn reply_is_missing(scene: &Scene<'_>, trail: &Trail<'_>, height: Index) -> Place {
-    let Some(reply) = trail.replies().find(|reply| !is_busy(reply)) else {
-        let why = "Whoever led when it was committed went down or was deposed before it answered. \
-                   A leader that gets the request again answers at once.";
-        return Place::new(format!(
-            "it is committed at height {height}, but nobody has answered yet."
-        ))
-        .because([Reason::new(why)])
-        .because(committed_at(scene, height));
-    };
-    let text = match reply.fate {
-        Fate::OnItsWay(..) => {
-            format!("it is committed at height {height}, and the reply is on its way.")
-        }
-        _ => format!("it is committed at height {height}, but the reply was lost."),
-    };
-    Place::new(text).because(missing(scene, &reply)).because(committed_at(scene, height))
-}
-
-/// No server and no message has the request.
-fn nowhere(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
-    let place = will_send_again(id);
-    let last = trail.newest(None, |what| {
-        matches!(
-            what,
-            What::Server(
-                _,
-                Fact::Queued(_) | Fact::Held(_) | Fact::Relayed(..) | Fact::Mined { .. }
-            )
-        )
-    });
-    let Some(last) = last else { return place.because(silent(scene, trail)) };
-    let Some(who) = last.what.server() else { return place };
-    let reason = match &last.what {
-        What::Server(_, Fact::Relayed(_, to)) => {
-            let relay = scene.newest_letter(|passage| {
-                passage.from == Endpoint::Server(who)
-                    && matches!(&*passage.packet, Packet::Relay { request, .. } if request.id == id)
-            });
-            let lost = relay
-                .and_then(|letter| scene.not_arrived(&letter, &format!("{who}'s relay to {to}")));
-            lost.unwrap_or_else(|| {
-                Reason::new(format!("{who} passed it on to {to}, which has kept it no longer."))
-                    .at([last.id])
-            })
-        }
-        What::Server(_, Fact::Mined { block, .. }) => {
-            let inner = super::fate::gone(scene, who, block);
-            Reason::new(inner.headline).because(inner.reasons).at([last.id])
-        }
-        _ => {
-            let went_down = scene.ended(who).filter(|event| event.id > last.id);
-            let text = match went_down {
-                Some(event) => {
-                    format!("{who} had it in its queue when it went down at {}.", moment(event.at))
-                }
-                None => format!("{who} had it in its queue, and has it no longer."),
-            };
-            Reason::new(text).at([last.id]).at(went_down.map(|event| event.id))
-        }
-    };
-    place.because([reason])
+/// Explains a committed transfer to which the trace holds no reply.
+fn no_reply(scene: &Scene<'_>, trail: &Trail<'_>, height: Index) -> Place {
+    let is_certain = trail.submitted().is_some();
+    let text = scene.state(RequestFact::NoReply { id: trail.id, height, is_certain }).text;
+    let rule = "Only a server that leads when it applies the block answers by itself. A leader that gets \
+                the request again answers at once.";
+    Place::new(text).at(Stage::Decided).because([Reason::new(rule)])
 }
 
 /// The newest answer was that a server is busy.
@@ -457,20 +411,6 @@ pub fn is_busy(reply: &Letter<'_>) -> bool {
     matches!(&*reply.passage.packet, Packet::Reply(reply, _) if reply.verdict == Verdict::Busy)
 }
 
-/// The request reached a server, which did nothing with it.
-fn silent(scene: &Scene<'_>, trail: &Trail<'_>) -> Option<Reason> {
-    // Nothing is known of events before the trace begins.
-    trail.submitted()?;
-    let arrived = trail.attempts().find_map(|letter| match letter.fate {
-        Fate::Arrived(event) => Some((event, letter.passage.to)),
-        _ => None,
-    })?;
-    let (event, to) = arrived;
-    let text =
-        format!("{to} got it {}, but knew no leader and had no room to keep it.", scene.ago(event));
-    Some(Reason::new(text).at([event.id]))
-}
-
 /// Where a balance check waits.
 fn balance(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     let reader = scene.up().find_map(|server| {
@@ -483,51 +423,36 @@ fn balance(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     in_a_queue(scene, trail, id)
         .or_else(|| reply_under_way(scene, trail))
         .or_else(|| under_way(scene, id, "balance check"))
-        .or_else(|| reply_lost(scene, trail))
+        .or_else(|| missing_reply(scene, trail, None))
         .or_else(|| sent_away(scene, trail, id))
-        .unwrap_or_else(|| lost_read(scene, trail, id))
+        .unwrap_or_else(|| lost_request::balance_check(scene, trail))
 }
 
-/// The balance check is answered; it needs no block.
+/// Finds a final reply that is still in flight.
+fn reply_in_flight<'a>(trail: &Trail<'a>) -> Option<Letter<'a>> {
+    trail.replies().find(|reply| !is_busy(reply) && matches!(reply.fate, Fate::OnItsWay(..)))
+}
+
+/// Explains a request whose reply is in flight, or else was lost. A committed transfer has a `height`.
+fn missing_reply(scene: &Scene<'_>, trail: &Trail<'_>, height: Option<Index>) -> Option<Place> {
+    let is_dropped = |reply: &Letter<'_>| matches!(reply.fate, Fate::Dropped(..));
+    let lost = || trail.replies().find(|reply| !is_busy(reply) && is_dropped(reply));
+    let reply = reply_in_flight(trail).or_else(lost)?;
+    let fact = RequestFact::ReplyMissing {
+        id: trail.id,
+        height,
+        sent: reply.sent,
+        is_lost: is_dropped(&reply),
+    };
+    Some(Place::new(scene.state(fact).text).at(Stage::Decided).because(missing(scene, &reply)))
+}
+
 fn reply_under_way(scene: &Scene<'_>, trail: &Trail<'_>) -> Option<Place> {
-    let reply = trail.replies().next().filter(|reply| !is_busy(reply))?;
-    let is_under_way = matches!(reply.fate, Fate::OnItsWay(..));
-    is_under_way.then(|| {
-        Place::new("it is answered, and the reply is on its way.")
-            .at(Stage::Decided)
-            .because(missing(scene, &reply))
-    })
-}
-
-fn reply_lost(scene: &Scene<'_>, trail: &Trail<'_>) -> Option<Place> {
-    let reply = trail.replies().next().filter(|reply| !is_busy(reply))?;
-    let place = Place::new("it was answered, but the reply was lost.").at(Stage::Decided);
-    Some(place.because(missing(scene, &reply)))
+    reply_in_flight(trail).and_then(|_| missing_reply(scene, trail, None))
 }
 
 /// Where a missing reply is.
 fn missing(scene: &Scene<'_>, reply: &Letter<'_>) -> Option<Reason> {
     let (from, to) = (reply.passage.from, reply.passage.to);
     scene.not_arrived(reply, &format!("{from}'s reply to {to}"))
-}
-
-/// No server and no message has a balance check.
-fn lost_read(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
-    let arrived = trail.attempts().find_map(|letter| match letter.fate {
-        Fate::Arrived(event) => Some((event, letter.passage.to)),
-        _ => None,
-    });
-    let lost = arrived.map(|(event, to)| {
-        let text = format!(
-            "{to} got it {}, and lost it with the leader that should have confirmed it, or when \
-             it went down.",
-            scene.ago(event)
-        );
-        Reason::new(text).at([event.id])
-    });
-    will_send_again(id).because(lost)
-}
-
-fn will_send_again(id: RequestId) -> Place {
-    Place::new(format!("nobody has it, and {} will send it again.", id.client))
 }

@@ -1,10 +1,11 @@
 //! A world and its trace, with helpers for explanations.
 
-use super::words::took;
+use super::Reason;
+use super::facts::AnyFact;
 use crate::base::{Membership, Rule, ServerId, Set, Span, Term, Time};
 use crate::raft::{Role, Timer};
 use crate::server::{Fact, Server};
-use crate::sim::{Stamped, World};
+use crate::sim::{Action, Chaos, Stamped, World};
 use crate::trace::{Event, EventId, Trace, What};
 use crate::view::{ClusterView, Tally};
 
@@ -13,20 +14,60 @@ pub struct Scene<'a> {
     pub world: &'a World,
     pub trace: &'a Trace,
     pub view: &'a ClusterView,
+    /// A function that is called with every fact that is stated.
+    pub observer: &'a dyn Fn(&AnyFact<'_>),
 }
 
 impl<'a> Scene<'a> {
     pub fn new(world: &'a World, trace: &'a Trace, view: &'a ClusterView) -> Self {
-        Self { world, trace, view }
+        Self { world, trace, view, observer: &|_| {} }
+    }
+
+    /// Puts a fact into words.
+    pub fn state<'f>(&self, fact: impl Into<AnyFact<'f>>) -> Reason {
+        let fact = fact.into();
+        (self.observer)(&fact);
+        fact.reason(self.now())
+    }
+
+    /// True if the trace has every event of the run.
+    pub fn is_complete(&self) -> bool {
+        self.trace.forgotten() == 0
+    }
+
+    /// The duration of a sync on a server's disk.
+    pub fn sync_time(&self, _server: ServerId) -> Span {
+        self.world.config().disk_sync
+    }
+
+    /// The position in the world's actions from which chaos cannot have undone one unseen. The actions
+    /// of chaos are in the trace alone, so they are forgotten with it.
+    pub fn first_reliable_action(&self) -> usize {
+        let actions = self.world.actions();
+        let forgotten =
+            |it: &Stamped| matches!(it.action, Action::Chaos { .. }) && self.acted(it).is_none();
+        match actions.iter().rposition(forgotten) {
+            None => 0,
+            Some(last) if actions[last].action == (Action::Chaos { strength: Chaos::Off }) => {
+                last + 1
+            }
+            Some(_) => actions.len(),
+        }
+    }
+
+    /// True if a server was ever made to lie, so that its messages are no evidence of its state.
+    pub fn has_lied(&self, id: ServerId) -> bool {
+        let lies = |it: &Stamped| matches!(it.action, Action::Lie { server, trick: Some(_) } if server == id);
+        self.world.actions().iter().any(lies)
+    }
+
+    /// The first crash or stop of a server after an event.
+    pub fn went_down_after(&self, id: ServerId, event: &Event) -> Option<&'a Event> {
+        self.trace.after(event.id).find(|later| goes_down(&later.what, id))
     }
 
     pub fn now(&self) -> Time {
         self.world.now()
-    }
-
-    /// The age of an event: `35 ms ago`.
-    pub fn ago(&self, event: &Event) -> String {
-        format!("{} ago", took(self.now().since(event.at)))
     }
 
     pub fn event(&self, id: EventId) -> Option<&'a Event> {
@@ -87,7 +128,7 @@ impl<'a> Scene<'a> {
     /// The same, if it is known to come after another event.
     pub fn acted_after(&self, action: &Stamped, after: Option<EventId>) -> Option<&'a Event> {
         let events = self.from(action.at).take_while(|event| event.at == action.at);
-        let events = events.filter(|event| Some(event.id) > after);
+        let events = events.filter(|event| Some(event.id) > after && event.cause.is_none());
         let mut acts =
             events.filter(|event| matches!(&event.what, What::Acted(it) if **it == action.action));
         acts.next()
@@ -152,6 +193,11 @@ impl<'a> Scene<'a> {
         let due = node.map_or(timer.deadline, |node| node.clock().world(timer.deadline));
         due.since(self.now())
     }
+}
+
+/// True if an event is a crash or a stop of this server.
+pub fn goes_down(what: &What, id: ServerId) -> bool {
+    matches!(what, What::Crashed { server, .. } | What::Stopped(server, _) if *server == id)
 }
 
 pub fn is_leader(server: &Server) -> bool {

@@ -1,15 +1,17 @@
 //! Explains the state of a server.
 
+use super::facts::{Contact, Culprit, ElectionFact, Seat, ServerFact, Trigger};
 use super::leader::{self, asks, deposed, hardly_leads, remedies, stands};
 use super::letter::{Fate, between};
+use super::reply::raft_message;
 use super::scene::{Scene, is_leader};
-use super::words::{leader_of, moment, took};
+use super::words::took;
 use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, removal, vote};
-use crate::base::{Membership, ServerId, Set};
+use crate::base::{Endpoint, ServerId, Set, Term};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Action, Down, Node};
-use crate::trace::{Event, Passage, StopReason, What};
+use crate::trace::{Event, EventId, Passage, StopReason, What};
 
 /// Explains why a server leads, follows, campaigns, waits or is down.
 pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
@@ -27,7 +29,7 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
     let answer = removal::explain(scene, server, answer);
     let repair = damage::remedy(scene, id).filter(|_| server.has_foreign_chain());
     let answer = answer
-        .because(damage::abstains(server))
+        .because(damage::damage(scene, id))
         .because(damage::repair_stage(scene, id))
         .try_this(repair);
     match scene.halted(id) {
@@ -50,7 +52,7 @@ fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {
              it cannot keep."
         ),
         Some(Down::Stopped(StopReason::Unreadable(what))) => {
-            format!("{id} is down: it cannot believe what its disk holds under '{}'.", what.key)
+            format!("{id} is down: it could not read what its disk held under '{}'.", what.key)
         }
         Some(Down::Stopped(StopReason::Planned)) => {
             format!("{id} is down: it was asked to stop.")
@@ -58,29 +60,33 @@ fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {
         Some(Down::Crashed) | None => format!("{id} is down: it crashed."),
     };
     let ended = scene.ended(id);
-    let how = ended.map(|event| {
-        let cause = scene.cause(event);
-        let at = moment(event.at);
-        let went = match cause.map(|cause| &cause.what) {
-            Some(What::Acted(action)) => match **action {
-                Action::Crash { .. } => format!("Somebody crashed it at {at}."),
-                _ => format!("It went down at {at}, after `{action}`."),
-            },
-            _ => format!("It went down at {at}."),
-        };
-        let why = match &event.what {
-            What::Stopped(_, StopReason::Unreadable(what)) => format!(" {}.", what.why),
-            What::Crashed { lost, .. } if *lost > 0 => {
-                format!(" Of what its disk did not have yet, {lost} writes are lost.")
-            }
-            _ => String::new(),
-        };
-        Reason::new(format!("{went}{why}")).at([event.id]).at(cause.map(|cause| cause.id))
-    });
+    let how = ended
+        .map(|ended| scene.state(ServerFact::WentDown { ended, culprit: culprit(scene, ended) }));
     let answer = Answer::new(headline, Claim::Down { server: id }).because(how);
     let answer =
         if ended.is_none() { answer.lacking("When it went down", scene.trace) } else { answer };
-    answer.because(damage::repair_stage(scene, id)).try_this(remedy(scene, id))
+    answer
+        .because(damage::damage(scene, id))
+        .because(damage::repair_stage(scene, id))
+        .try_this(remedy(scene, id))
+}
+
+/// Finds who caused a crash or a stop.
+fn culprit<'a>(scene: &Scene<'a>, ended: &Event) -> Culprit<'a> {
+    let Some(event @ Event { what: What::Acted(action), .. }) = scene.cause(ended) else {
+        return Culprit::Unknown;
+    };
+    if !matches!(**action, Action::Crash { .. }) {
+        return Culprit::Action(event, action);
+    }
+    match scene.cause(event).map(|origin| &origin.what) {
+        None if event.cause.is_none() => Culprit::Somebody(event),
+        Some(What::Acted(origin)) if origin.repaired().is_some() => Culprit::Repair(event),
+        Some(What::Acted(origin)) if matches!(**origin, Action::Chaos { .. }) => {
+            Culprit::Chaos(event)
+        }
+        _ => Culprit::Unknown,
+    }
 }
 
 /// What brings a server back that is down.
@@ -139,14 +145,15 @@ fn leads(scene: &Scene<'_>, server: &Server) -> Answer {
 fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
     let (id, term) = (server.id(), server.raft().term());
     let claim = Claim::Campaigns { server: id, term };
+    let began = scene.newest_fact(id, |fact| {
+        matches!(fact, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_))
+    });
     let (headline, state) = match server.raft().role() {
-        Role::Candidate => (
-            format!(
-                "{id} is a candidate of term {term}: it has not heard a leader for its election \
-                 timeout."
-            ),
-            stands(scene, server, vote::ballots(scene, server)),
-        ),
+        Role::Candidate => {
+            let timeout = began.and_then(|began| timeout_behind(scene, id, began));
+            let fact = ElectionFact::Candidate { server: id, term, timeout };
+            (scene.state(fact).text, stands(scene, server, vote::ballots(scene, server)))
+        }
         _ => (
             format!(
                 "{id} is a follower that wants to lead: it asks first whether it could win \
@@ -155,61 +162,100 @@ fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
             asks(scene, server),
         ),
     };
-    let began = scene.newest_fact(id, |fact| {
-        matches!(fact, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_))
+    let trigger = began.and_then(|began| {
+        let cause = scene.cause(began)?;
+        let fact = ElectionFact::Campaigned { began, cause, trigger: trigger(cause)? };
+        Some(scene.state(fact).because(lost_leader(scene, id, began)))
     });
-    let why = began.and_then(|event| scene.cause(event)).and_then(|cause| match &cause.what {
-        What::Timer(_) => Some(format!("Its election timer ran out at {}.", moment(cause.at))),
-        What::Acted(action) => Some(format!("Its timer was cut short by `{action}`.")),
-        What::Arrived(Passage { from, packet, .. }) => match &**packet {
-            Packet::Raft(Message::TimeoutNow(_), _) => {
-                Some(format!("{from} told it to stand, to hand its leadership over."))
-            }
-            _ => None,
-        },
-        _ => None,
-    });
-    let silence = why.map(|text| {
-        let moments = began.into_iter().flat_map(|event| [Some(event.id), event.cause]).flatten();
-        Reason::new(text).at(moments).because(lost_leader(scene, server))
-    });
-    let answer = Answer::new(headline, claim).because(silence).because([state]);
+    let answer = Answer::new(headline, claim).because(trigger).because([state]);
     if scene.reach(server).is_quorum() {
         return answer;
     }
     answer.try_this(remedies(scene, server.raft().membership(), &Set::from([id])))
 }
 
-/// Why a server no longer hears from the leader that it followed.
-fn lost_leader(scene: &Scene<'_>, server: &Server) -> Option<Reason> {
-    let id = server.id();
-    let followed =
-        scene.newest_fact(id, |fact| matches!(fact, Fact::BecameFollower(_, Some(_))))?;
-    let What::Server(_, Fact::BecameFollower(term, Some(leader))) = followed.what else {
+fn trigger(cause: &Event) -> Option<Trigger> {
+    match &cause.what {
+        What::Timer(_) => Some(Trigger::Timeout),
+        What::Acted(action) => match **action {
+            Action::Nudge { server } => Some(Trigger::Nudge(server)),
+            _ => None,
+        },
+        What::Arrived(passage) => matches!(raft_message(passage), Some(Message::TimeoutNow(_)))
+            .then_some(Trigger::Transfer(passage.from)),
+        _ => None,
+    }
+}
+
+/// The election timeout that began a candidacy, directly or by way of a pre-vote.
+fn timeout_behind<'a>(scene: &Scene<'a>, id: ServerId, stood: &Event) -> Option<&'a Event> {
+    let mut cause = scene.cause(stood)?;
+    if trigger(cause).is_none() {
+        let asked = scene.newest_fact(id, |fact| matches!(fact, Fact::BecamePreCandidate(_)))?;
+        cause = scene.cause(asked)?;
+    }
+    matches!(cause.what, What::Timer(_)).then_some(cause)
+}
+
+/// Why a server had stopped hearing from its leader when it began to campaign.
+fn lost_leader(scene: &Scene<'_>, id: ServerId, campaigned: &Event) -> Option<Reason> {
+    let began = scene.newest_fact(id, |fact| matches!(fact, Fact::BecameFollower(_, Some(_))))?;
+    let What::Server(_, Fact::BecameFollower(term, Some(leader))) = began.what else {
         return None;
     };
-    let heard = heard(scene, id, leader);
-    let last = heard.map_or(String::new(), |event| {
-        format!(" It last heard from {leader} {}.", scene.ago(event))
+    let last = heard(scene, id, leader, term).map(|heard| {
+        scene.state(ServerFact::LastHeard { server: id, leader, heard, timeout_in: None })
     });
-    let why = scene.apart(id, leader).or_else(|| {
-        let leads = scene.server(leader).is_some_and(is_leader);
-        (!leads).then(|| Reason::new(format!("{leader} no longer leads.")))
-    });
+    let causes =
+        [scene.halted(leader), scene.link_broken(id, leader), resigned(scene, leader, term)];
+    let cause = causes.into_iter().flatten().find(|cause| cause.precedes(campaigned));
     Some(
-        Reason::new(format!("It followed {}.{last}", leader_of(leader, term)))
-            .at([followed.id])
-            .at(heard.map(|event| event.id))
-            .because(why),
+        scene
+            .state(ServerFact::Followed { server: id, leader, term, began })
+            .and(last)
+            .because(cause),
     )
 }
 
-/// The last message from a leader that reached a server.
-fn heard<'a>(scene: &Scene<'a>, id: ServerId, leader: ServerId) -> Option<&'a Event> {
+/// Says that a server which is up no longer leads a term, and cites the end of its leadership.
+fn resigned(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
+    let server = scene.server(leader)?;
+    if is_leader(server) && server.raft().term() == term {
+        return None;
+    }
+    let won =
+        scene.newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term));
+    let mut later = scene.trace.after(won.map_or(EventId(0), |won| won.id));
+    let ended = later.find(|event| leader::ends(event, leader));
+    Some(scene.state(ServerFact::NoLongerLeads { leader, term }).citing(ended))
+}
+
+/// The last append or snapshot of a term's leader that reached a server.
+fn heard<'a>(scene: &Scene<'a>, id: ServerId, leader: ServerId, term: Term) -> Option<&'a Event> {
     scene.newest(|what| match what {
-        What::Arrived(passage) => between(passage, leader, id) && is_sign_of_life(passage),
+        What::Arrived(passage) => {
+            between(passage, leader, id)
+                && is_sign_of_life(passage)
+                && raft_message(passage).is_some_and(|message| message.term() == term)
+        }
         _ => false,
     })
+}
+
+/// Decides whether a follower still hears its leader. A learner or a paused server has no timer that
+/// would make it forget a silent one.
+fn contact<'a>(scene: &Scene<'a>, id: ServerId, leader: ServerId, term: Term) -> Contact<'a> {
+    let Some(heard) = heard(scene, id, leader, term) else { return Contact::Unknown };
+    let sends = scene.server(leader).map(Server::raft).is_some_and(|raft| {
+        raft.term() == term && raft.progress(id).is_some() && scene.runs(leader)
+    });
+    let passes =
+        scene.world.channel().passes(Endpoint::Server(leader), Endpoint::Server(id)).is_ok();
+    let is_recent = scene.now().since(heard.at) <= scene.world.config().election_timeout_max;
+    match sends && passes && scene.runs(id) && is_recent {
+        true => Contact::Hears(heard),
+        false => Contact::Silent(heard),
+    }
 }
 
 fn is_sign_of_life(passage: &Passage) -> bool {
@@ -223,21 +269,10 @@ fn follows(scene: &Scene<'_>, server: &Server) -> Answer {
     let (id, raft) = (server.id(), server.raft());
     let leader = raft.leader();
     let claim = Claim::Follows { server: id, leader };
-    let what = standing(raft.membership(), id);
+    let seat = Seat::of(raft.membership(), id);
     match leader {
-        Some(leader) => follows_one(scene, server, leader, what, claim),
-        None => follows_nobody(scene, server, what, claim),
-    }
-}
-
-/// What to call a follower: a follower, a learner, or no member.
-fn standing(members: &Membership, id: ServerId) -> &'static str {
-    if members.is_voter(id) {
-        "a follower"
-    } else if members.contains(id) {
-        "a learner, which gets the log and does not vote"
-    } else {
-        "no member of the cluster"
+        Some(leader) => follows_one(scene, server, leader, seat, claim),
+        None => follows_nobody(scene, server, seat.noun(), claim),
     }
 }
 
@@ -245,34 +280,25 @@ fn follows_one(
     scene: &Scene<'_>,
     server: &Server,
     leader: ServerId,
-    what: &str,
+    seat: Seat,
     claim: Claim,
 ) -> Answer {
     let (id, term) = (server.id(), server.raft().term());
-    let mut headline = format!("{id} is {what}: it hears {}.", leader_of(leader, term));
-    let heard = heard(scene, id, leader);
+    let contact = contact(scene, id, leader, term);
+    let mut headline =
+        scene.state(ServerFact::Follows { server: id, seat, leader, term, contact }).text;
     let mut reasons = Vec::new();
     if let Some(lag) = scene.server(leader).and_then(|leader| lag::lag(scene, leader, id)) {
         headline += &format!(" It {}.", lag.clause);
         reasons.push(lag.reason);
     }
-    if let Some(event) = heard {
-        let runs_out = server.raft().election_timer().map_or(String::new(), |timer| {
-            let left = took(scene.until(id, timer));
-            format!(" If it hears nothing more, its election timer runs out in {left}.")
-        });
-        let text = format!("It last heard from {leader} {}.{runs_out}", scene.ago(event));
-        reasons.push(Reason::new(text).at([event.id]));
+    if let Some(heard) = contact.message() {
+        let timer = server.raft().election_timer().filter(|_| scene.runs(id));
+        let timeout_in = timer.map(|timer| scene.until(id, timer));
+        reasons.push(scene.state(ServerFact::LastHeard { server: id, leader, heard, timeout_in }));
     }
     reasons.extend(vote::won(scene, leader, term));
-    let gone = scene.apart(id, leader).or_else(|| {
-        let leads = scene
-            .server(leader)
-            .is_some_and(|leader| is_leader(leader) && leader.raft().term() == term);
-        (!leads).then(|| {
-            Reason::new(format!("{leader} no longer leads, but {id} does not know it yet."))
-        })
-    });
+    let gone = scene.apart(id, leader).or_else(|| resigned(scene, leader, term));
     let is_gone = gone.is_some();
     reasons.extend(gone);
     reasons.extend(handover::failed(scene).map(|(_, reason)| reason));
@@ -294,7 +320,8 @@ fn follows_nobody(scene: &Scene<'_>, server: &Server, what: &str, claim: Claim) 
             || matches!(fact, Fact::Recovered { .. })
     });
     if let Some(event) = entered {
-        reasons.push(entry(scene, event));
+        let cause = scene.cause(event);
+        reasons.push(scene.state(ServerFact::InTermSince { server: id, event, cause }));
     }
     if let Some(candidate) = raft.vote() {
         let voted = scene.newest_fact(
@@ -306,7 +333,7 @@ fn follows_nobody(scene: &Scene<'_>, server: &Server, what: &str, claim: Claim) 
                 .at(voted.map(|event| event.id)),
         );
     }
-    if let Some(timer) = raft.election_timer() {
+    if let Some(timer) = raft.election_timer().filter(|_| scene.runs(id)) {
         let left = took(scene.until(id, timer));
         reasons.push(Reason::new(format!("Its election timer runs out in {left}.")));
     } else if !is_voter {
@@ -315,7 +342,7 @@ fn follows_nobody(scene: &Scene<'_>, server: &Server, what: &str, claim: Claim) 
     reasons.extend(match scene.leader() {
         Some(leader) => {
             let text = format!("{} leads term {}.", leader.id(), leader.raft().term());
-            let never = (!leader.raft().membership().contains(id)).then(|| {
+            let never = leader.raft().progress(id).is_none().then(|| {
                 Reason::new(format!("{id} does not belong to the cluster: nobody sends to it."))
             });
             let apart = scene.apart(id, leader.id());
@@ -340,23 +367,4 @@ fn follows_nobody(scene: &Scene<'_>, server: &Server, what: &str, claim: Claim) 
         None => leader::answer(scene).remedies,
     };
     Answer::new(headline, claim).because(reasons).try_this(remedies)
-}
-
-/// How a server entered its term.
-fn entry(scene: &Scene<'_>, event: &Event) -> Reason {
-    let cause = scene.cause(event);
-    let text = match (&event.what, cause.map(|cause| &cause.what)) {
-        (What::Server(_, Fact::Recovered { .. }), _) => {
-            format!("It recovered from its disk at {}.", moment(event.at))
-        }
-        (_, Some(What::Arrived(Passage { from, packet, .. }))) => {
-            format!(
-                "It came to this term at {}, by a {} from {from}.",
-                moment(event.at),
-                packet.kind().name()
-            )
-        }
-        _ => format!("It came to this term at {}.", moment(event.at)),
-    };
-    Reason::new(text).at([event.id]).at(cause.map(|cause| cause.id))
 }

@@ -8,7 +8,7 @@ use crate::bank::{Operation, RequestId};
 use crate::base::{Endpoint, Index, ServerId};
 use crate::chain::Block;
 use crate::client;
-use crate::server::{Fact, Packet};
+use crate::server::{Fact, Packet, Server};
 use crate::trace::{Event, EventId, Passage, What};
 
 /// The most hops that are followed back; no request is relayed more often.
@@ -17,7 +17,7 @@ const MAX_HOPS: usize = 8;
 /// All events about one request that the trace still has, oldest first.
 pub struct Trail<'a> {
     pub(super) scene: Scene<'a>,
-    id: RequestId,
+    pub(super) id: RequestId,
     pub events: Vec<&'a Event>,
 }
 
@@ -101,9 +101,34 @@ impl<'a> Trail<'a> {
 
     /// The parts of its path, with the time that each took.
     pub fn legs(&self, operation: &Operation) -> Vec<Leg> {
-        match operation {
+        let mut legs = match operation {
             Operation::Transfer { .. } => self.transfer_legs(),
             Operation::Balance => self.balance_legs(),
+        };
+        legs.retain(|leg| !leg.under_way || self.is_still_in(leg));
+        legs
+    }
+
+    /// False if the request has left a part of its path without an event that ends the part, as in a crash.
+    fn is_still_in(&self, leg: &Leg) -> bool {
+        let (scene, id) = (&self.scene, self.id);
+        let began = leg.moments.first().and_then(|began| scene.event(*began));
+        let server = began.and_then(|event| scene.server(event.what.server()?));
+        let queues = |server: &Server| server.mempool().iter().any(|request| request.id == id);
+        match leg.part {
+            "mempool" => server.is_some_and(queues),
+            "replication" => self.mined().is_some_and(|(_, _, block)| {
+                let height = block.height();
+                scene.up().any(|it| it.block_at(height).is_some_and(|it| it.hash() == block.hash()))
+                    || scene
+                        .world
+                        .nodes()
+                        .any(|(id, _)| scene.on_disk(id, height) == Some(block.hash()))
+            }),
+            "confirmation" => {
+                scene.up().any(|it| queues(it) || it.waiting_reads().any(|(_, read)| read == id))
+            }
+            _ => true,
         }
     }
 
@@ -209,7 +234,7 @@ impl<'a> Trail<'a> {
         let before: Vec<Letter<'a>> =
             self.attempts().filter(|letter| letter.sent.id < sent.id).collect();
         let why = before.first().map(|newest| self.failure(newest, sent));
-        let why = why.map_or(String::new(), |failure| format!(": {}", failure.why));
+        let why = why.map_or(String::new(), |failure| format!(": {}", failure.text));
         let text = match before.len() {
             1 => format!("the first try failed{why}"),
             several => format!("{several} tries failed{why}"),

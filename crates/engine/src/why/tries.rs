@@ -1,29 +1,23 @@
 //! What kept a client's earlier tries from coming to anything.
 
+use super::facts::{AttemptFailure, RequestFact};
 use super::letter::{Fate, Letter};
-use super::scene::Scene;
 use super::trail::Trail;
 use super::words::moment;
 use super::{Reason, handover, request};
 use crate::base::{Endpoint, ServerId};
-use crate::channel::DropReason;
-use crate::server::Fact;
-use crate::trace::{Event, EventId, What};
-
-/// Why a try failed.
-pub struct Failure {
-    /// The reason as a clause: `S2 was cut off`.
-    pub why: String,
-    /// The moments behind it.
-    pub moments: Vec<EventId>,
-}
+use crate::server::{Fact, Packet};
+use crate::trace::{Event, What};
 
 impl<'a> Trail<'a> {
     /// What became of the tries that failed, the newest first.
     pub fn mishaps(&self, most: usize) -> Vec<Reason> {
-        let mut later: Option<&Event> = None;
+        let mut later: Option<&'a Event> = None;
         let mut reasons = Vec::new();
         for letter in self.attempts() {
+            if reasons.len() == most {
+                break;
+            }
             let (from, to) = (letter.passage.from, letter.passage.to);
             let reason = match (letter.fate, later) {
                 (Fate::Dropped(..), _) => {
@@ -35,69 +29,117 @@ impl<'a> Trail<'a> {
             reasons.extend(reason);
             later = Some(letter.sent);
         }
-        reasons.truncate(most);
         reasons
     }
 
-    fn told(&self, letter: &Letter<'a>, later: &Event) -> Reason {
-        let Failure { why, moments } = self.failure(letter, later);
+    fn told(&self, letter: &Letter<'a>, later: &'a Event) -> Reason {
+        let Reason { text: why, moments, .. } = self.failure(letter, later);
         let (from, to) = (letter.passage.from, letter.passage.to);
         let at = moment(letter.sent.at);
         Reason::new(format!("{from}'s request to {to} at {at} failed: {why}.")).at(moments)
     }
 
-    /// Why nothing had come of a try when the next one was sent.
-    pub fn failure(&self, letter: &Letter<'a>, later: &Event) -> Failure {
-        let Endpoint::Server(first) = letter.passage.to else { return no_answer() };
-        if let Fate::Dropped(event, reason) = letter.fate {
-            return Failure { why: dropped(first, reason), moments: vec![event.id] };
+    /// Says why nothing had come of a try when the next one was sent, as a clause.
+    pub fn failure(&self, letter: &Letter<'a>, retry: &'a Event) -> Reason {
+        let why = self.reply_failure(letter.sent, retry).unwrap_or_else(|| {
+            match self.last_holder(*letter, retry) {
+                Ok((holder, arrival)) => self.holder_failure(holder, arrival, retry),
+                Err(failure) => failure,
+            }
+        });
+        self.scene.state(RequestFact::AttemptFailed { id: self.id, sent: letter.sent, retry, why })
+    }
+
+    /// The fate of the replies that were sent between two tries. Once one has left, no later fault of a
+    /// server is a cause.
+    fn reply_failure(&self, sent: &Event, retry: &Event) -> Option<AttemptFailure<'a>> {
+        let between = self.replies().filter(|reply| (sent.id..retry.id).contains(&reply.sent.id));
+        let failures = between.map(|reply| match reply.fate {
+            _ if request::is_busy(&reply) => AttemptFailure::Busy(reply.passage.from, reply.sent),
+            Fate::Dropped(dropped, _) if dropped.id < retry.id => {
+                AttemptFailure::ReplyLost(reply.sent)
+            }
+            _ => AttemptFailure::ReplyLate(reply.sent),
+        });
+        failures.min_by_key(|failure| match failure {
+            AttemptFailure::ReplyLate(_) => 0,
+            AttemptFailure::ReplyLost(_) => 1,
+            _ => 2,
+        })
+    }
+
+    /// Follows a try through its relays to the last server that received it before the retry.
+    fn last_holder(
+        &self,
+        mut letter: Letter<'a>,
+        retry: &Event,
+    ) -> Result<(ServerId, &'a Event), AttemptFailure<'a>> {
+        loop {
+            let Endpoint::Server(to) = letter.passage.to else {
+                return Err(AttemptFailure::Unknown);
+            };
+            let arrival = match letter.fate {
+                Fate::Arrived(arrival) if arrival.id < retry.id => arrival,
+                Fate::Dropped(dropped, reason) if dropped.id < retry.id => {
+                    return Err(AttemptFailure::Dropped { dropped, to, reason });
+                }
+                _ => return Err(AttemptFailure::Undelivered { sent: letter.sent, to }),
+            };
+            let relayed = self.events.iter().find(|event| {
+                (arrival.id..retry.id).contains(&event.id)
+                    && matches!(&event.what, What::Sent(it)
+                        if it.from == letter.passage.to && matches!(*it.packet, Packet::Relay { .. }))
+            });
+            match relayed.and_then(|sent| self.scene.letter(sent)) {
+                Some(relay) => letter = relay,
+                None => return Ok((to, arrival)),
+            }
         }
-        let holder = self.holders(first, letter.sent, later.id).pop().unwrap_or(first);
+    }
+
+    /// Finds the fault that kept a server from answering between an arrival and the retry.
+    fn holder_failure(
+        &self,
+        server: ServerId,
+        arrival: &'a Event,
+        retry: &'a Event,
+    ) -> AttemptFailure<'a> {
         let scene = &self.scene;
-        if let Some(event) = went_down(scene, holder, letter.sent, later) {
-            return Failure { why: format!("{holder} went down"), moments: vec![event.id] };
-        }
-        let arrived = match letter.fate {
-            Fate::Arrived(event) => event,
-            _ => letter.sent,
+        let cut_off = |at: &'a Event, lasted| {
+            let since = scene.cut_off_by(server, Some(at))?.event.and_then(|id| scene.event(id));
+            Some(AttemptFailure::CutOff { server, at, since, lasted })
         };
-        for (at, how_long) in [(later, ""), (arrived, " at first")] {
-            if let Some(change) = scene.cut_off_by(holder, Some(at)) {
-                let moments = change.event.into_iter().collect();
-                return Failure { why: format!("{holder} was cut off{how_long}"), moments };
-            }
+        if let Some(ended) = scene.went_down_after(server, arrival).filter(|it| it.id < retry.id) {
+            // A server that was cut off from the arrival to its crash would not have answered anyway.
+            let all_along = cut_off(arrival, true).filter(|_| cut_off(ended, true).is_some());
+            return all_along.unwrap_or(AttemptFailure::WentDown(server, ended));
         }
-        let transfer = handover::newest(scene, holder, later.id);
-        if let Some(it) = transfer.filter(|it| it.ended.is_none_or(|end| end.id > arrived.id)) {
-            let why = format!("{holder} was handing its leadership over to {}", it.to);
-            return Failure { why, moments: vec![it.began.id] };
-        }
-        let reply = self.replies().find(|reply| reply.sent.id < later.id);
-        match reply {
-            Some(reply) if request::is_busy(&reply) => Failure {
-                why: format!("{} was too busy", reply.passage.from),
-                moments: vec![reply.sent.id],
-            },
-            Some(reply) if matches!(reply.fate, Fate::Dropped(..)) => {
-                Failure { why: "the answer was lost".to_owned(), moments: vec![reply.sent.id] }
-            }
-            _ => no_answer(),
-        }
+        let handing_over = || {
+            let transfer = handover::newest(scene, server, retry.id)?;
+            let overlaps = transfer.ended.is_none_or(|end| end.id > arrival.id);
+            overlaps.then_some(AttemptFailure::HandingOver {
+                server,
+                to: transfer.to,
+                began: transfer.began,
+            })
+        };
+        let fault = cut_off(retry, true).or_else(|| cut_off(arrival, false)).or_else(handing_over);
+        fault.unwrap_or(AttemptFailure::Unknown)
     }
 
     /// The servers that have had the request since the client last sent it.
     pub fn newest_holders(&self) -> Vec<ServerId> {
         let arrived = self.attempts().next().filter(|try_| matches!(try_.fate, Fate::Arrived(_)));
         match arrived.map(|try_| (try_.passage.to, try_.sent)) {
-            Some((Endpoint::Server(first), sent)) => self.holders(first, sent, EventId(u64::MAX)),
+            Some((Endpoint::Server(first), sent)) => self.holders(first, sent),
             _ => Vec::new(),
         }
     }
 
     /// The servers that passed the request on, and the one that had it last.
-    fn holders(&self, first: ServerId, sent: &Event, until: EventId) -> Vec<ServerId> {
+    fn holders(&self, first: ServerId, sent: &Event) -> Vec<ServerId> {
         let mut holders = vec![first];
-        for event in self.events.iter().filter(|event| event.id > sent.id && event.id < until) {
+        for event in self.events.iter().filter(|event| event.id > sent.id) {
             match &event.what {
                 What::Server(who, Fact::Relayed(_, to)) if holders.last() == Some(who) => {
                     holders.push(*to);
@@ -107,30 +149,4 @@ impl<'a> Trail<'a> {
         }
         holders
     }
-}
-
-fn no_answer() -> Failure {
-    Failure { why: "no answer came in time".to_owned(), moments: Vec::new() }
-}
-
-fn dropped(to: ServerId, reason: DropReason) -> String {
-    match reason {
-        DropReason::TargetDown => format!("{to} was down"),
-        DropReason::Cut | DropReason::Partition => format!("the link to {to} was cut"),
-        _ => "the request was lost".to_owned(),
-    }
-}
-
-/// The end of a server's life between two events.
-fn went_down<'a>(
-    scene: &Scene<'a>,
-    server: ServerId,
-    from: &Event,
-    to: &Event,
-) -> Option<&'a Event> {
-    let mut between = scene.trace.after(from.id).take_while(|event| event.id < to.id);
-    between.find(|event| match &event.what {
-        What::Crashed { server: it, .. } | What::Stopped(it, _) => *it == server,
-        _ => false,
-    })
 }

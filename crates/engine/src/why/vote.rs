@@ -1,31 +1,23 @@
 //! Explains why a candidate has a vote or not.
 
 use super::denial::{self, Denial};
+use super::facts::{BallotState, ElectionFact, NoReply};
 use super::letter::{Fate, Letter, between};
 use super::past::Past;
+use super::reply::{self, Response};
 use super::scene::Scene;
-use super::words::{end, moment, took};
 use super::{Answer, Claim, Reason, removal};
-use crate::base::{Map, Rule, ServerId, Term};
+use crate::base::{Endpoint, Map, Rule, ServerId, Term};
 use crate::raft::{Message, RequestVote, RequestVoteReply, Role};
 use crate::server::{Fact, Packet, Server};
-use crate::trace::{Event, EventId, Passage, What};
+use crate::trace::{Event, Passage, What};
+use std::sync::Arc;
 
 /// The state of one vote.
 pub struct Ballot {
     pub voter: ServerId,
-    pub state: State,
+    pub state: BallotState,
     pub reason: Reason,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum State {
-    Granted,
-    Refused,
-    /// The request or its answer is in flight, or waits for a disk.
-    UnderWay,
-    /// This request has failed for good.
-    Lost,
 }
 
 /// Explains the voter's last answer to the candidate.
@@ -42,36 +34,17 @@ pub fn answer(scene: &Scene<'_>, voter: ServerId, candidate: ServerId) -> Answer
     }
     let no_vote = Claim::NoVote { voter, candidate };
     let removals = [voter, candidate].into_iter().filter_map(|id| removal::removal(scene, id));
-    let Some(letter) = newest_request(scene, voter, candidate, |_| true) else {
-        let headline = format!("{candidate} has not asked {voter} for its vote.");
-        return Answer::new(headline, no_vote)
+    let Some((letter, request)) = newest_request(scene, voter, candidate, |_| true) else {
+        let fact = ElectionFact::NotAsked { voter, candidate, is_certain: scene.is_complete() };
+        return Answer::new(scene.state(fact).text, no_vote)
             .because(removals)
             .lacking("Whether it did so earlier", scene.trace);
     };
-    let request = request(letter.passage).expect("only such were looked for");
-    let ballot = after_request(scene, voter, candidate, request, &letter);
-    let term = request.term;
-    let (headline, claim) = match (ballot.state, request.pre_vote) {
-        (State::Granted, false) => (
-            format!("{voter} gave {candidate} its vote in term {term}."),
-            Claim::Voted { voter, candidate },
-        ),
-        (State::Granted, true) => {
-            (format!("{voter} would vote for {candidate}, which asked in term {term}."), no_vote)
-        }
-        (State::Refused, false) => {
-            (format!("{voter} did not vote for {candidate} in term {term}."), no_vote)
-        }
-        (State::Refused, true) => (
-            format!("{voter} would not vote for {candidate}, which asked in term {term}."),
-            no_vote,
-        ),
-        (State::UnderWay | State::Lost, _) => (
-            format!("{candidate} has no answer from {voter} to its request of term {term}."),
-            no_vote,
-        ),
-    };
-    Answer::new(headline, claim).because([ballot.reason]).because(removals)
+    let Ballot { state, reason, .. } = after_request(scene, voter, candidate, request, &letter);
+    let fact = ElectionFact::Ballot { voter, candidate, request, sent: letter.sent, state };
+    let has_voted = state == BallotState::Granted && !request.pre_vote;
+    let claim = if has_voted { Claim::Voted { voter, candidate } } else { no_vote };
+    Answer::new(scene.state(fact).text, claim).because([reason]).because(removals)
 }
 
 /// The state of each vote for a candidate, its own first.
@@ -90,23 +63,28 @@ fn ballot(scene: &Scene<'_>, candidate: &Server, voter: ServerId) -> Ballot {
         return own_ballot(scene, candidate, pre_vote);
     }
     let is_it = |request: &RequestVote| request.pre_vote == pre_vote && request.term == raft.term();
-    match newest_request(scene, voter, id, is_it) {
-        Some(letter) => {
-            let request = request(letter.passage).expect("only such were looked for");
-            after_request(scene, voter, id, request, &letter)
-        }
-        None => {
-            let (state, text) = match raft.votes().get(&voter) {
-                Some(true) => (State::Granted, format!("{voter} gave its vote.")),
-                Some(false) => (State::Refused, format!("{voter} refused its vote.")),
-                None => (
-                    State::UnderWay,
-                    format!("{voter} is asked as soon as the vote of {id} itself is durable."),
-                ),
-            };
-            Ballot { voter, state, reason: Reason::new(text) }
+    let counted = raft.votes().get(&voter);
+    if let Some((letter, request)) = newest_request(scene, voter, id, is_it) {
+        let ballot = after_request(scene, voter, id, request, &letter);
+        // A late answer to an earlier pre-vote request counts too.
+        if counted.is_none_or(|yes| {
+            ballot.state == if *yes { BallotState::Granted } else { BallotState::Refused }
+        }) {
+            return ballot;
         }
     }
+    let (state, text) = match counted {
+        Some(true) => (BallotState::Granted, format!("{voter} has said yes.")),
+        Some(false) => (BallotState::Refused, format!("{voter} has said no.")),
+        None if raft.votes().is_empty() => (
+            BallotState::UnderWay,
+            format!("{voter} is asked as soon as the vote of {id} itself is durable."),
+        ),
+        None => {
+            (BallotState::Unknown, format!("{voter} has not answered; the trace cannot tell why."))
+        }
+    };
+    Ballot { voter, state, reason: Reason::new(text) }
 }
 
 fn own_ballot(scene: &Scene<'_>, candidate: &Server, pre_vote: bool) -> Ballot {
@@ -114,13 +92,13 @@ fn own_ballot(scene: &Scene<'_>, candidate: &Server, pre_vote: bool) -> Ballot {
     let voted = scene.newest_fact(id, |fact| is_vote(fact, raft.term(), id));
     let moments = voted.filter(|_| !pre_vote).map(|event| event.id);
     let (state, text) = if raft.votes().get(&id) == Some(&true) {
-        (State::Granted, format!("{id} is for itself."))
+        (BallotState::Granted, format!("{id} is for itself."))
     } else {
         let text = format!(
             "{id} votes for itself, but its disk does not have that yet: until then the vote does \
              not count, and nobody else is asked."
         );
-        (State::UnderWay, text)
+        (BallotState::UnderWay, text)
     };
     Ballot { voter: id, state, reason: Reason::new(text).at(moments) }
 }
@@ -134,7 +112,7 @@ fn after_request<'a>(
     scene: &Scene<'a>,
     voter: ServerId,
     candidate: ServerId,
-    request: &RequestVote,
+    request: &'a RequestVote,
     letter: &Letter<'a>,
 ) -> Ballot {
     let kind = if request.pre_vote { "question" } else { "request" };
@@ -142,82 +120,97 @@ fn after_request<'a>(
         return match letter.fate {
             Fate::OnItsWay(..) => {
                 let reason = reason.because(scene.apart(candidate, voter));
-                Ballot { voter, state: State::UnderWay, reason }
+                Ballot { voter, state: BallotState::UnderWay, reason }
             }
-            _ => Ballot { voter, state: State::Lost, reason },
+            _ => Ballot { voter, state: BallotState::Lost, reason },
         };
     }
-    let Fate::Arrived(arrival) = letter.fate else { unreachable!("it did not fail to arrive") };
-    let replies = scene.trace.after(arrival.id).filter(|event| match &event.what {
-        What::Sent(passage) if between(passage, voter, candidate) => {
-            reply(passage).is_some_and(|reply| reply.pre_vote == request.pre_vote)
-        }
-        _ => false,
+    // A duplicated request is answered twice, and the first answer to arrive counts.
+    let is_copy = |event: &&Event| matches!(&event.what, What::Arrived(it) if Arc::ptr_eq(&it.packet, &letter.passage.packet));
+    let arrivals = scene.trace.after(letter.sent.id).filter(is_copy);
+    let replies =
+        arrivals.map(|arrival| (arrival, reply_to(scene, voter, arrival, letter.passage)));
+    let best = replies.min_by_key(|(_, reply)| match reply.map(|(letter, _)| letter.fate) {
+        Ok(Fate::Arrived(event)) => (0, Some(event.id)),
+        // The reply that the trace cannot pair with its request may have arrived.
+        Err(NoReply::Unknown) => (1, None),
+        Ok(Fate::OnItsWay(..)) => (2, None),
+        Err(NoReply::WaitsForDisk) => (3, None),
+        Ok(Fate::Dropped(..) | Fate::Unknown) => (4, None),
+        Err(NoReply::WentDown(_)) => (5, None),
     });
-    // A duplicated request is answered twice, and one answer is enough.
-    let replies = replies.filter_map(|sent| scene.letter(sent));
-    let Some(answer) = replies.min_by_key(|letter| match letter.fate {
-        Fate::Arrived(_) => 0,
-        Fate::OnItsWay(..) => 1,
-        Fate::Dropped(..) | Fate::Unknown => 2,
-    }) else {
-        return unanswered(scene, voter, arrival);
-    };
-    let sent = answer.sent;
-    let granted = reply_of(&answer).granted;
-    let (state, reason) = match (granted, request.pre_vote) {
-        (true, false) => {
-            let vote = scene.newest_fact(voter, |fact| is_vote(fact, request.term, candidate));
-            let and_log = match scene.is_on(Rule::ElectionRestriction) {
-                true => {
-                    format!(", and the log of {candidate} is at least as up to date as its own")
-                }
-                false => String::new(),
-            };
-            let text = format!(
-                "{voter} gave its vote: it had voted for nobody else in term {}{and_log}.",
-                request.term
-            );
-            let reason = Reason::new(text).at([arrival.id]).at(vote.map(|event| event.id));
-            (State::Granted, reason)
+    let (arrival, answer, granted) = match best {
+        Some((arrival, Ok((answer, granted)))) => (arrival, answer, granted),
+        Some((arrival, Err(why))) => return unanswered(scene, voter, arrival, why),
+        None => {
+            let text = format!("The trace cannot tell what became of the {kind} to {voter}.");
+            return Ballot { voter, state: BallotState::Unknown, reason: Reason::new(text) };
         }
-        (true, true) => (
-            State::Granted,
-            Reason::new(format!("{voter} says that it would vote for {candidate}.")).at([sent.id]),
-        ),
-        (false, _) => (State::Refused, denial(scene, voter, candidate, request, arrival)),
+    };
+    let (state, reason) = if granted {
+        let shown_by = match request.pre_vote {
+            true => Some(answer.sent),
+            false => scene.newest_fact(voter, |fact| is_vote(fact, request.term, candidate)),
+        };
+        let (is_honest, compares_logs) =
+            (!scene.has_lied(voter), scene.is_on(Rule::ElectionRestriction));
+        let fact = ElectionFact::Granted {
+            voter,
+            candidate,
+            request,
+            arrival,
+            shown_by,
+            is_honest,
+            compares_logs,
+        };
+        (BallotState::Granted, scene.state(fact))
+    } else {
+        (BallotState::Refused, denial(scene, voter, candidate, request, arrival))
     };
     let what = if granted { "yes" } else { "no" };
     match scene.not_arrived(&answer, &format!("{voter}'s {what} to {candidate}")) {
         None => Ballot { voter, state, reason },
         Some(missing) => {
             let state = match (state, answer.fate) {
-                (State::Refused, _) => State::Refused,
-                (_, Fate::OnItsWay(..)) => State::UnderWay,
-                _ => State::Lost,
+                (BallotState::Refused, _) => BallotState::Refused,
+                (_, Fate::OnItsWay(..)) => BallotState::UnderWay,
+                _ => BallotState::Lost,
             };
             Ballot { voter, state, reason: missing.because([reason]) }
         }
     }
 }
 
-/// The request has arrived, but no answer was sent.
-fn unanswered(scene: &Scene<'_>, voter: ServerId, arrival: &Event) -> Ballot {
-    let crashed = scene.ended(voter).filter(|event| event.id > arrival.id);
-    let (state, reason) = match crashed {
-        Some(event) => (
-            State::Lost,
-            Reason::new(format!("{voter} went down before its answer left."))
-                .at([arrival.id, event.id]),
-        ),
-        None => (
-            State::UnderWay,
-            Reason::new(format!(
-                "{voter} has the request; its answer leaves once its disk has what it promises."
-            ))
-            .at([arrival.id])
-            .because(scene.halted(voter)),
-        ),
+/// Finds the reply to the vote request that arrived in an event, and whether it grants the vote.
+fn reply_to<'a>(
+    scene: &Scene<'a>,
+    voter: ServerId,
+    arrival: &Event,
+    request: &Passage,
+) -> Result<(Letter<'a>, bool), NoReply<'a>> {
+    let found = match reply::find(scene, voter, arrival, request) {
+        Response::Sent(passage) => passage,
+        Response::Pending => return Err(NoReply::WaitsForDisk),
+        Response::WentDown => {
+            return Err(scene
+                .went_down_after(voter, arrival)
+                .map_or(NoReply::Unknown, NoReply::WentDown));
+        }
+        Response::Due(_) | Response::Nothing | Response::Unknown => return Err(NoReply::Unknown),
+    };
+    let is_it =
+        |event: &&Event| matches!(&event.what, What::Sent(it) if it.message == found.message);
+    let letter = scene.trace.after(arrival.id).find(is_it).and_then(|sent| scene.letter(sent));
+    letter.zip(reply(&found).map(|reply| reply.granted)).ok_or(NoReply::Unknown)
+}
+
+/// Explains a request that has arrived, and has no reply in the trace.
+fn unanswered(scene: &Scene<'_>, voter: ServerId, arrival: &Event, why: NoReply<'_>) -> Ballot {
+    let reason = scene.state(ElectionFact::Unanswered { voter, arrival, why });
+    let (state, reason) = match why {
+        NoReply::WentDown(_) => (BallotState::Lost, reason),
+        NoReply::WaitsForDisk => (BallotState::UnderWay, reason.because(scene.halted(voter))),
+        NoReply::Unknown => (BallotState::Unknown, reason),
     };
     Ballot { voter, state, reason }
 }
@@ -231,53 +224,24 @@ fn denial(
     arrival: &Event,
 ) -> Reason {
     let past = Past::before(scene, voter, arrival.id);
-    let no = format!("{voter} said no to {candidate}");
-    let (text, shown_by) = match denial::find(scene, (voter, candidate), request, arrival, &past) {
-        Some(Denial::StaleTerm(term)) => (
-            format!(
-                "{no}: it was in term {term} already, and {candidate} in term {}.",
-                request.term
-            ),
-            past.moment,
-        ),
-        Some(Denial::Leads(since)) => (
-            format!("{no}: it led itself, and had just heard a majority (dissertation §4.2.3)."),
-            Some(since),
-        ),
-        Some(Denial::HeardLeader { leader, heard, silence }) => (
-            format!(
-                "{no}: it had heard its leader {leader} {} before, and helps nobody to depose a leader \
-                 that it heard within {} (dissertation §4.2.3).",
-                took(silence),
-                took(scene.world.config().election_timeout_min),
-            ),
-            Some(heard),
-        ),
-        Some(Denial::VotedFor(other, event)) => (
-            format!(
-                "{no}: it had voted for {other} in term {}, and votes once a term (§5.2).",
-                request.term
-            ),
-            Some(event),
-        ),
-        Some(Denial::LogIsNewer(log)) => (
-            format!(
-                "{no}: its own log is more up to date, by last term first and then by length. It \
-                 ends at {}, that of {candidate} at {} (§5.4.1).",
-                end(log),
-                end(request.last_log),
-            ),
-            past.log_moment,
-        ),
-        Some(Denial::Abstains) => (
-            format!(
-                "{no}: it had lost blocks, and votes for nobody until a leader has refilled it."
-            ),
-            past.log_moment,
-        ),
-        None => (format!("{no}; why is no longer in the trace."), None),
-    };
-    Reason::new(text).at([arrival.id]).at(shown_by.filter(|event| *event != arrival.id))
+    let denial = denial::find(scene, (voter, candidate), request, arrival, &past);
+    let shown_by = denial.and_then(|denial| match denial {
+        Denial::StaleTerm(_) => past.moment,
+        Denial::Leads(event)
+        | Denial::HeardLeader { heard: event, .. }
+        | Denial::VotedFor(_, event) => Some(event),
+        Denial::LogIsNewer(_) | Denial::Abstains => past.log_moment,
+    });
+    let election_timeout_min = scene.world.config().election_timeout_min;
+    scene.state(ElectionFact::Denied {
+        voter,
+        candidate,
+        request,
+        arrival,
+        denial,
+        shown_by,
+        election_timeout_min,
+    })
 }
 
 fn newest_request<'a>(
@@ -285,10 +249,11 @@ fn newest_request<'a>(
     voter: ServerId,
     candidate: ServerId,
     is_it: impl Fn(&RequestVote) -> bool,
-) -> Option<Letter<'a>> {
-    scene.newest_letter(|passage| {
+) -> Option<(Letter<'a>, &'a RequestVote)> {
+    let letter = scene.newest_letter(|passage| {
         between(passage, candidate, voter) && request(passage).is_some_and(&is_it)
-    })
+    })?;
+    Some((letter, request(letter.passage)?))
 }
 
 fn request(passage: &Passage) -> Option<&RequestVote> {
@@ -305,36 +270,47 @@ fn reply(passage: &Passage) -> Option<&RequestVoteReply> {
     }
 }
 
-fn reply_of<'a>(letter: &Letter<'a>) -> &'a RequestVoteReply {
-    reply(letter.passage).expect("only such were looked for")
-}
-
-/// How a server won the election of a term.
+/// Describes how a server won the election of a term.
 pub fn won(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
     let won =
         scene.newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term))?;
-    let mut votes: Map<ServerId, EventId> = Map::new();
-    for event in scene.before(won.id) {
-        match &event.what {
-            What::Server(voter, Fact::Voted(in_term, candidate))
-                if (*in_term, *candidate) == (term, leader) =>
-            {
-                votes.insert(*voter, event.id);
-            }
-            What::Server(whose, Fact::BecameCandidate(in_term))
-                if (*whose, *in_term) == (leader, term) =>
-            {
-                // The event of its own vote may come just before.
-                votes.insert(leader, event.id);
-                break;
-            }
-            _ => {}
+    let votes = received_votes(scene, leader, term, won);
+    let uncounted = votes.as_deref().map_or(Vec::new(), |counted| {
+        let stood = counted.iter().map(|(_, event)| event.id).min();
+        let campaign = scene.before(won.id).take_while(|event| Some(event.id) > stood);
+        let cast = campaign.filter_map(|event| match &event.what {
+            What::Server(voter, fact) if is_vote(fact, term, leader) => Some((*voter, event)),
+            _ => None,
+        });
+        let mut late: Vec<_> =
+            cast.filter(|(voter, _)| counted.iter().all(|(id, _)| id != voter)).collect();
+        late.sort_by_key(|(voter, _)| *voter);
+        late
+    });
+    Some(scene.state(ElectionFact::Won { leader, term, won, votes, uncounted }))
+}
+
+/// The votes that had reached a candidate when it won; `None` if the trace cannot tell.
+fn received_votes<'a>(
+    scene: &Scene<'a>,
+    candidate: ServerId,
+    term: Term,
+    won: &Event,
+) -> Option<Vec<(ServerId, &'a Event)>> {
+    let stood = scene.before(won.id).find(|event| {
+        matches!(event.what, What::Server(who, Fact::BecameCandidate(it)) if (who, it) == (candidate, term))
+    })?;
+    let mut answers = Map::from([(candidate, (true, stood))]);
+    for event in scene.trace.after(stood.id).take_while(|event| event.id < won.id) {
+        if let What::Arrived(passage) = &event.what
+            && let Endpoint::Server(voter) = passage.from
+            && between(passage, voter, candidate)
+            && let Some(reply) = reply(passage).filter(|it| !it.pre_vote && it.term == term)
+        {
+            // Only a voter's first answer counts.
+            answers.entry(voter).or_insert((reply.granted, event));
         }
     }
-    let voters = super::words::list(votes.keys());
-    let text = format!(
-        "{leader} won the election of term {term} at {}, with the votes of {voters}.",
-        moment(won.at),
-    );
-    Some(Reason::new(text).at([won.id]).at(votes.iter().map(|(_, event)| *event)))
+    let granted = answers.iter().filter(|(_, (granted, _))| *granted);
+    Some(granted.map(|(voter, (_, event))| (*voter, *event)).collect())
 }

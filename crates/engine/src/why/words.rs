@@ -1,8 +1,10 @@
 //! Wording of times, rates and lists.
 
 use crate::base::random::{self, Ppm};
-use crate::base::{Index, ServerId, Span, Term, Time};
+use crate::base::{Index, Membership, ServerId, Set, Span, Term, Time};
 use crate::raft::Position;
+use crate::trace::Event;
+use crate::view::{Share, Tally};
 
 /// `0.4 ms`, `35 ms`, `1.25 s`
 pub fn took(span: Span) -> String {
@@ -20,6 +22,11 @@ pub fn took(span: Span) -> String {
 /// `1.234 s`
 pub fn moment(time: Time) -> String {
     format!("{}.{:03} s", time.0 / 1_000_000, time.0 / 1000 % 1000)
+}
+
+/// `35 ms ago`
+pub fn ago(event: &Event, now: Time) -> String {
+    format!("{} ago", took(now.since(event.at)))
 }
 
 /// `0.5 %`, `30 %`
@@ -63,6 +70,23 @@ pub fn end(place: Position) -> String {
 /// `S2, the leader of term 3`
 pub fn leader_of(server: ServerId, term: Term) -> String {
     format!("{server}, the leader of term {term}")
+}
+
+/// These servers as a share of the voters: `2 of 5 voters, and 3 are needed.`
+pub fn shares(members: &Membership, servers: &Set<ServerId>) -> String {
+    let shares = Tally::of(members, |id| servers.contains(&id)).shares();
+    let share = |it: Share| (it.counted, format!("{} {} needed", it.needed, are(it.needed)));
+    let (number, needed) = share(shares[0]);
+    if !members.is_joint() {
+        return format!("{number} of {}, and {needed}.", count(members.voters().len(), "voter"));
+    }
+    let (before, needed_before) = share(shares[1]);
+    format!(
+        "{number} of the new voters {}, where {needed}, and {before} of the outgoing {}, where \
+         {needed_before}.",
+        list(members.voters()),
+        list(members.outgoing()),
+    )
 }
 
 #[cfg(test)]

@@ -1,0 +1,300 @@
+//! Facts about a block: who holds it, how it was committed, and how a server lost it.
+
+use crate::base::{Endpoint, Index, ServerId, Term, Time};
+use crate::chain::Block;
+use crate::trace::{Event, MessageId};
+use crate::view::Tally;
+use crate::why::Reason;
+use crate::why::words::{count, have, list, moment, shares};
+
+#[derive(Debug)]
+pub enum BlockFact<'a> {
+    /// Of the voters, exactly the counted ones have the block on disk.
+    OnDisks {
+        block: &'a Block,
+        holders: Tally,
+    },
+    /// No server that is up knows the block as committed. If that is not certain, one that is down or
+    /// has compacted it may. A predicate: `is not committed`.
+    Uncommitted {
+        block: &'a Block,
+        is_certain: bool,
+    },
+    /// The block is committed: by this leader in this event, if the trace shows it.
+    Committed {
+        block: &'a Block,
+        by: Option<(ServerId, &'a Event, CommitBasis)>,
+    },
+    /// A leader's commit index first reached the block in `rose`, and went to `commit`.
+    Decided {
+        block: &'a Block,
+        leader: ServerId,
+        rose: &'a Event,
+        commit: Index,
+        decider: Decider<'a>,
+    },
+    Mined {
+        block: &'a Block,
+        miner: ServerId,
+        mined: &'a Event,
+        attempts: u64,
+    },
+    /// These disks held the block at the event `by`, each since its own event.
+    SavedBy {
+        block: &'a Block,
+        by: &'a Event,
+        disks: Vec<(ServerId, &'a Event)>,
+    },
+    /// The block was never committed, and reached no other disks than these.
+    NeverCommitted {
+        block: &'a Block,
+        disks: Vec<(ServerId, &'a Event)>,
+    },
+    /// A server's snapshot of height `base` covers this height.
+    Compacted {
+        server: ServerId,
+        height: Index,
+        base: Index,
+    },
+    /// The disk of a server that is down has no block at a height, or one that cannot be read.
+    NotOnDisk {
+        server: ServerId,
+        height: Index,
+        is_unreadable: bool,
+    },
+    /// A server added the block to its log.
+    Appended {
+        server: ServerId,
+        block: &'a Block,
+        appended: &'a Event,
+    },
+    /// A server's disk held the block after `saved`, and the server then acknowledged it.
+    Saved {
+        server: ServerId,
+        block: &'a Block,
+        saved: &'a Event,
+        acknowledged: Option<&'a Event>,
+    },
+    /// Between two events, a server acknowledged a block that it had not saved, or did not.
+    Unsaved {
+        server: ServerId,
+        block: &'a Block,
+        between: [&'a Event; 2],
+        acknowledged: Option<&'a Event>,
+    },
+    /// A server had the block, and has it no longer.
+    Lost {
+        server: ServerId,
+        block: &'a Block,
+        how: BlockLoss<'a>,
+    },
+    /// A leader's append made a server truncate its log from this height on.
+    Overwritten {
+        truncated: &'a Event,
+        leader: ServerId,
+        term: Term,
+        message: MessageId,
+        from: Index,
+    },
+}
+
+/// The entry for which a leader counted a majority.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CommitBasis {
+    /// The block itself, which is of the leader's term.
+    OwnTerm,
+    /// A later block of the leader's term.
+    LaterBlock,
+    Unspecified,
+}
+
+/// The last member of a majority.
+#[derive(Clone, Copy, Debug)]
+pub enum Decider<'a> {
+    Acknowledgement { arrival: &'a Event, from: Endpoint, message: MessageId },
+    OwnDisk(&'a Event),
+    Unknown,
+}
+
+/// The way in which a block left a server.
+#[derive(Clone, Copy, Debug)]
+pub enum BlockLoss<'a> {
+    Truncated(&'a Event),
+    /// A snapshot took its place: one that this leader sent, or else the server's own.
+    Snapshot {
+        event: &'a Event,
+        from: Option<ServerId>,
+    },
+    /// The server went down before its disk had the block.
+    Unsynced(&'a Event),
+    /// An edit removed its key from the disk.
+    Removed(&'a Event),
+    /// An edit put something else under its key.
+    Edited(&'a Event),
+    /// A repair discarded it.
+    Repaired(&'a Event),
+    Unknown,
+}
+
+impl BlockFact<'_> {
+    pub(super) fn reason(&self, _now: Time) -> Reason {
+        match *self {
+            Self::OnDisks { ref holders, .. } => {
+                let Tally { members, counted, .. } = holders;
+                let has = have(counted.len().max(1));
+                Reason::new(format!(
+                    "{} {has} it on disk, {}",
+                    list(counted),
+                    shares(members, counted)
+                ))
+            }
+            Self::Uncommitted { is_certain: true, .. } => Reason::new("is not committed"),
+            Self::Uncommitted { is_certain: false, .. } => {
+                Reason::new("is not known to be committed")
+            }
+            Self::Committed { block, by: None } => {
+                Reason::new(format!("Block {} is committed.", block.height()))
+            }
+            Self::Committed { block, by: Some((leader, rose, basis)) } => {
+                let what = match basis {
+                    CommitBasis::OwnTerm => "it in its own term",
+                    CommitBasis::LaterBlock => "a later block of its own term",
+                    CommitBasis::Unspecified => "it",
+                };
+                Reason::new(format!(
+                    "Block {} is committed, since {leader} found a majority for {what} at {}.",
+                    block.height(),
+                    moment(rose.at)
+                ))
+                .citing([rose])
+            }
+            Self::Decided { block, leader, rose, commit, decider } => {
+                let (by, cause) = match decider {
+                    Decider::Acknowledgement { arrival, from, message } => (
+                        format!("{from}'s answer, m{}, made the majority", message.0),
+                        Some(arrival),
+                    ),
+                    Decider::OwnDisk(sync) => {
+                        (format!("{leader}'s own disk made the majority"), Some(sync))
+                    }
+                    Decider::Unknown => ("a majority had it".to_owned(), None),
+                };
+                let together = match commit > block.height() {
+                    true => format!(" It was committed together with block {commit}."),
+                    false => String::new(),
+                };
+                Reason::new(format!(
+                    "{leader} committed it at {}: {by}.{together}",
+                    moment(rose.at)
+                ))
+                .citing(cause)
+                .citing([rose])
+            }
+            Self::Mined { miner, mined, attempts, .. } => {
+                let nonces = count(usize::try_from(attempts).unwrap_or(usize::MAX), "nonce");
+                Reason::new(format!("{miner} mined it at {}, after {nonces}.", moment(mined.at)))
+                    .citing([mined])
+            }
+            Self::SavedBy { ref disks, .. } => {
+                let names = list(disks.iter().map(|(id, _)| id));
+                Reason::new(format!("By then it was on the disks of {names}."))
+                    .citing(disks.iter().map(|(_, event)| *event))
+            }
+            Self::NeverCommitted { ref disks, .. } => {
+                let names = list(disks.iter().map(|(id, _)| id));
+                let saved = match disks.len() {
+                    0 => "It never was on a disk".to_owned(),
+                    1 => format!("It was on the disk of {names} alone"),
+                    _ => format!("It was on the disks of {names} alone"),
+                };
+                Reason::new(format!(
+                    "{saved}, and it was never committed: no client was told of it."
+                ))
+                .citing(disks.iter().map(|(_, event)| *event))
+            }
+            Self::Compacted { server, height, base } => Reason::new(format!(
+                "Block {height} is committed: {server} has a snapshot of height {base}, which stands \
+                 for all before it."
+            )),
+            Self::NotOnDisk { server, height, is_unreadable } => {
+                let what = if is_unreadable { "an unreadable" } else { "no" };
+                Reason::new(format!(
+                    "The disk of {server} has {what} block {height}, and {server} is down."
+                ))
+            }
+            Self::Appended { appended, .. } => {
+                Reason::new(format!("It added the block to its log at {}.", moment(appended.at)))
+                    .citing([appended])
+            }
+            Self::Saved { saved, acknowledged, .. } => {
+                let and = acknowledged.map_or(String::new(), |it| {
+                    format!(", and acknowledged it at {}", moment(it.at))
+                });
+                Reason::new(format!("It had saved the block by {}{and}.", moment(saved.at)))
+                    .citing([saved])
+                    .citing(acknowledged)
+            }
+            Self::Unsaved { between: [_, ended], acknowledged, .. } => {
+                Reason::new(match acknowledged {
+                    None => {
+                        "It had not acknowledged this copy: that waits for the disk.".to_owned()
+                    }
+                    Some(event) => format!(
+                        "It had acknowledged the block at {}, without waiting for the disk.",
+                        moment(event.at)
+                    ),
+                })
+                .citing(acknowledged)
+                .citing([ended])
+            }
+            Self::Lost { server, block, how } => lost(server, block.height(), how),
+            Self::Overwritten { truncated, leader, term, message, from } => Reason::new(format!(
+                "{leader}, the leader of term {term}, sent another block {from} in m{}.",
+                message.0
+            ))
+            .citing([truncated])
+            .at(truncated.cause),
+        }
+    }
+}
+
+impl<'a> BlockLoss<'a> {
+    /// The event that shows the loss.
+    pub fn event(self) -> Option<&'a Event> {
+        match self {
+            Self::Truncated(event)
+            | Self::Snapshot { event, .. }
+            | Self::Unsynced(event)
+            | Self::Removed(event)
+            | Self::Edited(event)
+            | Self::Repaired(event) => Some(event),
+            Self::Unknown => None,
+        }
+    }
+}
+
+fn lost(id: ServerId, height: Index, how: BlockLoss<'_>) -> Reason {
+    let at = how.event().map_or(String::new(), |event| moment(event.at));
+    let saved = format!("{id} had saved block {height}, but");
+    Reason::new(match how {
+        BlockLoss::Truncated(_) => {
+            format!("{id} dropped block {height} at {at}: it conflicts with its leader's log.")
+        }
+        BlockLoss::Snapshot { from: Some(from), .. } => {
+            format!("{id} dropped block {height} at {at}, for the snapshot that {from} sent.")
+        }
+        BlockLoss::Snapshot { from: None, .. } => {
+            format!("{id} replaced block {height} by a snapshot at {at}.")
+        }
+        BlockLoss::Unsynced(_) => format!(
+            "{id} lost block {height} when it went down at {at}: its disk did not have it yet."
+        ),
+        BlockLoss::Removed(_) => format!("{saved} somebody removed it from the disk at {at}."),
+        BlockLoss::Edited(_) => format!("{saved} somebody overwrote it on the disk at {at}."),
+        BlockLoss::Repaired(_) => format!("{saved} a repair removed it from the disk at {at}."),
+        BlockLoss::Unknown => {
+            format!("{id} has block {height} with this hash no longer; the trace cannot tell why.")
+        }
+    })
+    .citing(how.event())
+}

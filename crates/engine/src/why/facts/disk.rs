@@ -1,0 +1,113 @@
+//! Facts about damaged disks.
+
+use crate::base::{Index, ServerId, Time};
+use crate::raft::Position;
+use crate::server::Unreadable;
+use crate::sim::{RepairStage, Stamped};
+use crate::trace::EventId;
+use crate::view::Tally;
+use crate::why::Reason;
+use crate::why::words::{end, list, moment};
+
+#[derive(Debug)]
+pub enum DiskFact<'a> {
+    /// A server that is up abstains until its log ends at `lost_end`.
+    Abstains {
+        server: ServerId,
+        lost_end: Position,
+    },
+    /// A server that is up holds another chain than the one that it saved.
+    ForeignChain {
+        server: ServerId,
+    },
+    /// A server that is down would fail to start.
+    CannotStart {
+        server: ServerId,
+        error: Unreadable,
+    },
+    /// A server that is down would abstain if it started.
+    LacksBlocks {
+        server: ServerId,
+    },
+    /// Somebody wrote to a server's disk, other than by a repair.
+    Edited {
+        server: ServerId,
+        edit: &'a Stamped,
+        event: Option<EventId>,
+    },
+    Repairing {
+        server: ServerId,
+        stage: RepairStage,
+    },
+    /// The voters with sound disks, which are counted, are too few to elect a leader. A clause.
+    Closed {
+        sound: Tally,
+    },
+    /// Nobody can be elected only because these voters abstain. A clause.
+    BlockedByAbstainers {
+        servers: Vec<ServerId>,
+    },
+}
+
+impl DiskFact<'_> {
+    pub(super) fn reason(&self, _now: Time) -> Reason {
+        match self {
+            Self::Abstains { server, lost_end } => {
+                let until = match lost_end.index {
+                    Index::ZERO => format!("a block of term {} or later", lost_end.term),
+                    _ => format!("the log up to {}, or a block of a later term", end(*lost_end)),
+                };
+                Reason::new(format!(
+                    "{server} lost blocks that it may have acknowledged. It neither votes nor \
+                     campaigns until a leader has sent it {until}."
+                ))
+            }
+            Self::ForeignChain { server } => Reason::new(format!(
+                "The disk of {server} holds other blocks than those that it saved. It neither votes \
+                 nor campaigns until it is repaired."
+            )),
+            Self::CannotStart { server, error } => Reason::new(format!(
+                "The disk of {server} is damaged, so it cannot start: {error}."
+            )),
+            Self::LacksBlocks { server } => Reason::new(format!(
+                "The disk of {server} is damaged: it lacks blocks that {server} may have acknowledged."
+            )),
+            Self::Edited { server, edit, event } => {
+                Reason::new(format!("Somebody edited the disk of {server} at {}.", moment(edit.at)))
+                    .at(*event)
+            }
+            Self::Repairing { server, stage } => Reason::new(repairing(*server, *stage)),
+            Self::Closed { sound } => {
+                let damaged = sound.absent();
+                let disks =
+                    if damaged.len() == 1 { "has a damaged disk" } else { "have damaged disks" };
+                Reason::new(format!(
+                    "{} {disks}, and too few sound copies remain to elect one, so the bank stays \
+                     closed.",
+                    list(&damaged)
+                ))
+            }
+            Self::BlockedByAbstainers { servers } => Reason::new(format!(
+                "{} lost blocks and may not vote, and too few others can.",
+                list(servers)
+            )),
+        }
+    }
+}
+
+fn repairing(id: ServerId, stage: RepairStage) -> String {
+    match stage {
+        RepairStage::NeedsLeader => format!(
+            "The repair of {id} waits for a leader. Its disk stays as it is until then, since it \
+             may hold the last copy of a block."
+        ),
+        RepairStage::Leaving => format!(
+            "{id} lost its term and vote. Its repair begins when the others have removed it from \
+             the members."
+        ),
+        RepairStage::Learning => {
+            format!("{id} is being repaired: it catches up as a learner before it votes again.")
+        }
+        RepairStage::Promoting => format!("{id} is repaired, and is becoming a voter again."),
+    }
+}

@@ -1,0 +1,343 @@
+//! Facts about elections, votes and the end of a leadership.
+
+use crate::base::{Endpoint, ServerId, Span, Term, Time};
+use crate::raft::RequestVote;
+use crate::trace::{Event, EventId, StopReason};
+use crate::view::Tally;
+use crate::why::Reason;
+use crate::why::denial::Denial;
+use crate::why::words::{end, list, moment, shares, took};
+
+#[derive(Debug)]
+pub enum ElectionFact<'a> {
+    /// A server won a term with the votes that it had received, if the trace has them all.
+    Won {
+        leader: ServerId,
+        term: Term,
+        won: &'a Event,
+        votes: Option<Vec<(ServerId, &'a Event)>>,
+        /// The other servers that had voted for it by then.
+        uncounted: Vec<(ServerId, &'a Event)>,
+    },
+    /// A server led a term between two events.
+    Led { leader: ServerId, term: Term, won: &'a Event, ended: &'a Event, how: LeaderLoss<'a> },
+    /// No server has begun to campaign since the last leadership ended, or else ever. A clause.
+    NoTimeoutYet { since: Option<&'a Event> },
+    /// A server is a candidate. `timeout` is the timer that began its campaign, if one did.
+    Candidate { server: ServerId, term: Term, timeout: Option<&'a Event> },
+    /// A server began to campaign in `began`, because of `cause`.
+    Campaigned { began: &'a Event, cause: &'a Event, trigger: Trigger },
+    /// The votes or pre-votes that a server has counted.
+    Counted { candidate: ServerId, term: Term, pre_vote: bool, granted: Tally },
+    /// The trace holds no vote request. It is certain that there was none unless events are forgotten.
+    NotAsked { voter: ServerId, candidate: ServerId, is_certain: bool },
+    /// The outcome of the vote request that was sent in `sent`.
+    Ballot {
+        voter: ServerId,
+        candidate: ServerId,
+        request: &'a RequestVote,
+        sent: &'a Event,
+        state: BallotState,
+    },
+    /// A voter granted the request that arrived in `arrival`.
+    Granted {
+        voter: ServerId,
+        candidate: ServerId,
+        request: &'a RequestVote,
+        arrival: &'a Event,
+        /// The event of the vote, or of the reply to a pre-vote.
+        shown_by: Option<&'a Event>,
+        /// False if the voter is made to lie, so that its answer says nothing of its checks.
+        is_honest: bool,
+        compares_logs: bool,
+    },
+    /// A voter refused the request that arrived in `arrival`.
+    Denied {
+        voter: ServerId,
+        candidate: ServerId,
+        request: &'a RequestVote,
+        arrival: &'a Event,
+        denial: Option<Denial>,
+        shown_by: Option<EventId>,
+        election_timeout_min: Span,
+    },
+    /// The trace shows no reply to the request that arrived in `arrival`.
+    Unanswered { voter: ServerId, arrival: &'a Event, why: NoReply<'a> },
+    /// A leadership transfer left no leader. A clause if `is_brief`.
+    HandoverFailed {
+        leader: ServerId,
+        to: ServerId,
+        began: &'a Event,
+        outcome: HandoverOutcome,
+        is_brief: bool,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BallotState {
+    Granted,
+    Refused,
+    /// The request or its answer is in flight, or waits for a disk.
+    UnderWay,
+    /// This request has failed for good.
+    Lost,
+    /// The request arrived, and the trace cannot tell which reply belongs to it.
+    Unknown,
+}
+
+/// The end of a leadership.
+#[derive(Clone, Copy, Debug)]
+pub enum LeaderLoss<'a> {
+    Crashed,
+    Stopped(&'a StopReason),
+    LaterTerm(Term),
+    Removed,
+    NoQuorum,
+}
+
+/// The start of a campaign.
+#[derive(Clone, Copy, Debug)]
+pub enum Trigger {
+    Timeout,
+    Nudge(ServerId),
+    Transfer(Endpoint),
+}
+
+/// The reason why a vote request has no reply.
+#[derive(Clone, Copy, Debug)]
+pub enum NoReply<'a> {
+    WentDown(&'a Event),
+    WaitsForDisk,
+    Unknown,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HandoverOutcome {
+    /// The successor became a candidate, and is down or paused.
+    StoppedRunning,
+    /// The request to take over never reached the successor.
+    Unreachable,
+    /// The leader gave up before the successor became a candidate.
+    TimedOut,
+}
+
+impl ElectionFact<'_> {
+    pub(super) fn reason(&self, _now: Time) -> Reason {
+        match *self {
+            Self::Won { leader, term, won, ref votes, ref uncounted } => {
+                let with = votes.as_ref().map_or(String::new(), |votes| {
+                    format!(", with the votes of {}", list(votes.iter().map(|(voter, _)| voter)))
+                });
+                let at = moment(won.at);
+                let late = (!uncounted.is_empty()).then(|| {
+                    let names = list(uncounted.iter().map(|(voter, _)| voter));
+                    Reason::new(format!(
+                        "{names} had voted for it too, but it had not heard that yet."
+                    ))
+                    .citing(uncounted.iter().map(|(_, event)| *event))
+                });
+                Reason::new(format!("{leader} won the election of term {term} at {at}{with}."))
+                    .citing([won])
+                    .citing(votes.iter().flatten().map(|(_, event)| *event))
+                    .and(late)
+            }
+            Self::Led { leader, term, won, ended, how } => {
+                let (at, how) = (moment(ended.at), how.clause());
+                Reason::new(format!("{leader} led term {term} until {at}: {how}."))
+                    .citing([won, ended])
+            }
+            Self::NoTimeoutYet { since } => {
+                Reason::new("no election timer has run out yet.").citing(since)
+            }
+            Self::Candidate { server, term, timeout } => {
+                let why = match timeout {
+                    Some(_) => ": it has not heard a leader for its election timeout",
+                    None => "",
+                };
+                Reason::new(format!("{server} is a candidate of term {term}{why}.")).citing(timeout)
+            }
+            Self::Campaigned { began, cause, trigger } => Reason::new(match trigger {
+                Trigger::Timeout => format!("Its election timer ran out at {}.", moment(cause.at)),
+                Trigger::Nudge(server) => {
+                    let action = crate::action::Action::Nudge { server };
+                    format!("Its timer was cut short by `{action}`.")
+                }
+                Trigger::Transfer(from) => {
+                    format!("{from} told it to stand, to hand its leadership over.")
+                }
+            })
+            .citing([began, cause]),
+            Self::Counted { candidate, term, pre_vote, ref granted } => {
+                Reason::new(counted(candidate, term, pre_vote, granted))
+            }
+            Self::NotAsked { voter, candidate, is_certain } => Reason::new(match is_certain {
+                true => format!("{candidate} has not asked {voter} for its vote."),
+                false => {
+                    format!("The trace cannot tell whether {candidate} asked {voter} for its vote.")
+                }
+            }),
+            Self::Ballot { voter, candidate, request, sent, state } => {
+                Reason::new(ballot(voter, candidate, request, state)).citing([sent])
+            }
+            Self::Granted {
+                voter,
+                candidate,
+                request,
+                arrival,
+                shown_by,
+                is_honest,
+                compares_logs,
+            } => {
+                let and_log = match compares_logs {
+                    true => {
+                        format!(", and the log of {candidate} is at least as up to date as its own")
+                    }
+                    false => String::new(),
+                };
+                Reason::new(match (request.pre_vote, is_honest) {
+                    (true, _) => format!("{voter} says that it would vote for {candidate}."),
+                    (false, false) => {
+                        format!("{voter} gave its vote, but it has been made to lie.")
+                    }
+                    (false, true) => format!(
+                        "{voter} gave its vote: it had voted for nobody else in term {}{and_log}.",
+                        request.term
+                    ),
+                })
+                .citing((!request.pre_vote).then_some(arrival))
+                .citing(shown_by)
+            }
+            Self::Denied {
+                voter,
+                candidate,
+                request,
+                arrival,
+                denial,
+                shown_by,
+                election_timeout_min,
+            } => {
+                let why = denial.map_or("; the trace cannot tell why".to_owned(), |denial| {
+                    format!(": {}", denied(denial, candidate, request, election_timeout_min))
+                });
+                Reason::new(format!("{voter} said no to {candidate}{why}."))
+                    .citing([arrival])
+                    .at(shown_by)
+            }
+            Self::Unanswered { voter, arrival, why } => match why {
+                NoReply::WentDown(event) => {
+                    Reason::new(format!("{voter} went down before its answer left."))
+                        .citing([event])
+                }
+                NoReply::WaitsForDisk => Reason::new(format!(
+                    "{voter} has the request; its answer leaves once its disk has what it promises."
+                )),
+                NoReply::Unknown => Reason::new(format!(
+                    "{voter} received the request; the trace cannot tell whether it answered."
+                )),
+            }
+            .citing([arrival]),
+            Self::HandoverFailed { leader, to, began, outcome, is_brief } => {
+                let outcome = match outcome {
+                    HandoverOutcome::StoppedRunning => "stopped running before it was elected",
+                    HandoverOutcome::Unreachable => "did not answer",
+                    HandoverOutcome::TimedOut => "did not take over in time",
+                };
+                Reason::new(match is_brief {
+                    true => format!("{leader} tried to hand over to {to}, which {outcome}"),
+                    false => format!(
+                        "{leader} began to hand its leadership over to {to} at {}, but {to} \
+                         {outcome}. So the others wait for their election timers, as after a crash.",
+                        moment(began.at)
+                    ),
+                })
+                .citing([began])
+            }
+        }
+    }
+}
+
+impl LeaderLoss<'_> {
+    fn clause(self) -> String {
+        match self {
+            Self::Crashed => "it crashed".to_owned(),
+            Self::Stopped(reason) => format!("it stopped, {reason}"),
+            Self::LaterTerm(term) => format!("it heard of term {term}"),
+            Self::Removed => "it was removed from the voters".to_owned(),
+            Self::NoQuorum => "no majority had answered it for an election timeout".to_owned(),
+        }
+    }
+}
+
+fn counted(id: ServerId, term: Term, pre_vote: bool, granted: &Tally) -> String {
+    let (shares, voters) = (shares(&granted.members, &granted.counted), list(&granted.counted));
+    let votes = match (pre_vote, granted.others(id).is_empty()) {
+        (true, true) => "nobody else has said yes".to_owned(),
+        (true, false) => format!("{voters} would vote for it"),
+        (false, true) if granted.counted.is_empty() => "no vote".to_owned(),
+        (false, true) => "no vote but its own".to_owned(),
+        (false, false) => format!("the votes of {voters}"),
+    };
+    match pre_vote {
+        true => format!("{id} asks in term {term} whether it could win; {votes}: {shares}"),
+        false => format!("{id} has {votes}: {shares}"),
+    }
+}
+
+fn ballot(
+    voter: ServerId,
+    candidate: ServerId,
+    request: &RequestVote,
+    state: BallotState,
+) -> String {
+    let term = request.term;
+    match (state, request.pre_vote) {
+        (BallotState::Granted, false) => {
+            format!("{voter} gave {candidate} its vote in term {term}.")
+        }
+        (BallotState::Granted, true) => {
+            format!("{voter} would vote for {candidate}, which asked in term {term}.")
+        }
+        (BallotState::Refused, false) => {
+            format!("{voter} did not vote for {candidate} in term {term}.")
+        }
+        (BallotState::Refused, true) => {
+            format!("{voter} would not vote for {candidate}, which asked in term {term}.")
+        }
+        (BallotState::UnderWay | BallotState::Lost, _) => {
+            format!("{candidate} has no answer from {voter} to its request of term {term}.")
+        }
+        (BallotState::Unknown, _) => format!(
+            "The trace cannot tell how {voter} answered {candidate}'s request of term {term}."
+        ),
+    }
+}
+
+fn denied(denial: Denial, candidate: ServerId, request: &RequestVote, timeout: Span) -> String {
+    let asked = request.term;
+    match denial {
+        Denial::StaleTerm(term) => {
+            format!("it was in term {term} already, and {candidate} in term {asked}")
+        }
+        Denial::Leads(_) => {
+            "it led itself, and had just heard a majority (dissertation §4.2.3)".to_owned()
+        }
+        Denial::HeardLeader { leader, silence, .. } => format!(
+            "it had heard its leader {leader} {} before, and helps nobody to depose a leader that it \
+             heard within {} (dissertation §4.2.3)",
+            took(silence),
+            took(timeout),
+        ),
+        Denial::VotedFor(other, _) => {
+            format!("it had voted for {other} in term {asked}, and votes once a term (§5.2)")
+        }
+        Denial::LogIsNewer(log) => format!(
+            "its own log is more up to date, by last term first and then by length. It ends at {}, \
+             that of {candidate} at {} (§5.4.1)",
+            end(log),
+            end(request.last_log),
+        ),
+        Denial::Abstains => {
+            "it had lost blocks, and votes for nobody until a leader has refilled it".to_owned()
+        }
+    }
+}

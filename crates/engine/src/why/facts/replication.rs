@@ -1,0 +1,151 @@
+//! Facts about a block's way from a leader to a voter.
+
+use crate::base::{Index, ServerId, Span, Term, Time};
+use crate::chain::Block;
+use crate::trace::Event;
+use crate::why::Reason;
+use crate::why::words::{count, moment, took};
+
+#[derive(Debug)]
+pub enum ReplicationFact<'a> {
+    /// A server's log has the block and its disk does not. A leader appended it in `since`; at a
+    /// follower, it arrived then.
+    Syncing {
+        server: ServerId,
+        block: &'a Block,
+        is_leader: bool,
+        since: Option<&'a Event>,
+        sync: Span,
+    },
+    /// A voter's disk has the block, and the leader does not count it.
+    Uncounted { leader: ServerId, voter: ServerId, block: &'a Block },
+    /// A leader is not sending the block to a voter. If `never_sent`, it has not done so in its term.
+    Withheld { leader: ServerId, voter: ServerId, block: &'a Block, never_sent: bool, hold: Hold },
+    /// An append with the block arrived, and the voter does not have the block.
+    Rejected { voter: ServerId, block: &'a Block, arrival: &'a Event, rejection: Rejection },
+    /// A server refused a block or a snapshot that did not verify, at least so many times in a row.
+    Refused {
+        server: ServerId,
+        refused: &'a Event,
+        is_snapshot: bool,
+        height: Index,
+        why: &'a str,
+        times: usize,
+    },
+    /// An attacker altered the message that was refused in `refused`.
+    Altered { refused: &'a Event, altered: &'a Event },
+    /// A follower installed these snapshots, newest first, and needs another.
+    Reinstalled { leader: ServerId, follower: ServerId, installs: Vec<&'a Event> },
+}
+
+/// The reason why a leader does not send a block.
+#[derive(Clone, Copy, Debug)]
+pub enum Hold {
+    OwnDisk,
+    /// The voter has the snapshot of this height, and the leader does not know it.
+    Snapshot(Index),
+    Probing,
+    /// So many earlier appends are unanswered.
+    Window(usize),
+    /// It has sent the block, and waits for the answer.
+    Sent,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub enum Rejection {
+    /// The voter's log differs before the block. The leader goes on from this index.
+    LogMismatch {
+        leader: ServerId,
+        next: Index,
+    },
+    /// The voter was in this later term.
+    StaleTerm(Term),
+    Unknown,
+}
+
+impl ReplicationFact<'_> {
+    pub(super) fn reason(&self, _now: Time) -> Reason {
+        match *self {
+            Self::Syncing { server, is_leader, since, sync, .. } => {
+                let disk = match is_leader {
+                    true => format!("{server}'s own disk"),
+                    false => format!("{server} has received it; its disk"),
+                };
+                Reason::new(format!("{disk} does not have it yet: a sync takes {}.", took(sync)))
+                    .citing(since)
+            }
+            Self::Uncounted { leader, voter, .. } => {
+                Reason::new(format!("{voter} has it on its disk, and {leader} does not know it yet."))
+            }
+            Self::Withheld { leader, voter, never_sent, hold, .. } => {
+                withheld(leader, voter, never_sent, hold)
+            }
+            Self::Rejected { voter, arrival, rejection, .. } => Reason::new(match rejection {
+                Rejection::LogMismatch { leader, next } => format!(
+                    "{voter} could not take it, because its log differs before; {leader} goes on \
+                     from height {next}."
+                ),
+                Rejection::StaleTerm(term) => {
+                    format!("{voter} did not take it, because it was in term {term} already.")
+                }
+                Rejection::Unknown => format!(
+                    "An append with it reached {voter} at {}; the trace cannot tell why {voter} does \
+                     not have it.",
+                    moment(arrival.at)
+                ),
+            })
+            .citing([arrival]),
+            Self::Refused { server, refused, is_snapshot, height, why, times } => {
+                let what = if is_snapshot { "the snapshot of height" } else { "block" };
+                let often = match times {
+                    1 => String::new(),
+                    times => format!(" That makes {times} refusals in a row."),
+                };
+                let at = moment(refused.at);
+                Reason::new(format!("{server} refused {what} {height} at {at}: {why}.{often}"))
+                    .at(refused.cause)
+                    .citing([refused])
+            }
+            Self::Altered { altered, .. } => {
+                Reason::new(format!("Somebody altered it on its way, at {}.", moment(altered.at)))
+                    .citing([altered])
+            }
+            Self::Reinstalled { leader, follower, ref installs } => {
+                let since = installs.last().map_or(String::new(), |it| format!(" since {}", moment(it.at)));
+                Reason::new(format!(
+                    "{follower} has installed {}{since}, and each time fell behind the blocks that \
+                     {leader} still has.",
+                    count(installs.len(), "snapshot"),
+                ))
+                .citing(installs.iter().copied().take(3))
+            }
+        }
+    }
+}
+
+fn withheld(leader: ServerId, voter: ServerId, never_sent: bool, hold: Hold) -> Reason {
+    let before = match never_sent {
+        true => format!("{leader} has not sent it to "),
+        false => format!("{leader} is not sending it to "),
+    };
+    match hold {
+        Hold::OwnDisk => {
+            Reason::new(format!("{leader} sends it to {voter} once its own disk has it."))
+        }
+        Hold::Snapshot(height) => Reason::new(format!(
+            "{voter} has the snapshot of height {height}. {leader} sends what follows once it hears \
+             that."
+        )),
+        Hold::Probing => {
+            let after = ": it waits for an answer that says where their logs agree.";
+            Reason::of(before, voter, after.to_owned())
+        }
+        Hold::Window(appends) => {
+            Reason::new(format!("{before}{voter}: {appends} appends before it are not answered."))
+        }
+        Hold::Sent => Reason::new(format!(
+            "{leader} waits for {voter} to acknowledge it; the trace cannot tell what became of the \
+             append."
+        )),
+    }
+}

@@ -1,0 +1,172 @@
+//! Facts about a client's request.
+
+use crate::bank::RequestId;
+use crate::base::{Endpoint, Index, ServerId, Time};
+use crate::channel::DropReason;
+use crate::trace::Event;
+use crate::why::Reason;
+use crate::why::words::{ago, moment, took};
+
+#[derive(Debug)]
+pub enum RequestFact<'a> {
+    /// The attempt that was sent in `sent` had brought no answer when the client sent `retry`. A clause.
+    AttemptFailed { id: RequestId, sent: &'a Event, retry: &'a Event, why: AttemptFailure<'a> },
+    /// The reply that the client accepted left this server in `sent`.
+    Answered { id: RequestId, server: Endpoint, sent: &'a Event },
+    /// The client heard that a server was busy.
+    Busy { id: RequestId, server: ServerId, heard: &'a Event },
+    /// A server has the request in its queue, since this event.
+    Queued { id: RequestId, server: ServerId, is_leader: bool, since: Option<&'a Event> },
+    /// A server that the request went to is paused or reaches no majority.
+    Stuck { id: RequestId, server: ServerId, has_it: bool, is_paused: bool },
+    /// The request is decided, in a block if it is a transfer, and the client lacks the reply that left
+    /// in `sent`. If that is lost, so are all others. A clause.
+    ReplyMissing { id: RequestId, height: Option<Index>, sent: &'a Event, is_lost: bool },
+    /// The transfer is committed, and the trace holds no reply. If it is certain, none was sent. A clause.
+    NoReply { id: RequestId, height: Index, is_certain: bool },
+    /// No message has the request, and no server that is up. A clause.
+    Nowhere { id: RequestId, is_any_server_down: bool },
+    /// A server received or queued the request in `got`, and does not have it.
+    Forgotten { id: RequestId, server: ServerId, got: &'a Event, holding: Holding<'a> },
+}
+
+/// The reason why an attempt had brought no answer. Each cause came before the retry.
+#[derive(Clone, Copy, Debug)]
+pub enum AttemptFailure<'a> {
+    /// The request, or a relay of it, was dropped on its way to a server.
+    Dropped {
+        dropped: &'a Event,
+        to: ServerId,
+        reason: DropReason,
+    },
+    /// The request, or a relay of it, had left in this event and had not been received.
+    Undelivered {
+        sent: &'a Event,
+        to: ServerId,
+    },
+    /// A reply left in this event, and was dropped.
+    ReplyLost(&'a Event),
+    /// A reply left in this event, and had not arrived.
+    ReplyLate(&'a Event),
+    /// This server's reply was that it is busy.
+    Busy(Endpoint, &'a Event),
+    /// The server that had received it went down before anybody answered.
+    WentDown(ServerId, &'a Event),
+    /// The server that had received it reached no majority at the event `at`.
+    CutOff {
+        server: ServerId,
+        at: &'a Event,
+        since: Option<&'a Event>,
+        lasted: bool,
+    },
+    HandingOver {
+        server: ServerId,
+        to: ServerId,
+        began: &'a Event,
+    },
+    Unknown,
+}
+
+/// The end of a request's stay at a server.
+#[derive(Clone, Copy, Debug)]
+pub enum Holding<'a> {
+    /// It was in the queue when the server went down.
+    UntilDown(&'a Event),
+    /// The server knew no leader, and its queue was full.
+    NoRoom,
+    Unknown,
+}
+
+impl RequestFact<'_> {
+    pub(super) fn reason(&self, now: Time) -> Reason {
+        match *self {
+            Self::AttemptFailed { why, .. } => why.clause(),
+            Self::Answered { server, sent, .. } => {
+                Reason::new(format!("{server} answered it at {}.", moment(sent.at))).citing([sent])
+            }
+            Self::Busy { server, heard, .. } => Reason::new(format!(
+                "{server} was too busy for it at {}: its queue was full.",
+                moment(heard.at)
+            ))
+            .citing([heard]),
+            Self::Queued { server, is_leader, since, .. } => {
+                let long =
+                    since.map_or(String::new(), |it| format!(" for {}", took(now.since(it.at))));
+                let has = if is_leader { "has had it in its queue" } else { "has held it" };
+                Reason::new(format!("{server} {has}{long}.")).citing(since)
+            }
+            Self::Stuck { id, server, has_it, is_paused } => {
+                let trouble = if is_paused { "is paused" } else { "reaches no majority" };
+                Reason::new(match has_it {
+                    true => format!("{id} is stuck: {server} has it, and {trouble}."),
+                    false => format!("{id} is stuck: it was sent to {server}, which {trouble}."),
+                })
+            }
+            Self::ReplyMissing { height, sent, is_lost, .. } => {
+                let decided = match (height, is_lost) {
+                    (Some(height), _) => format!("it is committed at height {height}"),
+                    (None, true) => "it was answered".to_owned(),
+                    (None, false) => "it is answered".to_owned(),
+                };
+                let reply =
+                    if is_lost { "but the reply was lost" } else { "and the reply is on its way" };
+                Reason::new(format!("{decided}, {reply}.")).citing([sent])
+            }
+            Self::NoReply { height, is_certain, .. } => {
+                let but = match is_certain {
+                    true => "nobody has answered yet",
+                    false => "the trace cannot tell whether anybody answered",
+                };
+                Reason::new(format!("it is committed at height {height}, but {but}."))
+            }
+            Self::Nowhere { id, is_any_server_down } => {
+                let nobody = if is_any_server_down { "no server that is up" } else { "nobody" };
+                Reason::new(format!("{nobody} has it, and {} will send it again.", id.client))
+            }
+            Self::Forgotten { server, got, holding, .. } => match holding {
+                Holding::UntilDown(ended) => Reason::new(format!(
+                    "{server} had it in its queue when it went down at {}.",
+                    moment(ended.at)
+                ))
+                .citing([ended]),
+                Holding::NoRoom => Reason::new(format!(
+                    "{server} got it {}, but knew no leader and had no room to keep it.",
+                    ago(got, now)
+                )),
+                Holding::Unknown => Reason::new(format!(
+                    "{server} got it {}, and does not have it; the trace cannot tell why.",
+                    ago(got, now)
+                )),
+            }
+            .citing([got]),
+        }
+    }
+}
+
+impl AttemptFailure<'_> {
+    fn clause(self) -> Reason {
+        let (text, event) = match self {
+            Self::Dropped { dropped, to, reason } => {
+                let text = match reason {
+                    DropReason::TargetDown => format!("{to} was down"),
+                    DropReason::Cut | DropReason::Partition => format!("the link to {to} was cut"),
+                    _ => "the request was lost".to_owned(),
+                };
+                (text, Some(dropped))
+            }
+            Self::Undelivered { sent, to } => (format!("{to} had not received it yet"), Some(sent)),
+            Self::ReplyLost(sent) => ("the answer was lost".to_owned(), Some(sent)),
+            Self::ReplyLate(sent) => ("the answer was still on its way".to_owned(), Some(sent)),
+            Self::Busy(server, sent) => (format!("{server} was too busy"), Some(sent)),
+            Self::WentDown(server, ended) => (format!("{server} went down"), Some(ended)),
+            Self::CutOff { server, since, lasted, .. } => {
+                (format!("{server} was cut off{}", if lasted { "" } else { " at first" }), since)
+            }
+            Self::HandingOver { server, to, began } => {
+                (format!("{server} was handing its leadership over to {to}"), Some(began))
+            }
+            Self::Unknown => ("no answer came in time".to_owned(), None),
+        };
+        Reason::new(text).citing(event)
+    }
+}

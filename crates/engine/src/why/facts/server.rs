@@ -1,0 +1,197 @@
+//! Facts about one server: whether it runs, whom it hears, and whether it is a member.
+
+use crate::action::Action;
+use crate::base::{Membership, ServerId, Span, Term, Time};
+use crate::sim::Down;
+use crate::trace::{Event, EventId, StopReason, What};
+use crate::why::Reason;
+use crate::why::words::{ago, leader_of, moment, took};
+
+#[derive(Debug)]
+pub enum ServerFact<'a> {
+    /// A server has been down since this event, in which it may also have failed to start.
+    Down { server: ServerId, down: &'a Down, ended: Option<&'a Event> },
+    /// A server went down or failed to start in this event, because of `culprit`.
+    WentDown { ended: &'a Event, culprit: Culprit<'a> },
+    /// A server has been paused since this time and event.
+    Paused { server: ServerId, since: Option<(Time, Option<EventId>)> },
+    /// A server takes another for the leader of its term.
+    Follows { server: ServerId, seat: Seat, leader: ServerId, term: Term, contact: Contact<'a> },
+    /// The newest append or snapshot of a leader that reached a server, and its time to the timeout.
+    LastHeard { server: ServerId, leader: ServerId, heard: &'a Event, timeout_in: Option<Span> },
+    /// The leader that a server followed last.
+    Followed { server: ServerId, leader: ServerId, term: Term, began: &'a Event },
+    /// A server does not lead this term any more.
+    NoLongerLeads { leader: ServerId, term: Term },
+    /// A server has been in its term since this event, which `cause` led to.
+    InTermSince { server: ServerId, event: &'a Event, cause: Option<&'a Event> },
+    /// A committed change removed a server. Its block was mined in `mined`.
+    Removed {
+        server: ServerId,
+        members: &'a Membership,
+        mined: Option<&'a Event>,
+        /// True if no server in the leader's role sends to it.
+        is_abandoned: bool,
+    },
+}
+
+/// A server's place in its own membership.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Seat {
+    Voter,
+    Learner,
+    Outsider,
+}
+
+/// The state of the connection from a leader to its follower.
+#[derive(Clone, Copy, Debug)]
+pub enum Contact<'a> {
+    /// A message arrived within an election timeout, and nothing keeps the next from arriving.
+    Hears(&'a Event),
+    /// This message was the last. It is older than that, or something keeps the next from arriving.
+    Silent(&'a Event),
+    /// The trace has forgotten the last message.
+    Unknown,
+}
+
+/// The origin of a crash or a stop, with the event of its action.
+#[derive(Clone, Copy, Debug)]
+pub enum Culprit<'a> {
+    Somebody(&'a Event),
+    Chaos(&'a Event),
+    Repair(&'a Event),
+    /// An action other than a crash.
+    Action(&'a Event, &'a Action),
+    Unknown,
+}
+
+impl Seat {
+    pub fn of(members: &Membership, id: ServerId) -> Self {
+        match (members.is_voter(id), members.contains(id)) {
+            (true, _) => Self::Voter,
+            (false, true) => Self::Learner,
+            (false, false) => Self::Outsider,
+        }
+    }
+
+    /// Names a follower with this seat.
+    pub fn noun(self) -> &'static str {
+        match self {
+            Self::Voter => "a follower",
+            Self::Learner => "a learner, which does not vote",
+            Self::Outsider => "no member of the cluster",
+        }
+    }
+}
+
+impl ServerFact<'_> {
+    pub(super) fn reason(&self, now: Time) -> Reason {
+        match *self {
+            Self::Down { server, down, ended } => {
+                let when =
+                    ended.map_or("some time ago".to_owned(), |it| format!("at {}", moment(it.at)));
+                let how = match down {
+                    Down::Crashed => format!("crashed {when}"),
+                    Down::Stopped(reason @ StopReason::Unreadable(_)) => {
+                        format!("failed to start {when}, {reason}")
+                    }
+                    Down::Stopped(reason) => format!("stopped {when}, {reason}"),
+                };
+                Reason::new(format!("{server} is down: it {how}.")).citing(ended)
+            }
+            Self::WentDown { ended, culprit } => went_down(ended, culprit),
+            Self::Paused { server, since } => {
+                let when = since.map_or(String::new(), |(at, _)| format!(" since {}", moment(at)));
+                Reason::new(format!("{server} has been paused{when}: what reaches it waits."))
+                    .at(since.and_then(|(_, event)| event))
+            }
+            Self::Follows { server, seat, leader, term, contact } => {
+                let (noun, leader) = (seat.noun(), leader_of(leader, term));
+                Reason::new(match contact {
+                    Contact::Hears(_) => format!("{server} is {noun}: it hears {leader}."),
+                    Contact::Silent(heard) => format!(
+                        "{server} is {noun}: it has had no message from {leader}, for {}.",
+                        took(now.since(heard.at))
+                    ),
+                    Contact::Unknown => format!(
+                        "{server} is {noun}: the trace cannot tell when it last heard from {leader}."
+                    ),
+                })
+                .citing(contact.message())
+            }
+            Self::LastHeard { leader, heard, timeout_in, .. } => {
+                let timeout = timeout_in.map_or(String::new(), |left| {
+                    let left = took(left);
+                    format!(" If it hears nothing more, its election timer runs out in {left}.")
+                });
+                let text = format!("It last heard from {leader} {}.{timeout}", ago(heard, now));
+                Reason::new(text).citing([heard])
+            }
+            Self::Followed { leader, term, began, .. } => {
+                Reason::new(format!("It followed {}.", leader_of(leader, term))).citing([began])
+            }
+            Self::NoLongerLeads { leader, term } => {
+                Reason::new(format!("{leader} no longer leads term {term}."))
+            }
+            Self::InTermSince { event, cause, .. } => {
+                let at = moment(event.at);
+                Reason::new(match (&event.what, cause.map(|cause| &cause.what)) {
+                    (What::Server(_, crate::server::Fact::Recovered { .. }), _) => {
+                        format!("It recovered from its disk at {at}.")
+                    }
+                    (_, Some(What::Arrived(passage))) => {
+                        let (kind, from) = (passage.packet.kind().name(), passage.from);
+                        format!("It came to this term at {at}, by a {kind} from {from}.")
+                    }
+                    _ => format!("It came to this term at {at}."),
+                })
+                .citing([event])
+                .citing(cause)
+            }
+            Self::Removed { server, members, mined, is_abandoned } => {
+                let when = mined.map_or(String::new(), |it| format!(" at {}", moment(it.at)));
+                let and = match is_abandoned {
+                    true => format!(", and no leader sends blocks to {server} any more"),
+                    false => String::new(),
+                };
+                Reason::new(format!(
+                    "{server} was removed from the members{when}. They are {members} now{and}."
+                ))
+                .citing(mined)
+            }
+        }
+    }
+}
+
+impl<'a> Contact<'a> {
+    /// The arrival of the leader's last message.
+    pub fn message(self) -> Option<&'a Event> {
+        match self {
+            Self::Hears(heard) | Self::Silent(heard) => Some(heard),
+            Self::Unknown => None,
+        }
+    }
+}
+
+fn went_down(ended: &Event, culprit: Culprit<'_>) -> Reason {
+    let at = moment(ended.at);
+    let (verb, detail) = match &ended.what {
+        What::Stopped(_, StopReason::Unreadable(what)) => {
+            ("failed to start", format!(" {}.", what.why))
+        }
+        What::Crashed { lost, .. } if *lost > 0 => {
+            ("went down", format!(" Of what its disk did not have yet, {lost} writes are lost."))
+        }
+        _ => ("went down", String::new()),
+    };
+    let (text, action) = match culprit {
+        Culprit::Somebody(event) => (format!("Somebody crashed it at {at}."), Some(event)),
+        Culprit::Chaos(event) => (format!("Chaos crashed it at {at}."), Some(event)),
+        Culprit::Repair(event) => (format!("Its repair took it down at {at}."), Some(event)),
+        Culprit::Action(event, action) => {
+            (format!("It {verb} at {at}, after `{action}`."), Some(event))
+        }
+        Culprit::Unknown => (format!("It {verb} at {at}."), None),
+    };
+    Reason::new(text + &detail).citing([ended]).citing(action)
+}

@@ -1,0 +1,137 @@
+//! Follows one server's copy of a block through the trace, to find out how it was lost.
+
+use super::committed::disk_change;
+use super::facts::BlockLoss;
+use super::past::Past;
+use super::reply::raft_message;
+use super::scene::{Scene, goes_down};
+use crate::base::{Endpoint, ServerId, Term};
+use crate::chain::Block;
+use crate::disk::layout::ServerKey;
+use crate::raft::{AppendOutcome, Message};
+use crate::server::Fact;
+use crate::sim::Action;
+use crate::trace::{Event, EventId, Kept, What};
+
+/// The history of a server's newest copy of a block.
+pub struct CopyHistory<'a> {
+    /// `None` if the trace first shows the block in a recovery.
+    pub appended: Option<&'a Event>,
+    /// The event since which its disk had held it.
+    pub saved: Option<&'a Event>,
+    pub acknowledged: Option<&'a Event>,
+    pub loss: BlockLoss<'a>,
+}
+
+/// Finds out how a server lost a block that it does not have.
+pub fn history<'a>(scene: &Scene<'a>, id: ServerId, block: &Block) -> CopyHistory<'a> {
+    let is_it = |other: &Block| other.hash() == block.hash();
+    let appended = scene.newest_fact(id, |fact| matches!(fact, Fact::Appended(it) if is_it(it)));
+    let term = appended.and_then(|event| Past::before(scene, id, event.id).term);
+    let mut copy =
+        CopyHistory { appended, saved: None, acknowledged: None, loss: BlockLoss::Unknown };
+    let mut is_in_log = appended.is_some();
+    // True while the block is only on the disk of a server that is down.
+    let mut is_at_rest = false;
+    for event in scene.trace.after(appended.map_or(EventId(0), |event| event.id)) {
+        let on_disk = disk_change(event, block).filter(|(server, _)| *server == id).map(|it| it.1);
+        if matches!(event.what, What::Server(server, Fact::Recovered { .. }) if server == id) {
+            (is_in_log, is_at_rest) = (on_disk == Some(true), false);
+            if is_in_log {
+                copy.loss = BlockLoss::Unknown;
+            }
+        }
+        if is_at_rest {
+            copy.loss = after_edit(event, id, block, copy.loss);
+        }
+        if !is_in_log {
+            continue;
+        }
+        if let Some(holds) = on_disk {
+            copy.saved = copy.saved.or(Some(event)).filter(|_| holds);
+        }
+        if acknowledges(event, id, block, term.unwrap_or(block.term())) {
+            copy.acknowledged.get_or_insert(event);
+        }
+        if goes_down(&event.what, id) {
+            (is_in_log, is_at_rest) = (false, copy.saved.is_some());
+            if !is_at_rest {
+                copy.loss = BlockLoss::Unsynced(event);
+            }
+        } else if let Some(loss) = leaves_log(scene, event, id, block) {
+            (is_in_log, copy.loss) = (false, loss);
+        }
+    }
+    copy
+}
+
+/// The loss, if a running server removes a block from its log in this event.
+fn leaves_log<'a>(
+    scene: &Scene<'a>,
+    event: &'a Event,
+    id: ServerId,
+    block: &Block,
+) -> Option<BlockLoss<'a>> {
+    let installed = |event: &'a Event| match event.what {
+        What::Server(server, Fact::SnapshotInstalled { from, .. }) if server == id => {
+            Some(BlockLoss::Snapshot { event, from: Some(from) })
+        }
+        _ => None,
+    };
+    match &event.what {
+        What::Server(server, _) if *server != id => None,
+        // A snapshot that does not continue the log truncates it first.
+        What::Server(_, Fact::Truncated(from)) if *from <= block.height() => {
+            let next = scene.event(EventId(event.id.0 + 1));
+            Some(next.and_then(installed).unwrap_or(BlockLoss::Truncated(event)))
+        }
+        What::Server(_, Fact::SnapshotInstalled { checkpoint, .. })
+            if checkpoint.height() >= block.height() =>
+        {
+            installed(event)
+        }
+        What::Server(_, Fact::SnapshotTaken(checkpoint))
+            if checkpoint.height() >= block.height() =>
+        {
+            Some(BlockLoss::Snapshot { event, from: None })
+        }
+        _ => None,
+    }
+}
+
+/// The loss of a saved block after an event that may edit the disk, given the loss before it.
+fn after_edit<'a>(
+    event: &'a Event,
+    id: ServerId,
+    block: &Block,
+    before: BlockLoss<'a>,
+) -> BlockLoss<'a> {
+    let What::Acted(action) = &event.what else { return before };
+    let key = ServerKey::Block(block.height());
+    match &**action {
+        Action::Edit { server, key: edited, value }
+            if *server == id && *edited == key.to_string() =>
+        {
+            match value.as_deref().map(|text| Kept::read(key, text)) {
+                None => BlockLoss::Removed(event),
+                Some(Some(Kept::Block { hash, .. })) if hash == block.hash() => BlockLoss::Unknown,
+                Some(_) => BlockLoss::Edited(event),
+            }
+        }
+        // A repair's order takes effect in the start that follows it at once.
+        _ if action.repair_step() == Some(id) && action.repaired().is_none() => match before {
+            BlockLoss::Unknown | BlockLoss::Repaired(_) => BlockLoss::Repaired(event),
+            edit => edit,
+        },
+        _ => before,
+    }
+}
+
+/// True if a server acknowledges a block in this event. Replies of earlier terms, which may have waited
+/// for the disk, are about another block at that height.
+fn acknowledges(event: &Event, id: ServerId, block: &Block, term: Term) -> bool {
+    let What::Sent(passage) = &event.what else { return false };
+    let Some(Message::AppendEntriesReply(reply)) = raft_message(passage) else { return false };
+    let covers = matches!(reply.outcome, AppendOutcome::Accepted { match_index } if match_index >= block.height());
+    passage.from == Endpoint::Server(id) && reply.term >= term && covers
+}
