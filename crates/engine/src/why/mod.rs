@@ -67,6 +67,8 @@ mod scene;
 mod server;
 mod trail;
 mod tries;
+#[cfg(test)]
+mod truth;
 mod vote;
 mod words;
 

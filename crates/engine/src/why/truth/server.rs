@@ -1,0 +1,245 @@
+//! Checks of the facts about one server and its disk.
+
+use super::recording::{action, arrived, is_majority, reported};
+use super::{Checked, Truth};
+use crate::base::{Endpoint, ServerId, Term};
+use crate::raft::Message;
+use crate::server::Fact;
+use crate::sim::{Action, Down};
+use crate::trace::{Event, StopReason, What};
+use crate::why::facts::{Contact, Culprit, DiskFact, Seat, ServerFact};
+
+pub const KINDS: &[&str] = &[
+    "down",
+    "crashed by somebody",
+    "down after an action",
+    "paused",
+    "hears its leader",
+    "follower in silence",
+    "learner in silence",
+    "contact unknown",
+    "last heard",
+    "followed",
+    "no longer leads",
+    "in term since",
+    "removed",
+    "abstains",
+    "cannot start",
+    "lacks blocks",
+    "repairing",
+    "closed by damage",
+];
+
+impl Truth<'_> {
+    pub(super) fn server(&self, fact: &ServerFact<'_>) -> Checked {
+        let past = self.past;
+        match *fact {
+            ServerFact::Down { server, down, ended } => {
+                let is_end = |ended: &Event| {
+                    let is_how = match (&ended.what, down) {
+                        (What::Crashed { .. }, Down::Crashed) => true,
+                        (What::Stopped(_, reason), Down::Stopped(told)) => reason == told,
+                        _ => false,
+                    };
+                    is_how && past.states(server, ended, None).all(|it| !it.is_up())
+                };
+                ("down", !past.now(server).is_up() && ended.is_none_or(is_end))
+            }
+            ServerFact::WentDown { ended, culprit } => self.culprit(ended, culprit),
+            ServerFact::Paused { server, since } => {
+                let pause = Action::Pause { server };
+                let last = past.events.iter().rev().find(|event| action(event) == Some(&pause));
+                (
+                    "paused",
+                    past.now(server).is_paused
+                        && since.is_none_or(|(at, _)| last.is_some_and(|it| it.at == at)),
+                )
+            }
+            ServerFact::Follows { server, seat, leader, term, contact } => {
+                let state = past.now(server);
+                let is_voter = state.members.as_ref().is_some_and(|it| it.is_voter(server));
+                let (kind, is_so) = self.contact(server, seat, (leader, term), contact);
+                (
+                    kind,
+                    is_so
+                        && (state.leader, state.term) == (Some(leader), term)
+                        && is_voter == (seat == Seat::Voter),
+                )
+            }
+            ServerFact::LastHeard { server, leader, heard, timeout_in } => {
+                let is_last = arrived(heard)
+                    .is_some_and(|(.., it)| self.is_last_heard(server, (leader, it.term()), heard));
+                ("last heard", is_last && (timeout_in.is_none() || past.now(server).runs()))
+            }
+            ServerFact::Followed { server, leader, term, began } => {
+                let state = past.after(server, began);
+                ("followed", (state.leader, state.term) == (Some(leader), term))
+            }
+            ServerFact::NoLongerLeads { leader, term } => {
+                ("no longer leads", !past.now(leader).leads(term))
+            }
+            ServerFact::InTermSince { server, event, cause } => {
+                let term = past.now(server).term;
+                let is_start = matches!(reported(event, server), Some(Fact::Recovered { .. }))
+                    || past.before(server, event).term < term;
+                let stays =
+                    past.states(server, event, None).all(|it| it.is_up() && it.term == term);
+                let brings = cause.is_none_or(|cause| past.turn(cause) == past.turn(event));
+                ("in term since", is_start && stays && brings)
+            }
+            ServerFact::Removed { server, members, mined, is_abandoned } => {
+                let committed: Vec<_> = past.memberships.iter().collect();
+                let removal = committed
+                    .iter()
+                    .rposition(|(_, it)| it.contains(server))
+                    .and_then(|last| committed.get(last + 1));
+                let is_block = |event: &Event| {
+                    matches!(&event.what, What::Server(_, Fact::Mined { block, .. })
+                        if Some(block.height()) == removal.map(|it| *it.0) && past.commits.contains_key(&block.hash()))
+                };
+                let is_served = self.world.leaders().any(|it| it.raft().progress(server).is_some());
+                let is_latest = committed.last().is_some_and(|(_, it)| *it == members);
+                (
+                    "removed",
+                    removal.is_some()
+                        && is_latest
+                        && mined.is_none_or(is_block)
+                        && is_abandoned != is_served,
+                )
+            }
+        }
+    }
+
+    fn contact(
+        &self,
+        id: ServerId,
+        seat: Seat,
+        (leader, term): (ServerId, Term),
+        contact: Contact<'_>,
+    ) -> Checked {
+        match contact {
+            Contact::Hears(heard) => {
+                let leading = self.past.now(leader);
+                let is_so = self.is_last_heard(id, (leader, term), heard)
+                    && self.world.now().since(heard.at) <= self.world.config().election_timeout_max
+                    && self
+                        .world
+                        .channel()
+                        .passes(Endpoint::Server(leader), Endpoint::Server(id))
+                        .is_ok()
+                    && self.past.now(id).runs()
+                    && leading.runs()
+                    && leading.leads(term);
+                ("hears its leader", is_so)
+            }
+            Contact::Silent(heard) => {
+                let kind = if seat == Seat::Learner {
+                    "learner in silence"
+                } else {
+                    "follower in silence"
+                };
+                (kind, self.is_last_heard(id, (leader, term), heard))
+            }
+            Contact::Unknown => ("contact unknown", self.has_forgotten()),
+        }
+    }
+
+    fn is_last_heard(&self, id: ServerId, (leader, term): (ServerId, Term), heard: &Event) -> bool {
+        let last = self.past.events.iter().rev().find(|event| {
+            matches!(arrived(event), Some((from, to, it @ (Message::AppendEntries(_) | Message::InstallSnapshot(_))))
+                if (from, to, it.term()) == (leader, id, term))
+        });
+        last.is_some_and(|last| last.id == heard.id)
+    }
+
+    fn culprit(&self, ended: &Event, culprit: Culprit<'_>) -> Checked {
+        let is_cause = |event: &Event| ended.cause == Some(event.id);
+        let by_hand = |event: &Event| {
+            self.world
+                .actions()
+                .iter()
+                .any(|it| it.at == event.at && Some(&it.action) == action(event))
+        };
+        let origin = |event: &Event| event.cause.and_then(|id| action(self.past.event(id)));
+        let was_up = ended.what.server().is_some_and(|id| self.past.before(id, ended).is_up());
+        match culprit {
+            Culprit::Somebody(event) => {
+                ("crashed by somebody", was_up && is_cause(event) && by_hand(event))
+            }
+            Culprit::Chaos(event) => (
+                "crashed by chaos",
+                is_cause(event) && matches!(origin(event), Some(Action::Chaos { .. })),
+            ),
+            Culprit::Repair(event) => (
+                "crashed by a repair",
+                is_cause(event) && origin(event).and_then(Action::repaired) == ended.what.server(),
+            ),
+            Culprit::Action(event, told) => {
+                ("down after an action", is_cause(event) && action(event) == Some(told))
+            }
+            Culprit::Unknown => (
+                "went down",
+                ended.what.server().is_some_and(|id| !self.past.after(id, ended).is_up()),
+            ),
+        }
+    }
+
+    pub(super) fn disk(&self, fact: &DiskFact<'_>) -> Checked {
+        let abstains = |id: &ServerId| self.past.now(*id).abstains;
+        match fact {
+            DiskFact::Abstains { server, lost_end } => {
+                ("abstains", abstains(server) && self.past.now(*server).last < *lost_end)
+            }
+            DiskFact::ForeignChain { server } => {
+                ("foreign chain", abstains(server) && self.was_edited(*server))
+            }
+            DiskFact::CannotStart { server, error } => {
+                let failure = Down::Stopped(StopReason::Unreadable(error.clone()));
+                (
+                    "cannot start",
+                    self.restarted(*server).0 == Some(failure) && self.was_edited(*server),
+                )
+            }
+            DiskFact::LacksBlocks { server } => {
+                ("lacks blocks", self.restarted(*server).1 && self.was_edited(*server))
+            }
+            DiskFact::Edited { server, edit, .. } => {
+                let is_edit =
+                    matches!(edit.action, Action::Edit { server: it, .. } if it == *server);
+                ("edited", is_edit && edit.action.repair_step().is_none())
+            }
+            DiskFact::Repairing { server, stage } => {
+                ("repairing", self.world.repair_stage(*server) == Some(*stage))
+            }
+            DiskFact::Closed { sound } => {
+                let is_damaged = |id: &ServerId| match self.past.now(*id).is_up() {
+                    true => abstains(id),
+                    false => self.restarted(*id) != (None, false),
+                };
+                let is_majority = is_majority(&sound.members, |id| sound.counted.contains(&id));
+                ("closed by damage", sound.absent().iter().all(is_damaged) && !is_majority)
+            }
+            DiskFact::BlockedByAbstainers { servers } => {
+                ("blocked by abstainers", servers.iter().all(abstains))
+            }
+        }
+    }
+
+    fn was_edited(&self, id: ServerId) -> bool {
+        self.world
+            .actions()
+            .iter()
+            .any(|it| matches!(it.action, Action::Edit { server, .. } if server == id))
+    }
+
+    /// Restarts a server in a copy of the world. Returns its failure to start, and whether it abstains.
+    fn restarted(&self, server: ServerId) -> (Option<Down>, bool) {
+        let mut world = self.world.clone();
+        world.act(Action::Restart { server }).expect("a server that is down can be restarted");
+        let failure = world.drain_events().into_iter().find_map(|event| match event.what {
+            What::Stopped(id, reason) if id == server => Some(Down::Stopped(reason)),
+            _ => None,
+        });
+        (failure, world.server(server).is_some_and(|it| it.raft().is_abstaining()))
+    }
+}
