@@ -81,7 +81,7 @@ fn microseconds(ms: &JsValue) -> Result<u64, JsValue> {
 
 impl Runtime {
     fn state(&self) -> Result<JsValue, JsValue> {
-        plain(&self.with(|inner| state(inner.branches())).ok_or_else(stopped)?)
+        plain(&self.with(|inner| state(inner.branches(), inner.is_saved())).ok_or_else(stopped)?)
     }
 
     fn act(&self, action: &JsValue) -> Result<JsValue, JsValue> {

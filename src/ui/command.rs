@@ -100,10 +100,18 @@ pub enum Command {
     Story(Wish),
     /// Shows the run so far as the text of a lesson.
     ShowText,
-    /// Forgets everything kept in the browser and starts anew.
+    /// Deletes a saved bank that cannot be read, and starts a new one.
     StartAnew,
-    /// Keeps the bank in the browser again, where somebody deleted it.
+    /// Tries to save a bank that lives in memory.
     KeepAgain,
+    /// Deletes the saved bank, and saves the one in memory in its place.
+    SaveOverCurrent,
+    /// Exchanges the saved bank and the previous one.
+    RestorePrevious,
+    /// Deletes the previous bank, to make room.
+    DeletePrevious,
+    /// Shows why the bank is not saved.
+    ExplainUnsaved,
     /// Loads the page again, with the bank as it is saved.
     Reload,
     /// Says that the server has a newer version of the page.
@@ -115,7 +123,7 @@ pub enum Command {
     Dismiss(usize),
     /// Goes back from a guest to the visitor's own bank.
     Return,
-    /// Makes the guest the visitor's own bank; the one before it is dropped.
+    /// Makes the guest the visitor's own bank; the one before it becomes the previous bank.
     Adopt,
     AddressChanged,
     /// The page is about to be printed, or has been.

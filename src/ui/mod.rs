@@ -12,7 +12,8 @@
 //! and what moves is written straight to the picture.
 //!
 //! The past is looked at in a world of its own, and what is done there begins a branch: the runtime
-//! holds a [`Branches`](crate::sim::history::Branches), and shows what that says is looked at.
+//! holds a [`Branches`](crate::sim::history::Branches), and shows what that says is looked at. Which run
+//! is shown and which is saved is decided in [`session`], without a browser.
 
 pub mod address;
 #[cfg(target_arch = "wasm32")]
@@ -42,6 +43,7 @@ pub mod reading;
 #[cfg(target_arch = "wasm32")]
 mod runtime;
 pub mod search;
+pub mod session;
 pub mod settings;
 pub mod share;
 pub mod share_options;

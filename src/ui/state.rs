@@ -9,8 +9,9 @@ use crate::sim::history::Branches;
 use crate::ui::reading::{Condition, term_and_commit};
 use serde_json::{Value, json};
 
-/// The state of what is shown of several branches.
-pub fn state(branches: &Branches) -> Value {
+/// Returns the state of the moment that is shown. `is_saved` tells whether the browser saves the live
+/// branch.
+pub fn state(branches: &Branches, is_saved: bool) -> Value {
     let (viewed, simulation) = (branches.viewed(), branches.shown());
     let world = simulation.world();
     let now_ms = world.now().as_ms();
@@ -21,7 +22,7 @@ pub fn state(branches: &Branches) -> Value {
         "now_ms": now_ms,
         "looking_at_ms": viewed.looks_back().then_some(now_ms),
         "branch": viewed.name(),
-        "live": viewed.id() == branches.live().id(),
+        "live": is_saved && viewed.id() == branches.live().id(),
         "seed": exact::value(world.seed()),
         "servers": world.nodes().map(server).collect::<Vec<_>>(),
         "clients": world.clients().map(client).collect::<Vec<_>>(),
@@ -96,6 +97,14 @@ mod tests {
     #[test]
     fn scripts_see_every_seed_exactly() {
         let branches = Branches::new(History::new(begun(Config::default(), u64::MAX)));
-        assert_eq!(state(&branches)["seed"], "18446744073709551615");
+        assert_eq!(state(&branches, true)["seed"], "18446744073709551615");
+    }
+
+    #[test]
+    fn an_unsaved_bank_is_not_live() {
+        let branches = Branches::new(History::new(begun(Config::default(), 1)));
+        for is_saved in [false, true] {
+            assert_eq!(state(&branches, is_saved)["live"], is_saved);
+        }
     }
 }

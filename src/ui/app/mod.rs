@@ -45,8 +45,10 @@ pub fn App() -> Html {
     });
     let palette = use_palette(send.clone());
     let find = on((runtime.clone(), palette.clone()), |(runtime, palette), ()| {
-        if let Some(world) = runtime.borrow().as_ref().and_then(Runtime::world) {
-            palette.open(world);
+        if let Some(runtime) = runtime.borrow().as_ref()
+            && let Some(world) = runtime.world()
+        {
+            palette.open(world, runtime.has_previous_bank());
         }
     });
     use_effect_with((), {

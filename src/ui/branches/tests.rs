@@ -28,7 +28,7 @@ fn a_script_is_told_that_it_looks_at_the_past() {
     let mut bank = bank();
     let main = bank.live().id();
     bank.look_at(main, Time(1_204_000));
-    let state = state(&bank);
+    let state = state(&bank, true);
     assert_eq!((&state["now_ms"], &state["looking_at_ms"]), (&1_204.0.into(), &1_204.0.into()));
 }
 

@@ -11,17 +11,19 @@ use crate::ui::kit::{Icon, input};
 use crate::ui::look::{Panel, Selection};
 use crate::ui::reading::isolation::is_cut_off;
 use crate::ui::reading::{deeds, glossary, leader_id};
+use crate::ui::settings::RESTORE;
 use crate::ui::workspace::Query;
 use crate::ui::workspace::{Ask, Tab};
 
 /// How many payments a second a load makes that was switched on here.
 const LOAD: u32 = 20;
 
-pub fn entries(world: &World, typed: &str) -> Vec<Entry> {
+pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
     let typed = typed.trim();
     let mut entries = Vec::new();
     entries.extend(spelled_out(world, typed));
     entries.extend(common(world));
+    entries.extend(has_previous.then(restore));
     for (id, node) in world.nodes() {
         entries.extend(of_server(world, id, node.server().is_some()));
     }
@@ -91,7 +93,7 @@ fn common(world: &World) -> Vec<Entry> {
     all.push(act(Icon::Load, name, about, Action::Load { rate }));
     let reset = Command::Reset { seed: world.seed() };
     for (icon, name, about, command) in [
-        (Icon::Restart, "Start again", "the old run is kept", reset),
+        (Icon::Restart, "Start again", "a new bank with the same seed", reset),
         (Icon::Run, "Open a run from a file", "or drop it on the page", Command::ChooseFile),
     ] {
         all.push(entry(Group::Do, icon, name, about, command));
@@ -100,6 +102,12 @@ fn common(world: &World) -> Vec<Entry> {
     let search = entry(Group::Do, Icon::Find, "Find a failure", about, Command::Search(search));
     all.push(Entry { also: "search swarm fuzz bug counterexample", ..search });
     all
+}
+
+fn restore() -> Entry {
+    let about = "the last one that you replaced";
+    let restore = entry(Group::Do, Icon::Restart, RESTORE, about, Command::RestorePrevious);
+    Entry { also: "undo old saved recover back", ..restore }
 }
 
 fn of_server(world: &World, server: ServerId, is_up: bool) -> Vec<Entry> {

@@ -19,20 +19,22 @@ use make::entries;
 pub struct Search {
     /// The world as it was when the palette was opened, so that the list holds still.
     world: World,
+    /// Whether there is a previous bank to restore.
+    has_previous: bool,
     pub typed: String,
     pub found: Vec<Found>,
     pub chosen: usize,
 }
 
 impl Search {
-    pub fn new(world: World) -> Self {
-        let found = search(&entries(&world, ""), "");
-        Self { world, typed: String::new(), found, chosen: 0 }
+    pub fn new(world: World, has_previous: bool) -> Self {
+        let found = search(&entries(&world, has_previous, ""), "");
+        Self { world, has_previous, typed: String::new(), found, chosen: 0 }
     }
 
     /// Replaces the text, and chooses the best match.
     pub fn set_text(&mut self, typed: String) {
-        self.found = search(&entries(&self.world, &typed), &typed);
+        self.found = search(&entries(&self.world, self.has_previous, &typed), &typed);
         (self.typed, self.chosen) = (typed, 0);
     }
 

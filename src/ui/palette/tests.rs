@@ -13,7 +13,7 @@ fn world() -> World {
 }
 
 fn names(typed: &str) -> Vec<String> {
-    let found = search(&entries(&world(), typed), typed);
+    let found = search(&entries(&world(), false, typed), typed);
     found.into_iter().map(|found| found.entry.name).collect()
 }
 
@@ -38,7 +38,7 @@ fn words_are_found_in_any_order_and_by_other_names() {
 #[test]
 fn what_the_scenario_language_knows_is_done_as_it_is_written() {
     for (typed, action) in [("crash S1", "crash S1"), ("S1 S2; S3 S4 S5", "partition")] {
-        let found = search(&entries(&world(), typed), typed);
+        let found = search(&entries(&world(), false, typed), typed);
         let Command::Act(found) = &found[0].entry.command else { panic!("{typed}: {found:?}") };
         assert!(found.to_string().starts_with(action), "{found}");
     }
@@ -46,7 +46,7 @@ fn what_the_scenario_language_knows_is_done_as_it_is_written() {
 
 #[test]
 fn everything_offered_is_possible() {
-    for entry in entries(&world(), "s1 s2") {
+    for entry in entries(&world(), false, "s1 s2") {
         if let Command::Act(action) = entry.command {
             bank().act(action);
         }
@@ -55,14 +55,14 @@ fn everything_offered_is_possible() {
 
 #[test]
 fn what_was_typed_is_marked() {
-    let found = search(&entries(&world(), "cut"), "cut");
+    let found = search(&entries(&world(), false, "cut"), "cut");
     let first = &found[0];
     assert_eq!(first.name, [("Cut".to_owned(), true), (" the network".to_owned(), false)]);
 }
 
 #[test]
 fn the_choice_wraps_around_and_returns_to_the_top_with_a_new_text() {
-    let mut search = Search::new(world());
+    let mut search = Search::new(world(), false);
     search.move_by(-1);
     assert_eq!(search.chosen, search.found.len() - 1);
     search.move_by(2);
@@ -80,7 +80,7 @@ fn the_papers_terms_lead_to_a_lesson_and_to_the_glossary() {
         joint consensus, Figure 7, FIGURE 8, up to date, next index";
     let world = world();
     for typed in terms.split(", ") {
-        let found = search(&entries(&world, typed), typed);
+        let found = search(&entries(&world, false, typed), typed);
         let commands = || found.iter().map(|it| &it.entry.command);
         let first = commands().find(|it| matches!(it, Command::Lesson(_)));
         let in_learn = crate::ui::learn::found(&Default::default(), typed);
@@ -88,7 +88,16 @@ fn the_papers_terms_lead_to_a_lesson_and_to_the_glossary() {
         let glossary = Command::Show(Some(crate::ui::look::Panel::Glossary));
         assert!(commands().any(|it| *it == glossary), "{typed}");
     }
-    let found = search(&entries(&world, "next index"), "next index");
+    let found = search(&entries(&world, false, "next index"), "next index");
     assert_eq!(found[0].entry.command, Command::Lesson("repairing_a_chain"));
     assert!(names("next index").iter().any(|name| name.starts_with("nextIndex of S")));
+}
+
+#[test]
+fn the_previous_bank_is_offered_only_if_there_is_one() {
+    for has_previous in [false, true] {
+        let found = search(&entries(&world(), has_previous, "restore"), "restore");
+        let is_first = found[0].entry.command == Command::RestorePrevious;
+        assert_eq!(is_first, has_previous, "{:?}", found[0].entry);
+    }
 }

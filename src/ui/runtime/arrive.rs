@@ -4,9 +4,9 @@
 //! cannot be repeated exactly, it is still shown as well as it can be, and the page says so. A
 //! second run that arrives meanwhile takes the first one's place.
 
-use super::{Inner, Runtime, reload, script::Script};
+use super::{Inner, Runtime, reload};
 use crate::base::verdict::Verdict;
-use crate::input::{Link, LinkOptions};
+use crate::input::LinkOptions;
 use crate::sim::history::History;
 use crate::sim::run::{Finding, Look};
 use crate::sim::{Replay, Run, RunError, Simulation, Stamped};
@@ -14,6 +14,7 @@ use crate::ui::address::{Destination, Wanted};
 use crate::ui::clock::{SPEEDS, nearest_speed};
 use crate::ui::kit::words::sentence;
 use crate::ui::look::Selection;
+use crate::ui::session::{LoadTicket, Script};
 use crate::ui::story::banner::Banner;
 use crate::ui::story::guest::{Guest, Origin, warning};
 use crate::ui::{browser, journal};
@@ -40,8 +41,6 @@ pub enum Keep {
 
 #[derive(Debug, Default)]
 pub(super) struct Opening {
-    /// Counts what was opened, so that what was overtaken ends.
-    ticket: u64,
     /// How much of the one under way has been replayed.
     pub(super) progress: Option<f64>,
 }
@@ -83,18 +82,12 @@ pub fn open_what_is_asked_for(runtime: &Runtime) {
             (Some(Wanted::Lesson(_)), _) if is_reload && !has_solution => {
                 reload::take_up(runtime);
             }
-            (Some(_), _) => open_link(runtime),
+            (Some(_), _) => {
+                runtime.with(|inner| inner.open_address(runtime));
+            }
             (None, Destination::Learn) => {}
             (None, _) => reload::take_up(runtime),
         },
-    }
-}
-
-/// Opens the run or the lesson in the page's address, if there is one. Where the link is broken, the
-/// bank that is shown goes on.
-pub fn open_link(runtime: &Runtime) {
-    if let Some(link) = Link::find(&browser::address()) {
-        runtime.follow(link);
     }
 }
 
@@ -122,8 +115,8 @@ pub fn open(
             Ok(run) => arrive(&runtime, run, keep, ticket).await,
             Err(error) => Err(error.into()),
         };
-        runtime.with(|inner| inner.end_opening(ticket));
-        match arrived {
+        let is_wanted = runtime.with(|inner| inner.end_opening(ticket)) == Some(true);
+        match if is_wanted { arrived } else { Err(Ended::Overtaken) } {
             Ok(arrived) => {
                 runtime.with(|inner| inner.welcome(arrived, keep));
                 done(Ok(()));
@@ -138,7 +131,12 @@ pub fn open(
 }
 
 /// Replays a run to its end, and again to the moment at which it wants to be shown.
-async fn arrive(runtime: &Runtime, run: Run, keep: Keep, ticket: u64) -> Result<Arrived, Ended> {
+async fn arrive(
+    runtime: &Runtime,
+    run: Run,
+    keep: Keep,
+    ticket: LoadTicket,
+) -> Result<Arrived, Ended> {
     let noted = |part| runtime.with(|inner| inner.note_opening(ticket, part)) == Some(true);
     let (name, look) = (run.name.clone(), run.look.clone());
     if keep == Keep::WithOtherRules {
@@ -212,16 +210,16 @@ pub(super) async fn in_portions(
 }
 
 impl Inner {
-    fn begin_opening(&mut self) -> u64 {
-        self.opening.ticket += 1;
+    /// Cancels whatever is loading, and returns the ticket for the next load.
+    pub(super) fn begin_opening(&mut self) -> LoadTicket {
         self.opening.progress = None;
         self.stories.on_its_way = None;
-        self.opening.ticket
+        self.session.begin_load()
     }
 
     /// Takes note of how far a replay is; false if nobody waits for it any more.
-    fn note_opening(&mut self, ticket: u64, progress: f64) -> bool {
-        if ticket != self.opening.ticket {
+    fn note_opening(&mut self, ticket: LoadTicket, progress: f64) -> bool {
+        if !self.session.is_wanted(ticket) {
             return false;
         }
         self.opening.progress = Some(progress);
@@ -229,10 +227,13 @@ impl Inner {
         true
     }
 
-    fn end_opening(&mut self, ticket: u64) {
-        if ticket == self.opening.ticket {
+    /// Ends a replay, and returns whether its result is still wanted.
+    fn end_opening(&mut self, ticket: LoadTicket) -> bool {
+        let is_wanted = self.session.is_wanted(ticket);
+        if is_wanted {
             self.opening.progress = None;
         }
+        is_wanted
     }
 
     pub(super) fn abandon(&mut self) {
@@ -252,23 +253,23 @@ impl Inner {
                 self.invite(history, Guest { origin, name, caption, warning, cover_until });
             }
             Keep::WithOtherRules => {
-                let playing = self.scene.playing;
-                self.begin_anew(history);
+                let playing = self.session.scene.playing;
+                self.switch(|session| session.replace(history));
                 self.play(playing);
                 return self.refresh();
             }
             Keep::InItsPlace => {
-                self.begin_anew(history);
+                self.switch(|session| session.replace(history));
                 if let Some(warning) = warning {
                     self.screen.notice = Some(warning.into());
                 }
             }
         }
-        self.scene.script = Script::of(to_come);
-        self.scene.script.branch = Some(self.scene.branches.viewed().id());
+        self.session.scene.script = Script::of(to_come);
+        self.session.scene.script.branch = Some(self.session.scene.branches.viewed().id());
         self.screen.watch.look.selection = look.chosen.map(Selection::Server);
         if let Some(speed) = look.speed {
-            self.scene.speed = nearest_speed(speed);
+            self.session.scene.speed = nearest_speed(speed);
         }
         self.play(false);
         self.refresh();
@@ -280,14 +281,14 @@ impl Inner {
             Some(Selection::Server(server)) => Some(server),
             _ => None,
         };
-        let caption = self.scene.guest.as_ref().and_then(|guest| guest.caption.as_ref());
+        let caption = self.session.scene.guest.as_ref().and_then(|guest| guest.caption.as_ref());
         let caption = caption.map(ToString::to_string);
-        Look { from: None, chosen, speed: Some(SPEEDS[self.scene.speed].1), caption }
+        Look { from: None, chosen, speed: Some(SPEEDS[self.session.scene.speed].1), caption }
     }
 
     /// The run as it leaves the page.
     pub(super) fn to_share(&self) -> Run {
-        let name = self.scene.guest.as_ref().and_then(|guest| guest.name.as_ref());
+        let name = self.session.scene.guest.as_ref().and_then(|guest| guest.name.as_ref());
         Run { name: name.map(ToString::to_string), look: self.look(), ..self.tip().to_run() }
     }
 }
@@ -296,8 +297,8 @@ pub(super) fn complain(runtime: &Runtime, why: String) {
     runtime.with(|inner| {
         inner.screen.teller.receipt = None;
         // What was tried before matters no longer; it may have been the same link.
-        inner.scene.lasting.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
-        inner.scene.lasting.push(Banner::NotOpened { why });
+        inner.session.scene.lasting.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
+        inner.session.scene.lasting.push(Banner::NotOpened { why });
         inner.refresh();
     });
 }

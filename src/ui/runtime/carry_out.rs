@@ -1,7 +1,6 @@
 //! Commands, carried out.
 
-use super::scene::Undo;
-use super::{Inner, Runtime, arrive, course};
+use super::{Inner, Runtime, arrive, course, storage};
 use crate::base::{ServerId, Time};
 use crate::sim::history::Moment;
 use crate::sim::{Action, Config, Run};
@@ -15,6 +14,7 @@ use crate::ui::dock::{Ask, Tab};
 use crate::ui::inspect::rejoin;
 use crate::ui::kit::words::sentence;
 use crate::ui::look::{Panel, Selection};
+use crate::ui::session::Undo;
 use crate::ui::story::reader::Course;
 use crate::ui::{browser, journal};
 
@@ -66,13 +66,13 @@ impl Inner {
             Command::Beat => self.beat(),
             Command::Travel(travel) => self.travel(travel),
             Command::Speed(speed) => {
-                self.scene.speed = speed;
-                self.scene.script.own_speed = true;
+                self.session.scene.speed = speed;
+                self.session.scene.script.own_speed = true;
             }
-            Command::SlowDown(slows) => self.scene.slows = slows.then(Pace::default),
+            Command::SlowDown(slows) => self.session.scene.slows = slows.then(Pace::default),
             Command::Reset { seed } => self.reset(seed),
             Command::Search(command) => self.search_command(command, runtime),
-            Command::Undo => self.take_back(),
+            Command::Undo => self.undo(),
             Command::HearPromise(event) => self.screen.teller.hear(event),
             Command::CheckLie(step) => self.screen.teller.checked = step,
             Command::Configure(config) => self.configure(*config),
@@ -134,27 +134,32 @@ impl Inner {
                 Some(Panel::Learn) => self.screen.watch.look.panel = None,
                 _ => self.open_learn(),
             },
-            Command::Lesson(name) => course::begin_lesson(runtime, name, self.left_at(name)),
+            Command::Lesson(name) => self.begin_lesson(name, runtime),
             Command::Scenario(text) => self.begin_scenario(&text, 0),
             Command::Story(wish) => self.wish(wish),
             Command::ShowText => self.show_text(),
-            Command::StartAnew => self.start_anew(),
+            Command::StartAnew => self.replace_unreadable(),
             Command::Reload => browser::reload(),
-            Command::KeepAgain => self.keep_again(),
+            Command::KeepAgain => self.session.save_again(),
+            Command::SaveOverCurrent => self.session.save_over_current(),
+            Command::RestorePrevious => self.restore_previous(),
+            Command::DeletePrevious => {
+                let deleted = self.session.delete_previous();
+                self.settle(deleted);
+            }
+            Command::ExplainUnsaved => self.explain_unsaved(),
             Command::OfferNewVersion => self.offer_new_version(),
             Command::Leave => return self.leave(),
             Command::LoadNewVersion => browser::tell(browser::LOAD_NEW_VERSION),
             Command::Dismiss(place) => {
-                if place < self.scene.lasting.len() {
-                    let told = self.scene.lasting.remove(place);
-                    // Until then it may be tried again, with a newer version of the page.
-                    if told.is_refusal() && self.scene.guest.is_none() {
-                        self.forget_link();
-                    }
+                let is_refusal = self.session.dismiss(place).is_some_and(|it| it.is_refusal());
+                // Until then it may be tried again, with a newer version of the page.
+                if is_refusal && self.session.scene.guest.is_none() {
+                    self.forget_link();
                 }
             }
             Command::Return => self.go_home(),
-            Command::Adopt => self.adopt(),
+            Command::Adopt => self.session.adopt_guest(),
             Command::AddressChanged => self.address_changed(runtime),
             Command::Print(prints) => self.screen.prints = prints,
             Command::Resized => {
@@ -206,24 +211,25 @@ impl Inner {
     }
 
     pub(super) fn try_act(&mut self, action: Action) -> Result<(), String> {
-        if self.shows_stale_bank() {
+        if self.session.is_stale() {
             return Err("Nothing was done: your bank is open in another tab.".to_owned());
         }
-        if matches!(action, Action::Submit { .. } | Action::Load { .. }) {
-            self.scene.mirror.storage().request_persistence();
+        if matches!(action, Action::Submit { .. } | Action::Load { .. }) && self.is_saved() {
+            storage::request_persistence();
         }
         if !self.allows(std::slice::from_ref(&action)) {
             return Err(FORBIDDEN.to_owned());
         }
-        self.scene.seeking = None;
+        self.session.scene.seeking = None;
         let in_script = self.is_in_script();
         journal::attempt(self.simulation(), &action);
         let is_switch = matches!(action, Action::Load { .. } | Action::Chaos { .. });
         let name = branch_name(&action, self.simulation().world().now());
         let unrepaired = action.repaired().map(|_| Box::new(self.simulation().clone()));
-        let done = self.scene.branches.act(action, &mut self.scene.mirror);
+        let done = self.session.scene.branches.act(action, &mut self.session.scene.mirror);
         if let (Some(before), Ok(_)) = (unrepaired, &done) {
-            self.undo = Some(Undo::Repaired(self.scene.branches.viewed().id(), before));
+            self.session.undo =
+                Some(Undo::Repaired(self.session.scene.branches.viewed().id(), before));
         }
         match &done {
             Ok(Some(branch)) => self.begin_branch(*branch, &name),
@@ -234,7 +240,7 @@ impl Inner {
         journal::note(self.tip());
         self.grade();
         if is_switch {
-            let kept = self.keep_cluster();
+            let kept = self.session.save_settings();
             self.settle(kept);
         }
         done.map(|_| ()).map_err(|error| sentence(&error.to_string()))
@@ -248,9 +254,9 @@ impl Inner {
     }
 
     pub(super) fn play(&mut self, playing: bool) {
-        self.scene.playing = playing;
-        self.scene.script.rushes_to = None;
-        self.scene.beat_from = None;
+        self.session.scene.playing = playing;
+        self.session.scene.script.rushes_to = None;
+        self.session.scene.beat_from = None;
         // The first frame after a pause counts for no time.
         self.last_frame = None;
         if !playing {
@@ -262,7 +268,7 @@ impl Inner {
         if config.network != *self.simulation().world().channel().settings() {
             self.act(Action::Network { settings: config.network });
         }
-        self.scene.config = config;
+        self.session.scene.config = config;
     }
 
     fn rejoin(&mut self, server: ServerId) {

@@ -4,6 +4,7 @@
 use super::telling::Start;
 use super::{Inner, Runtime};
 use crate::scenario::{Scenario, library};
+use crate::ui::session::LoadTicket;
 use crate::ui::story::banner::Banner;
 use crate::ui::story::reader::Source;
 use js_sys::Promise;
@@ -24,23 +25,23 @@ pub fn expect_lessons() {
     });
 }
 
-pub fn begin_lesson(runtime: &Runtime, name: &str, step: usize) {
-    let (runtime, name) = (runtime.clone(), name.to_owned());
-    spawn_local(async move { open_lesson(&runtime, &name, Start::At(step)).await });
-}
-
-pub(super) async fn open_lesson(runtime: &Runtime, name: &str, start: Start) {
+pub(super) async fn open_lesson(runtime: &Runtime, name: &str, start: Start, ticket: LoadTicket) {
     let text = fetch(name).await;
-    runtime.with(|inner| inner.receive_lesson(name, text, start));
+    if runtime.is_wanted(ticket) {
+        runtime.with(|inner| inner.receive_lesson(name, text, start));
+    }
 }
 
 /// Opens a scenario from a link. If a solution comes with it and it is named like a challenge of the
 /// course, the two are compared first.
-pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start) {
+pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start, ticket: LoadTicket) {
     let scenario = Scenario::parse(text).ok().filter(|_| matches!(start, Start::Solution(_)));
     let mut source = None;
     if let Some((scenario, entry)) = scenario.as_ref().and_then(|it| Some((it, it.namesake()?))) {
         let course_text = fetch(entry.name).await;
+        if !runtime.is_wanted(ticket) {
+            return;
+        }
         let original = course_text.as_deref().and_then(|text| Scenario::parse(text).ok());
         let Some(difference) = original.and_then(|it| scenario.difference_from(&it)) else {
             // The course's own text is used, or its absence is reported.
@@ -60,15 +61,22 @@ async fn fetch(name: &str) -> Option<String> {
 }
 
 impl Inner {
+    /// Loads a lesson of the course, at the step where it was left.
+    pub(super) fn begin_lesson(&mut self, name: &'static str, runtime: &Runtime) {
+        let (start, ticket) = (Start::At(self.left_at(name)), self.begin_opening());
+        let runtime = runtime.clone();
+        spawn_local(async move { open_lesson(&runtime, name, start, ticket).await });
+    }
+
     fn receive_lesson(&mut self, name: &str, text: Option<String>, start: Start) {
-        self.scene.lasting.retain(|banner| !matches!(banner, Banner::NoLesson { .. }));
+        self.session.scene.lasting.retain(|banner| !matches!(banner, Banner::NoLesson { .. }));
         match text {
             Some(text) => self.open_scenario(&text, library::find(name).map(Source::Course), start),
             None => {
                 // The column tells of it.
                 self.screen.watch.look.panel = None;
                 let lesson = library::find(name);
-                self.scene.lasting.push(Banner::NoLesson { lesson });
+                self.session.scene.lasting.push(Banner::NoLesson { lesson });
             }
         }
         self.refresh();

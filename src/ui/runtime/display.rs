@@ -1,7 +1,7 @@
 //! How much of the page is shown, what its address says of that, what the window is called, and what the
 //! column is told to speak of.
 
-use super::{Inner, Runtime, Undo};
+use super::{Inner, Runtime};
 use crate::base::Rules;
 use crate::ui::address::{Beside, Display, Tool, Wanted};
 use crate::ui::share::window_title;
@@ -42,14 +42,14 @@ impl Inner {
     }
 
     pub(super) fn offer_new_version(&mut self) {
-        if !self.scene.lasting.contains(&Banner::NewVersion) {
-            self.scene.lasting.push(Banner::NewVersion);
+        if !self.session.scene.lasting.contains(&Banner::NewVersion) {
+            self.session.scene.lasting.push(Banner::NewVersion);
         }
     }
 
     /// Names the window after what is shown, with the rules that it goes without.
     pub(super) fn name_window(&mut self, rules_off: usize) {
-        let name = self.scene.guest.as_ref().and_then(|guest| guest.name.as_deref());
+        let name = self.session.scene.guest.as_ref().and_then(|guest| guest.name.as_deref());
         let title = match self.navigation.tool {
             Some(Tool::Lab(_)) => window_title(Some("Log lab"), Rules::ALL_ON),
             _ if rules_off == 0 => window_title(name, Rules::ALL_ON),
@@ -70,19 +70,19 @@ impl Inner {
     }
 
     pub(super) fn voice(&mut self) -> Rc<Voice> {
-        let banners = self.banners();
-        let us_per_ms = if self.scene.playing { self.chosen_speed() as u64 } else { 0 };
+        let banners = self.session.banners();
+        let us_per_ms = if self.session.scene.playing { self.chosen_speed() as u64 } else { 0 };
         let scene = Scene {
-            simulation: self.scene.branches.shown(),
-            looks_back: self.scene.branches.viewed().looks_back(),
+            simulation: self.session.scene.branches.shown(),
+            looks_back: self.session.scene.branches.viewed().looks_back(),
             tempo: Tempo { us_per_ms },
             at_ms: browser::clock_ms(),
-            lesson: self.scene.script.reader.as_ref(),
+            lesson: self.session.scene.script.reader.as_ref(),
             is_projector: self.screen.display == Display::Lecture,
             banners: &banners,
             opening: self.how_far(),
-            guest: self.scene.guest.as_ref(),
-            undone: self.undo.as_ref().map(Undo::says),
+            guest: self.session.scene.guest.as_ref(),
+            undone: self.session.undo_message(),
             is_frame: self.screen.display == Display::Embed,
             offers_tour: self.stories.progress.latest().is_none()
                 && self.screen.display == Display::Page,

@@ -59,7 +59,7 @@ impl Inner {
     /// Opens or closes the view that a lesson's step asks for; true if the workspace may have changed.
     pub(super) fn follow_step_view(&mut self) -> bool {
         let screen = &mut self.screen;
-        let reader = self.scene.script.reader.as_ref().filter(|reader| !reader.is_away());
+        let reader = self.session.scene.script.reader.as_ref().filter(|reader| !reader.is_away());
         let story = match reader {
             Some(reader) if reader.step().is_some() => "step",
             Some(reader) if reader.trial().is_some() => "challenge",
@@ -73,7 +73,8 @@ impl Inner {
         let reader = reader.filter(|_| screen.display != Display::Lecture);
         let step = reader.and_then(|reader| Some((reader.place(), reader.view()?)));
         // The picture has room for only a few entries of the lab's logs.
-        let is_from_lab = self.scene.guest.as_ref().is_some_and(|it| it.origin == Origin::Lab);
+        let is_from_lab =
+            self.session.scene.guest.as_ref().is_some_and(|it| it.origin == Origin::Lab);
         let has_room = screen.watch.form == Form::Wide;
         let step = step.or((is_from_lab && has_room).then_some((0, Tab::Ledger)));
         let watch = &mut screen.watch;
@@ -88,7 +89,7 @@ impl Inner {
     fn find_block(&mut self, text: &str) {
         let search = &mut self.screen.watch.dock.search;
         let found;
-        (*search, found) = chain::search::find(&self.scene.branches, text, search);
+        (*search, found) = chain::search::find(&self.session.scene.branches, text, search);
         match found.map(|block| block.select()) {
             Some(Command::Select(selection)) => self.select(selection),
             Some(Command::Why(question)) => self.screen.watch.why = question,
@@ -117,7 +118,7 @@ impl Inner {
         let selection = match target {
             Target::Moment(time) => Some(Selection::Moment(time)),
             Target::Request(id) => Some(Selection::Request(id)),
-            Target::Event(event) => selection_of(source(&self.scene.branches), event),
+            Target::Event(event) => selection_of(source(&self.session.scene.branches), event),
         };
         self.select(selection);
     }

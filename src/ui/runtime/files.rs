@@ -44,7 +44,7 @@ impl Inner {
                 (format!("receipt_{}_{}.json", id.client, id.seq), text)
             }
             Download::Diagram => {
-                let diagram = diagram(&self.scene.branches, &self.screen.watch);
+                let diagram = diagram(&self.session.scene.branches, &self.screen.watch);
                 let title = format!("Space-time, {}", diagram.axis.window.words());
                 ("space-time.svg".to_owned(), svg(&diagram.draw(DIAGRAM, None), &title))
             }
@@ -97,7 +97,7 @@ impl Inner {
     }
 
     pub(super) fn show_text(&mut self) {
-        let reader = self.scene.script.reader.as_ref();
+        let reader = self.session.scene.script.reader.as_ref();
         let claim = reader.map_or("What was done to this bank.", |reader| &reader.playback().claim);
         match to_text(&self.tip().to_run(), claim) {
             Ok(text) => self.stories.run_text = Some(text.into()),
@@ -108,8 +108,8 @@ impl Inner {
     /// What a key of a server holds: at the end of the live branch in the storage, which somebody
     /// may have changed, and at any other moment on the disk as it was.
     pub(super) fn kept(&self, key: &str) -> Option<String> {
-        if self.scene.branches.is_live_now() {
-            let text = self.scene.mirror.storage().read(key).ok().flatten();
+        if self.session.scene.branches.is_live_now() {
+            let text = self.session.scene.mirror.storage().read(key).ok().flatten();
             return text.map(|text| text.to_string());
         }
         let mut nodes = self.simulation().world().nodes();
@@ -121,8 +121,8 @@ impl Inner {
     /// A server's disk as a file.
     fn persisted(&self, id: ServerId) -> String {
         let (prefix, world) = (server_prefix(id), self.simulation().world());
-        let keys: Vec<String> = if self.scene.branches.is_live_now() {
-            let keys = self.scene.mirror.storage().keys().unwrap_or_default();
+        let keys: Vec<String> = if self.session.scene.branches.is_live_now() {
+            let keys = self.session.scene.mirror.storage().keys().unwrap_or_default();
             keys.iter().filter(|key| key.starts_with(&prefix)).map(ToString::to_string).collect()
         } else {
             let keys = world.node(id).into_iter().flat_map(|node| node.disk().image().keys());

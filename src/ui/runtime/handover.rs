@@ -10,7 +10,7 @@ const RELOADED: &str = "raftbank-reloaded";
 pub fn watch(runtime: &Runtime) {
     let watching = runtime.clone();
     browser::listen_forever("storage", move || {
-        watching.with(Inner::stop_if_superseded);
+        watching.with(Inner::check_storage);
     });
     // Whoever comes back to a cached page wants the bank as it is now.
     browser::listen_forever("pageshow", || {
@@ -31,19 +31,11 @@ pub fn watch(runtime: &Runtime) {
 }
 
 impl Inner {
-    pub(super) fn stop_if_superseded(&mut self) {
-        if self.is_superseded || !storage::is_superseded() {
-            return;
+    /// Notices that another tab has taken the bank over, or that somebody has deleted it.
+    pub(super) fn check_storage(&mut self) {
+        let is_superseded = storage::is_superseded() && self.session.supersede();
+        if is_superseded || self.session.notice_deletion() {
+            self.refresh();
         }
-        self.is_superseded = true;
-        let own = self.own_scene();
-        own.move_to_memory();
-        own.playing = false;
-        self.refresh();
-    }
-
-    /// True while the visitor's own bank is shown, and is out of date. Lessons go on as ever.
-    pub(super) fn shows_stale_bank(&self) -> bool {
-        self.is_superseded && self.scene.guest.is_none()
     }
 }

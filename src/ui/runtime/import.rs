@@ -8,6 +8,7 @@ use crate::scenario::{Submission, SubmissionError};
 use crate::sim::run::link;
 use crate::ui::command::Command;
 use crate::ui::kit::words::sentence;
+use crate::ui::session::LoadTicket;
 use crate::ui::story::banner::Banner;
 use crate::ui::story::guest::Origin;
 use crate::ui::story::receipt;
@@ -27,18 +28,9 @@ impl Runtime {
         }
     }
 
-    /// Opens the link in the page's address. If it is broken, the bank that is shown goes on.
-    pub(super) fn follow(&self, link: Link) {
-        self.open_link(link, LinkOptions::find(&browser::address()));
-    }
-
-    fn open_link(&self, link: Link, options: LinkOptions) {
-        let runtime = self.clone();
-        spawn_local(async move {
-            if let Err(why) = open_link(&runtime, link, options).await {
-                complain(&runtime, format!("The link cannot be read: {why}."));
-            }
-        });
+    /// Returns whether a load may still show its result.
+    pub(super) fn is_wanted(&self, ticket: LoadTicket) -> bool {
+        self.with(|inner| inner.session.is_wanted(ticket)) == Some(true)
     }
 }
 
@@ -46,6 +38,7 @@ async fn open_link(
     runtime: &Runtime,
     link: Link,
     options: LinkOptions,
+    ticket: LoadTicket,
 ) -> Result<(), Box<dyn Error>> {
     let start = match (options.solution, options.step) {
         (Some(code), _) => Start::Solution(Submission::from_json(&deflate::read(&code).await?)?),
@@ -53,10 +46,11 @@ async fn open_link(
         (None, None) => Start::At(0),
     };
     match link {
-        Link::Lesson(name) => course::open_lesson(runtime, &name, start).await,
+        Link::Lesson(name) => course::open_lesson(runtime, &name, start, ticket).await,
         Link::Run(code) => match (deflate::read(&code).await?, start) {
+            _ if !runtime.is_wanted(ticket) => {}
             (text, start) if link::is_scenario(&text) => {
-                course::open_text(runtime, &text, start).await
+                course::open_text(runtime, &text, start, ticket).await
             }
             (_, Start::Solution(_)) => return Err(SubmissionError::NoChallenge.into()),
             (text, _) => open_run(runtime, &text, Keep::AsGuest(Origin::Link), |_| {}),
@@ -68,6 +62,25 @@ async fn open_link(
 }
 
 impl Inner {
+    /// Opens the link in the page's address. If it is broken, the bank that is shown goes on.
+    pub(super) fn open_address(&mut self, runtime: &Runtime) {
+        let address = browser::address();
+        if let Some(link) = Link::find(&address) {
+            self.open_link(link, LinkOptions::find(&address), runtime);
+        }
+    }
+
+    fn open_link(&mut self, link: Link, options: LinkOptions, runtime: &Runtime) {
+        let (runtime, ticket) = (runtime.clone(), self.begin_opening());
+        spawn_local(async move {
+            if let Err(why) = open_link(&runtime, link, options, ticket).await
+                && runtime.is_wanted(ticket)
+            {
+                complain(&runtime, format!("The link cannot be read: {why}."));
+            }
+        });
+    }
+
     pub(super) fn import(&mut self, text: &str, runtime: &Runtime) {
         self.screen.teller.receipt = None;
         match Kind::of(text) {
@@ -76,8 +89,10 @@ impl Inner {
             Kind::Excerpt | Kind::Disk => {
                 self.screen.teller.receipt = Some(receipt::voice(self.simulation().world(), text));
             }
-            Kind::Link(link) => runtime.open_link(link, LinkOptions::find(text)),
-            _ => self.scene.lasting.push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() }),
+            Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
+            _ => {
+                self.session.scene.lasting.push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() })
+            }
         }
     }
 }

@@ -18,14 +18,14 @@ impl Inner {
     pub(super) fn meaning(&self, deed: Deed, server: Option<ServerId>) -> Option<Command> {
         let world = self.simulation().world();
         Some(match deed {
-            Deed::PlayOrPause => Command::Play(!self.scene.playing),
+            Deed::PlayOrPause => Command::Play(!self.session.scene.playing),
             Deed::Step => Command::Step,
             Deed::StepBack => Command::Travel(Travel::StepBack),
             Deed::PreviousMark => Command::Travel(Travel::PreviousMark),
             Deed::NextMark => Command::Travel(Travel::NextMark),
             Deed::Now => Command::Travel(Travel::Now),
-            Deed::Slower => Command::Speed(self.scene.speed.saturating_sub(1)),
-            Deed::Faster => Command::Speed((self.scene.speed + 1).min(SPEEDS.len() - 1)),
+            Deed::Slower => Command::Speed(self.session.scene.speed.saturating_sub(1)),
+            Deed::Faster => Command::Speed((self.session.scene.speed + 1).min(SPEEDS.len() - 1)),
             Deed::Pay => Command::Act(deeds::pay(world)?.1),
             Deed::Cut => Command::Act(Action::Partition { groups: deeds::cut_in_two(world)? }),
             Deed::Heal => Command::Act(Action::Heal),
@@ -81,7 +81,7 @@ impl Inner {
     }
 
     fn is_read(&self) -> bool {
-        self.scene.script.reader.as_ref().is_some_and(|reader| !reader.is_away())
+        self.session.scene.script.reader.as_ref().is_some_and(|reader| !reader.is_away())
     }
 
     /// The server that is selected, or else the leader, or else one that is down.

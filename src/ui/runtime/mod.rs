@@ -8,8 +8,8 @@
 //! What moves is painted with every frame. The rest of the page is made anew some ten times a second,
 //! a part in each of a few frames (`show`, [`turn`](super::turn)).
 //!
-//! Between the engine and the browser's storage stands a [`Mirror`]: what a server's sync makes
-//! durable is written to the storage before the world hears of it. It follows the live branch alone.
+//! Between the engine and the browser's storage stands a [`Mirror`](crate::sim::Mirror): what a server's
+//! sync makes durable is written to the storage before the world hears of it. It follows the live branch alone.
 //!
 //! To look at the past, a seek executes the run again from a checkpoint, in portions, one a frame
 //! (`travel`). So is a scenario played before it is shown (`telling`). Time that passes in the past
@@ -25,11 +25,9 @@ mod handover;
 mod import;
 mod keys;
 mod navigation;
-mod open;
 mod pace;
 mod reload;
 mod run_for;
-mod scene;
 mod screen;
 mod script;
 mod search;
@@ -39,6 +37,7 @@ mod show;
 mod stage;
 mod storage;
 mod story;
+mod switch;
 mod tamper;
 mod telling;
 mod travel;
@@ -47,21 +46,18 @@ pub use arrive::{Keep, open_run};
 pub use show::Shown;
 pub use storage::prepare;
 
-use super::clock::SPEED_DEFAULT;
 use super::command::Command;
 use super::learn::editor::Problem;
 use super::learn::progress::Progress;
 use super::look::{Panel, Watch};
+use super::session::Session;
 use super::story::announce;
-use super::story::banner::Banner;
 use super::{browser, journal};
-use crate::base::{ServerId, Span, Time};
-use crate::sim::history::{Branches, History};
-use crate::sim::{Mirror, Node, Simulation, World};
+use crate::base::{Span, Time};
+use crate::sim::history::Branches;
+use crate::sim::{Simulation, World};
 use crate::ui::address::Display;
-use crate::ui::reading::Condition;
 use gloo_render::{AnimationFrame, request_animation_frame};
-use scene::{Scene, Undo};
 use screen::Screen;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -80,10 +76,7 @@ const STEPS_A_LOOK: u32 = 16;
 pub struct Runtime(Rc<RefCell<Inner>>);
 
 pub(super) struct Inner {
-    scene: Scene,
-    /// The visitor's own bank, while a guest is shown.
-    own: Option<Box<Scene>>,
-    undo: Option<Undo>,
+    session: Session,
     screen: Screen,
     navigation: navigation::Navigation,
     /// The next frame, if one is asked for, and when the last one came, in the browser's milliseconds.
@@ -95,8 +88,6 @@ pub(super) struct Inner {
     search: Option<search::Session>,
     /// Counts the links that were made.
     tickets: u64,
-    /// True once another tab has taken the bank over.
-    is_superseded: bool,
 }
 
 /// Stories that are on their way, and what the editor needs to know.
@@ -119,21 +110,16 @@ impl Runtime {
     /// Opens the bank that is kept, or a new one, and tells `show` of every new state.
     pub fn open(show: impl Fn(Rc<Shown>) + 'static) -> Self {
         let display = Display::of(&browser::address());
-        let opened = open::open(display);
-        journal::begin(&opened.simulation);
+        let (access, banner) = storage::open(display);
+        let mut session = Session::open(access, switch::new_identity());
+        session.scene.lasting.extend(banner);
+        // A frame in another page does not move before somebody asks.
+        session.scene.playing = display != Display::Embed;
+        journal::begin(session.scene.branches.shown());
         let mut watch = Watch { form: browser::form(display), ..Watch::default() };
         watch.dock.open = dock::kept_views();
-        let history = History::new(opened.simulation);
-        let scene = Scene {
-            // A frame in another page does not move before somebody asks.
-            playing: display != Display::Embed,
-            lasting: opened.banners,
-            ..Scene::new(history, Mirror::new(opened.storage), SPEED_DEFAULT)
-        };
         let inner = Inner {
-            scene,
-            own: None,
-            undo: None,
+            session,
             screen: Screen::new(display, watch, show),
             navigation: navigation::Navigation::default(),
             frame: None,
@@ -143,20 +129,22 @@ impl Runtime {
             sharing: None,
             search: None,
             tickets: 0,
-            is_superseded: false,
         };
         let runtime = Self(Rc::new(RefCell::new(inner)));
         runtime.with(|inner| {
-            inner.settle_in();
-            inner.switch_on(opened.on);
             inner.skip_quiet();
             inner.dress();
-            inner.start_at_address();
+            inner.start_at_address(&runtime);
             inner.refresh();
         });
         let own = runtime.clone();
-        storage::listen(move |banner| {
-            own.with(|inner| inner.report_storage_problem(banner));
+        storage::listen(move |event| {
+            // Whatever is done with the runtime looks for a deleted bank first.
+            own.with(|inner| {
+                if event == storage::Event::JournalFailed {
+                    inner.report_journal_failure();
+                }
+            });
         });
         handover::watch(&runtime);
         arrive::open_what_is_asked_for(&runtime);
@@ -168,6 +156,11 @@ impl Runtime {
         self.with(|inner| inner.simulation().world().clone())
     }
 
+    /// Returns whether there is a previous bank to restore.
+    pub fn has_previous_bank(&self) -> bool {
+        self.with(|inner| inner.session.has_previous()) == Some(true)
+    }
+
     pub fn send(&self, command: Command) {
         self.with(|inner| inner.carry_out(command, self));
     }
@@ -175,10 +168,11 @@ impl Runtime {
     /// Ends: no frame comes any more, and nothing is shown.
     pub fn close(&self) {
         self.with(|inner| {
-            inner.scene.playing = false;
+            inner.session.scene.playing = false;
             inner.abandon();
-            (inner.scene.seeking, inner.scene.forgery, inner.sharing) = (None, None, None);
-            inner.scene.script.rushes_to = None;
+            (inner.session.scene.seeking, inner.session.scene.forgery, inner.sharing) =
+                (None, None, None);
+            inner.session.scene.script.rushes_to = None;
             inner.search = None;
             inner.screen.owes_paint = false;
             inner.screen.turn.all_is_made();
@@ -194,7 +188,7 @@ impl Runtime {
         if journal::is_broken() {
             return None;
         }
-        inner.stop_if_superseded();
+        inner.check_storage();
         let done = what(&mut inner);
         inner.record_place();
         self.ask_for_frame(&mut inner);
@@ -220,21 +214,26 @@ impl Runtime {
 impl Inner {
     /// What is looked at: the end of a branch, or a moment of its past.
     pub fn simulation(&self) -> &Simulation {
-        self.scene.branches.shown()
+        self.session.scene.branches.shown()
     }
 
     /// The run and what came of it.
     pub fn branches(&self) -> &Branches {
-        &self.scene.branches
+        &self.session.scene.branches
+    }
+
+    /// Returns whether the browser saves the live branch of the run that is shown.
+    pub fn is_saved(&self) -> bool {
+        self.session.is_saved()
     }
 
     /// The branch that is looked at, up to its end.
     pub fn tip(&self) -> &Simulation {
-        self.scene.branches.viewed().history().tip()
+        self.session.scene.branches.viewed().history().tip()
     }
 
     fn moves(&self) -> bool {
-        let (scene, screen) = (&self.scene, &self.screen);
+        let (scene, screen) = (&self.session.scene, &self.screen);
         let time_passes = scene.playing || scene.script.rushes_to.is_some();
         let is_at_work =
             scene.seeking.is_some() || scene.forgery.is_some() || self.stories.on_its_way.is_some();
@@ -247,25 +246,26 @@ impl Inner {
         self.screen.owes_paint = false;
         let before = self.last_frame.replace(at).unwrap_or(at);
         let passed = (at - before).clamp(0.0, FRAME_MS_MAX);
-        let exact = passed * self.chosen_speed() * self.gather_pace(passed) + self.scene.remainder;
-        let played = self.scene.playing;
+        let exact =
+            passed * self.chosen_speed() * self.gather_pace(passed) + self.session.scene.remainder;
+        let played = self.session.scene.playing;
         if self.stories.on_its_way.is_some() {
             self.go_on_telling(WORK_MS);
         }
-        if self.scene.seeking.is_some() {
+        if self.session.scene.seeking.is_some() {
             self.go_on_seeking(WORK_MS);
-        } else if self.scene.script.rushes_to.is_some() {
+        } else if self.session.scene.script.rushes_to.is_some() {
             self.rush(WORK_MS);
         } else if played {
-            self.scene.remainder = exact.fract();
+            self.session.scene.remainder = exact.fract();
             let from = self.simulation().world().now();
             self.play_to(from + Span::us(exact as u64));
             let covered = self.simulation().world().now().since(from);
-            self.scene.lag.record(self.chosen_speed(), at - before, covered);
+            self.session.scene.lag.record(self.chosen_speed(), at - before, covered);
             self.ends_beat();
         }
         self.go_on_forging();
-        if played && !self.scene.playing {
+        if played && !self.session.scene.playing {
             // A story or a task has just stopped time: no later frame would say so.
             self.screen.turn.all_at_once();
         }
@@ -296,21 +296,5 @@ impl Inner {
             self.screen.said = news.into();
         }
         self.screen.heard = self.simulation().trace().last_id();
-    }
-
-    /// What must be said first: what the storage said, and what stopped servers.
-    fn banners(&self) -> Vec<Banner> {
-        let mut banners = self.scene.lasting.clone();
-        banners.extend(self.shows_stale_bank().then_some(Banner::Superseded));
-        let world = self.simulation().world();
-        let banner = |(server, node): (ServerId, &Node)| match Condition::stopped(node) {
-            Condition::DiskFull => Some(Banner::Full),
-            Condition::Unreadable => {
-                Some(Banner::Damaged { server, can_repair: world.can_repair(server) })
-            }
-            _ => None,
-        };
-        banners.extend(world.nodes().filter_map(banner));
-        banners
     }
 }

@@ -1,19 +1,15 @@
-//! The browser's history: an entry for the bank, Learn, each lesson or run, and the lab.
-//!
-//! Commands know nothing of it. After anything has happened, the place that is shown is compared with
-//! the one before, and a new place gets a new entry. Back and Forward change the address, and the
-//! page follows.
+//! Learn and the tools, which cover the bank, and the browser's side of Back and Forward.
 
-use super::scene::Undo;
-use super::{Inner, Runtime, arrive};
+use super::{Inner, Runtime};
 use crate::base::ServerId;
 use crate::sim::history::History;
 use crate::sim::{Action, given_logs};
-use crate::ui::address::{self, Destination, Display, Tool, Wanted};
+use crate::ui::address::{self, Tool};
 use crate::ui::browser;
 use crate::ui::command::Command;
 use crate::ui::kit::words::sentence;
 use crate::ui::look::Panel;
+use crate::ui::session::{Place, Route};
 use crate::ui::story::guest::{Guest, Origin};
 use raftbank_lab::Logs;
 use std::rc::Rc;
@@ -28,22 +24,6 @@ pub(super) struct Navigation {
     exercise: Option<Rc<str>>,
     /// True if the menu was opened over Learn.
     is_menu_over_learn: bool,
-    /// The place that the current entry stands for.
-    place: Place,
-    /// The entry of the latest guest, without the way in which it is displayed.
-    guest_address: String,
-    /// True while what the address names is loading. It needs no entry of its own.
-    follows_address: bool,
-}
-
-#[derive(Clone, Default, PartialEq)]
-enum Place {
-    #[default]
-    Bank,
-    Learn,
-    /// A lesson or a run, by its name.
-    Guest(Option<Rc<str>>),
-    Tool(Tool),
 }
 
 impl Inner {
@@ -55,7 +35,7 @@ impl Inner {
         let opens = tool.is_some();
         match (std::mem::replace(&mut self.navigation.tool, tool).is_some(), opens) {
             (false, true) => {
-                self.navigation.was_playing = self.scene.playing;
+                self.navigation.was_playing = self.session.scene.playing;
                 self.play(false);
             }
             (true, false) => self.play(self.navigation.was_playing),
@@ -89,7 +69,7 @@ impl Inner {
     /// Whatever is asked of the bank brings it back.
     pub(super) fn prepare_for(&mut self, command: &Command) {
         if matches!(command, Command::Lesson(_) | Command::Scenario(_) | Command::Import(_)) {
-            self.navigation.follows_address = false;
+            self.session.expect_new_guest();
         }
         let stays = match command {
             Command::Show(None | Some(Panel::Menu))
@@ -127,94 +107,51 @@ impl Inner {
         self.play(true);
     }
 
-    /// Shows what the address names, after the page was loaded or somebody went back or forward.
+    /// Shows the place in the address, after somebody went back or forward.
     pub(super) fn follow_address(&mut self, runtime: &Runtime) {
         let address = browser::address();
-        let destination = Destination::of(&address);
-        let is_known = browser::was_visited() && self.navigation.guest_address == plain(&address);
         self.abandon();
         self.show_tool(None);
         self.screen.watch.look.panel = None;
-        self.navigation.follows_address = false;
-        match destination {
-            Destination::Bank => self.go_home(),
-            Destination::Learn => self.open_learn(),
-            Destination::Tool(tool) => self.show_tool(Some(tool)),
-            Destination::Guest if is_known && self.scene.guest.is_some() => {}
-            Destination::Guest if is_known && matches!(self.undo, Some(Undo::Left(_))) => {
-                self.take_back()
-            }
-            Destination::Guest if Wanted::of(&address).is_none() => {
-                // It had no link, and is gone.
-                self.go_home();
-                browser::set_address(&address::write(&address, None, self.screen.display));
-            }
-            Destination::Guest => {
-                self.navigation.follows_address = true;
-                self.navigation.guest_address = plain(&address);
-                arrive::open_link(runtime);
-            }
-        }
-        self.navigation.place = self.place();
+        let route = self.switch(|session| session.follow_address(&address, browser::was_visited()));
+        self.take_route(route, runtime);
     }
 
-    /// Takes note that the page was loaded with this address, and that a guest may be on its way.
-    pub(super) fn start_at_address(&mut self) {
-        let destination = Destination::of(&browser::address());
-        self.navigation.follows_address = destination == Destination::Guest;
-        match destination {
-            Destination::Learn => self.open_learn(),
-            Destination::Tool(tool) => self.show_tool(Some(tool)),
-            Destination::Bank | Destination::Guest => {}
-        }
-        self.navigation.place = self.place();
+    /// Shows the place in the address with which the page was loaded.
+    pub(super) fn start_at_address(&mut self, runtime: &Runtime) {
+        let route = self.session.start_at(&browser::address());
+        self.take_route(route, runtime);
     }
 
-    /// Gives a new place its entry. A frame leaves the history of the page around it alone.
+    fn take_route(&mut self, route: Route, runtime: &Runtime) {
+        match route {
+            Route::Scene => {}
+            Route::Learn => self.open_learn(),
+            Route::Tool(tool) => self.show_tool(Some(tool)),
+            Route::Load => self.open_address(runtime),
+            Route::Expired => {
+                browser::set_address(&address::write(
+                    &browser::address(),
+                    None,
+                    self.screen.display,
+                ));
+            }
+        }
+    }
+
+    /// Gives a new place its entry in the history.
     pub(super) fn record_place(&mut self) {
-        let place = self.place();
-        let is_loading = self.stories.on_its_way.is_some();
-        if place == self.navigation.place || is_loading || self.screen.display == Display::Embed {
+        if self.stories.on_its_way.is_some() {
             return;
         }
-        let (before, address) =
-            (std::mem::replace(&mut self.navigation.place, place.clone()), browser::address());
-        let is_guest = matches!(place, Place::Guest(_));
-        let is_followed = std::mem::take(&mut self.navigation.follows_address) && is_guest;
-        let next = if is_followed { address.clone() } else { self.address_of(&place, &address) };
-        let edits =
-            matches!((&before, &place), (Place::Tool(Tool::Lab(_)), Place::Tool(Tool::Lab(_))));
-        browser::visit(&next, edits || next == address);
-        if is_guest {
-            self.navigation.guest_address = plain(&next);
-        }
-    }
-
-    fn place(&self) -> Place {
-        match (&self.navigation.tool, &self.scene.guest) {
-            (Some(tool), _) => Place::Tool(tool.clone()),
-            _ if self.is_learning() => Place::Learn,
-            (None, Some(guest)) => Place::Guest(guest.name.clone()),
-            (None, None) => Place::Bank,
-        }
-    }
-
-    fn address_of(&self, place: &Place, address: &str) -> String {
-        let display = self.screen.display;
-        let lesson = self.scene.script.reader.as_ref().and_then(|reader| reader.source().course());
-        let destination = match (place, lesson) {
-            (Place::Guest(_), Some(lesson)) => {
-                return address::write(address, Some(Wanted::Lesson(lesson.name)), display);
-            }
-            (Place::Guest(_), None) => Destination::Guest,
-            (Place::Bank, _) => Destination::Bank,
-            (Place::Learn, _) => Destination::Learn,
-            (Place::Tool(tool), _) => Destination::Tool(tool.clone()),
+        let place = match &self.navigation.tool {
+            Some(tool) => Place::Tool(tool.clone()),
+            None if self.is_learning() => Place::Learn,
+            None => self.session.scene_place(),
         };
-        destination.write(address, display)
+        if let Some(visit) = self.session.record_place(place, browser::address, self.screen.display)
+        {
+            browser::visit(&visit.address, visit.replaces);
+        }
     }
-}
-
-fn plain(address: &str) -> String {
-    address::with_display(address, Display::Page)
 }

@@ -24,8 +24,8 @@ enum Left {
 impl Inner {
     /// Takes note of what is on the screen, unless that is the visitor's own bank.
     pub(super) fn leave(&self) {
-        let story = self.scene.script.reader.as_ref().zip(self.stories.text.as_ref());
-        let left = match (story, &self.scene.guest) {
+        let story = self.session.scene.script.reader.as_ref().zip(self.stories.text.as_ref());
+        let left = match (story, &self.session.scene.guest) {
             (Some((reader, text)), _) => Left::Story(text.to_string(), reader.place()),
             (None, Some(guest)) if guest.origin == Origin::Lab => {
                 Left::LabRun(self.to_share().to_json())

@@ -9,33 +9,8 @@
 use super::Inner;
 use crate::base::Time;
 use crate::scenario::Moment;
-use crate::sim::Stamped;
-use crate::sim::history::BranchId;
 use crate::ui::kit::words::sentence;
 use crate::ui::story::reader::Reader;
-use std::collections::VecDeque;
-
-/// What is still to be done, and by whose story.
-#[derive(Debug, Default)]
-pub struct Script {
-    pub(super) reader: Option<Reader>,
-    pub(super) steps: VecDeque<Stamped>,
-    /// True while time stands still until the reader goes on.
-    pub(super) holds: bool,
-    /// The time to which it goes as fast as the engine can.
-    pub(super) rushes_to: Option<Time>,
-    /// True once the visitor has chosen a speed himself.
-    pub(super) own_speed: bool,
-    /// The branch in which it plays. Neither its past nor another branch is the story's.
-    pub(super) branch: Option<BranchId>,
-}
-
-impl Script {
-    /// What is to be done from now on, without a story.
-    pub(super) fn of(steps: Vec<Stamped>) -> Self {
-        Self { steps: steps.into(), ..Self::default() }
-    }
-}
 
 impl Inner {
     pub(super) fn refuse(&mut self, why: &str) {
@@ -46,34 +21,36 @@ impl Inner {
     /// past it is what happened then.
     pub(super) fn step_by(&mut self, limit: Time) -> bool {
         if !self.is_in_script() {
-            return self.scene.branches.step_by(limit, &mut self.scene.mirror);
+            return self.session.scene.branches.step_by(limit, &mut self.session.scene.mirror);
         }
-        if self.scene.script.holds {
+        if self.session.scene.script.holds {
             return false;
         }
         if let Some(stop) = self.stop_here() {
             if stop.at > limit {
                 return false;
             }
-            self.scene.branches.set_clock(stop.at);
+            self.session.scene.branches.set_clock(stop.at);
             self.arrive();
-            return !self.scene.script.holds;
+            return !self.session.scene.script.holds;
         }
         let steps = self.simulation().world().steps();
-        let stepped = match self.scene.script.steps.front() {
+        let stepped = match self.session.scene.script.steps.front() {
             Some(next) if next.after_steps == steps => {
                 if next.at > limit {
                     return false;
                 }
-                let next = self.scene.script.steps.pop_front().expect("it was just seen");
-                self.scene.branches.set_clock(next.at);
-                if let Err(error) = self.scene.branches.act(next.action, &mut self.scene.mirror) {
-                    self.scene.script.steps.clear();
+                let next = self.session.scene.script.steps.pop_front().expect("it was just seen");
+                self.session.scene.branches.set_clock(next.at);
+                if let Err(error) =
+                    self.session.scene.branches.act(next.action, &mut self.session.scene.mirror)
+                {
+                    self.session.scene.script.steps.clear();
                     self.refuse(&error.to_string());
                 }
                 true
             }
-            _ => self.scene.branches.step_by(limit, &mut self.scene.mirror),
+            _ => self.session.scene.branches.step_by(limit, &mut self.session.scene.mirror),
         };
         self.grade();
         stepped
@@ -81,21 +58,21 @@ impl Inner {
 
     /// Lets the clock go on, when nothing more is due, unless the story stands still.
     pub(super) fn rest_until(&mut self, time: Time) {
-        if !self.is_in_script() || !self.scene.script.holds {
-            self.scene.branches.set_clock(time);
+        if !self.is_in_script() || !self.session.scene.script.holds {
+            self.session.scene.branches.set_clock(time);
             self.grade();
         }
     }
 
     /// True if what is looked at is where the script goes on.
     pub(super) fn is_in_script(&self) -> bool {
-        let viewed = self.scene.branches.viewed();
-        !viewed.looks_back() && self.scene.script.branch == Some(viewed.id())
+        let viewed = self.session.scene.branches.viewed();
+        !viewed.looks_back() && self.session.scene.script.branch == Some(viewed.id())
     }
 
     /// Where the story stops, if that is now.
     fn stop_here(&self) -> Option<Moment> {
-        let stop = self.scene.script.reader.as_ref().and_then(Reader::stop);
+        let stop = self.session.scene.script.reader.as_ref().and_then(Reader::stop);
         stop.filter(|stop| self.is_at(*stop))
     }
 
@@ -107,10 +84,10 @@ impl Inner {
 
     /// Drops what is left of the script, because somebody did something else.
     pub(super) fn take_over(&mut self) {
-        self.scene.script.steps.clear();
-        self.scene.script.holds = false;
-        self.scene.script.rushes_to = None;
-        if let Some(reader) = &mut self.scene.script.reader {
+        self.session.scene.script.steps.clear();
+        self.session.scene.script.holds = false;
+        self.session.scene.script.rushes_to = None;
+        if let Some(reader) = &mut self.session.scene.script.reader {
             reader.act();
         }
     }

@@ -13,6 +13,7 @@ use crate::ui::command::{SearchCommand, SearchTab, Travel};
 use crate::ui::form::Form;
 use crate::ui::look::Panel;
 use crate::ui::search::{Message, Replayed, Retry, Search, Status, View, settings};
+use crate::ui::session::Undo;
 use crate::ui::story::guest::{Guest, Origin};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -135,7 +136,7 @@ impl Inner {
         if tab == SearchTab::Own {
             self.go_home();
             // A tab leads back, so there is nothing to undo.
-            self.undo.take_if(|undo| matches!(undo, super::Undo::Left(_)));
+            self.session.undo.take_if(|undo| matches!(undo, Undo::Left(_)));
             return;
         }
         let Some(session) = &mut self.search else { return };
@@ -150,7 +151,8 @@ impl Inner {
             history,
             Guest { origin, name, caption: None, warning: None, cover_until: None },
         );
-        (self.scene.speed, self.scene.pauses_at) = (nearest_speed(end.0 / WATCH_MS), Some(end));
+        (self.session.scene.speed, self.session.scene.pauses_at) =
+            (nearest_speed(end.0 / WATCH_MS), Some(end));
         self.play(false);
         self.screen.watch.look.panel.take_if(|panel| *panel != Panel::Learn);
         (self.screen.heard, self.screen.said) = (self.simulation().trace().last_id(), says);
@@ -162,7 +164,7 @@ impl Inner {
     }
 
     fn shows_search_result(&self) -> bool {
-        self.scene.guest.as_ref().is_some_and(|guest| guest.origin == Origin::Search)
+        self.session.scene.guest.as_ref().is_some_and(|guest| guest.origin == Origin::Search)
     }
 
     /// The replay that is shown, unless somebody has made another run of it.
@@ -186,7 +188,7 @@ impl Inner {
         else {
             return clock;
         };
-        let shown = match self.scene.guest {
+        let shown = match self.session.scene.guest {
             None => SearchTab::Own,
             Some(_) if self.shows_search_result() => *tab,
             Some(_) => return clock,

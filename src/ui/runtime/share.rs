@@ -58,7 +58,7 @@ impl Inner {
         if self.sharing.is_none() {
             self.sharing = Some(self.begin_sharing());
         }
-        let passes = self.scene.playing || self.scene.seeking.is_some();
+        let passes = self.session.scene.playing || self.session.scene.seeking.is_some();
         let source = (!passes).then(|| self.source());
         let Some(sharing) = self.sharing.as_mut().filter(|it| it.source != source) else {
             return false;
@@ -91,7 +91,7 @@ impl Inner {
     }
 
     fn source(&self) -> Source {
-        let viewed = self.scene.branches.viewed();
+        let viewed = self.session.scene.branches.viewed();
         let (tip, shown) = (viewed.history().tip().world(), viewed.shown().world());
         let stamp = Stamp { at: shown.now(), after_steps: shown.steps() };
         let end = End { branch: viewed.id(), turn: tip.turn(), at: tip.now() };
@@ -103,7 +103,7 @@ impl Inner {
         let look = &self.screen.watch.look;
         let pane = (self.screen.watch.form == form::Form::Wide).then_some(look.pane);
         let (options, link) = (&sharing.options, sharing.link.clone());
-        let share = Share::of(options, link, &self.scene.branches, says, pane);
+        let share = Share::of(options, link, &self.session.scene.branches, says, pane);
         let share = Share { is_copied: sharing.is_copied, ..share };
         Some(Rc::new(match self.lesson_share() {
             Some(lesson) => share.in_lesson(lesson),
@@ -112,7 +112,7 @@ impl Inner {
     }
 
     fn lesson_share(&self) -> Option<LessonShare> {
-        self.scene.script.reader.as_ref().filter(|it| !it.is_away()).map(LessonShare::of)
+        self.session.scene.script.reader.as_ref().filter(|it| !it.is_away()).map(LessonShare::of)
     }
 
     /// Takes other choices, and makes the link anew if they are in it.

@@ -4,7 +4,6 @@
 //! shown before, and costs its components one comparison.
 
 use super::Inner;
-use super::scene::Undo;
 use crate::base::Time;
 use crate::sim::Config;
 use crate::ui::address::{Display, Tool};
@@ -81,7 +80,7 @@ impl Shown {
 impl Inner {
     /// Paints, and makes anew what is due.
     pub(super) fn show_frame(&mut self, at: f64) {
-        match self.screen.turn.take(at, self.scene.playing) {
+        match self.screen.turn.take(at, self.session.scene.playing) {
             Work::Rest => self.paint(),
             Work::Head => self.refresh_head(),
             Work::Part(part) => {
@@ -125,7 +124,7 @@ impl Inner {
             Part::View(place) => {
                 let open = self.screen.watch.dock.open.shown();
                 if let (Some(tab), Some(view)) = (open.get(place), shown.views.get_mut(place)) {
-                    *view = ViewModel::of(*tab, &self.scene.branches, &self.screen.watch);
+                    *view = ViewModel::of(*tab, &self.session.scene.branches, &self.screen.watch);
                 }
             }
             Part::Inspector => shown.inspector = self.inspector(),
@@ -139,7 +138,7 @@ impl Inner {
             // A first visit comes here before the inspector is loaded.
             (None, None) => return None,
             (None, Some(Selection::Moment(time))) => {
-                return Some(Rc::new(Inspector::of_moment(&self.scene.branches, time)));
+                return Some(Rc::new(Inspector::of_moment(&self.session.scene.branches, time)));
             }
             _ => {}
         }
@@ -160,7 +159,9 @@ impl Inner {
     fn views(&self) -> Vec<ViewModel> {
         let watch = &self.screen.watch;
         let open = if watch.look.workspace { watch.dock.open.shown() } else { Vec::new() };
-        open.into_iter().map(|tab| ViewModel::of(tab, &self.scene.branches, watch)).collect()
+        open.into_iter()
+            .map(|tab| ViewModel::of(tab, &self.session.scene.branches, watch))
+            .collect()
     }
 
     fn notice_what_happened(&mut self) {
@@ -177,7 +178,8 @@ impl Inner {
         let paper = self.screen.prints.then(|| {
             let inspector = inspector.as_deref().filter(|_| !voice.comes_first);
             let look = &self.screen.watch.look;
-            let reader = self.scene.script.reader.as_ref().filter(|reader| !reader.is_away());
+            let reader =
+                self.session.scene.script.reader.as_ref().filter(|reader| !reader.is_away());
             // Unless Share says otherwise, answers are for those who have read to the end.
             let options = self.sharing.as_ref().map(|sharing| &sharing.options);
             let chosen =
@@ -185,29 +187,33 @@ impl Inner {
             let lesson = reader.and_then(|reader| {
                 Paper::of_lesson(reader.prepared(), chosen.unwrap_or(reader.is_done()))
             });
-            let moment = || Paper::of(&self.scene.branches, look, &voice.says, inspector);
+            let moment = || Paper::of(&self.session.scene.branches, look, &voice.says, inspector);
             Rc::new(lesson.unwrap_or_else(moment))
         });
         let mut controls = self.controls();
-        if self.scene.script.reader.as_ref().is_some_and(|reader| reader.trial().is_some()) {
+        if self.session.scene.script.reader.as_ref().is_some_and(|reader| reader.trial().is_some())
+        {
             controls.form.iter_mut().for_each(|form| form.offer_servers(self.simulation().world()));
         }
         Shown {
             inspector,
             views,
             controls: Rc::new(controls),
-            clock: Rc::new(self.with_search(Clock::of(&self.scene.branches, self.goes_to()))),
-            contrast: Contrast::of(&self.scene.branches).map(Rc::new),
+            clock: Rc::new(
+                self.with_search(Clock::of(&self.session.scene.branches, self.goes_to())),
+            ),
+            contrast: Contrast::of(&self.session.scene.branches).map(Rc::new),
             watch: self.screen.watch.clone(),
-            playing: self.scene.playing,
-            speed: self.scene.speed,
+            playing: self.session.scene.playing,
+            speed: self.session.scene.speed,
             pace: self.pace_in_words(),
-            reached: self.scene.lag.shortfall().filter(|_| self.scene.playing),
-            run: Rc::new(ThisRun::of(
-                self.simulation().world(),
-                self.undo.as_ref().map(Undo::says),
-            )),
-            config: Rc::new(self.scene.config.clone()),
+            reached: self.session.scene.lag.shortfall().filter(|_| self.session.scene.playing),
+            run: Rc::new(ThisRun {
+                has_previous: self.session.has_previous(),
+                is_unsaved: self.session.save_warning().is_some(),
+                ..ThisRun::of(self.simulation().world(), self.session.undo_message())
+            }),
+            config: Rc::new(self.session.scene.config.clone()),
             share: self.shared(&voice.says),
             paper,
             voice,
@@ -228,7 +234,7 @@ impl Inner {
         let watch = &self.screen.watch;
         for (tab, view) in watch.dock.open.shown().into_iter().zip(&mut shown.views) {
             if tab.is_along_time() {
-                *view = ViewModel::of(tab, &self.scene.branches, watch);
+                *view = ViewModel::of(tab, &self.session.scene.branches, watch);
             }
         }
         self.put(shown);

@@ -10,7 +10,7 @@ impl Inner {
     /// Paints the picture as it is now, and the other branch's if two are shown.
     pub(super) fn paint(&mut self) {
         let look = &self.picture_look();
-        let (screen, branches) = (&mut self.screen, &self.scene.branches);
+        let (screen, branches) = (&mut self.screen, &self.session.scene.branches);
         let (shown, other) = (branches.shown(), branches.compared().map(|other| other.shown()));
         let unlike = other.map(|other| Emphasis::on_differences(shown, other));
         let emphasis = unlike.as_ref().unwrap_or(&screen.watch.emphasis);
@@ -24,7 +24,7 @@ impl Inner {
     /// Moves the messages and timers, and leaves the servers as they were painted last.
     pub(super) fn paint_motion(&mut self) {
         let look = &self.picture_look();
-        let (screen, branches) = (&mut self.screen, &self.scene.branches);
+        let (screen, branches) = (&mut self.screen, &self.session.scene.branches);
         screen.owes_paint |= screen.picture.paint(branches.shown(), look);
         if let Some(other) = branches.compared() {
             screen.owes_paint |= screen.other_picture.paint(other.shown(), look);
@@ -41,8 +41,8 @@ impl Inner {
 
     /// The key of the picture, and the form of a client who pays.
     pub(super) fn controls(&mut self) -> Controls {
-        let world = self.scene.branches.shown().world();
-        self.screen.picture.controls(world, self.scene.playing)
+        let world = self.session.scene.branches.shown().world();
+        self.screen.picture.controls(world, self.session.scene.playing)
     }
 
     /// Does what is asked of the picture. False if nothing but the picture changes.
@@ -55,7 +55,7 @@ impl Inner {
             }
             return true;
         }
-        let actions = self.screen.picture.carry(self.scene.branches.shown().world(), ask);
+        let actions = self.screen.picture.carry(self.session.scene.branches.shown().world(), ask);
         let acts = !actions.is_empty();
         for action in actions {
             self.act(action);

@@ -35,9 +35,9 @@ impl Inner {
         self.tell_reader_of_branch();
         self.stay_here();
         // Until a step that was gone back to is there, he reads where he was.
-        let before = self.scene.script.reader.clone();
-        let Some(reader) = &mut self.scene.script.reader else { return };
-        let simulation = self.scene.branches.shown();
+        let before = self.session.scene.script.reader.clone();
+        let Some(reader) = &mut self.session.scene.script.reader else { return };
+        let simulation = self.session.scene.branches.shown();
         let course = match wish {
             Wish::Next => reader.go_on(),
             Wish::Back => reader.back(simulation),
@@ -52,7 +52,9 @@ impl Inner {
         };
         match course {
             Course::From(moment) => {
-                if let Some(reader) = std::mem::replace(&mut self.scene.script.reader, before) {
+                if let Some(reader) =
+                    std::mem::replace(&mut self.session.scene.script.reader, before)
+                {
                     self.return_to(reader, moment);
                 }
             }
@@ -62,34 +64,35 @@ impl Inner {
 
     /// Looks at the lesson again, if somebody looks at its past or at another branch.
     fn return_to_story(&mut self) {
-        if let Some(branch) = self.scene.script.branch.filter(|_| !self.is_in_script())
-            && self.scene.branches.view(branch).is_ok()
+        if let Some(branch) = self.session.scene.script.branch.filter(|_| !self.is_in_script())
+            && self.session.scene.branches.view(branch).is_ok()
         {
             self.look_at_another();
         }
     }
 
     pub(super) fn tell_reader_of_branch(&mut self) {
-        let is_other = self.scene.script.branch != Some(self.scene.branches.viewed().id());
-        self.scene.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
+        let is_other =
+            self.session.scene.script.branch != Some(self.session.scene.branches.viewed().id());
+        self.session.scene.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
     }
 
     pub(super) fn take(&mut self, course: Course) {
         match course {
             Course::Stay => {}
             Course::Play => {
-                self.scene.script.holds = false;
+                self.session.scene.script.holds = false;
                 self.set_pace();
                 self.play(true);
             }
             Course::Rush => {
-                self.scene.script.holds = false;
-                let stop = self.scene.script.reader.as_ref().and_then(Reader::stop);
-                self.scene.script.rushes_to = stop.map(|stop| stop.at);
+                self.session.scene.script.holds = false;
+                let stop = self.session.scene.script.reader.as_ref().and_then(Reader::stop);
+                self.session.scene.script.rushes_to = stop.map(|stop| stop.at);
                 self.rush(AT_ONCE_MS);
             }
             Course::From(moment) => {
-                if let Some(reader) = self.scene.script.reader.clone() {
+                if let Some(reader) = self.session.scene.script.reader.clone() {
                     self.return_to(reader, moment);
                 }
             }
@@ -98,14 +101,14 @@ impl Inner {
 
     /// Goes on to where the reader stops, as fast as the engine can.
     pub(super) fn rush(&mut self, work_ms: f64) {
-        while let Some(stop) = self.scene.script.rushes_to.take() {
+        while let Some(stop) = self.session.scene.script.rushes_to.take() {
             if !self.run_until(stop, work_ms) {
                 // There may be another stop by now.
-                self.scene.script.rushes_to.get_or_insert(stop);
+                self.session.scene.script.rushes_to.get_or_insert(stop);
                 break;
             }
         }
-        if self.scene.script.holds {
+        if self.session.scene.script.holds {
             self.go_on_telling(work_ms);
         }
     }
@@ -113,15 +116,16 @@ impl Inner {
     /// Shows a lesson's world, as it was at a moment, and lets the reader read on from there.
     pub(super) fn read_from(&mut self, history: History, reader: Reader, moment: Moment) {
         // A speed that was chosen for something else is none for a lesson.
-        let own_speed = self.scene.script.own_speed && self.scene.script.reader.is_some();
+        let own_speed =
+            self.session.scene.script.own_speed && self.session.scene.script.reader.is_some();
         let title = reader.prepared().title().to_owned();
         let origin = Origin::Lesson;
         let name = Some(title.into());
         let guest = Guest { origin, name, caption: None, warning: None, cover_until: None };
         self.invite(history, guest);
         self.screen.heard = self.simulation().trace().last_id();
-        let script = &mut self.scene.script;
-        script.branch = Some(self.scene.branches.viewed().id());
+        let script = &mut self.session.scene.script;
+        script.branch = Some(self.session.scene.branches.viewed().id());
         script.steps = reader.script(moment).to_vec().into();
         script.own_speed = own_speed;
         let plays = reader.phase() == Phase::Watching;
@@ -138,11 +142,11 @@ impl Inner {
     /// Lets the reader act, if he has come to a challenge.
     fn begin_attempt(&mut self) {
         let is_due = |trial: &Trial| trial.attempt().is_none() && !trial.shows_solution;
-        if let Some(reader) = &mut self.scene.script.reader
+        if let Some(reader) = &mut self.session.scene.script.reader
             && reader.trial().is_some_and(is_due)
         {
-            self.scene.script.holds = false;
-            reader.begin_attempt(self.scene.branches.shown());
+            self.session.scene.script.holds = false;
+            reader.begin_attempt(self.session.scene.branches.shown());
         }
     }
 
@@ -150,7 +154,7 @@ impl Inner {
     pub(super) fn arrive(&mut self) {
         // Scripts that let time pass wait for no reader.
         let is_hurried = self.stories.hurried > 0;
-        let Some(reader) = &mut self.scene.script.reader else { return };
+        let Some(reader) = &mut self.session.scene.script.reader else { return };
         let before = reader.clone();
         let course = match reader.arrive() {
             Course::Stay if is_hurried => reader.go_on(),
@@ -160,14 +164,14 @@ impl Inner {
             // Until the next run is there, the reader stays at the end of this one.
             Course::From(moment) => {
                 let next = std::mem::replace(reader, before);
-                self.scene.script.holds = true;
+                self.session.scene.script.holds = true;
                 self.play(false);
                 return self.load_next_run(next, moment);
             }
             _ if is_hurried => {}
-            Course::Rush => self.scene.script.rushes_to = reader.stop().map(|stop| stop.at),
+            Course::Rush => self.session.scene.script.rushes_to = reader.stop().map(|stop| stop.at),
             _ => {
-                self.scene.script.holds = true;
+                self.session.scene.script.holds = true;
                 self.play(false);
             }
         }
@@ -178,11 +182,11 @@ impl Inner {
     /// Shows the challenge what has happened. What decides it stops time, so that it is seen.
     pub(super) fn grade(&mut self) {
         if self.is_in_script()
-            && let Some(reader) = &mut self.scene.script.reader
-            && reader.look(self.scene.branches.shown())
+            && let Some(reader) = &mut self.session.scene.script.reader
+            && reader.look(self.session.scene.branches.shown())
         {
             if self.stories.hurried == 0 {
-                self.scene.script.holds = true;
+                self.session.scene.script.holds = true;
                 self.play(false);
             }
             self.note_progress();
@@ -191,12 +195,12 @@ impl Inner {
 
     /// Whether all of this may be done now. Only a challenge forbids something.
     pub(super) fn allows(&self, actions: &[Action]) -> bool {
-        let reader = self.scene.script.reader.as_ref().filter(|_| self.is_in_script());
+        let reader = self.session.scene.script.reader.as_ref().filter(|_| self.is_in_script());
         reader.and_then(Reader::trial).is_none_or(|trial| trial.allows_all(actions))
     }
 
     pub(super) fn lesson_text(&self) -> Option<Rc<str>> {
-        let reader = self.scene.script.reader.as_ref();
+        let reader = self.session.scene.script.reader.as_ref();
         self.stories.text.clone().filter(|_| reader.is_some_and(|reader| !reader.is_away()))
     }
 
@@ -205,22 +209,28 @@ impl Inner {
         if !self.is_in_script() {
             return Course::Stay;
         }
-        let holds = std::mem::take(&mut self.scene.script.holds);
-        let reader = self.scene.script.reader.as_mut().filter(|_| holds);
+        let holds = std::mem::take(&mut self.session.scene.script.holds);
+        let reader = self.session.scene.script.reader.as_mut().filter(|_| holds);
         reader.map_or(Course::Stay, |reader| reader.go_on())
     }
 
     fn set_pace(&mut self) {
-        let reader = self.scene.script.reader.as_ref().filter(|_| !self.scene.script.own_speed);
+        let reader = self
+            .session
+            .scene
+            .script
+            .reader
+            .as_ref()
+            .filter(|_| !self.session.scene.script.own_speed);
         if let Some(reader) = reader {
-            self.scene.speed = reader.pace();
+            self.session.scene.speed = reader.pace();
         }
     }
 
     /// Keeps how far the lesson is read. A frame of another page keeps nothing, and somebody else's
     /// solution is no progress.
     fn note_progress(&mut self) {
-        let reader = self.scene.script.reader.as_ref();
+        let reader = self.session.scene.script.reader.as_ref();
         let Some(reader) = reader.filter(|reader| reader.grade().is_none()) else { return };
         let Some(lesson) = reader.lesson().filter(|_| self.screen.display != Display::Embed) else {
             return;

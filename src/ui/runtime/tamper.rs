@@ -16,7 +16,7 @@ const ATTEMPTS_A_LOOK: u64 = 2_000;
 
 impl Inner {
     pub(super) fn tamper(&mut self, command: TamperCommand) {
-        self.scene.forgery = None;
+        self.session.scene.forgery = None;
         if let TamperCommand::Begin(server, height) = command {
             let begun = Tampering::begin(self.simulation().world(), server, height);
             self.screen.watch.tampering = begun.map(Rc::new);
@@ -47,14 +47,14 @@ impl Inner {
     fn mine_again(&mut self, edit: &mut Tampering) {
         let blocks = edit.to_mine(&Logs::of(self.simulation().world()));
         let (parent, ledger) = &edit.before;
-        self.scene.forgery = blocks.map(|blocks| Forgery::begin(parent, ledger, blocks));
-        edit.mining = self.scene.forgery.as_ref().map(Forgery::total);
+        self.session.scene.forgery = blocks.map(|blocks| Forgery::begin(parent, ledger, blocks));
+        edit.mining = self.session.scene.forgery.as_ref().map(Forgery::total);
     }
 
     /// Mines on, for as long as a frame has time.
     pub(super) fn go_on_forging(&mut self) {
         let (Some(forgery), Some(edit)) =
-            (&mut self.scene.forgery, &mut self.screen.watch.tampering)
+            (&mut self.session.scene.forgery, &mut self.screen.watch.tampering)
         else {
             return;
         };
@@ -64,7 +64,7 @@ impl Inner {
         edit.mined = forgery.blocks().to_vec();
         if forgery.is_done() {
             edit.mining = None;
-            self.scene.forgery = None;
+            self.session.scene.forgery = None;
             self.screen.turn.all_at_once();
         }
     }

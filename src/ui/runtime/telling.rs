@@ -201,9 +201,9 @@ impl Inner {
     }
 
     fn cannot_grade(&mut self, error: &SubmissionError) {
-        self.scene.lasting.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
+        self.session.scene.lasting.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
         let why = format!("The link cannot be graded: {error}.");
-        self.scene.lasting.push(Banner::NotOpened { why });
+        self.session.scene.lasting.push(Banner::NotOpened { why });
     }
 
     /// What is on its way, and how far it is.

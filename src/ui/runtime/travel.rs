@@ -3,25 +3,20 @@
 //! A seek that is near is there within the turn in which it was asked for; one that is not goes on
 //! with the frames. Another seek takes its place. Meanwhile the page shows what it showed.
 
-use super::scene::Undo;
 use super::{Inner, WORK_MS};
 use crate::base::Time;
-use crate::sim::history::{BranchId, Moment, Seek};
+use crate::sim::history::{BranchId, Moment};
 use crate::ui::command::Travel;
+use crate::ui::session::{Seeking, Undo};
 use crate::ui::{browser, journal};
 
 /// How many turns are made again between two looks at the clock.
 const TURNS_A_LOOK: u64 = 128;
 
-pub(super) struct Seeking {
-    branch: BranchId,
-    seek: Seek,
-}
-
 impl Inner {
     pub(super) fn travel(&mut self, travel: Travel) {
         let turn = self.simulation().world().turn();
-        let marks = self.scene.branches.viewed().history().marks();
+        let marks = self.session.scene.branches.viewed().history().marks();
         match travel {
             Travel::To(time) => self.set_out(Moment::Time(time)),
             Travel::StepBack => {
@@ -40,38 +35,36 @@ impl Inner {
             },
             Travel::Now => self.back_to_now(),
             Travel::View(id) => {
-                let viewed = self.scene.branches.view(id);
+                let viewed = self.session.scene.branches.view(id);
                 self.settle(viewed);
                 self.play(false);
                 self.look_at_another();
             }
             Travel::Compare(id) => {
-                let compared = self.scene.branches.compare(id);
+                let compared = self.session.scene.branches.compare(id);
                 self.settle(compared);
                 self.let_other_follow();
             }
             Travel::GoOn(id) => {
-                if self.scene.branches.compared().is_some() {
+                if self.session.scene.branches.compared().is_some() {
                     self.travel(Travel::Compare(None));
                 }
-                if self.scene.branches.viewed().id() != id {
+                if self.session.scene.branches.viewed().id() != id {
                     self.travel(Travel::View(id));
                 }
-                let before = self.scene.branches.live().id();
+                let before = self.session.scene.branches.live().id();
                 if before == id {
                     return;
                 }
-                let made = self.scene.branches.make_live(id, &mut self.scene.mirror);
+                let made = self.session.make_live(id);
                 if made.is_ok() {
-                    self.undo = Some(Undo::MadeLive(before));
+                    self.session.undo = Some(Undo::MadeLive(before));
                 }
                 self.settle(made);
-                let kept = self.keep_cluster();
-                self.settle(kept);
             }
             Travel::Delete(id) => {
-                let removed = self.scene.branches.remove(id);
-                let drop = |branch| self.undo = Some(Undo::Dropped(Box::new(branch)));
+                let removed = self.session.scene.branches.remove(id);
+                let drop = |branch| self.session.undo = Some(Undo::Dropped(Box::new(branch)));
                 let removed = removed.map(drop);
                 self.settle(removed);
                 self.look_at_another();
@@ -88,17 +81,17 @@ impl Inner {
     /// Sets out for a moment of the branch that is looked at, and stops time.
     pub(super) fn set_out(&mut self, to: Moment) {
         self.play(false);
-        let viewed = self.scene.branches.viewed();
-        self.scene.seeking = Some(Seeking { branch: viewed.id(), seek: viewed.seek(to) });
+        let viewed = self.session.scene.branches.viewed();
+        self.session.scene.seeking = Some(Seeking { branch: viewed.id(), seek: viewed.seek(to) });
         self.go_on_seeking(WORK_MS);
     }
 
     /// Goes on with what is being sought; true if nothing is any more.
     pub(super) fn go_on_seeking(&mut self, work_ms: f64) -> bool {
         let end = browser::clock_ms() + work_ms;
-        while let Some(seeking) = &mut self.scene.seeking {
-            let Some(branch) = self.scene.branches.get(seeking.branch) else {
-                self.scene.seeking = None;
+        while let Some(seeking) = &mut self.session.scene.seeking {
+            let Some(branch) = self.session.scene.branches.get(seeking.branch) else {
+                self.session.scene.seeking = None;
                 return true;
             };
             if seeking.seek.advance(branch.history().tip(), TURNS_A_LOOK) {
@@ -108,13 +101,13 @@ impl Inner {
                 break;
             }
         }
-        self.scene.seeking.is_none()
+        self.session.scene.seeking.is_none()
     }
 
     fn arrived(&mut self) {
-        let Some(Seeking { branch, seek }) = self.scene.seeking.take() else { return };
-        self.scene.branches.look_at(branch, seek.into_simulation());
-        if branch == self.scene.branches.viewed().id() {
+        let Some(Seeking { branch, seek }) = self.session.scene.seeking.take() else { return };
+        self.session.scene.branches.look_at(branch, seek.into_simulation());
+        if branch == self.session.scene.branches.viewed().id() {
             self.come_to_rest();
             self.let_other_follow();
         }
@@ -123,8 +116,8 @@ impl Inner {
     }
 
     fn back_to_now(&mut self) {
-        self.scene.seeking = None;
-        self.scene.branches.back_to_now();
+        self.session.scene.seeking = None;
+        self.session.scene.branches.back_to_now();
         self.screen.watch.jumped = None;
         let axis = &mut self.screen.watch.dock.axis;
         *axis = axis.following();
@@ -135,12 +128,12 @@ impl Inner {
     /// What happened before the moment that is shown now is not news.
     fn come_to_rest(&mut self) {
         self.screen.heard = self.simulation().trace().last_id();
-        self.scene.remainder = 0.0;
+        self.session.scene.remainder = 0.0;
     }
 
     /// Another branch is looked at than before.
     pub(super) fn look_at_another(&mut self) {
-        self.scene.seeking = None;
+        self.session.scene.seeking = None;
         journal::begin(self.tip());
         self.come_to_rest();
         self.let_other_follow();
@@ -150,23 +143,23 @@ impl Inner {
     pub(super) fn begin_branch(&mut self, id: BranchId, name: &str) {
         journal::begin(self.tip());
         // Where that is taken already, it keeps its number.
-        let _ = self.scene.branches.rename(id, name);
-        self.screen.said = format!("{} begins", self.scene.branches.viewed().name()).into();
+        let _ = self.session.scene.branches.rename(id, name);
+        self.screen.said = format!("{} begins", self.session.scene.branches.viewed().name()).into();
     }
 
     /// Brings the other branch to the time of the one that is looked at, or to its end where that
     /// is earlier: to look changes no run. Whoever is on the way to another moment is followed there.
     pub(super) fn let_other_follow(&mut self) {
-        let viewed = self.scene.branches.viewed().id();
-        if self.scene.seeking.as_ref().is_some_and(|seeking| seeking.branch == viewed) {
+        let viewed = self.session.scene.branches.viewed().id();
+        if self.session.scene.seeking.as_ref().is_some_and(|seeking| seeking.branch == viewed) {
             return;
         }
         let now = self.simulation().world().now();
-        if let Some(other) = self.scene.branches.compared()
+        if let Some(other) = self.session.scene.branches.compared()
             && other.shown().world().now() != now
         {
             let seek = other.seek(Moment::Time(now));
-            self.scene.seeking = Some(Seeking { branch: other.id(), seek });
+            self.session.scene.seeking = Some(Seeking { branch: other.id(), seek });
             self.go_on_seeking(WORK_MS);
         }
     }
@@ -174,7 +167,7 @@ impl Inner {
     /// Lets the other branch follow as time passes, until this moment of the browser's clock; true
     /// once both stand at one time. At its end it goes on.
     pub(super) fn follow(&mut self, end: f64) -> bool {
-        let Some(other) = self.scene.branches.compared() else { return true };
+        let Some(other) = self.session.scene.branches.compared() else { return true };
         let goes_on = !other.looks_back();
         if goes_on {
             // If it is this one that breaks, the journal must have its run.
@@ -182,7 +175,7 @@ impl Inner {
         }
         let mut turns = 0_u64;
         let mut is_there = true;
-        while self.scene.branches.follow(&mut self.scene.mirror) {
+        while self.session.scene.branches.follow(&mut self.session.scene.mirror) {
             turns += 1;
             if turns.is_multiple_of(TURNS_A_LOOK) && browser::clock_ms() >= end {
                 is_there = false;
@@ -197,9 +190,11 @@ impl Inner {
 
     /// The time to which somebody is on the way.
     pub(super) fn goes_to(&self) -> Option<Time> {
-        let seeking = self.scene.seeking.as_ref()?;
+        let seeking = self.session.scene.seeking.as_ref()?;
         match seeking.seek.to() {
-            Moment::Time(time) if seeking.branch == self.scene.branches.viewed().id() => Some(time),
+            Moment::Time(time) if seeking.branch == self.session.scene.branches.viewed().id() => {
+                Some(time)
+            }
             _ => None,
         }
     }

@@ -2,8 +2,8 @@
 
 mod fields;
 
-use super::ThisRun;
 use super::form::{Errors, Form};
+use super::{NOT_SAVED, RESTORE, ThisRun};
 use crate::base::{Rule, Rules};
 use crate::sim::{Action, Chaos, Config, LoadRate};
 use crate::ui::command::{Command, SearchCommand};
@@ -98,6 +98,20 @@ fn overview(
                 }
                 <button class="button" onclick={start.reform(|_: MouseEvent| ())}>{ "Start again" }</button>
             </div>
+            if run.is_unsaved {
+                <div class="set">
+                    <h3>{ NOT_SAVED }</h3>
+                    <div><button class="button" onclick={press(send, Command::ExplainUnsaved)}>{ "Show why" }</button></div>
+                </div>
+            }
+            if run.has_previous {
+                <div class="set">
+                    <div>
+                        <button class="button" aria-describedby="restore-says" onclick={press(send, Command::RestorePrevious)}>{ RESTORE }</button>
+                        <span id="restore-says">{ "Only the last bank that you replaced is kept." }</span>
+                    </div>
+                </div>
+            }
             <form class="set" {onsubmit}>
                 <h3>{ "Seed" }</h3>
                 <div>

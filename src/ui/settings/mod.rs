@@ -11,6 +11,12 @@ pub mod form;
 use crate::base::{Rule, Rules, ServerId};
 use crate::sim::{Chaos, Config, LoadRate, World};
 
+/// The label of [`Command::RestorePrevious`](crate::ui::command::Command::RestorePrevious).
+pub const RESTORE: &str = "Restore the previous bank";
+
+/// The reminder that is shown for as long as the visitor's bank lives in memory.
+pub const NOT_SAVED: &str = "This bank is not saved.";
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct ThisRun {
     pub seed: u64,
@@ -26,6 +32,10 @@ pub struct ThisRun {
     pub liars: Vec<ServerId>,
     /// What was done last, if it can be undone.
     pub undo: Option<&'static str>,
+    /// Whether there is a previous bank to restore.
+    pub has_previous: bool,
+    /// Whether this is the visitor's own bank, and the browser does not save it.
+    pub is_unsaved: bool,
 }
 
 impl ThisRun {
@@ -42,6 +52,8 @@ impl ThisRun {
             rules: config.rules,
             liars: world.nodes().filter(|it| !it.1.tricks().is_empty()).map(|it| it.0).collect(),
             undo,
+            has_previous: false,
+            is_unsaved: false,
         }
     }
 

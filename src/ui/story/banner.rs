@@ -9,6 +9,7 @@ use crate::ui::command::{Command, Download};
 use crate::ui::kit::Icon;
 use crate::ui::look::Selection;
 use crate::ui::reading::repair::REPAIR;
+use crate::ui::settings::{NOT_SAVED, RESTORE};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Banner {
@@ -30,7 +31,7 @@ pub enum Banner {
     Unreadable { key: String, why: String },
     /// A client's session could not be read. `copy` is the key under which it is kept now.
     LostSession { client: String, key: String, why: String, copy: Option<String> },
-    /// Servers stopped, because there is no room left to keep more.
+    /// Servers stopped, because their bank has filled the browser's storage.
     Full,
     /// A server does not start from what is on its disk.
     Damaged { server: ServerId, can_repair: bool },
@@ -46,6 +47,18 @@ pub enum Banner {
     NoJournal,
     /// A newer Raftbank wrote the saved bank.
     NewerFormat,
+    /// Servers stopped, because other data of the site has filled the storage.
+    FullOfOtherData,
+    /// Servers stopped for lack of room, of which the previous bank takes much.
+    FullWithPrevious,
+    /// The shown bank does not fit beside the saved one. With `can_delete`, it would fit in its place.
+    NoRoomToReplace { can_delete: bool },
+    /// The storage refused a write in the middle of a replacement.
+    Unfinished,
+    /// Somebody deleted the saved bank while another one was shown.
+    OldBankDeleted,
+    /// The reminder that stays after the reason why the bank is not saved was dismissed.
+    NotSaved,
 }
 
 /// The first thing that cannot wait.
@@ -83,6 +96,19 @@ pub fn news(banners: &[Banner]) -> Option<Foot> {
             "Download",
             Command::Download(Download::Run),
         )),
+        Banner::FullOfOtherData => Some((
+            "The browser’s storage is full of other data of this site. Remove some, then restart \
+             the servers."
+                .to_owned(),
+            "Download the run",
+            Command::Download(Download::Run),
+        )),
+        Banner::FullWithPrevious => Some((
+            "The browser’s storage is full. Deleting the previous bank makes room.".to_owned(),
+            "Delete the previous bank",
+            Command::DeletePrevious,
+        )),
+        Banner::NotSaved => Some((NOT_SAVED.to_owned(), "Show why", Command::ExplainUnsaved)),
         _ => None,
     });
     let (says, name, command) = news?;
@@ -90,19 +116,9 @@ pub fn news(banners: &[Banner]) -> Option<Foot> {
 }
 
 impl Banner {
-    /// True if it is as true of another bank in this browser.
+    /// Returns whether it stays when another bank replaces the one that is shown.
     pub fn is_of_the_browser(&self) -> bool {
-        matches!(
-            self,
-            Self::Blocked
-                | Self::Elsewhere
-                | Self::NoJournal
-                | Self::NewerFormat
-                | Self::NoRoom
-                | Self::Emptied
-                | Self::NotRestored { .. }
-                | Self::NewVersion
-        )
+        matches!(self, Self::NoJournal | Self::NewVersion)
     }
 
     pub fn is_refusal(&self) -> bool {
@@ -139,7 +155,12 @@ impl Banner {
     fn words(&self) -> Option<(&'static str, &'static str, String)> {
         const KEPT: &str = "Your saved bank";
         Some(match self {
-            Self::Full | Self::Damaged { .. } | Self::NewVersion => return None,
+            Self::Full
+            | Self::FullOfOtherData
+            | Self::FullWithPrevious
+            | Self::NotSaved
+            | Self::Damaged { .. }
+            | Self::NewVersion => return None,
             Self::Blocked => (
                 "Nothing is kept",
                 "Your bank won’t be saved. This browser blocks storage for this page.",
@@ -171,6 +192,28 @@ impl Banner {
                 "Your bank won’t be saved. This site’s storage is full.",
                 "Remove other data of this site to save it. Until then a reload starts a new bank."
                     .into(),
+            ),
+            Self::NoRoomToReplace { can_delete: true } => (
+                KEPT,
+                "This bank is not saved. There is no room for it beside your old one.",
+                "Your old bank is still saved, and a reload brings it back.".into(),
+            ),
+            Self::NoRoomToReplace { can_delete: false } => (
+                KEPT,
+                "This bank is not saved. This site’s storage is full.",
+                "Your old bank is still saved, and a reload brings it back. To save this one, remove \
+                 other data of this site."
+                    .into(),
+            ),
+            Self::Unfinished => (
+                KEPT,
+                "Changes are not saved. The storage filled up while your bank was being replaced.",
+                "Remove other data of this site and reload. The replacement then completes.".into(),
+            ),
+            Self::OldBankDeleted => (
+                KEPT,
+                "Your old bank was deleted, and this one is not saved.",
+                "Until it is saved, a reload starts a new bank.".into(),
             ),
             Self::Emptied => (
                 KEPT,
@@ -231,13 +274,23 @@ impl Banner {
             let command = Command::Download(Download::Key(key.clone()));
             Deed::new(Icon::File, "Download a copy", about, command)
         };
+        let save =
+            || Deed::new(Icon::File, "Save this bank", "if there is room", Command::KeepAgain);
         match self {
             Self::Emptied => {
                 vec![Deed::new(Icon::File, "Save it again", "as it is now", Command::KeepAgain)]
             }
+            Self::NoRoom | Self::OldBankDeleted => vec![save()],
+            Self::NoRoomToReplace { can_delete } => {
+                let about = "and leave this one";
+                let restore = Deed::new(Icon::Restart, RESTORE, about, Command::RestorePrevious);
+                let (name, about) = ("Delete the old bank", "and save this one in its place");
+                let delete = Deed::new(Icon::Crash, name, about, Command::SaveOverCurrent);
+                vec![restore, if *can_delete { delete } else { save() }]
+            }
             Self::LostSession { copy: Some(copy), .. } => vec![download("of what was there", copy)],
             Self::Unreadable { key, .. } => {
-                let about = "in the place of the old one";
+                let about = "and delete the unreadable one";
                 let start = Deed::new(Icon::Restart, "Start a new bank", about, Command::StartAnew);
                 vec![download("before you do anything else", key), start]
             }

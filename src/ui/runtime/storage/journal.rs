@@ -8,6 +8,7 @@ use crate::disk::journal::{Batch, Gathering, Journal, Mark, Next, Standing, miss
 use crate::disk::layout::Key;
 use crate::disk::{LocalStorageDisk, Write};
 use crate::ui::browser;
+use crate::ui::session::STEP_KEY;
 use crate::ui::story::banner::Banner;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Array, Date, Promise};
@@ -44,8 +45,14 @@ thread_local! {
     static LISTENER: RefCell<Option<Listener>> = const { RefCell::new(None) };
 }
 
-/// Hears that somebody has deleted the bank, or that the journal has failed.
-type Listener = Box<dyn Fn(Banner)>;
+/// A change that the journal notices while the page runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Event {
+    BankDeleted,
+    JournalFailed,
+}
+
+type Listener = Box<dyn Fn(Event)>;
 
 struct Writer {
     gathering: Gathering,
@@ -92,7 +99,7 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
 }
 
 /// Hears from now on if somebody deletes the bank, or if the journal fails.
-pub fn listen(listener: impl Fn(Banner) + 'static) {
+pub fn listen(listener: impl Fn(Event) + 'static) {
     LISTENER.set(Some(Box::new(listener)));
 }
 
@@ -102,23 +109,15 @@ pub fn note(key: &str, units: usize) {
         if writer.gathering.is_empty() {
             set_mark(writer.gathering.newest(), None);
         }
+        if key == STEP_KEY {
+            // Somebody may have deleted keys unnoticed, so a replacement starts from a full copy.
+            writer.gathering.begin_anew();
+        }
         writer.gathering.note(key, units);
         !std::mem::replace(&mut writer.is_busy, true)
     });
     if begins == Some(true) {
         spawn_local(write_batches());
-    }
-}
-
-/// Another bank takes the place of the one that was there.
-pub fn begin_anew() {
-    let begun = with(|writer| {
-        writer.gathering.begin_anew();
-        writer.has_bank = false;
-    });
-    if begun.is_none() {
-        // An old journal has nothing to do with it.
-        browser::forget(MARK);
     }
 }
 
@@ -204,7 +203,7 @@ fn notice_deletion() -> bool {
         is_deleted
     });
     if deleted == Some(true) {
-        notify(Banner::Emptied);
+        notify(Event::BankDeleted);
     }
     deleted == Some(true)
 }
@@ -213,12 +212,12 @@ fn give_up() {
     WRITER.set(None);
     if is_writer() {
         browser::forget(MARK);
-        notify(Banner::NoJournal);
+        notify(Event::JournalFailed);
     }
 }
 
-fn notify(banner: Banner) {
-    LISTENER.with_borrow(|listener| listener.as_ref().map(|listener| listener(banner)));
+fn notify(event: Event) {
+    LISTENER.with_borrow(|listener| listener.as_ref().map(|listener| listener(event)));
 }
 
 /// Puts into `localStorage` what the journal has beyond a batch.
@@ -273,8 +272,9 @@ fn with<T>(what: impl FnOnce(&mut Writer) -> T) -> Option<T> {
     WRITER.with_borrow_mut(|writer| writer.as_mut().filter(|_| is_writer()).map(what))
 }
 
+/// Returns whether the storage holds a bank. During a replacement its settings may be in transit.
 fn is_there() -> bool {
-    browser::kept(&Key::Cluster.to_string()).is_some()
+    browser::kept(&Key::Cluster.to_string()).is_some() || browser::kept(STEP_KEY).is_some()
 }
 
 fn set_mark(batch: u64, keys: Option<u32>) {

@@ -19,7 +19,7 @@ pub async fn nothing_is_lost_by_a_slip(page: &Page) {
     menu("This run").await;
     let story = page.region("Story");
     story.button("Start again").click().await;
-    story.shows("Your old run is kept").await;
+    story.shows("Your old bank is kept").await;
     page.wait_until("all is new", async || page.balance("Bob").await == Some(100)).await;
     story.button("Undo").click().await;
     page.wait_until("all is back", async || page.balance("Bob").await == Some(130)).await;
