@@ -164,3 +164,42 @@ pub async fn the_bank_waits_behind_two_lessons(page: &Page) {
         page.wait_until("the bank is back", async || page.balance("Bob").await == Some(107)).await;
     }
 }
+
+/// The lesson's text arrives after Back, whether a button or a link asked for it.
+pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
+    let seed = page.state().await["seed"].clone();
+    let delay = "const fetchLesson = raftbankLesson;
+        window.waiting = [];
+        window.raftbankLesson = (name) =>
+          fetchLesson(name).then((text) => new Promise((give) => waiting.push(() => give(text))))";
+    page.run(delay, vec![]).await;
+    let go_back_before = async |requests: usize| {
+        page.wait_until("the lesson is requested", async || {
+            page.run("return waiting.length", vec![]).await == requests
+        })
+        .await;
+        let back = "return new Promise((done) => {
+              addEventListener('hashchange', done, { once: true });
+              history.back();
+            })
+            .then(() => waiting.splice(0).forEach((give) => give()))
+            .then(() => raftbank.run(100))
+            .then((state) => [state.seed, state.live, location.hash])";
+        assert_eq!(page.run(back, vec![]).await, serde_json::json!([seed, true, ""]));
+        page.region("Story").shows("Now").await;
+    };
+
+    // Learn requests the texts once by itself.
+    page.button("Learn").click().await;
+    page.region("Learn").named("Take the tour").click().await;
+    go_back_before(2).await;
+    page.run("location.hash = 'lesson=tour'", vec![]).await;
+    go_back_before(1).await;
+
+    page.client().forward().await.expect("the browser goes forward");
+    page.wait_until("Forward opens the lesson", async || {
+        page.run("waiting.splice(0).forEach((give) => give())", vec![]).await;
+        page.region("Story").named("Step 1 of").is_there().await
+    })
+    .await;
+}

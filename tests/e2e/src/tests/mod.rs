@@ -12,6 +12,7 @@ mod layout;
 mod learn;
 mod own_raft;
 mod paper;
+mod previous;
 mod random;
 mod recovery;
 mod released;
@@ -44,6 +45,8 @@ pub const FOR_EVERY_BROWSER: &[&str] = &[
     "money_moves_from_the_picture",
     "the_bank_survives_a_reload",
     "a_cached_page_loses_no_payment",
+    "released_banks_are_replaced_and_restored",
+    "starting_again_in_a_full_storage_loses_nothing",
     "a_lesson_is_read",
     "the_keyboard_is_enough",
     "fast_typing_loses_no_key",
@@ -101,6 +104,7 @@ pub const TESTS: &[Test] = tests![
     learn::the_tour_fits_a_phone,
     learn::a_challenge_is_won,
     learn::the_bank_waits_behind_two_lessons,
+    learn::back_cancels_a_lesson_that_is_loading,
     lab::an_exercise_is_answered_and_played,
     lab::logs_are_typed,
     lab::a_repair_is_followed_on_a_phone,
@@ -139,6 +143,11 @@ pub const TESTS: &[Test] = tests![
     recovery::an_unanswered_request_survives_a_reload,
     recovery::a_killed_browser_loses_nothing,
     recovery::a_bug_loses_nothing,
+    previous::released_banks_are_replaced_and_restored,
+    previous::keeping_a_shared_run_keeps_the_old_bank,
+    previous::starting_again_in_a_full_storage_loses_nothing,
+    previous::a_bank_that_fills_the_storage_can_be_left,
+    previous::the_previous_bank_survives_a_killed_browser,
     repair::a_repair_can_be_undone,
     repair::a_repair_can_be_cancelled,
     repair::one_disk_can_be_slow,

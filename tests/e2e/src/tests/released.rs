@@ -5,7 +5,7 @@ use serde_json::Value;
 
 pub const RELEASES: [&str; 3] = ["bef1916", "fa2ac1b", "b2d0f07"];
 
-fn read(path: &str) -> String {
+pub fn read(path: &str) -> String {
     let path = format!("{}/../released/{path}", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }

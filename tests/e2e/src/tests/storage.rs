@@ -3,6 +3,15 @@
 use e2e::Page;
 use serde_json::{Value, json};
 
+/// A script that fills the storage with other data, under the key `filler`.
+pub const FILL: &str = "let size = 1 << 22;
+    let text = '';
+    while (size > 0) {
+      try { localStorage.setItem('filler', text + 'x'.repeat(size)); text += 'x'.repeat(size); }
+      catch { size >>= 1; }
+    }
+    return text.length > 1 << 20";
+
 /// Keys tampered with while the page was closed are named, kept, and cost nobody else anything.
 pub async fn what_cannot_be_read_is_named(page: &Page) {
     page.at_full_speed().await;
@@ -132,14 +141,7 @@ pub async fn a_storage_that_fails_is_told_of(page: &Page) {
     page.reload().await;
     page.at_full_speed().await;
     page.leader().await;
-    let fill = "let size = 1 << 22;
-                let text = '';
-                while (size > 0) {
-                  try { localStorage.setItem('filler', text + 'x'.repeat(size)); text += 'x'.repeat(size); }
-                  catch { size >>= 1; }
-                }
-                return text.length > 1 << 20";
-    assert_eq!(page.run(fill, vec![]).await, json!(true));
+    assert_eq!(page.run(FILL, vec![]).await, json!(true));
     page.ask_to_pay("Alice", "Bob", 10).await;
     story.shows("storage is full").await;
     assert_eq!(page.committed("Alice").await, 0, "nothing was acknowledged");
@@ -159,7 +161,7 @@ pub async fn a_storage_that_fails_is_told_of(page: &Page) {
     page.is_safe().await;
 
     // Who comes for the first time, and finds no room, has a bank in memory.
-    let no_room = format!("localStorage.clear(); indexedDB.deleteDatabase('raftbank'); {fill}");
+    let no_room = format!("localStorage.clear(); indexedDB.deleteDatabase('raftbank'); {FILL}");
     page.before_each_load(&format!("(() => {{ {no_room} }})()")).await;
     page.reload().await;
     story.shows("This site’s storage is full").await;
@@ -183,6 +185,7 @@ pub async fn one_tab_keeps_the_bank(page: &Page) {
     page.go(page.address()).await;
     let story = page.region("Story");
     story.shows("open in another tab").await;
+    assert_eq!(page.state().await["live"], false, "a copy is not saved");
     story.button("Go on").click().await;
     page.wait_until("the copy has the chain", async || page.height().await >= height).await;
     page.at_full_speed().await;
