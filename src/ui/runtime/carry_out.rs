@@ -14,7 +14,7 @@ use crate::ui::dock::{Ask, Tab};
 use crate::ui::inspect::rejoin;
 use crate::ui::kit::words::sentence;
 use crate::ui::look::{Panel, Selection};
-use crate::ui::session::Undo;
+use crate::ui::session::{Session, Undo};
 use crate::ui::story::reader::Course;
 use crate::ui::{browser, journal};
 
@@ -140,13 +140,10 @@ impl Inner {
             Command::ShowText => self.show_text(),
             Command::StartAnew => self.replace_unreadable(),
             Command::Reload => browser::reload(),
-            Command::KeepAgain => self.session.save_again(),
-            Command::SaveOverCurrent => self.session.save_over_current(),
+            Command::KeepAgain => self.change_storage(Session::save_again),
+            Command::SaveOverCurrent => self.change_storage(Session::save_over_current),
             Command::RestorePrevious => self.restore_previous(),
-            Command::DeletePrevious => {
-                let deleted = self.session.delete_previous();
-                self.settle(deleted);
-            }
+            Command::DeletePrevious => self.change_storage(Session::delete_previous),
             Command::ExplainUnsaved => self.explain_unsaved(),
             Command::OfferNewVersion => self.offer_new_version(),
             Command::Leave => return self.leave(),

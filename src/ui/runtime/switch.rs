@@ -3,7 +3,7 @@
 use super::{Inner, WORK_MS};
 use crate::base::{Identity, Time};
 use crate::sim::history::History;
-use crate::ui::session::{Session, Undo};
+use crate::ui::session::{Session, SessionError, Undo};
 use crate::ui::story::banner::Banner;
 use crate::ui::story::guest::Guest;
 use crate::ui::{browser, journal};
@@ -67,6 +67,12 @@ impl Inner {
             self.screen.said = format!("{} begins", self.branches().viewed().name()).into();
         }
         self.settle(undone);
+    }
+
+    /// Saves or deletes a bank, and says so if that fails.
+    pub(super) fn change_storage(&mut self, change: fn(&mut Session) -> Result<(), SessionError>) {
+        let changed = change(&mut self.session);
+        self.settle(changed);
     }
 
     /// Closes whatever hides the sidebar's banners, and shows why the bank is not saved.

@@ -73,6 +73,8 @@ pub enum SessionError {
     Unreadable(OpenError),
     #[error("there is no room to save that. Remove other data of this site, and try again")]
     NoRoom,
+    #[error("this bank still can’t be saved")]
+    StillUnsaved,
     #[error(transparent)]
     Storage(#[from] DiskError),
     #[error(transparent)]
@@ -158,19 +160,20 @@ impl Session {
     }
 
     /// Tries to save the own bank if it lives in memory. The saved bank becomes the previous one.
-    pub fn save_again(&mut self) {
-        self.save_own(Plan::SAVE);
+    pub fn save_again(&mut self) -> Result<(), SessionError> {
+        self.save_own(Plan::SAVE)
     }
 
     /// Like [`Self::save_again`], but deletes the saved bank to make room.
-    pub fn save_over_current(&mut self) {
-        self.save_own(Plan::DELETE);
+    pub fn save_over_current(&mut self) -> Result<(), SessionError> {
+        self.save_own(Plan::DELETE)
     }
 
-    fn save_own(&mut self, plan: Plan) {
+    fn save_own(&mut self, plan: Plan) -> Result<(), SessionError> {
         if !self.saver.is_saved() {
             self.saver.save(self.own.as_deref_mut().unwrap_or(&mut self.scene), plan);
         }
+        if self.saver.is_saved() { Ok(()) } else { Err(SessionError::StillUnsaved) }
     }
 
     /// Stores the live branch's settings, after its load or its random faults were switched.

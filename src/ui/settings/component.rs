@@ -100,16 +100,13 @@ fn overview(
             </div>
             if run.is_unsaved {
                 <div class="set">
-                    <h3>{ NOT_SAVED }</h3>
-                    <div><button class="button" onclick={press(send, Command::ExplainUnsaved)}>{ "Show why" }</button></div>
+                    <div>{ NOT_SAVED }<button class="why" onclick={press(send, Command::ExplainUnsaved)}>{ "Show why" }</button></div>
                 </div>
             }
             if run.has_previous {
-                <div class="set">
-                    <div>
-                        <button class="button" aria-describedby="restore-says" onclick={press(send, Command::RestorePrevious)}>{ RESTORE }</button>
-                        <span id="restore-says">{ "Only the last bank that you replaced is kept." }</span>
-                    </div>
+                <div class="set restore">
+                    <button class="button" aria-describedby="restore-says" onclick={press(send, Command::RestorePrevious)}>{ RESTORE }</button>
+                    <div id="restore-says">{ "Only the last bank that you replaced is kept." }</div>
                 </div>
             }
             <form class="set" {onsubmit}>

@@ -100,7 +100,7 @@ pub fn news(banners: &[Banner]) -> Option<Foot> {
             "The browser’s storage is full of other data of this site. Remove some, then restart \
              the servers."
                 .to_owned(),
-            "Download the run",
+            "Download",
             Command::Download(Download::Run),
         )),
         Banner::FullWithPrevious => Some((
@@ -174,7 +174,7 @@ impl Banner {
             Self::Superseded => (
                 "Open twice",
                 "Your bank is now open in another tab, so this tab has stopped.",
-                "Your payments are saved. Continue here, and the other tab stops instead.".into(),
+                "Continue here to load the saved bank. The other tab then stops instead.".into(),
             ),
             Self::NoJournal => (
                 KEPT,

@@ -225,8 +225,8 @@ impl Tab {
             }
             Step::SwitchBranch => self.switch_branch(),
             Step::Dismiss if !session.is_stale() => drop(session.dismiss(0)),
-            Step::SaveAgain => session.save_again(),
-            Step::SaveOverCurrent => session.save_over_current(),
+            Step::SaveAgain => drop(session.save_again()),
+            Step::SaveOverCurrent => drop(session.save_over_current()),
             Step::Reload => self.reload(),
             Step::Supersede => drop(session.supersede()),
             Step::FillStorage => {

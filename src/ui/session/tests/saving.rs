@@ -4,6 +4,7 @@ use super::browser::{Bank, QUOTA, Site, banks, pay, show_guest};
 use crate::base::Identity;
 use crate::disk::{Disk, Image, format};
 use crate::scenario::parse_action;
+use crate::sim::Action;
 use crate::ui::session::{Access, OpenError, STEP_KEY, Scene, Session, SessionError, Storage};
 use crate::ui::story::banner::Banner;
 
@@ -77,7 +78,7 @@ fn a_bank_that_fills_the_storage_is_deleted_only_on_request() {
     assert_eq!(session.banners(), [Banner::NoRoomToReplace { can_delete: true }]);
     assert_eq!(site.banks(), [old, None]);
 
-    session.save_over_current();
+    session.save_over_current().unwrap();
     assert_eq!(site.banks(), [new, None]);
     assert_eq!(session.banners(), []);
     assert_eq!(
@@ -103,7 +104,7 @@ fn a_large_previous_bank_can_be_deleted_to_make_room() {
 fn a_simulated_full_disk_is_not_blamed_on_the_browser() {
     let (_, mut session, _) = used_bank();
     let Scene { branches, mirror, .. } = &mut session.scene;
-    let fill = crate::sim::Action::FillDisk { server: "S1".parse().unwrap() };
+    let fill = Action::FillDisk { server: "S1".parse().unwrap() };
     branches.act(fill, mirror).unwrap();
     pay(&mut session);
     assert_eq!(session.banners(), []);
@@ -153,7 +154,7 @@ fn a_second_tab_and_a_superseded_one_write_nothing() {
         session.undo().unwrap();
         pay(&mut session);
         start_again(&mut session, 4);
-        session.save_over_current();
+        assert_eq!(session.save_over_current(), Err(SessionError::StillUnsaved));
         assert_eq!(session.restore_previous(), Err(SessionError::NoPrevious));
         assert_eq!(session.undo_message(), Some("The bank has started again. It is not saved."));
         assert_eq!(session.banners(), [warning]);
@@ -169,7 +170,7 @@ fn a_newer_format_is_left_untouched() {
         site.take_snapshots();
         let mut session = site.open(2);
         start_again(&mut session, 3);
-        session.save_over_current();
+        assert_eq!(session.save_over_current(), Err(SessionError::StillUnsaved));
         session.replace_unreadable(Identity(4)).unwrap();
         assert_eq!(session.banners(), [Banner::NewerFormat]);
         assert_eq!(site.take_snapshots().len(), 0);
@@ -208,7 +209,7 @@ fn a_deleted_bank_is_not_called_saved_or_kept() {
     assert!(session.notice_deletion());
     assert_eq!((session.banners(), session.has_previous()), (vec![Banner::Emptied], false));
     assert_eq!(session.undo_message(), Some("The bank has started again. It is not saved."));
-    session.save_again();
+    session.save_again().unwrap();
     assert_eq!(site.banks(), [new, None]);
 }
 
@@ -219,7 +220,7 @@ fn a_first_visit_without_room_is_saved_later() {
     let mut session = site.open(1);
     assert_eq!((session.banners(), site.image().len()), (vec![Banner::NoRoom], 0));
     site.leave_free(QUOTA);
-    session.save_again();
+    session.save_again().unwrap();
     assert_eq!((session.banners(), site.banks()), (vec![], [Bank::of(&session.scene), None]));
 }
 
