@@ -20,6 +20,9 @@ use crate::why::Question;
 use raftbank_lab::Logs;
 use std::rc::Rc;
 
+/// The label of [`Command::RestorePrevious`].
+pub const RESTORE: &str = "Restore the previous bank";
+
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// Something in the world, the same as scripts can do.

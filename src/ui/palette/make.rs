@@ -6,12 +6,11 @@ use crate::channel::Groups;
 use crate::scenario::library::LIBRARY;
 use crate::sim::{Action, LoadRate, World};
 use crate::ui::address::Display;
-use crate::ui::command::{Command, Download, SearchCommand};
+use crate::ui::command::{Command, Download, RESTORE, SearchCommand};
 use crate::ui::kit::{Icon, input};
 use crate::ui::look::{Panel, Selection};
 use crate::ui::reading::isolation::is_cut_off;
 use crate::ui::reading::{deeds, glossary, leader_id};
-use crate::ui::settings::RESTORE;
 use crate::ui::workspace::Query;
 use crate::ui::workspace::{Ask, Tab};
 

@@ -9,7 +9,8 @@
 //! a part in each of a few frames (`show`, [`turn`](super::turn)).
 //!
 //! Between the engine and the browser's storage stands a [`Mirror`](crate::sim::Mirror): what a server's
-//! sync makes durable is written to the storage before the world hears of it. It follows the live branch alone.
+//! sync makes durable is written to the storage before the world hears of it. It follows the live
+//! branch alone.
 //!
 //! To look at the past, a seek executes the run again from a checkpoint, in portions, one a frame
 //! (`travel`). So is a scenario played before it is shown (`telling`). Time that passes in the past

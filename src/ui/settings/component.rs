@@ -3,10 +3,10 @@
 mod fields;
 
 use super::form::{Errors, Form};
-use super::{NOT_SAVED, RESTORE, ThisRun};
+use super::{NOT_SAVED, ThisRun};
 use crate::base::{Rule, Rules};
 use crate::sim::{Action, Chaos, Config, LoadRate};
-use crate::ui::command::{Command, SearchCommand};
+use crate::ui::command::{Command, RESTORE, SearchCommand};
 use crate::ui::kit::press::{on, press, value_of};
 use crate::ui::kit::{Icon, choices, close_button, input};
 use crate::ui::look::Panel;

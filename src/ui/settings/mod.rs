@@ -11,9 +11,6 @@ pub mod form;
 use crate::base::{Rule, Rules, ServerId};
 use crate::sim::{Chaos, Config, LoadRate, World};
 
-/// The label of [`Command::RestorePrevious`](crate::ui::command::Command::RestorePrevious).
-pub const RESTORE: &str = "Restore the previous bank";
-
 /// The reminder that is shown for as long as the visitor's bank lives in memory.
 pub const NOT_SAVED: &str = "This bank is not saved.";
 

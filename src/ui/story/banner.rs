@@ -5,11 +5,11 @@ use super::{Deed, Foot, Tone, Voice, Way, WayLook};
 use crate::base::ServerId;
 use crate::scenario::library::Entry;
 use crate::sim::Action;
-use crate::ui::command::{Command, Download};
+use crate::ui::command::{Command, Download, RESTORE};
 use crate::ui::kit::Icon;
 use crate::ui::look::Selection;
 use crate::ui::reading::repair::REPAIR;
-use crate::ui::settings::{NOT_SAVED, RESTORE};
+use crate::ui::settings::NOT_SAVED;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Banner {
