@@ -6,8 +6,8 @@ use crate::base::{Index, Membership, ServerId, Term};
 use crate::chain::Block;
 use crate::server::Checkpoint;
 
-/// How many anchors are kept. A run begins with one for each server at the most, and hardly ever
-/// comes to another.
+/// How many anchors are kept. A run begins with one for each server at the most, and only servers
+/// that are behind all that is known of the committed chain add more.
 const ANCHORS_KEPT: usize = 64;
 
 impl Judges {
@@ -59,6 +59,11 @@ impl Judges {
         self.replica(server);
         progress::began_after(&mut self.docket, &self.replicas[&server], height);
         money::snapshot(&mut self.docket, &self.committed, server, checkpoint);
+        // A crash before the sync brings the former snapshot back, and nobody else may know its prefix.
+        let log = &self.replicas[&server].log;
+        if let Some(former) = log.at(log.base()).filter(|_| log.base() < self.committed.base()) {
+            self.anchor(&former.block.clone(), former.prefix);
+        }
         let stays = self.replica(server).log.at(height).is_some_and(|it| it.block == *block);
         match stays {
             true => self.drop_first(server, height),
@@ -92,11 +97,14 @@ impl Judges {
         {
             return prefix;
         }
-        let mut entries = self.replicas.values().filter_map(|replica| replica.log.at(height));
-        if let Some(entry) = entries.find(|entry| entry.block == *block) {
-            return entry.prefix;
-        }
-        let anchor = *self.anchors.entry((height, block.hash())).or_insert(Prefix::of(block));
+        let entries = self.replicas.values().filter_map(|replica| replica.log.at(height));
+        let known = entries.filter(|entry| entry.block == *block).map(|entry| entry.prefix).next();
+        known.unwrap_or_else(|| self.anchor(block, Prefix::of(block)))
+    }
+
+    /// Fixes the prefix of a block in all logs, unless it is fixed already, and returns it.
+    fn anchor(&mut self, block: &Block, prefix: Prefix) -> Prefix {
+        let anchor = *self.anchors.entry((block.height(), block.hash())).or_insert(prefix);
         if self.anchors.len() > ANCHORS_KEPT {
             self.anchors.pop_first();
         }

@@ -124,3 +124,20 @@ fn a_commit_that_an_earlier_run_knew_in_part_accuses_no_log() {
         story.recovers(3, 3, &[&old, &new]).is_clean();
     }
 }
+
+/// S1 is behind the snapshot that the run took over. Its second snapshot is lost in a crash, so it starts
+/// from its first, whose block no log holds any more.
+#[test]
+fn a_server_that_falls_back_to_an_early_snapshot_still_matches_the_others() {
+    let mut story = Story::new();
+    let first = block(&story.genesis, 1, &[]);
+    let second = block(&first, 1, &[]);
+    let third = block(&second, 1, &[]);
+    story.recovers(1, 1, &[&first, &second, &third]);
+    story.recovers_from(2, 1, &checkpoint(&second, &[]), &[&third]);
+    for (height, block) in [(1, &first), (2, &second)] {
+        story.commits(1, height).applies(1, block, OPENING);
+        story.fact(1, Fact::SnapshotTaken(checkpoint(block, &[])));
+    }
+    story.recovers_from(1, 1, &checkpoint(&first, &[]), &[&second, &third]).is_clean();
+}
