@@ -75,6 +75,9 @@ impl Order {
     /// The order with which a repair begins.
     pub(crate) const REQUEST: Self = Self { step: Step::Requested, rejoin: None };
 
+    /// The order of a repair that has ended. It keeps a server without a state from starting.
+    pub(crate) const ENDED: Self = Self { step: Step::Rejoin, rejoin: None };
+
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let (step, rejoin) = match text.split_once(" as ") {
             Some((step, "voter")) => (step, Some(Seat::Voter)),

@@ -164,8 +164,14 @@ impl World {
 
     /// Records a step and carries it out, also while the server is up.
     fn take_step(&mut self, id: ServerId, order: Option<Order>, cause: Option<EventId>) {
+        let order = order.or(self.has_only_order(id).then_some(Order::ENDED));
         let event = self.record(cause, What::Acted(Action::set_order(id, order).into()));
         self.write_order(id, order, event);
+    }
+
+    /// True if a disk would be empty without its order, and so look like a new one after a power cut.
+    fn has_only_order(&self, id: ServerId) -> bool {
+        self.nodes[&id].disk().image().keys().all(|key| &**key == ORDER_KEY)
     }
 
     /// Replaces the order on a disk, and erases at once what it says.

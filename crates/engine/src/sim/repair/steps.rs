@@ -58,7 +58,7 @@ impl World {
                 (is_safe && node.batches.is_empty()).then_some(Next::CleanUp)
             }
             (Step::Rejoin, _, Some(seat)) => self.restore_seat(id, seat),
-            (Step::Rejoin, _, None) => Some(Next::Note(None)),
+            (Step::Rejoin, _, None) => (!self.has_only_order(id)).then_some(Next::Note(None)),
             // The server carries these out when somebody starts it.
             (Step::Refill | Step::Salvage | Step::Discard | Step::Reset(..), ..) => None,
         }

@@ -153,10 +153,7 @@ impl Swarm {
         if !damaged.contains(&server) || happens(&mut self.damage.rng, CERTAIN / 4) {
             return self.damage_disk(server);
         }
-        // Without its order, an emptied disk would look like a new one after a power cut.
-        let node = self.play.simulation.world().node(server);
-        let may_cancel = node.is_some_and(|node| node.disk().image().len() > 1);
-        let cancels = may_cancel && happens(&mut self.damage.rng, CERTAIN / 6);
+        let cancels = happens(&mut self.damage.rng, CERTAIN / 6);
         self.act(if cancels { Action::cancel_repair(server) } else { Action::repair(server) });
     }
 
