@@ -139,7 +139,7 @@ fn a_lost_block_counts_although_nobody_knew_that_it_was_committed() {
         bank.act("crash S2, restart S2").run(3_000);
         assert!(bank.abstains(2) && bank.0.world().leader().is_none());
         let why = bank.why(Question::NoLeader);
-        assert!(why.contains("S2 lost blocks and may not vote"), "{why}");
+        assert!(why.contains("S2 lost blocks, and no candidate"), "{why}");
         let why = bank.why(Question::Vote { voter: id(2), candidate: id(3) });
         assert!(why.contains("it had lost blocks"), "{why}");
         bank.act("restart S1").run(5_000).assert_whole(131, "in flight");
@@ -231,6 +231,16 @@ fn the_administrators_request_wins_at_every_moment_of_a_repair() {
             assert!(accepted >= 5, "{wanted}: {accepted}");
         }
     }
+}
+
+#[test]
+fn an_emptied_disk_does_not_pass_for_a_new_one_after_its_repair_is_cancelled() {
+    let mut bank = Bank::new(Rules::ALL_ON);
+    bank.act(&format!("crash S3, crash S2, edit S2 {}", STATE_DAMAGE[2]));
+    let mut bank = bank.act("repair S2, cancel repair S2").reloaded(Rules::ALL_ON);
+    let world = bank.run(3_000).0.world();
+    assert!(world.server(id(2)).is_none() && world.repair_stage(id(2)).is_none());
+    bank.act("repair S2").run(5_000).assert_whole(130, "emptied");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use raftbank::base::{Hash, Index, Membership, Rule, Rules, ServerId, Set};
 use raftbank::client::Status;
 use raftbank::disk::layout::ServerKey;
 use raftbank::raft::Role;
-use raftbank::scenario::{Scenario, play};
+use raftbank::scenario::{Scenario, play_exactly};
 use raftbank::server::Fact;
 use raftbank::sim::{Action, Node, Simulation, World, swarm};
 use raftbank::trace::{Event, EventId, Kept, Trace, What};
@@ -286,7 +286,7 @@ fn useless(world: &World, remedy: &Remedy) -> Option<String> {
 fn what_the_trace_has_forgotten_is_said() {
     let text = include_str!("../why/lost_reply.txt");
     let scenario = Scenario::parse(text).expect("it is a scenario");
-    let (_, simulation) = play(&scenario).expect("it can be played");
+    let (_, simulation) = play_exactly(&scenario).expect("it can be played");
     let mut trace = Trace::new(3);
     simulation.trace().iter().for_each(|event| trace.push(event.clone()));
     assert!(trace.get(EventId(1)).is_none(), "it has forgotten the beginning");

@@ -3,7 +3,7 @@
 use super::{Inner, Runtime, arrive, course, storage};
 use crate::base::{ServerId, Time};
 use crate::sim::history::Moment;
-use crate::sim::{Action, Config, Run};
+use crate::sim::{Action, ActionKind, Config, Run};
 use crate::trace::EventId;
 use crate::ui::address::Tool;
 use crate::ui::clock::branch_name;
@@ -211,7 +211,9 @@ impl Inner {
         if self.session.is_stale() {
             return Err("Nothing was done: your bank is open in another tab.".to_owned());
         }
-        if matches!(action, Action::Submit { .. } | Action::Load { .. }) && self.is_saved() {
+        if matches!(action.kind(), ActionKind::Submit { .. } | ActionKind::Load { .. })
+            && self.is_saved()
+        {
             storage::request_persistence();
         }
         if !self.allows(std::slice::from_ref(&action)) {
@@ -220,7 +222,7 @@ impl Inner {
         self.session.scene.seeking = None;
         let in_script = self.is_in_script();
         journal::attempt(self.simulation(), &action);
-        let is_switch = matches!(action, Action::Load { .. } | Action::Chaos { .. });
+        let is_switch = matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. });
         let name = branch_name(&action, self.simulation().world().now());
         let unrepaired = action.repaired().map(|_| Box::new(self.simulation().clone()));
         let done = self.session.scene.branches.act(action, &mut self.session.scene.mirror);

@@ -10,6 +10,7 @@ use crate::ui::command::Command;
 use crate::ui::kit::Icon;
 use crate::ui::kit::words::list;
 use crate::ui::reading::repair::{REPAIR, needs_repair};
+use crate::view::Status;
 
 /// Why damage keeps the servers from electing a leader, if it does.
 pub fn no_election(sight: &Sight) -> Option<Claim> {
@@ -50,7 +51,13 @@ pub fn deed(sight: &Sight, claim: &Claim) -> Option<Deed> {
     let world = sight.world;
     let ids = world.nodes().map(|(id, _)| id);
     let damaged: Vec<ServerId> = ids.filter(|id| needs_repair(world, *id)).collect();
-    if damaged.is_empty() && matches!(claim, Claim::TooDamaged { .. }) {
+    // A voter that is merely down may have the complete copy.
+    let may_open = sight.view.servers.iter().any(|it| {
+        it.status == Some(Status::Down)
+            && sight.members.is_voter(it.id)
+            && world.repair_stage(it.id).is_none()
+    });
+    if damaged.is_empty() && !may_open && matches!(claim, Claim::TooDamaged { .. }) {
         let reset = Command::Reset { seed: world.seed() };
         return Some(Deed::new(Icon::Restart, "Start a new bank", "you can undo that", reset));
     }

@@ -94,9 +94,11 @@ impl Server {
         self.raft.is_abstaining() && matches!(self.loss, Some((Loss::Replaced, _)))
     }
 
-    /// Whether it abstained, since its last start, while its log ended here.
-    pub(crate) fn abstained_at(&self, last: Position) -> bool {
-        self.loss.is_some_and(|(_, end)| last < end)
+    /// Whether a loss kept it from voting for a log that ended at `theirs`, at a time since its last
+    /// start when its own ended at `own`.
+    pub(crate) fn withheld_vote(&self, own: Position, theirs: Position) -> bool {
+        self.loss.is_some_and(|(_, end)| own < end)
+            && self.vote_threshold.is_none_or(|threshold| theirs < threshold)
     }
 
     /// Decides when `state` is written along with these writes, and notes what it will hold.

@@ -129,6 +129,8 @@ pub struct Server {
     recorded: Recorded,
     /// What it had lost when it started, and where its log must end before it votes.
     loss: Option<(Loss, Position)>,
+    /// The earliest end of a log that got its vote until it was refilled.
+    vote_threshold: Option<Position>,
     /// The ledgers after blocks that were just verified or built, under the blocks' hashes, until
     /// the log's change has been noted.
     verified: Map<Hash, Ledger>,

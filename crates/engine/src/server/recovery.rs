@@ -112,6 +112,7 @@ impl Server {
             target: None,
             remembered: None,
             installed: None,
+            vote_threshold: raft.vote_threshold(),
             raft,
             ledgers: Ledgers::new(base, ledger.clone(), setup.keeps_out_unverified()),
             mempool: Mempool::new(setup.limits.mempool),

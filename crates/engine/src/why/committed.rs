@@ -9,7 +9,7 @@ use crate::base::{Hash, Index, Rule, ServerId};
 use crate::chain::Block;
 use crate::raft::{Message, Role};
 use crate::server::Fact;
-use crate::sim::Action;
+use crate::sim::ActionKind;
 use crate::sim::view::is_superseded;
 use crate::trace::{Event, EventId, Kept, What};
 
@@ -178,8 +178,11 @@ fn saved_by<'a>(scene: &Scene<'a>, block: &Block, at: EventId) -> Vec<(ServerId,
     let mut disks: Vec<(ServerId, &Event)> = Vec::new();
     for event in scene.trace.iter().take_while(|event| event.id < at) {
         let edited = match &event.what {
-            What::Acted(action) => match **action {
-                Action::Edit { server, .. } => Some((server, false)),
+            What::Acted(action) => match action.kind() {
+                ActionKind::Edit { server, .. } => Some((server, false)),
+                ActionKind::RepairStep { server, order: Some(order) } if order.step.erases() => {
+                    Some((server, false))
+                }
                 _ => None,
             },
             _ => None,

@@ -4,22 +4,73 @@ use super::facts::DiskFact;
 use super::scene::Scene;
 use super::words::shares;
 use super::{Reason, Remedy};
-use crate::base::ServerId;
+use crate::base::{Change, Map, ServerId};
 use crate::raft::Position;
 use crate::server::Server;
+use crate::server::repair::Damage;
 use crate::sim::{Action, Down};
 use crate::trace::StopReason;
 use crate::view::Tally;
 
-/// True if lost blocks keep a server from voting for a candidate whose log ends at `_log`.
-pub fn withholds_vote(voter: &Server, _log: Position) -> bool {
-    voter.raft().is_abstaining()
+/// The voters that could vote, if damaged disks keep the bank closed whatever is healed or repaired.
+fn closure(scene: &Scene<'_>) -> Option<Tally> {
+    let members = scene.members();
+    let voters = members.all().filter(|id| members.is_voter(*id));
+    let logs: Map<ServerId, Log> = voters.map(|id| (id, Log::of(scene, id))).collect();
+    let best = logs.values().filter_map(Log::sound_end).max();
+    let sound = Tally::of(&members, |id| match logs[&id] {
+        Log::Sound(_) => true,
+        Log::Short(threshold) => Some(threshold) <= best,
+        Log::Useless => false,
+    });
+    (!sound.is_quorum()).then_some(sound)
 }
 
-/// The voters with sound disks, if damaged disks keep the bank closed whatever else is healed.
-fn closure(scene: &Scene<'_>) -> Option<Tally> {
-    let sound = Tally::of(&scene.members(), |id| find(scene, id).is_none());
-    (!sound.is_quorum()).then_some(sound)
+/// A server's part in an election, once it is started and repaired as far as possible without a leader.
+enum Log {
+    /// Its log is whole, and ends here.
+    Sound(Position),
+    /// It lost blocks, and votes for a log that ends here or later.
+    Short(Position),
+    /// It cannot start, or votes for nobody.
+    Useless,
+}
+
+impl Log {
+    fn of(scene: &Scene<'_>, id: ServerId) -> Self {
+        let started = |server: &Server| match server.raft().is_abstaining() {
+            true => server.raft().vote_threshold().map_or(Self::Useless, Self::Short),
+            false => Self::Sound(server.raft().log().last()),
+        };
+        let Some(node) = scene.world.node(id) else { return Self::Useless };
+        let recovered = || scene.world.recover(id).ok().as_ref().map(started);
+        node.server().map(started).or_else(recovered).unwrap_or_else(|| {
+            match Damage::of(scene.world.setup(), node.disk().image()) {
+                Damage::Salvageable { needs_leader_of: None, refill_to: Some(end), .. }
+                    if scene.world.config().rules.has(Change::RecordLogEnd) =>
+                {
+                    Self::Sound(end)
+                }
+                Damage::Salvageable { refill_to: Some(end), .. }
+                    if scene.world.config().rules.has(Change::SafeRepair) =>
+                {
+                    Self::Short(end)
+                }
+                _ => Self::Useless,
+            }
+        })
+    }
+
+    fn sound_end(&self) -> Option<Position> {
+        let Self::Sound(end) = self else { return None };
+        Some(*end)
+    }
+}
+
+/// Describes a disk that is slower than the cluster's setting.
+pub fn slow_disk(scene: &Scene<'_>, server: ServerId) -> Option<Reason> {
+    let (sync, usual) = (scene.world.disk_sync(server), scene.world.config().disk_sync);
+    (sync > usual).then(|| scene.state(DiskFact::Slow { server, sync, usual }))
 }
 
 /// Finds the damage of a server's disk. A server that is down need not have noticed it yet.
@@ -27,7 +78,9 @@ fn find(scene: &Scene<'_>, id: ServerId) -> Option<DiskFact<'static>> {
     match scene.world.node(id)?.server() {
         Some(server) if server.has_foreign_chain() => Some(DiskFact::ForeignChain { server: id }),
         Some(server) => {
-            Some(DiskFact::Abstains { server: id, lost_end: server.raft().lost_end()? })
+            let (lost_end, votes) =
+                (server.raft().lost_end()?, server.raft().vote_threshold().is_some());
+            Some(DiskFact::Abstains { server: id, lost_end, votes })
         }
         None => match scene.world.recover(id) {
             Ok(it) => it.raft().is_abstaining().then_some(DiskFact::LacksBlocks { server: id }),
@@ -64,7 +117,10 @@ pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Option<Remedy> {
 pub fn no_election(scene: &Scene<'_>) -> Option<(String, Vec<Reason>)> {
     let (fact, counted) = match (closure(scene), scene.view.blocking_abstainers()) {
         (Some(sound), _) => {
-            let text = format!("The sound servers are {}", shares(&sound.members, &sound.counted));
+            let text = format!(
+                "The servers that could vote are {}",
+                shares(&sound.members, &sound.counted)
+            );
             (DiskFact::Closed { sound }, Some(Reason::new(text)))
         }
         (None, servers) if servers.is_empty() => return None,

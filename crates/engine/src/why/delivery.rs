@@ -13,7 +13,7 @@ use crate::chain::Block;
 use crate::channel::DropReason;
 use crate::raft::{AppendOutcome, Message, Position, RequestVote, Role};
 use crate::server::Fact;
-use crate::sim::{Action, Stamped, World};
+use crate::sim::{ActionKind, Stamped, World};
 use crate::trace::{Event, EventId, MessageId, Passage, Trace, What};
 use std::cmp::Ordering;
 
@@ -229,8 +229,10 @@ struct Receiver<'a> {
 impl Receiver<'_> {
     /// The actions that told it to lie (true) or to stop, the newest first.
     fn orders_to_lie(&self) -> impl Iterator<Item = (&Stamped, bool)> {
-        self.scene.world.actions().iter().rev().filter_map(|stamped| match stamped.action {
-            Action::Lie { server, trick } if server == self.id => Some((stamped, trick.is_some())),
+        self.scene.world.actions().iter().rev().filter_map(|stamped| match stamped.action.kind() {
+            ActionKind::Lie { server, trick } if server == self.id => {
+                Some((stamped, trick.is_some()))
+            }
             _ => None,
         })
     }

@@ -47,7 +47,8 @@ pub fn find(
     let is_restricted = scene.is_on(Rule::ElectionRestriction);
     let newer = past.log.filter(|log| is_restricted && request.last_log < *log);
     let other = voted.map(|(_, other, event)| Denial::VotedFor(other, event));
-    let abstained = past.log.and_then(|last| past::abstained(scene, voter, arrival, last));
+    let abstained =
+        past.log.and_then(|last| past::abstained(scene, voter, arrival, (last, request.last_log)));
     let other = other.or(newer.map(Denial::LogIsNewer));
     let other = other.or((abstained == Some(true)).then_some(Denial::Abstains));
     // A voter that stays with its leader ignores a later term, and any other voter enters it.

@@ -120,7 +120,7 @@ fn last_leaders_transfer<'a>(scene: &Scene<'a>) -> Option<(ServerId, Transfer<'a
     }
     let transfer = newest(scene, leader, lost.id).filter(|transfer| transfer.began.id > won.id)?;
     // One that worked on after a transfer, beyond its last writes, was lost for another reason.
-    let last_writes = scene.sync_time(leader).times(2);
+    let last_writes = scene.world.disk_sync(leader).times(2);
     (lost.at <= transfer.ended?.at + last_writes).then_some((leader, transfer))
 }
 

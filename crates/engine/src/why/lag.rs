@@ -9,7 +9,7 @@ use crate::base::{Change, Endpoint, Index, ServerId};
 use crate::channel::DropReason;
 use crate::raft::{Flow, MAX_RETAINED_ENTRIES};
 use crate::server::{Fact, Server};
-use crate::sim::Action;
+use crate::sim::{Action, ActionKind};
 use crate::trace::{Event, What};
 
 /// What keeps a follower behind.
@@ -111,8 +111,7 @@ pub fn fork(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Re
     );
     let edits = [follower, id].into_iter().filter_map(|whose| {
         let is_edit = |action: &Action| {
-            matches!(action, Action::Edit { server, value: Some(_), .. } if *server == whose)
-                && action.repair_step().is_none()
+            matches!(action.kind(), ActionKind::Edit { server, value: Some(_), .. } if server == whose)
         };
         let edit = scene.world.actions().iter().rev().find(|it| is_edit(&it.action))?;
         let event = scene.acted(edit).map(|event| event.id);

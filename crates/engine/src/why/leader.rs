@@ -281,7 +281,7 @@ fn behind(scene: &Scene<'_>, running: &[&Server]) -> Vec<Reason> {
         let reached = scene.reach(server).counted;
         let ahead = |other: &ServerId| scene.server(*other).is_some_and(|other| last(other) > own);
         let votes = |other: &ServerId| {
-            scene.server(*other).is_some_and(|it| !damage::withholds_vote(it, own))
+            scene.server(*other).is_some_and(|it| !it.raft().withholds_vote_from(own))
         };
         let reached: Set<ServerId> = reached.into_iter().filter(votes).collect();
         let for_it = reached.iter().copied().filter(|other| !ahead(other)).collect();

@@ -5,7 +5,7 @@ use super::facts::{Label, NetworkFact, Whereabouts};
 use super::scene::Scene;
 use crate::base::{Endpoint, ServerId, Time};
 use crate::channel::DropReason;
-use crate::sim::{Action, Stamped};
+use crate::sim::{Action, ActionKind, Stamped};
 use crate::trace::{Event, EventId, MessageId, Passage, What};
 
 /// A message and its fate. Duplicates count as the message itself.
@@ -73,8 +73,7 @@ impl<'a> Scene<'a> {
 
     /// The action with which somebody delayed a message.
     pub fn delays(&self, of: MessageId) -> Vec<&'a Stamped> {
-        let holds =
-            |action: &Action| matches!(action, Action::Delay { message, .. } if *message == of);
+        let holds = |action: &Action| matches!(action.kind(), ActionKind::Delay { message, .. } if message == of);
         self.world.actions().iter().filter(|stamped| holds(&stamped.action)).collect()
     }
 

@@ -6,7 +6,7 @@
 use super::past;
 use super::scene::{Scene, is_quorum};
 use super::words::moment;
-use crate::action::Action;
+use crate::action::{Action, ActionKind};
 use crate::base::random::Ppm;
 use crate::base::{Endpoint, ServerId, Set, Time};
 use crate::channel::DropReason;
@@ -56,7 +56,7 @@ impl<'a> Scene<'a> {
                 });
             }
         }
-        if actions.iter().any(|stamped| matches!(stamped.action, Action::Chaos { .. })) {
+        if actions.iter().any(|stamped| matches!(stamped.action.kind(), ActionKind::Chaos { .. })) {
             changes.extend(self.trace.iter().filter_map(|event| match &event.what {
                 What::Acted(action) if event.cause.is_some() && changes_network(action) => {
                     Some(LinkChange {
@@ -156,9 +156,9 @@ impl<'a> LinkHistory<'a> {
 
     /// True if no action after an event set the loss rate of a link.
     pub fn keeps_loss_since(&self, link: Link, at: &Event) -> bool {
-        self.split(Some(at)).1.iter().all(|change| match change.action {
-            Action::Network { .. } | Action::Heal => false,
-            Action::Link { from, to, .. } => (*from, *to) != link,
+        self.split(Some(at)).1.iter().all(|change| match change.action.kind() {
+            ActionKind::Network { .. } | ActionKind::Heal => false,
+            ActionKind::Link { from, to, .. } => (from, to) != link,
             _ => true,
         })
     }
@@ -173,12 +173,12 @@ impl<'a> LinkHistory<'a> {
     ) -> Option<(Ppm, Option<LinkChange<'a>>)> {
         let (mut common, mut own) = (initial, None);
         let mut rate_after = |change: &LinkChange<'_>| {
-            match change.action {
-                Action::Network { settings } => common = settings.loss,
-                Action::Link { from, to, settings } if (*from, *to) == link => {
+            match change.action.kind() {
+                ActionKind::Network { settings } => common = settings.loss,
+                ActionKind::Link { from, to, settings } if (from, to) == link => {
                     own = settings.map(|settings| settings.loss);
                 }
-                Action::Heal => own = None,
+                ActionKind::Heal => own = None,
                 _ => {}
             }
             own.unwrap_or(common)
@@ -214,15 +214,15 @@ impl fmt::Display for LinkChange<'_> {
 
 fn changes_network(action: &Action) -> bool {
     matches!(
-        action,
-        Action::Heal
-            | Action::Partition { .. }
-            | Action::Unite
-            | Action::Cut { .. }
-            | Action::Mend { .. }
-            | Action::Isolate { .. }
-            | Action::Network { .. }
-            | Action::Link { .. }
+        action.kind(),
+        ActionKind::Heal
+            | ActionKind::Partition { .. }
+            | ActionKind::Unite
+            | ActionKind::Cut { .. }
+            | ActionKind::Mend { .. }
+            | ActionKind::Isolate { .. }
+            | ActionKind::Network { .. }
+            | ActionKind::Link { .. }
     )
 }
 
@@ -230,16 +230,16 @@ fn changes_network(action: &Action) -> bool {
 /// `false` if it removes the reason.
 fn severs(action: &Action, (from, to): Link, reason: DropReason) -> Option<bool> {
     let divided = reason == DropReason::Partition;
-    let is_it = |sender: &Endpoint, receiver: &Endpoint| (*sender, *receiver) == (from, to);
-    match action {
-        Action::Heal => Some(false),
-        Action::Partition { groups } => divided.then(|| !groups.connect(from, to)),
-        Action::Unite => divided.then_some(false),
-        Action::Cut { from, to } => (!divided && is_it(from, to)).then_some(true),
-        Action::Mend { from, to } => (!divided && is_it(from, to)).then_some(false),
-        Action::Isolate { server } => {
+    let is_it = |sender: Endpoint, receiver: Endpoint| (sender, receiver) == (from, to);
+    match action.kind() {
+        ActionKind::Heal => Some(false),
+        ActionKind::Partition { groups } => divided.then(|| !groups.connect(from, to)),
+        ActionKind::Unite => divided.then_some(false),
+        ActionKind::Cut { from, to } => (!divided && is_it(from, to)).then_some(true),
+        ActionKind::Mend { from, to } => (!divided && is_it(from, to)).then_some(false),
+        ActionKind::Isolate { server } => {
             let between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
-            let concerns = [from, to].contains(&Endpoint::Server(*server));
+            let concerns = [from, to].contains(&Endpoint::Server(server));
             (!divided && between_servers && concerns).then_some(true)
         }
         _ => None,

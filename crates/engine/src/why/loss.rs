@@ -10,7 +10,7 @@ use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::raft::{AppendOutcome, Message};
 use crate::server::Fact;
-use crate::sim::Action;
+use crate::sim::ActionKind;
 use crate::trace::{Event, EventId, Kept, What};
 
 /// The history of a server's newest copy of a block.
@@ -108,21 +108,25 @@ fn after_edit<'a>(
 ) -> BlockLoss<'a> {
     let What::Acted(action) = &event.what else { return before };
     let key = ServerKey::Block(block.height());
-    match &**action {
-        Action::Edit { server, key: edited, value }
-            if *server == id && *edited == key.to_string() =>
+    match action.kind() {
+        ActionKind::Edit { server, key: edited, value }
+            if server == id && edited == key.to_string() =>
         {
-            match value.as_deref().map(|text| Kept::read(key, text)) {
+            match value.map(|text| Kept::read(key, text)) {
                 None => BlockLoss::Removed(event),
                 Some(Some(Kept::Block { hash, .. })) if hash == block.hash() => BlockLoss::Unknown,
                 Some(_) => BlockLoss::Edited(event),
             }
         }
-        // A repair's order takes effect in the start that follows it at once.
-        _ if action.repair_step() == Some(id) && action.repaired().is_none() => match before {
-            BlockLoss::Unknown | BlockLoss::Repaired(_) => BlockLoss::Repaired(event),
-            edit => edit,
-        },
+        // An order to erase takes effect at once.
+        ActionKind::RepairStep { server, order: Some(order) }
+            if server == id && order.step.erases() =>
+        {
+            match before {
+                BlockLoss::Unknown | BlockLoss::Repaired(_) => BlockLoss::Repaired(event),
+                edit => edit,
+            }
+        }
         _ => before,
     }
 }

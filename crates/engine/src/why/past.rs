@@ -5,7 +5,7 @@ use crate::base::{Index, Membership, ServerId, Term, Time};
 use crate::chain::Block;
 use crate::raft::{Position, Raft, Role};
 use crate::server::{Fact, Server};
-use crate::sim::{Action, Clock};
+use crate::sim::{ActionKind, Clock};
 use crate::trace::{Event, EventId, What};
 
 /// What a server knew just before an event, as far as the trace says.
@@ -152,7 +152,7 @@ pub fn clock(scene: &Scene<'_>, server: ServerId) -> impl Fn(Time) -> Time + use
     let mut clock = Clock::default();
     let mut periods = vec![(Time::ZERO, clock)];
     for stamped in scene.world.actions() {
-        if let Action::Clock { server: whose, rate } = stamped.action
+        if let ActionKind::Clock { server: whose, rate } = stamped.action.kind()
             && whose == server
         {
             clock.set_rate(rate, stamped.at);
@@ -162,15 +162,20 @@ pub fn clock(scene: &Scene<'_>, server: ServerId) -> impl Fn(Time) -> Time + use
     move |time| periods[periods.partition_point(|(since, _)| *since <= time) - 1].1.local(time)
 }
 
-/// Whether a server abstained from elections at an event, while its log ended at `last`. `None` if the
-/// trace cannot tell, because its disk was edited and it has gone down since.
-pub fn abstained(scene: &Scene<'_>, id: ServerId, at: &Event, last: Position) -> Option<bool> {
+/// Whether lost blocks kept a server from voting at an event, given the ends of its own log and the
+/// candidate's. `None` if the trace cannot tell, because its disk was edited and it has gone down since.
+pub fn abstained(
+    scene: &Scene<'_>,
+    id: ServerId,
+    at: &Event,
+    (own, theirs): (Position, Position),
+) -> Option<bool> {
     if unchanged(scene, id, at.id, |_| false).is_some() {
-        return scene.server(id).map(|server| server.abstained_at(last));
+        return scene.server(id).map(|server| server.withheld_vote(own, theirs));
     }
     let mut earlier = scene.world.actions().iter().take_while(|stamped| stamped.at <= at.at);
     let was_edited =
-        earlier.any(|it| matches!(it.action, Action::Edit { server, .. } if server == id));
+        earlier.any(|it| matches!(it.action.kind(), ActionKind::Edit { server, .. } | ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } if server == id));
     (!was_edited).then_some(false)
 }
 

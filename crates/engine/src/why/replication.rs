@@ -56,7 +56,7 @@ pub fn missing(
     if voter == id {
         return (leader.raft().durable() < height).then(|| {
             let since = scene.newest_fact(id, |fact| appends(fact, hash));
-            let sync = scene.sync_time(id);
+            let sync = scene.world.disk_sync(id);
             scene.state(ReplicationFact::Syncing {
                 server: id,
                 block,
@@ -205,7 +205,7 @@ fn received(
 ) -> Reason {
     let in_log = scene.server(voter).and_then(|server| server.block_at(block.height()));
     if in_log.is_some_and(|it| it.hash() == block.hash()) {
-        let (since, sync) = (Some(arrival), scene.sync_time(voter));
+        let (since, sync) = (Some(arrival), scene.world.disk_sync(voter));
         return scene.state(ReplicationFact::Syncing {
             server: voter,
             block,

@@ -5,7 +5,7 @@ use super::facts::AnyFact;
 use crate::base::{Membership, Rule, ServerId, Set, Span, Term, Time};
 use crate::raft::{Role, Timer};
 use crate::server::{Fact, Server};
-use crate::sim::{Action, Chaos, Stamped, World};
+use crate::sim::{Action, ActionKind, Chaos, Stamped, World};
 use crate::trace::{Event, EventId, Trace, What};
 use crate::view::{ClusterView, Tally};
 
@@ -35,17 +35,13 @@ impl<'a> Scene<'a> {
         self.trace.forgotten() == 0
     }
 
-    /// The duration of a sync on a server's disk.
-    pub fn sync_time(&self, _server: ServerId) -> Span {
-        self.world.config().disk_sync
-    }
-
     /// The position in the world's actions from which chaos cannot have undone one unseen. The actions
     /// of chaos are in the trace alone, so they are forgotten with it.
     pub fn first_reliable_action(&self) -> usize {
         let actions = self.world.actions();
-        let forgotten =
-            |it: &Stamped| matches!(it.action, Action::Chaos { .. }) && self.acted(it).is_none();
+        let forgotten = |it: &Stamped| {
+            matches!(it.action.kind(), ActionKind::Chaos { .. }) && self.acted(it).is_none()
+        };
         match actions.iter().rposition(forgotten) {
             None => 0,
             Some(last) if actions[last].action == (Action::Chaos { strength: Chaos::Off }) => {
@@ -57,7 +53,7 @@ impl<'a> Scene<'a> {
 
     /// True if a server was ever made to lie, so that its messages are no evidence of its state.
     pub fn has_lied(&self, id: ServerId) -> bool {
-        let lies = |it: &Stamped| matches!(it.action, Action::Lie { server, trick: Some(_) } if server == id);
+        let lies = |it: &Stamped| matches!(it.action.kind(), ActionKind::Lie { server, trick: Some(_) } if server == id);
         self.world.actions().iter().any(lies)
     }
 

@@ -10,7 +10,7 @@ use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, removal, vote}
 use crate::base::{Endpoint, ServerId, Set, Term};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
-use crate::sim::{Action, Down, Node};
+use crate::sim::{ActionKind, Down, Node};
 use crate::trace::{Event, EventId, Passage, StopReason, What};
 
 /// Explains why a server leads, follows, campaigns, waits or is down.
@@ -30,6 +30,7 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
     let repair = damage::remedy(scene, id).filter(|_| server.has_foreign_chain());
     let answer = answer
         .because(damage::damage(scene, id))
+        .because(damage::slow_disk(scene, id))
         .because(damage::repair_stage(scene, id))
         .try_this(repair);
     match scene.halted(id) {
@@ -76,13 +77,15 @@ fn culprit<'a>(scene: &Scene<'a>, ended: &Event) -> Culprit<'a> {
     let Some(event @ Event { what: What::Acted(action), .. }) = scene.cause(ended) else {
         return Culprit::Unknown;
     };
-    if !matches!(**action, Action::Crash { .. }) {
+    if !matches!(action.kind(), ActionKind::Crash { .. }) {
         return Culprit::Action(event, action);
     }
     match scene.cause(event).map(|origin| &origin.what) {
         None if event.cause.is_none() => Culprit::Somebody(event),
-        Some(What::Acted(origin)) if origin.repaired().is_some() => Culprit::Repair(event),
-        Some(What::Acted(origin)) if matches!(**origin, Action::Chaos { .. }) => {
+        Some(What::Acted(origin)) if matches!(origin.kind(), ActionKind::Repair { .. }) => {
+            Culprit::Repair(event)
+        }
+        Some(What::Acted(origin)) if matches!(origin.kind(), ActionKind::Chaos { .. }) => {
             Culprit::Chaos(event)
         }
         _ => Culprit::Unknown,
@@ -177,8 +180,8 @@ fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
 fn trigger(cause: &Event) -> Option<Trigger> {
     match &cause.what {
         What::Timer(_) => Some(Trigger::Timeout),
-        What::Acted(action) => match **action {
-            Action::Nudge { server } => Some(Trigger::Nudge(server)),
+        What::Acted(action) => match action.kind() {
+            ActionKind::Nudge { server } => Some(Trigger::Nudge(server)),
             _ => None,
         },
         What::Arrived(passage) => matches!(raft_message(passage), Some(Message::TimeoutNow(_)))

@@ -1,7 +1,7 @@
 //! The inspector's parts. Each is there only if there is something to tell.
 
 use crate::base::{Index, ServerId, Span};
-use crate::sim::Action;
+use crate::sim::ActionKind;
 use crate::ui::command::{Command, Download};
 use crate::ui::inspect::{Cell, CellState, Deed, File, Inspector, Moment, json};
 use crate::ui::kit::Icon;
@@ -129,12 +129,12 @@ fn button(deed: &Deed, send: &Callback<Command>) -> Html {
 /// On a phone, the first deeds are cards with an icon.
 fn icon(does: Option<&Command>) -> Html {
     let Some(Command::Act(action)) = does else { return Html::default() };
-    let icon = match action {
-        Action::Crash { .. } => Icon::Crash,
-        Action::Restart { .. } | Action::Resume { .. } => Icon::Restart,
-        Action::Isolate { .. } => Icon::Cut,
-        Action::Mend { .. } | Action::Unite | Action::Heal => Icon::Heal,
-        Action::TransferLeadership { .. } | Action::Nudge { .. } => Icon::Lead,
+    let icon = match action.kind() {
+        ActionKind::Crash { .. } => Icon::Crash,
+        ActionKind::Restart { .. } | ActionKind::Resume { .. } => Icon::Restart,
+        ActionKind::Isolate { .. } => Icon::Cut,
+        ActionKind::Mend { .. } | ActionKind::Unite | ActionKind::Heal => Icon::Heal,
+        ActionKind::TransferLeadership { .. } | ActionKind::Nudge { .. } => Icon::Lead,
         _ => return Html::default(),
     };
     icon.view()

@@ -1,13 +1,13 @@
 //! Facts about damaged disks.
 
-use crate::base::{Index, ServerId, Time};
+use crate::base::{Index, ServerId, Span, Time};
 use crate::raft::Position;
 use crate::server::Unreadable;
 use crate::sim::{RepairStage, Stamped};
 use crate::trace::EventId;
 use crate::view::Tally;
 use crate::why::Reason;
-use crate::why::words::{end, list, moment};
+use crate::why::words::{end, list, moment, took};
 
 #[derive(Debug)]
 pub enum DiskFact<'a> {
@@ -15,6 +15,14 @@ pub enum DiskFact<'a> {
     Abstains {
         server: ServerId,
         lost_end: Position,
+        /// Whether it votes for a log that ends there or later.
+        votes: bool,
+    },
+    /// A sync of a server's disk takes longer than the cluster's setting.
+    Slow {
+        server: ServerId,
+        sync: Span,
+        usual: Span,
     },
     /// A server that is up holds another chain than the one that it saved.
     ForeignChain {
@@ -39,7 +47,7 @@ pub enum DiskFact<'a> {
         server: ServerId,
         stage: RepairStage,
     },
-    /// The voters with sound disks, which are counted, are too few to elect a leader. A clause.
+    /// The voters that could vote, which are counted, are too few to elect a leader. A clause.
     Closed {
         sound: Tally,
     },
@@ -52,7 +60,18 @@ pub enum DiskFact<'a> {
 impl DiskFact<'_> {
     pub(super) fn reason(&self, _now: Time) -> Reason {
         match self {
-            Self::Abstains { server, lost_end } => {
+            Self::Abstains { server, lost_end, votes: true } => Reason::new(format!(
+                "{server} lost blocks that it may have acknowledged. Until a leader has sent them \
+                 again, it does not campaign, and votes only for a log that ends at {} or later.",
+                end(*lost_end)
+            )),
+            Self::Slow { server, sync, usual } => Reason::new(format!(
+                "The disk of {server} is slow: a sync takes {} instead of {}. Its messages wait for \
+                 its writes.",
+                took(*sync),
+                took(*usual)
+            )),
+            Self::Abstains { server, lost_end, votes: false } => {
                 let until = match lost_end.index {
                     Index::ZERO => format!("a block of term {} or later", lost_end.term),
                     _ => format!("the log up to {}, or a block of a later term", end(*lost_end)),
@@ -88,7 +107,7 @@ impl DiskFact<'_> {
                 ))
             }
             Self::BlockedByAbstainers { servers } => Reason::new(format!(
-                "{} lost blocks and may not vote, and too few others can.",
+                "{} lost blocks, and no candidate within reach can get enough votes.",
                 list(servers)
             )),
         }
@@ -98,8 +117,8 @@ impl DiskFact<'_> {
 fn repairing(id: ServerId, stage: RepairStage) -> String {
     match stage {
         RepairStage::NeedsLeader => format!(
-            "The repair of {id} waits for a leader. Its disk stays as it is until then, since it \
-             may hold the last copy of a block."
+            "The repair of {id} waits for a leader with a quorum of sound servers. Its disk stays as it is \
+             until then, since it may hold the last copy of a block."
         ),
         RepairStage::Leaving => format!(
             "{id} lost its term and vote. Its repair begins when the others have removed it from \

@@ -337,7 +337,7 @@ fn denied(denial: Denial, candidate: ServerId, request: &RequestVote, timeout: S
             end(request.last_log),
         ),
         Denial::Abstains => {
-            "it had lost blocks, and votes for nobody until a leader has refilled it".to_owned()
+            format!("it had lost blocks, and could not be sure that {candidate} had them")
         }
     }
 }

@@ -264,7 +264,10 @@ impl Truth<'_> {
             Some(Denial::LogIsNewer(log)) => {
                 ("denied: newer log", before.last == log && request.last_log < log)
             }
-            Some(Denial::Abstains) => ("denied: abstains", before.abstains),
+            Some(Denial::Abstains) => (
+                "denied: abstains",
+                before.abstains && before.vote_threshold.is_none_or(|it| request.last_log < it),
+            ),
             None => ("denied: unknown", true),
         }
     }

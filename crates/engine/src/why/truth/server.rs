@@ -3,9 +3,9 @@
 use super::recording::{action, arrived, is_majority, reported};
 use super::{Checked, Truth};
 use crate::base::{Endpoint, ServerId, Term};
-use crate::raft::Message;
+use crate::raft::{Message, Position, RequestVote};
 use crate::server::Fact;
-use crate::sim::{Action, Down};
+use crate::sim::{Action, ActionKind, Down};
 use crate::trace::{Event, StopReason, What};
 use crate::why::facts::{Contact, Culprit, DiskFact, Seat, ServerFact};
 
@@ -24,6 +24,7 @@ pub const KINDS: &[&str] = &[
     "in term since",
     "removed",
     "abstains",
+    "slow disk",
     "cannot start",
     "lacks blocks",
     "repairing",
@@ -187,8 +188,16 @@ impl Truth<'_> {
     pub(super) fn disk(&self, fact: &DiskFact<'_>) -> Checked {
         let abstains = |id: &ServerId| self.past.now(*id).abstains;
         match fact {
-            DiskFact::Abstains { server, lost_end } => {
-                ("abstains", abstains(server) && self.past.now(*server).last < *lost_end)
+            DiskFact::Abstains { server, lost_end, votes } => {
+                let is_short = abstains(server) && self.past.now(*server).last < *lost_end;
+                ("abstains", is_short && self.gets_vote(*server, *lost_end) == *votes)
+            }
+            DiskFact::Slow { server, sync, usual } => {
+                let set = self.world.actions().iter().rev().find_map(|it| match it.action.kind() {
+                    ActionKind::DiskSync { server: whose, sync } if whose == *server => Some(sync),
+                    _ => None,
+                });
+                ("slow disk", set == Some(*sync) && sync > usual)
             }
             DiskFact::ForeignChain { server } => {
                 ("foreign chain", abstains(server) && self.was_edited(*server))
@@ -203,11 +212,10 @@ impl Truth<'_> {
             DiskFact::LacksBlocks { server } => {
                 ("lacks blocks", self.restarted(*server).1 && self.was_edited(*server))
             }
-            DiskFact::Edited { server, edit, .. } => {
-                let is_edit =
-                    matches!(edit.action, Action::Edit { server: it, .. } if it == *server);
-                ("edited", is_edit && edit.action.repair_step().is_none())
-            }
+            DiskFact::Edited { server, edit, .. } => (
+                "edited",
+                matches!(edit.action.kind(), ActionKind::Edit { server: it, .. } if it == *server),
+            ),
             DiskFact::Repairing { server, stage } => {
                 ("repairing", self.world.repair_stage(*server) == Some(*stage))
             }
@@ -225,11 +233,21 @@ impl Truth<'_> {
         }
     }
 
+    /// Asks a copy of a server for its vote in a later term, for a log that ends at `last_log`.
+    fn gets_vote(&self, id: ServerId, last_log: Position) -> bool {
+        let mut raft = self.world.server(id).expect("it is up").raft().clone();
+        let candidate = ServerId::new(id.number() % 9 + 1).expect("it is from 1 to 9");
+        let request =
+            RequestVote { term: raft.term().next(), last_log, pre_vote: false, transfer: true };
+        raft.step(candidate, Message::RequestVote(request), self.world.local_time(id));
+        raft.vote() == Some(candidate)
+    }
+
     fn was_edited(&self, id: ServerId) -> bool {
         self.world
             .actions()
             .iter()
-            .any(|it| matches!(it.action, Action::Edit { server, .. } if server == id))
+            .any(|it| matches!(it.action.kind(), ActionKind::Edit { server, .. } | ActionKind::Repair { server } if server == id))
     }
 
     /// Restarts a server in a copy of the world. Returns its failure to start, and whether it abstains.
