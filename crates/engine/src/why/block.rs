@@ -7,7 +7,7 @@ use super::replication::missing;
 use super::scene::{Scene, is_quorum};
 use super::words::{count, leader_of, took};
 use super::{Answer, Claim, Reason, committed, fate};
-use crate::base::{Index, Membership, Rule, ServerId, Set};
+use crate::base::{Index, Membership, Rule, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::raft::Message;
@@ -128,6 +128,9 @@ pub fn about(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
 pub fn not_committed(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
     match scene.leader() {
         None => leaderless(scene, block),
+        Some(leader) if leader.raft().term() < latest_block_term(scene, block) => {
+            leader_replaced(scene, leader, block)
+        }
         Some(leader) => match leader.block_at(block.height()) {
             Some(own) if own.hash() == block.hash() => in_leaders_log(scene, leader, block),
             other => conflicts(scene, leader, holder, block, other),
@@ -171,6 +174,30 @@ fn leaderless(scene: &Scene<'_>, block: &Block) -> Answer {
             Reason::new(holders),
         ])
         .try_this(leader::answer(scene).remedies)
+}
+
+/// The latest term that had a leader, as this block and the logs of the servers that are up show.
+fn latest_block_term(scene: &Scene<'_>, block: &Block) -> Term {
+    scene.up().map(|server| server.raft().last_term()).fold(block.term(), Term::max)
+}
+
+/// The only servers that believe that they lead are of earlier terms than some block.
+fn leader_replaced(scene: &Scene<'_>, former: &Server, block: &Block) -> Answer {
+    let newest = scene.up().max_by_key(|server| server.raft().log().last()).unwrap_or(former);
+    let members = newest.raft().membership();
+    let holds = |id| scene.on_disk(id, block.height()) == Some(block.hash());
+    let have = members.all().filter(|id| members.is_voter(*id) && holds(*id)).collect();
+    let (height, status) = (block.height(), is_uncommitted(scene, block));
+    let headline =
+        format!("Block {height} {status}: only a current leader commits, and there is none.");
+    let replaced = format!(
+        "{} believes that it leads term {}, but a leader of term {} has made a block since.",
+        former.id(),
+        former.raft().term(),
+        latest_block_term(scene, block),
+    );
+    Answer::new(headline, claim(block, have))
+        .because([Reason::new(replaced), Reason::new(on_disks(scene, members, block))])
 }
 
 /// The leader has it too, and has not committed it.
