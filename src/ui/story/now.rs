@@ -58,7 +58,10 @@ pub fn claims(simulation: &Simulation, tempo: Tempo) -> Vec<Claim> {
 /// What is so while no server leads a majority.
 fn not_led(sight: &Sight, steps: bool) -> Vec<Claim> {
     let (needed, of) = (sight.needed(), sight.voters());
-    let joint = sight.members.is_joint();
+    // A majority is one number only if no change of members is in progress or unknown to a server.
+    let mut servers = sight.world.nodes().filter_map(|(_, node)| node.server());
+    let has_one_majority =
+        !sight.members.is_joint() && servers.all(|it| *it.raft().membership() == sight.members);
     if let Some(claim) = repair::no_election(sight) {
         return vec![claim];
     }
@@ -66,7 +69,11 @@ fn not_led(sight: &Sight, steps: bool) -> Vec<Claim> {
         return vec![Claim::AllDown { servers: of, needed }];
     }
     let all_up = sight.world.nodes().filter(|(_, node)| node.server().is_some()).count();
-    if sight.up.len() < needed && !joint && !sight.up.is_empty() && sight.up.len() == all_up {
+    if sight.up.len() < needed
+        && has_one_majority
+        && !sight.up.is_empty()
+        && sight.up.len() == all_up
+    {
         let up = sight.up.iter().map(|server| server.id()).collect();
         return vec![Claim::FewUp { up, needed, of }];
     }
@@ -90,9 +97,7 @@ fn not_led(sight: &Sight, steps: bool) -> Vec<Claim> {
         claims.push(Claim::Leaderless);
     } else {
         let is_paused = sight.world.nodes().any(|(_, node)| node.is_paused());
-        let mut up = sight.world.nodes().filter_map(|(_, node)| node.server());
-        let agree = up.all(|server| *server.raft().membership() == sight.members);
-        let plain = agree && !joint && !is_paused && !sight.up.is_empty();
+        let plain = has_one_majority && !is_paused && !sight.up.is_empty();
         claims.push(if plain { Claim::NoGroup { needed, of } } else { Claim::Stuck });
     }
     claims

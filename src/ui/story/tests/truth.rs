@@ -67,7 +67,10 @@ impl Truth<'_> {
             }
             Claim::NoGroup { needed, .. } => {
                 self.nobody_leads()?;
-                for one in self.up().into_iter().filter(|it| !it.raft().is_abstaining()) {
+                let may_lead = |it: &&Server| {
+                    !it.raft().is_abstaining() && it.raft().membership().is_voter(it.id())
+                };
+                for one in self.up().into_iter().filter(may_lead) {
                     let members = one.raft().membership();
                     let reach = self.reach(one.id());
                     let voters = reach.into_iter().filter(|other| members.is_voter(*other)).count();

@@ -58,31 +58,30 @@ fn every_sentence_is_short_and_names_whom_it_speaks_of() {
     }
     let past: Vec<String> = past.into_values().collect();
     expect![[r#"
-        At 1.23 s, all three servers were down.
-        At 6.625 s, S2 was the only server, so it decided alone.
+        At 1.227 s, all three servers were down.
+        At 6.939 s, S2 was the only server, so it decided alone.
         At 0.315 s, S1 wanted to lead.
-        At 1.19 s, S6 had missed three blocks, so S4 sent what was missing.
+        At 2.383 s, S5 had missed two blocks, so S2 sent what was missing.
         At 0.415 s, S6 carried out 5 payments a second.
         At 0.632 s, S2 led, and the others followed.
         At 1.079 s, S3 asked the others for their votes.
         At 1.946 s, S1 was copying block 3, the first block of a new term.
         At 0.632 s, S2 led, but S3 was cut off and fell behind.
         At 0.632 s, two of three servers had voted for S2, so it led then.
-        At 0.821 s, only S1 was up.
+        At 1.227 s, only S2 was up.
         At 12.076 s, S3 was handing the lead to S1.
-        At 1.944 s, S4 had crashed, so nobody led.
+        At 6.376 s, S1 had crashed, so nobody led.
         At 0.014 s, nobody led.
-        At 1.017 s, S6 was new and had no vote yet.
+        At 9.68 s, S1 was new and had no vote yet.
         At 0.632 s, the network lost 6 % of all messages, but S2 still led.
-        At 1.899 s, the bank’s members were changing.
+        At 9.963 s, the bank’s members were changing.
         At 12.166 s, S1 was mining block 13 with the bank’s new members.
-        At 2.996 s, the cut left no group with two of three servers, so nobody could lead.
+        At 2.098 s, the cut left no group with two of three servers, so nobody could lead.
         At 0.632 s, the leader had confirmed block 2, so Carol’s payment to Bob was final.
         At 1.586 s, S3 led, but it was paused.
-        At 0.92 s, S3 had lost blocks and couldn’t vote.
         At 6.419 s, Alice couldn’t pay Carol 18, because the account held only 17.
-        At 1.017 s, S5 passed Carol’s payment on to S4.
-        At 0.97 s, S6 was back with an empty disk.
+        At 1.691 s, S5 passed Bob’s payment on to S1.
+        At 0.92 s, S1 had lost its term and vote.
         At 1.959 s, Bob asked S2 to pay Bob 31.
         At 8.538 s, nobody led: S3, S7 and S8 all asked for votes.
         At 7.327 s, S1 needed blocks that S7 no longer kept.
@@ -91,7 +90,6 @@ fn every_sentence_is_short_and_names_whom_it_speaks_of() {
         At 1.721 s, too few servers could talk with each other, so nobody could lead.
         At 0.014 s, nobody led yet.
         At 2.155 s, Bob asked for the balance, and the bank said 55.
-        At 2.739 s, S2 had a damaged disk.
         At 1.946 s, S2 still led, but only S1 could move money.
         At 1.598 s, S2 led, but too few servers answered it to decide anything.
         At 1.285 s, S2 led, but S3 hadn’t heard that yet.
