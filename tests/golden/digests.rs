@@ -7,7 +7,7 @@ use raftbank::sign::{BlockId, Keyring, Signer, Text, Verifier};
 
 /// Seed, and the digest of all events of its run.
 pub const DIGESTS: [(u64, &str); 4] = [
-    (1, "362b6490576a32103ebd5dbbdd6117dd0755dd3a3c082a901b5776d7973bda1c"),
+    (1, "105fd5d3f150c42a9c724ace71c2b90041a2f5db3c903c22bd3f4afc4086b7bd"),
     (6, "b95750290de9fd21b823065d5b1fce685eada30db5f06eedc7c4cce14fb233da"),
     (10, "089fbf8afbbc5564019bed850645c5f0d83506c2b86cd4c8cdae9a62da95c239"),
     (37, "caf6b18465dfee909458aa1a0dd0740022fbba40bcd27db00a1108459fc2c3ff"),

@@ -32,7 +32,7 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
     DirectedTest {
         bug: "signed-reset-in-leaders-term",
         target: ENGINE,
-        name: "sim::repair::steps::tests::a_server_that_signed_in_a_term_that_no_other_disk_has_is_not_convicted",
+        name: "scenario::repair_tests::a_server_that_signed_in_a_term_that_no_other_disk_has_is_not_convicted",
     },
     DirectedTest {
         bug: "own-vote-counts-before-sync",

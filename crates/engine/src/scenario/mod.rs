@@ -27,6 +27,8 @@ mod playback;
 mod preparation;
 mod prepared;
 pub mod prose;
+#[cfg(test)]
+mod repair_tests;
 mod runner;
 mod script;
 mod seek;
