@@ -1,7 +1,7 @@
 //! The logs of a cluster, as the terms of their entries.
 
 use raftbank_raft::Position;
-use raftbank_raft::base::{Index, MAX_SERVERS, ServerId, Term, majority};
+use raftbank_raft::base::{Index, MAX_SERVERS, ServerId, Term, majority, shared_sort};
 use std::ops;
 
 pub const MAX_LOGS: usize = MAX_SERVERS as usize;
@@ -71,7 +71,7 @@ impl Logs {
     /// Every entry once, by index and then by term.
     pub fn distinct_entries(&self) -> Vec<Position> {
         let mut all: Vec<Position> = self.0.iter().flat_map(|log| entries(log)).collect();
-        all.sort_by_key(|entry| (entry.index, entry.term));
+        shared_sort::sort_by_key(&mut all, |entry| (entry.index, entry.term));
         all.dedup();
         all
     }
@@ -80,13 +80,13 @@ impl Logs {
     /// entries of a run are all safe, or all overwritten by the same future.
     pub fn stretches(&self) -> Vec<[Position; 2]> {
         let mut all = self.distinct_entries();
-        all.sort();
+        shared_sort::sort(&mut all);
         let runs = all.chunk_by(|one, next| {
             let follows = one.term == next.term && one.index.next() == next.index;
             follows && self.holders(*one) == self.holders(*next)
         });
         let mut runs: Vec<_> = runs.map(|run| [run[0], run[run.len() - 1]]).collect();
-        runs.sort_by_key(|[first, _]| (first.index, first.term));
+        shared_sort::sort_by_key(&mut runs, |[first, _]| (first.index, first.term));
         runs
     }
 

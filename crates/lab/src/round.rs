@@ -1,7 +1,7 @@
 //! One term of a past or a future.
 
 use crate::logs::Logs;
-use raftbank_raft::base::{ServerId, Term};
+use raftbank_raft::base::{ServerId, Term, shared_sort};
 use std::iter;
 
 /// A server wins an election, appends entries, and copies parts of its log to some followers.
@@ -35,7 +35,7 @@ impl Logs {
         let changes =
             |(follower, end): &(ServerId, usize)| !self[*follower].starts_with(&log[..*end]);
         let mut copies: Vec<_> = copies.into_iter().filter(changes).collect();
-        copies.sort();
+        shared_sort::sort(&mut copies);
         for (follower, end) in &copies {
             *self.log_mut(*follower) = log[..*end].to_vec();
         }

@@ -19,7 +19,7 @@
 use crate::logs::{Logs, entries, has, last, shared};
 use crate::{Round, Violation};
 use raftbank_raft::Position;
-use raftbank_raft::base::{Index, ServerId, Term};
+use raftbank_raft::base::{Index, ServerId, Term, shared_sort};
 use std::cmp::Reverse;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ impl Safety {
 /// All servers, the most up-to-date one first.
 fn ranking(logs: &Logs) -> Vec<ServerId> {
     let mut servers: Vec<_> = logs.servers().collect();
-    servers.sort_by_key(|server| Reverse(last(&logs[*server])));
+    shared_sort::sort_by_key(&mut servers, |server| Reverse(last(&logs[*server])));
     servers
 }
 

@@ -2,7 +2,7 @@
 
 use crate::{ClusterView, LinkFault, ServerView, Status, Tally};
 use raftbank_raft::Role;
-use raftbank_raft::base::{Membership, ServerId, Term};
+use raftbank_raft::base::{Membership, ServerId, Term, shared_sort};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
@@ -90,10 +90,10 @@ impl ClusterView {
             let hears = |other: &ServerId| passes(id, *other) || passes(*other, id);
             let joined = groups.extract_if(.., |group| group.iter().any(hears));
             let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
-            group.sort();
+            shared_sort::sort(&mut group);
             groups.push(group);
         }
-        groups.sort();
+        shared_sort::sort(&mut groups);
         groups
     }
 

@@ -5,7 +5,7 @@ pub mod component;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::base::{Index, Span, Time};
+use crate::base::{Index, Span, Time, shared_sort};
 use crate::sim::history::{Branch, BranchId, Branches};
 use crate::sim::{Simulation, World};
 use crate::ui::dock::ledger::role;
@@ -36,7 +36,7 @@ impl Contrast {
     /// The two branches that are shown, if two are.
     pub fn of(branches: &Branches) -> Option<Self> {
         let mut pair = [branches.viewed(), branches.compared()?];
-        pair.sort_by_key(|branch| branch.id());
+        shared_sort::sort_by_key(&mut pair, |branch| branch.id());
         let viewed = usize::from(pair[1].id() == branches.viewed().id());
         let rows = rows(pair.map(Branch::shown));
         let says = if rows.is_empty() { "Nothing differs yet.".to_owned() } else { says(pair) };
@@ -81,7 +81,7 @@ fn without_leader(branch: &Branch, since: Time) -> Span {
     let reigns = branch.history().reigns().iter().map(|reign| reign.span);
     let mut reigns: Vec<(Time, Time)> =
         reigns.map(|it| (it.from.max(since), it.until.unwrap_or(now).min(now))).collect();
-    reigns.sort();
+    shared_sort::sort(&mut reigns);
     let (mut led_until, mut gaps) = (since, 0);
     for (from, until) in reigns.into_iter().chain([(now, now)]) {
         gaps += from.min(now).0.saturating_sub(led_until.0);

@@ -1,7 +1,7 @@
 //! The clock from the branches of a run.
 
 use super::{Clock, Film, Reign, Sign, Tab};
-use crate::base::Time;
+use crate::base::{Time, shared_sort};
 use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
 use crate::ui::kit::time::{clock, clock_and_unit};
 use std::rc::Rc;
@@ -121,7 +121,7 @@ fn all_reigns(branches: &Branches) -> Vec<history::Reign> {
             None => all.push(*reign),
         }
     }
-    all.sort_by_key(|reign| reign.span.from);
+    shared_sort::sort_by_key(&mut all, |reign| reign.span.from);
     all
 }
 
@@ -129,7 +129,7 @@ fn all_reigns(branches: &Branches) -> Vec<history::Reign> {
 /// which they began, and are cut into parts wherever one begins or ends.
 pub fn in_rows(all: &[Reign]) -> Vec<Reign> {
     let mut edges: Vec<f64> = all.iter().flat_map(|reign| [reign.from, reign.until]).collect();
-    edges.sort_by(f64::total_cmp);
+    shared_sort::sort_by(&mut edges, f64::total_cmp);
     edges.dedup();
     let mut parts: Vec<Reign> = Vec::new();
     // Those that begin later cannot rule yet, and those that ended do no more.

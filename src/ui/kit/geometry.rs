@@ -1,5 +1,6 @@
 //! Places, boxes and outlines, in pixels of the picture's pane.
 
+use crate::base::shared_sort;
 use std::f64::consts::TAU;
 
 /// A place in the picture.
@@ -97,7 +98,7 @@ pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
     if points.len() < 2 {
         return points;
     }
-    points.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
+    shared_sort::sort_by(&mut points, |a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
     let mut outline: Vec<Point> = Vec::with_capacity(points.len() + 1);
     for backwards in [false, true] {
         let begin = outline.len();

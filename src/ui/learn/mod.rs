@@ -10,6 +10,7 @@ pub mod progress;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use crate::base::shared_sort;
 use crate::scenario::library::{self, Chapter, Entry, LIBRARY};
 use crate::ui::kit::find::Wanted;
 use crate::ui::palette::rank;
@@ -119,7 +120,7 @@ pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
         Some((place.or_else(by_words)?, entry))
     });
     let mut found: Vec<(usize, &Entry)> = ranked.collect();
-    found.sort_by_key(|(rank, _)| *rank);
+    shared_sort::sort_by_key(&mut found, |(rank, _)| *rank);
     lessons(found.into_iter().map(|(_, entry)| entry), progress)
 }
 

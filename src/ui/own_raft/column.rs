@@ -2,6 +2,7 @@
 //! evidence, and what could be checked.
 
 use super::{cite, names};
+use crate::base::shared_sort;
 use crate::foreign::{
     Analysis, Diagnosis, Health, Log, Outcome, Promise, Statement, Test, TestFailure, Verdict,
 };
@@ -240,7 +241,7 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     if runs.len() == 1 {
         return Vec::new();
     }
-    runs.sort_by_key(|run| trouble(*run).is_none());
+    shared_sort::sort_by_key(&mut runs, |run| trouble(*run).is_none());
     let offered = runs.into_iter().enumerate().filter(|it| it.0 < RUNS_MAX || it.1 == focus.run);
     let named = offered.map(|(_, run)| {
         let name = log.run_details()[run].name.as_deref().map(cite::excerpt);

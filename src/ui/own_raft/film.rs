@@ -1,7 +1,7 @@
 //! The film of a run: over its whole length who led, what was committed, and what was broken.
 
 use super::{OwnLog, cite};
-use crate::base::{Span, Time};
+use crate::base::{Span, Time, shared_sort};
 use crate::foreign::{self, Promise, Role, Server};
 use crate::ui::clock::{Film, Label, Reign, SPEED_DEFAULT, Seek, Sign, in_rows, nearest_speed};
 use crate::ui::dock::axis::View;
@@ -188,7 +188,7 @@ fn joined(mut reigns: Vec<Reign>) -> Vec<Reign> {
 }
 
 fn thinned(mut places: Vec<f64>) -> Vec<f64> {
-    places.sort_by(f64::total_cmp);
+    shared_sort::sort_by(&mut places, f64::total_cmp);
     places.dedup_by(|next, kept| *next - *kept < NEAR);
     places
 }

@@ -1,7 +1,7 @@
 //! The clients and the network faults in a log of `raftbank test`, for the diagram.
 
 use super::OwnLog;
-use crate::base::Time;
+use crate::base::{Time, shared_sort};
 use crate::foreign::{Detail, Log, Server, What};
 use crate::ui::dock::axis::Window;
 use crate::ui::dock::axis::drawing::Target;
@@ -68,7 +68,7 @@ impl Harness {
             links.extend(kind.map(|kind| (event.server, to, kind)));
             harness.set_links(&links, Time(event.at_us));
         }
-        harness.lost.sort();
+        shared_sort::sort(&mut harness.lost);
         harness
     }
 
@@ -141,7 +141,7 @@ impl OwnLog {
                 self.add_exchange(diagram, exchange, lane);
             }
         }
-        diagram.messages.sort_by_key(|message| message.sent);
+        shared_sort::sort_by_key(&mut diagram.messages, |message| message.sent);
     }
 
     /// Those in the proof, and then the latest while there is room.

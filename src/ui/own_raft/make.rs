@@ -1,7 +1,7 @@
 //! The diagram of a log. Only what the axis shows is made, however long the log is.
 
 use super::{OwnLog, cite};
-use crate::base::{Span, Time};
+use crate::base::{Span, Time, shared_sort};
 use crate::foreign::{self, Content, Event, Point, Role, Stretch, What};
 use crate::ui::dock::axis::Window;
 use crate::ui::dock::axis::drawing::Target;
@@ -27,13 +27,13 @@ impl Timing {
             Some(received.at_us.saturating_sub(sent.at_us))
         });
         let mut times: Vec<u64> = whole.collect();
-        times.sort();
+        shared_sort::sort(&mut times);
         let usual = times.get(times.len() / 2).map_or(TRAVEL, |middle| Span(*middle));
         let longest = times.last().map_or(usual, |longest| Span(*longest));
         let beats = diagram.messages.iter().filter(|it| kind(it.content) == Kind::Heartbeat);
         let mut beats: Vec<(u8, u64)> =
             beats.filter_map(|it| Some((it.to.0, it.received?.at_us))).collect();
-        beats.sort();
+        shared_sort::sort(&mut beats);
         Self { usual, longest, beats }
     }
 

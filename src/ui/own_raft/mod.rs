@@ -21,7 +21,7 @@ mod tests;
 
 pub use lines::{Row, SHOWN_MAX, Search};
 
-use crate::base::{Span, Time};
+use crate::base::{Span, Time, shared_sort};
 use crate::foreign::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
 use crate::ui::clock::{Film, Label, Seek};
 use crate::ui::dock::axis::drawing::Target;
@@ -102,7 +102,7 @@ impl OwnLog {
     pub fn new(analysis: Rc<Analysis>) -> Option<Self> {
         let (run, log) = (analysis.main_run()?, &analysis.report.log);
         let mut by_line: Vec<u32> = (0..log.events.len() as u32).collect();
-        by_line.sort_by_key(|place| log.events[*place as usize].line);
+        shared_sort::sort_by_key(&mut by_line, |place| log.events[*place as usize].line);
         let is_production = log.contexts().iter().any(|it| it.format.is_production());
         let mut own = Self {
             key_lines_only: is_production || log.files().len() > 1,

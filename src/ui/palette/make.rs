@@ -1,7 +1,7 @@
 //! What there is to find in a world.
 
 use super::{Entry, Group};
-use crate::base::{Endpoint, ServerId};
+use crate::base::{Endpoint, ServerId, shared_sort};
 use crate::channel::Groups;
 use crate::scenario::library::LIBRARY;
 use crate::sim::{Action, LoadRate, World};
@@ -30,7 +30,7 @@ pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
     let mut lessons: Vec<_> = LIBRARY.iter().collect();
     let on_term = glossary::lessons_on(typed);
     let place = |name: &str| on_term.iter().position(|it| it.name == name);
-    lessons.sort_by_key(|story| place(story.name).unwrap_or(usize::MAX));
+    shared_sort::sort_by_key(&mut lessons, |story| place(story.name).unwrap_or(usize::MAX));
     entries.extend(lessons.into_iter().map(|story| {
         let begin = Command::Lesson(story.name);
         let entry = entry(Group::Learn, Icon::Learn, story.title, story.summary, begin);

@@ -9,6 +9,7 @@ mod make;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use crate::base::shared_sort;
 use crate::sim::World;
 use crate::ui::command::Command;
 use crate::ui::kit::Icon;
@@ -101,7 +102,7 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
         };
         let mut ranked: Vec<(usize, &Entry)> =
             in_group.filter_map(|entry| Some((described(entry)?, entry))).collect();
-        ranked.sort_by_key(|(rank, _)| *rank);
+        shared_sort::sort_by_key(&mut ranked, |(rank, _)| *rank);
         found.extend(ranked.into_iter().take(group.limit()).map(|(_, entry)| Found {
             name: marked(&entry.name, &wanted),
             about: marked(&entry.about, &wanted),
@@ -121,7 +122,7 @@ pub fn rank(described: [&str; 3], wanted: &Wanted) -> Option<usize> {
 /// The text in parts, with the words that were searched for marked.
 fn marked(text: &str, wanted: &Wanted) -> Vec<(String, bool)> {
     let mut places: Vec<_> = wanted.words().iter().filter_map(|word| word.find(text)).collect();
-    places.sort_by_key(|place| place.start);
+    shared_sort::sort_by_key(&mut places, |place| place.start);
     let mut parts = Vec::new();
     let mut done = 0;
     for place in places {

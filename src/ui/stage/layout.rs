@@ -11,6 +11,7 @@
 
 use super::cards::{self, Cards};
 use super::geometry::{Point, Rect, between, direction, hull};
+use crate::base::shared_sort;
 use crate::ui::look::Pane;
 
 /// From how many servers on there is a crowd, which shows less of each.
@@ -225,7 +226,7 @@ fn turns(groups: &[Vec<usize>], servers: usize, gap: f64) -> Vec<f64> {
         return (0..servers).map(home).collect();
     }
     let mut groups: Vec<Vec<usize>> = groups.iter().map(|group| in_turn(group, servers)).collect();
-    groups.sort_by_key(|group| group[group.len() / 2]);
+    shared_sort::sort_by_key(&mut groups, |group| group[group.len() / 2]);
     let whole = servers as f64 + gap * groups.len() as f64;
     let mut at = vec![0.0; servers];
     let mut place = 0.0;

@@ -4,7 +4,7 @@ use super::Deed;
 use super::claim::{Claim, Why};
 use super::sight::Sight;
 use super::words::{by, number};
-use crate::base::{Endpoint, ServerId, Span};
+use crate::base::{Endpoint, ServerId, Span, shared_sort};
 use crate::raft::Role;
 use crate::server::{PacketKind, Server};
 use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
@@ -89,7 +89,7 @@ fn crash(sight: &Sight, claim: &Claim) -> Option<Deed> {
 fn cut(world: &World) -> Option<Deed> {
     let groups = cut_in_two(world)?;
     let mut sizes: Vec<usize> = groups.iter().map(|group| group.len()).collect();
-    sizes.sort_by_key(|size| Reverse(*size));
+    shared_sort::sort_by_key(&mut sizes, |size| Reverse(*size));
     let [many, few] = sizes.as_slice() else { return None };
     let about =
         format!("into {} {} and {}", number(*many), by(*many, "server", "servers"), number(*few));
@@ -179,7 +179,7 @@ fn hold_back(sight: &Sight, claim: &Claim) -> Option<Deed> {
         }
     });
     let mut requests: Vec<_> = requests.collect();
-    requests.sort();
+    shared_sort::sort(&mut requests);
     let [(soon, message, first), .., (late, _, second)] = requests.as_slice() else { return None };
     let by = late.since(*soon) + MARGIN;
     let is_open = |server: &Server| server.raft().role() == Role::Candidate;

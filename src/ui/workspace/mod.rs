@@ -9,6 +9,7 @@ mod tests;
 
 pub use filters::{FollowState, MessageKind, Query, QueryEdit, Search};
 
+use crate::base::shared_sort;
 use heights::{BlocksPane, Position};
 
 /// The views, in the order of their tabs.
@@ -86,7 +87,7 @@ impl Open {
     /// The views that have room, in the order of their tabs, which is where they stand.
     pub fn shown(&self) -> Vec<Tab> {
         let mut shown = self.tabs[self.tabs.len().saturating_sub(self.room)..].to_vec();
-        shown.sort_by_key(|tab| *tab as usize);
+        shared_sort::sort_by_key(&mut shown, |tab| *tab as usize);
         shown
     }
 

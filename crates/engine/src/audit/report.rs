@@ -4,7 +4,7 @@ use super::findings::examine;
 use super::members::{Basis, KnownMembers};
 use super::{Conflict, Conviction, Excerpt};
 use crate::base::verdict::Verdict;
-use crate::base::{Hash, Map};
+use crate::base::{Hash, Map, shared_sort};
 use crate::chain::Block;
 use crate::sign::BlockId;
 
@@ -113,7 +113,7 @@ fn prove_all(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Vec<Result<P
     let mut members = KnownMembers::default();
     files[..trusted].iter().flatten().for_each(|chain| members.learn(chain, Basis::Chain));
     let mut order: Vec<_> = files.iter().enumerate().collect();
-    order.sort_by_key(|(_, file)| {
+    shared_sort::sort_by_key(&mut order, |(_, file)| {
         file.as_ref().ok().map(|it| (it.blocks.first().map(Block::height), it.members.is_some()))
     });
     let proofs = order.into_iter().map(|(place, file)| {

@@ -1,7 +1,7 @@
 //! What servers have signed, and the pairs in it that no honest server signs.
 
 use super::Conviction;
-use crate::base::{Hash, Index, Map, ServerId, Term};
+use crate::base::{Hash, Index, Map, ServerId, Term, shared_sort};
 use crate::sign::{BlockId, Signature, Text};
 use std::fmt;
 use std::sync::Arc;
@@ -188,7 +188,7 @@ fn is_before(known: &Map<Hash, (Index, Hash)>, one: &BlockId, other: &BlockId) -
 impl Lie {
     /// The texts are put into an order that does not depend on which became known first.
     fn new(liar: ServerId, pair: Pair, mut texts: [Text; 2]) -> Self {
-        texts.sort();
+        shared_sort::sort(&mut texts);
         if pair == Pair::VoteForLess {
             texts.reverse();
         }

@@ -1,4 +1,4 @@
-//! Forwards to the stable sorts of the standard library, which new code should call directly.
+//! Forwards to the stable sorts of the standard library. New code calls those or `shared_sort`.
 
 use std::cmp::Ordering;
 

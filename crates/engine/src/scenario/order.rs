@@ -2,6 +2,7 @@
 
 use super::ScenarioError;
 use super::statement::Statement;
+use crate::base::shared_sort;
 
 /// The most answers to one question.
 const MAX_ANSWERS: usize = 6;
@@ -52,7 +53,7 @@ pub(super) fn check(
         |line, message: &str| ScenarioError { line, column: 1, message: message.to_owned() };
     let mut lines: Vec<_> = statements.iter().map(|(line, it)| (*line, Some(*it))).collect();
     lines.extend(shows.iter().map(|line| (*line, None)));
-    lines.sort_by_key(|(line, _)| *line);
+    shared_sort::sort_by_key(&mut lines, |(line, _)| *line);
     let (mut part, mut clusters, mut has_view) = (Part::Head, Vec::new(), false);
     for (position, (line, statement)) in lines.into_iter().enumerate() {
         let Some(statement) = statement else {

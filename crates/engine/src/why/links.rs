@@ -8,7 +8,7 @@ use super::scene::{Scene, is_quorum};
 use super::words::moment;
 use crate::action::{Action, ActionKind};
 use crate::base::random::Ppm;
-use crate::base::{Endpoint, ServerId, Set, Time};
+use crate::base::{Endpoint, ServerId, Set, Time, shared_sort};
 use crate::channel::DropReason;
 use crate::trace::{Event, EventId, What};
 use std::fmt;
@@ -69,7 +69,7 @@ impl<'a> Scene<'a> {
                 }
                 _ => None,
             }));
-            changes.sort_by_key(LinkChange::order);
+            shared_sort::sort_by_key(&mut changes, LinkChange::order);
         }
         LinkHistory { changes, is_complete: reliable == 0 }
     }

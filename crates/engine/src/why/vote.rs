@@ -7,7 +7,7 @@ use super::past::Past;
 use super::reply::{self, Response};
 use super::scene::Scene;
 use super::{Answer, Claim, Reason, removal};
-use crate::base::{Endpoint, Map, Rule, ServerId, Term};
+use crate::base::{Endpoint, Map, Rule, ServerId, Term, shared_sort};
 use crate::raft::{Message, RequestVote, RequestVoteReply, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::trace::{Event, Passage, What};
@@ -284,7 +284,7 @@ pub fn won(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
         });
         let mut late: Vec<_> =
             cast.filter(|(voter, _)| counted.iter().all(|(id, _)| id != voter)).collect();
-        late.sort_by_key(|(voter, _)| *voter);
+        shared_sort::sort_by_key(&mut late, |(voter, _)| *voter);
         late
     });
     Some(scene.state(ElectionFact::Won { leader, term, won, votes, uncounted }))

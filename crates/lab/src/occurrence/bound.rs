@@ -7,7 +7,7 @@
 
 use super::tree::{Node, ROOT, Tree};
 use crate::Violation;
-use raftbank_raft::base::Term;
+use raftbank_raft::base::{Term, shared_sort};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -63,7 +63,7 @@ impl<'a> Bound<'a> {
             return true;
         }
         fixed.retain(|log| *log != Fixed::at(ROOT));
-        fixed.sort();
+        shared_sort::sort(&mut fixed);
         let key = (term, fixed);
         if let Some(known) = self.known.get(&key) {
             return *known;

@@ -9,7 +9,7 @@ use super::bound::Bound;
 use super::tree::{Node, ROOT, Tree};
 use crate::{Logs, Round};
 use fixedbitset::FixedBitSet;
-use raftbank_raft::base::Term;
+use raftbank_raft::base::{Term, shared_sort};
 
 /// How many terms one search may look at.
 const BUDGET: usize = 2_000;
@@ -93,7 +93,7 @@ impl Search<'_, '_> {
         let is_new = |server: &usize| !after[..*server].contains(&after[*server]);
         let mut leaders: Vec<_> =
             (0..after.len()).filter(|it| after[*it].contains(end)).filter(is_new).collect();
-        leaders.sort_by_key(|server| after[*server].contains(ROOT));
+        shared_sort::sort_by_key(&mut leaders, |server| after[*server].contains(ROOT));
         leaders.into_iter().find_map(|leader| {
             let mut before = before.clone();
             before[leader] = self.only(start);
@@ -115,7 +115,7 @@ impl Search<'_, '_> {
             .filter(|server| votes(before[*server].minimum()))
             .partition(|server| votes(before[*server].maximum()));
         let missing = self.tree.logs.majority().saturating_sub(certain.len());
-        possible.sort_by_key(|server| before[*server].count_ones(..));
+        shared_sort::sort_by_key(&mut possible, |server| before[*server].count_ones(..));
         let choices = if missing == 0 || missing == possible.len() { 1 } else { possible.len() };
         (0..choices).filter(|_| missing <= possible.len()).find_map(|first| {
             let mut before = before.clone();

@@ -22,6 +22,8 @@ pub mod random;
 mod revision;
 mod rule;
 mod set;
+#[doc(hidden)]
+pub mod shared_sort;
 mod time;
 
 #[doc(hidden)]

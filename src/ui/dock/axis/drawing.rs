@@ -7,7 +7,7 @@ pub use crate::ui::workspace::axis::Target;
 
 use super::style::{Ink, Style};
 use super::{Axis, Window};
-use crate::base::Time;
+use crate::base::{Time, shared_sort};
 use crate::ui::kit::decimal::tenths;
 
 pub trait Picture {
@@ -251,7 +251,7 @@ impl Drawing {
             return self.next_moment(from, forward);
         }
         let mut order: Vec<&Spot> = self.spots.iter().collect();
-        order.sort_by(|a, b| a.from.0.total_cmp(&b.from.0));
+        shared_sort::sort_by(&mut order, |a, b| a.from.0.total_cmp(&b.from.0));
         let place = order.iter().position(|spot| Some(spot.target) == from);
         let next = match (place, forward) {
             (Some(place), true) => place + 1,

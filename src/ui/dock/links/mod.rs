@@ -5,7 +5,7 @@ pub mod component;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use crate::base::{Endpoint, Span};
+use crate::base::{Endpoint, Span, shared_sort};
 use crate::channel::DropReason;
 use crate::server::PacketKind;
 use crate::sim::{Flight, World};
@@ -77,7 +77,7 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
         (!is_selected(id, flight), sign(world, flight) == Sign::Heartbeat, id)
     };
     let mut flights: Vec<_> = world.in_flight().map(order).collect();
-    flights.sort_by_key(|order| *order);
+    shared_sort::sort_by_key(&mut flights, |order| *order);
     let listed = flights.iter().take(LISTED);
     let messages =
         listed.filter_map(|(is_other, _, id)| flying(world, *id, world.flight(*id)?, !is_other));

@@ -1,7 +1,7 @@
 //! The diagram of a run, from its trace and its history.
 
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message};
-use crate::base::{Endpoint, Span, Time};
+use crate::base::{Endpoint, Span, Time, shared_sort};
 use crate::client;
 use crate::raft::Message as RaftMessage;
 use crate::server::{Packet, PacketKind};
@@ -39,7 +39,7 @@ pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
         let mut search = Search { simulation, selection, numbers: Vec::new(), found: Vec::new() };
         search.run(&window);
         messages = search.found;
-        messages.sort_by_key(|message| message.sent);
+        shared_sort::sort_by_key(&mut messages, |message| message.sent);
     }
     Diagram {
         axis,

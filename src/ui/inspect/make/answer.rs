@@ -2,7 +2,7 @@
 
 use super::payment::remedies;
 use super::{block, moment, payment, server};
-use crate::base::ServerId;
+use crate::base::{ServerId, shared_sort};
 use crate::sim::{Simulation, World};
 use crate::trace::Trace;
 use crate::ui::inspect::{Cause, Inspector};
@@ -42,7 +42,9 @@ pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
     answer.reasons.iter().for_each(|reason| tell(reason, trace, DEPTH, &mut causes));
     causes.truncate(TOLD);
     // What is so now comes after what happened.
-    causes.sort_by_key(|cause| cause.at.as_ref().map_or(u64::MAX, |at| at.event));
+    shared_sort::sort_by_key(&mut causes, |cause| {
+        cause.at.as_ref().map_or(u64::MAX, |at| at.event)
+    });
     let deeds = remedies(&answer).collect();
     Inspector { causes, deeds, way: answer.path, ..Inspector::only("Why?", name, say) }
 }

@@ -3,7 +3,7 @@
 use super::server_says::{Elected, say};
 use super::{Kept, deeds, fact, paper, since};
 use crate::action::Trick;
-use crate::base::{Endpoint, Index, Rule, ServerId};
+use crate::base::{Endpoint, Index, Rule, ServerId, shared_sort};
 use crate::disk::Image;
 use crate::disk::layout::{ServerKey, server_prefix};
 use crate::raft::Role;
@@ -214,8 +214,8 @@ fn files(id: ServerId, image: &Image, kept: Kept) -> Vec<File> {
             _ => files.push(file(record.0.to_string(), &[record])),
         }
     }
-    blocks.sort_by_key(|(height, _)| Reverse(*height));
-    files.sort_by_key(|file| file.name != "state");
+    shared_sort::sort_by_key(&mut blocks, |(height, _)| Reverse(*height));
+    shared_sort::sort_by_key(&mut files, |file| file.name != "state");
     let Some(((newest, record), older)) = blocks.split_first() else { return files };
     files.push(file(format!("block {newest}"), &[*record]));
     let name = match older {

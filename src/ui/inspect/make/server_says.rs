@@ -1,6 +1,6 @@
 //! Why a server leads, follows, asks for votes or is down, in plain words.
 
-use crate::base::{Endpoint, ServerId};
+use crate::base::{Endpoint, ServerId, shared_sort};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Down, Node, World};
@@ -48,7 +48,7 @@ impl<'a> Elected<'a> {
                 _ => {}
             }
         }
-        voters.sort();
+        shared_sort::sort(&mut voters);
         voters.dedup();
         Some(Self { at: won?, voters, same_members })
     }

@@ -2,7 +2,7 @@
 
 use super::{cause, moment};
 use crate::bank::RequestId;
-use crate::base::{Hash, ServerId, Set};
+use crate::base::{Hash, ServerId, Set, shared_sort};
 use crate::chain::Block;
 use crate::server::Fact;
 use crate::sim::Simulation;
@@ -51,7 +51,7 @@ impl Story {
     /// The moments, with one more that led to it. The earliest comes first.
     pub fn causes(&self, also: Option<Cause>) -> Vec<Cause> {
         let mut causes: Vec<Cause> = self.told.iter().cloned().chain(also).collect();
-        causes.sort_by_key(|cause| cause.at.as_ref().map(|at| at.event));
+        shared_sort::sort_by_key(&mut causes, |cause| cause.at.as_ref().map(|at| at.event));
         if causes.len() > TOLD {
             causes.drain(1..=causes.len() - TOLD);
         }

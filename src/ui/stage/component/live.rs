@@ -1,7 +1,7 @@
 //! The picture as the page shows it: what stands in it, what moves, and who is dragged.
 
 use super::paint::Painter;
-use crate::base::ServerId;
+use crate::base::{ServerId, shared_sort};
 use crate::sim::{Action, Simulation, World};
 use crate::ui::browser;
 use crate::ui::look::{Look, Selection};
@@ -124,7 +124,7 @@ impl LivePicture {
                 None => self.seen.push((sign, now)),
             }
         }
-        self.seen.sort_by_key(|(sign, _)| *sign);
+        shared_sort::sort_by_key(&mut self.seen, |(sign, _)| *sign);
         Controls::of(world, &picture, self.seen.iter().map(|(sign, _)| *sign).collect())
     }
 

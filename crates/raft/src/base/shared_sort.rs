@@ -1,0 +1,56 @@
+//! Stable sorts that all share one copy of the standard library's.
+//!
+//! `slice::sort` is compiled anew for each element type and key, which adds about 0.8 KB to the page's
+//! download each time. These sort a list of indexes instead. That is slower, so code that runs for every
+//! event calls the standard library directly.
+
+use std::cmp::Ordering;
+
+pub fn sort<T: Ord>(items: &mut [T]) {
+    sort_by(items, T::cmp);
+}
+
+pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
+    sort_by(items, |a, b| key(a).cmp(&key(b)));
+}
+
+pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
+    let swaps = swaps(items.len(), &|a, b| compare(&items[a], &items[b]));
+    for (place, other) in swaps.into_iter().enumerate() {
+        items.swap(place, other);
+    }
+}
+
+/// For each place in turn, the place to swap it with.
+#[inline(never)]
+fn swaps(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+    let mut sources: Vec<usize> = (0..len).collect();
+    sources.sort_by(|a, b| compare(*a, *b));
+    for place in 0..len {
+        // An item whose place is already filled was swapped away from there.
+        while sources[place] < place {
+            sources[place] = sources[sources[place]];
+        }
+    }
+    sources
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::random::stream;
+    use rand::RngExt;
+
+    #[test]
+    fn the_result_is_that_of_the_stable_sort() {
+        let mut rng = stream(1, "sort");
+        for len in 0..200 {
+            let mut items: Vec<(u8, u32)> =
+                (0..len).map(|id| (rng.random_range(0..9), id)).collect();
+            let mut expected = items.clone();
+            expected.sort_by_key(|(key, _)| *key);
+            sort_by_key(&mut items, |(key, _)| *key);
+            assert_eq!(items, expected);
+        }
+    }
+}
