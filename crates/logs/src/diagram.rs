@@ -2,6 +2,7 @@
 
 use super::event::{Content, Event, Message as Said, Server, What};
 use super::judge::replica::Role;
+use raftbank_raft::base::shared_sort;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -275,7 +276,7 @@ impl Diagram {
                 }
             }
         }
-        reigns.sort_by_key(|reign| (reign.from.at_us, reign.from.line));
+        shared_sort::sort_by_key(&mut reigns, |reign| (reign.from.at_us, reign.from.line));
         reigns
     }
 }

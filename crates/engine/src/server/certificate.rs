@@ -2,7 +2,7 @@
 
 use super::Server;
 use super::signing::{MessageProof, Signing};
-use crate::base::{Index, Map, Membership, ServerId};
+use crate::base::{Index, Map, Membership, ServerId, shared_sort};
 use crate::chain::Block;
 use crate::sign::{Answer, BlockId, CommitCertificate};
 use std::sync::Arc;
@@ -33,7 +33,7 @@ impl Server {
             signing.answers.iter().filter_map(|(id, answers)| Some((*id, first(answers)?)));
         let mut answers: Vec<(ServerId, Answer)> = others.collect();
         answers.push((self.id, signing.answer(block.id())));
-        answers.sort_by_key(|(_, answer)| answer.height);
+        shared_sort::sort_by_key(&mut answers, |(_, answer)| answer.height);
         let mut chosen: Map<ServerId, Answer> = Map::new();
         let is_reached = |chosen: &Map<ServerId, Answer>| {
             let height = |server| chosen.get(&server).map_or(Index::ZERO, |it| it.height);

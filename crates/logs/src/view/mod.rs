@@ -9,7 +9,7 @@ mod state;
 mod tests;
 
 use crate::{Log, Place, Report, Server, Servers};
-use raftbank_raft::base::{MAX_MEMBERS, ServerId};
+use raftbank_raft::base::{MAX_MEMBERS, ServerId, shared_sort};
 use raftbank_view::ClusterView;
 use state::{Cluster, State};
 use std::ops::Range;
@@ -80,9 +80,9 @@ impl Replay {
     pub fn new(log: &Log, run: usize) -> Self {
         let run = &log.run_details()[run];
         let mut servers: Vec<Server> = run.servers.iter().collect();
-        servers.sort_by_key(|server| !run.speakers.contains(*server));
+        shared_sort::sort_by_key(&mut servers, |server| !run.speakers.contains(*server));
         servers.truncate(MAX_MEMBERS.into());
-        servers.sort();
+        shared_sort::sort(&mut servers);
         let named = servers.into_iter().map(|it| (it, log.name_in(run, it).to_owned()));
         Self::of(log, run.events.clone(), named.collect())
     }

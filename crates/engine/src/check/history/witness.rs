@@ -2,7 +2,7 @@
 
 use super::{Answer, History, Operation, Write};
 use crate::bank::{self, Outcome, Refusal, RequestId};
-use crate::base::{AccountId, Map};
+use crate::base::{AccountId, Map, shared_sort};
 use crate::trace::EventId;
 use std::collections::BTreeMap;
 
@@ -162,7 +162,7 @@ impl History {
     fn sorted(&self, moment: impl Fn(&Operation) -> Option<EventId>) -> Vec<(EventId, usize)> {
         let all = self.operations.iter().enumerate();
         let mut sorted: Vec<_> = all.filter_map(|(at, it)| Some((moment(it)?, at))).collect();
-        sorted.sort();
+        shared_sort::sort(&mut sorted);
         sorted
     }
 }
