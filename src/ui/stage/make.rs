@@ -198,6 +198,7 @@ fn note(
         (Condition::DiskFull, _) => "disk full".to_owned(),
         (Condition::Unreadable, _) => "bad disk".to_owned(),
         _ if server.status == Some(Status::Paused) => "paused".to_owned(),
+        _ if server.vote_threshold.is_some() => "lost blocks".to_owned(),
         _ if server.abstains => "no vote".to_owned(),
         (_, Some(candidate)) => format!("chose {}", candidate.name),
         _ => format!("term {}", server.term.filter(|_| sizes.all || !is_plain)?),
