@@ -43,8 +43,9 @@ impl MemberRequests {
         self.raise_claim(server, seat.unwrap_or(Seat::Learner));
     }
 
-    /// Records that a new run goes on from the disks of this one.
+    /// Records that a new run goes on from the disks of this one. No request is retried across that.
     pub fn reloaded(&mut self) {
+        self.latest = None;
         self.inherited = self.under_repair.difference(&self.repaired).copied().collect();
     }
 

@@ -338,6 +338,16 @@ mod tests {
     }
 
     #[test]
+    fn leftovers_of_an_earlier_phase_accuse_nobody() {
+        // In the first run, two appends are tampered with after healing. In the others, a repair asks
+        // for the same members as a request that a power cut has lost.
+        for seed in [6_115_956, 6_140_823, 6_150_837, 6_161_447, 6_166_485] {
+            let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
+            assert_eq!(run_with(seed, &options).err().map(|it| it.wrong), None, "seed {seed}");
+        }
+    }
+
+    #[test]
     fn a_signed_snapshot_reaches_a_follower_in_time() {
         // Leaders of these runs keep hardly any blocks, and their snapshots hold the votes of many
         // terms. In small parts, one after the other, such a snapshot took too long.

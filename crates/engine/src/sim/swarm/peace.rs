@@ -194,6 +194,9 @@ impl Play {
         what: &str,
         done: impl Fn(&Self) -> bool,
     ) -> Result<(), Wrong> {
+        // Healing does not disarm a `tamper`. Each costs one append, which has to be sent again.
+        let armed = self.simulation.world().network.tampers.iter().count() as u64;
+        let bound = bound + self.bounds().clearance().times(armed);
         let limit = self.now() + bound;
         while !done(self) {
             if !self.step(limit) {
