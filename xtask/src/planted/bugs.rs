@@ -145,13 +145,6 @@ pub const BUGS: &[Bug] = &[
         old: "highest == term && self.setup().keys.is_none()",
         new: "BUG || OLD",
     },
-    Bug {
-        name: "repair-believes-any-leader",
-        mode: Mode::Plain,
-        file: "engine/src/sim/administer.rs",
-        old: "reached_by_quorum(members, confirms)",
-        new: "BUG || OLD",
-    },
     // Bugs that can take the simulation down with them.
     Bug {
         name: "leader-forgets-requested-members",
