@@ -47,7 +47,7 @@ mod native {
         let share = cost_of_figures(history.tip()) * history.tip().trace().last_id().0 as f64;
         let share = share / began.elapsed().as_secs_f64() * 100.0;
         println!("the figures take {share:.1} % of that");
-        assert!(history.tip().judges().violations().next().is_none(), "all promises were kept");
+        assert!(history.tip().checkers().violations().next().is_none(), "all promises were kept");
     }
 
     /// How long it takes, in seconds, to hear one event.

@@ -7,7 +7,7 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
     use criterion::{BenchmarkId, Criterion, Throughput, criterion_group};
-    use raftbank::foreign::{Analysis, Examination, FileSet, Options, Outcome};
+    use raftbank::logs::{Analysis, Examination, FileSet, Options, Outcome};
     use std::fmt::Write;
     use std::fs;
     use std::hint::black_box;

@@ -4,8 +4,8 @@
 use raftbank::audit::{Excerpt, Report};
 use raftbank::disk::journal::Mark;
 use raftbank::disk::layout::Key;
-use raftbank::foreign::{Examination, Reader};
 use raftbank::input::{self, Kind, Link};
+use raftbank::logs::{Examination, Reader};
 use raftbank::scenario::{Scenario, parse_action, prose};
 use raftbank::sim::run::link;
 use raftbank::sim::{Run, chain_of_file};

@@ -2,13 +2,16 @@
 //!
 //! This crate holds the page and the command line, and re-exports the libraries behind them. Start
 //! with [`sim`] to run a bank, [`scenario`] to script one, [`raft`] for consensus alone, or
-//! [`foreign`] to check the log of another Raft implementation.
+//! [`logs`] to check the log of another Raft implementation.
 
 pub use raftbank_engine::{
     action, audit, bank, base, chain, channel, check, client, disk, scenario, server, sign, sim,
     trace, why,
 };
 pub use raftbank_input as input;
+pub use raftbank_logs as logs;
+#[doc(hidden)]
+#[deprecated(since = "0.3.0", note = "renamed to `logs`")]
 pub use raftbank_logs as foreign;
 pub use raftbank_raft as raft;
 pub use raftbank_view as view;

@@ -14,7 +14,7 @@
 
 use super::browser;
 use crate::base::Time;
-use crate::sim::run::{Look, MAX_CAPTION, Stamp};
+use crate::sim::run::{InitialView, MAX_CAPTION, Stamp};
 use crate::sim::{Action, Run, Simulation, Stamped};
 use std::cell::{Cell, RefCell};
 use std::panic::PanicHookInfo;
@@ -102,7 +102,7 @@ impl Journal {
             .map_or(String::new(), |last| format!(" while this was done: {}", last.action));
         let caption = format!("This is the run a moment before the engine stopped{done} ({what}).");
         let caption = Some(caption.chars().take(MAX_CAPTION).collect());
-        let look = Look { from: Some(self.earlier), caption, ..Look::default() };
+        let look = InitialView { from: Some(self.earlier), caption, ..InitialView::default() };
         Run { look, ..self.run.clone() }
     }
 }

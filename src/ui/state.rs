@@ -16,7 +16,7 @@ pub fn state(branches: &Branches, is_saved: bool) -> Value {
     let world = simulation.world();
     let now_ms = world.now().as_ms();
     let counters = world.channel().counters();
-    let violations = simulation.judges().violations();
+    let violations = simulation.checkers().violations();
     let violations = violations.map(|found| format!("{}: {}", found.property, found.what));
     json!({
         "now_ms": now_ms,

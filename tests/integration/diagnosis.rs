@@ -4,7 +4,7 @@
 //! RAFTBANK_SEEDS=0..1200 plays more of them. `--nocapture` shows the shares.
 
 use raftbank::base::Time;
-use raftbank::foreign::{CauseKind, Diagnosis, Examination, FileSet, Health, Options};
+use raftbank::logs::{CauseKind, Diagnosis, Examination, FileSet, Health, Options};
 use raftbank::scenario::{Scenario, parse_action, play_exactly};
 use raftbank::sim::Simulation;
 use raftbank::trace::{self, EventId};

@@ -38,7 +38,7 @@ fn real_elections_end_as_the_lab_says_and_keep_the_safe_entries() {
             assert!(leads || voters == logs.voters(candidate), "{candidate} in {logs:?}");
 
             simulation.run_until(Time::ZERO + Span::secs(6));
-            assert_eq!(simulation.judges().violations().count(), 0, "{logs:?}");
+            assert_eq!(simulation.checkers().violations().count(), 0, "{logs:?}");
             let kept = &logs[logs.electable()[0]][..safe];
             for id in logs.servers() {
                 let server = simulation.world().server(id).unwrap();

@@ -3,7 +3,7 @@
 
 #![cfg(target_os = "linux")]
 
-use raftbank::foreign::{Analysis, Examination, FileSet, Health, Options, Outcome};
+use raftbank::logs::{Analysis, Examination, FileSet, Health, Options, Outcome};
 use serde_json::Value;
 use std::fs::{self, File};
 use std::io::{Read, Write};

@@ -5,7 +5,7 @@ use raftbank::raft::MAX_RETAINED_ENTRIES;
 use raftbank::scenario::{Scenario, play_exactly};
 use raftbank::server::{Fact, Server};
 use raftbank::sim::{Action, Simulation};
-use raftbank::trace::What;
+use raftbank::trace::EventKind;
 
 const SEEDS: u64 = 12;
 
@@ -130,7 +130,7 @@ fn snapshots_installed(
     while simulation.step_by(limit) {
         let events = simulation.trace().after(seen).map(|event| &event.what);
         installed += events
-            .filter(|what| matches!(what, What::Server(who, Fact::SnapshotInstalled { .. }) if *who == id(3)))
+            .filter(|what| matches!(what, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if *who == id(3)))
             .count();
         seen = simulation.trace().last_id();
         inspect(simulation);

@@ -1,6 +1,6 @@
 //! Runs the logging helper of each language. `cargo xtask test` installs missing compilers.
 
-use raftbank::foreign::{self, Promise};
+use raftbank::logs::{self, Property};
 use std::fs;
 use std::process::Command;
 
@@ -18,11 +18,11 @@ fn check(language: &str, file: &str, program: &str, steps: &[&[&str]]) {
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         printed = output.stdout;
     }
-    let report = foreign::examine(&printed).unwrap();
+    let report = logs::examine(&printed).unwrap();
     assert_eq!(report.log.servers, ["S1", "S2", "S3"]);
     assert_eq!(report.log.skipped, 0);
     let found: Vec<_> = report.findings.iter().map(|it| it.promise).collect();
-    assert_eq!(found, [Promise::OneLeader]);
+    assert_eq!(found, [Property::OneLeader]);
 }
 
 #[test]

@@ -4,11 +4,11 @@
 
 mod architecture;
 mod challenges;
+mod checkers;
 mod command_line;
 mod contrast;
 mod diagnosis;
 mod histories;
-mod judges;
 mod lab;
 mod lessons;
 mod live_etcd;

@@ -5,9 +5,7 @@
 
 use raftbank::base::{Rule, Rules};
 use raftbank::check::Property;
-use raftbank::foreign::{
-    self, Analysis, Examination, FileSet, KINDS, Options, Outcome, Promise, Report,
-};
+use raftbank::logs::{self, Analysis, Examination, FileSet, KINDS, Options, Outcome, Report};
 use raftbank::sim::{Run, Simulation, swarm};
 use raftbank::trace::{self, EventId};
 use rand::rngs::ChaCha8Rng;
@@ -42,14 +40,14 @@ fn lines(run: Run) -> (String, Simulation) {
 }
 
 fn examine(text: &str) -> Report {
-    foreign::examine(text.as_bytes()).expect("it has events")
+    logs::examine(text.as_bytes()).expect("it has events")
 }
 
 #[test]
 fn correct_runs_are_never_accused() {
     for seed in seeds(0..30) {
         let (text, simulation) = lines(swarm::sample(seed, Rules::ALL_ON));
-        assert!(simulation.judges().is_clean(), "seed {seed}");
+        assert!(simulation.checkers().is_clean(), "seed {seed}");
         let report = examine(&text);
         assert_eq!(report.log.fault_count, 0, "seed {seed}: {:?}", report.log.faults);
         assert_eq!(report.log.skipped, 0, "seed {seed}");
@@ -180,12 +178,12 @@ const RULES: [Rule; 8] = [
 
 /// The promises that both kinds of judges know, and whether a log shows all that ours find: they also
 /// accuse a server that could be elected, and one that led without a quorum.
-const SHARED: [(Promise, Property, bool); 5] = [
-    (Promise::OneLeader, Property::ElectionSafety, false),
-    (Promise::LeaderHasCommitted, Property::LeaderCompleteness, false),
-    (Promise::LogMatching, Property::LogMatching, true),
-    (Promise::CommittedAgree, Property::StateMachineSafety, true),
-    (Promise::LeaderKeeps, Property::LeaderAppendOnly, true),
+const SHARED: [(logs::Property, Property, bool); 5] = [
+    (logs::Property::OneLeader, Property::ElectionSafety, false),
+    (logs::Property::LeaderHasCommitted, Property::LeaderCompleteness, false),
+    (logs::Property::LogMatching, Property::LogMatching, true),
+    (logs::Property::CommittedAgree, Property::StateMachineSafety, true),
+    (logs::Property::LeaderKeeps, Property::LeaderAppendOnly, true),
 ];
 
 /// Two kinds of judges, one of which sees the whole trace and one a few lines, agree on what a
@@ -203,9 +201,9 @@ fn judges_agree_on_broken_runs() {
         let report = examine(&text);
         for (place, (promise, property, is_same)) in SHARED.into_iter().enumerate() {
             let found = report.verdicts[promise as usize].broken > 0;
-            let expected = simulation.judges().violations().any(|it| it.property == property);
+            let expected = simulation.checkers().violations().any(|it| it.property == property);
             broken[place] += u32::from(found);
-            let is_clean = simulation.judges().is_clean();
+            let is_clean = simulation.checkers().is_clean();
             assert!(!found || !is_clean, "{rule} {seed}: {:?}", report.findings);
             assert!(found || !expected || !is_same, "{rule} {seed}: {property:?} was missed");
         }
@@ -221,7 +219,7 @@ fn judges_agree_on_broken_runs() {
 fn each_broken_promise_is_found_and_explained() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/own_raft");
     let mut told = String::new();
-    for promise in Promise::ALL {
+    for promise in logs::Property::ALL {
         let name = promise.name();
         let log = fs::read_to_string(format!("{folder}/{name}.log")).expect("it is there");
         let report = examine(&log);

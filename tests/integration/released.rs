@@ -45,7 +45,7 @@ fn open(json: &str) -> Result<Replay, RunError> {
 }
 
 fn balances(simulation: &Simulation) -> Value {
-    let balances = simulation.judges().committed().balances().iter();
+    let balances = simulation.checkers().committed().balances().iter();
     balances.map(|(account, balance)| (account.to_string(), *balance)).collect()
 }
 
@@ -92,7 +92,7 @@ fn exported_runs_end_with_their_balances() {
                 let simulation = replay.simulation();
                 assert_eq!(simulation.world().config().rules.revision, revision);
                 assert_eq!(balances(simulation), end["balances"], "{release} {name}");
-                let height = simulation.judges().committed().height();
+                let height = simulation.checkers().committed().height();
                 assert_eq!(height.0, end["commit"], "{release} {name}");
                 let mut servers = simulation.world().nodes().filter_map(|(_, node)| node.server());
                 let tip = servers.find_map(|server| server.block_at(height)).unwrap();
@@ -201,11 +201,11 @@ fn an_older_engine_that_violates_an_invariant_is_no_fallback() {
     assert_eq!(preparation.advance(u64::MAX).err().map(|error| error.line), Some(12));
     assert_eq!(preparation.engine_note(), None);
     let today = preparation.into_player().unwrap().into_simulation();
-    assert!(today.judges().is_clean());
+    assert!(today.checkers().is_clean());
     assert_eq!(today.world().config().rules.revision, raftbank::base::Revision::CURRENT);
     // A text that expects the violation was written for that engine.
     let expecting = Scenario::parse(&format!("{text}\nexpect broken \"Durability\"")).unwrap();
-    assert!(!play(&expecting).unwrap().1.judges().is_clean());
+    assert!(!play(&expecting).unwrap().1.checkers().is_clean());
 }
 
 #[test]

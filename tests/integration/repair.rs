@@ -7,7 +7,7 @@ use raftbank::raft::ChangeRefused;
 use raftbank::scenario::{Scenario, parse_action, play_exactly};
 use raftbank::server::Fact;
 use raftbank::sim::{ActError, Action, Config, Disks, Mirror, RepairStage, Run, Simulation};
-use raftbank::trace::What;
+use raftbank::trace::EventKind;
 use raftbank::why::{self, Question};
 
 const SIGNED: Rules = Rules::ALL_ON.with(Rule::Signatures);
@@ -87,8 +87,8 @@ impl Bank {
             assert_eq!(world.repair_stage(server), None, "{case}");
             assert!(!node.disk().image().contains_key("repair"), "{case}: {server}");
         }
-        assert_eq!(self.0.judges().violations().next(), None, "{case}");
-        if let Some(trial) = self.0.judges().trial() {
+        assert_eq!(self.0.checkers().violations().next(), None, "{case}");
+        if let Some(trial) = self.0.checkers().trial() {
             assert_eq!((trial.lies().count(), trial.liars().len()), (0, 0), "{case}");
         }
     }
@@ -96,7 +96,7 @@ impl Bank {
     /// The memberships that S1 has had, without the joint ones.
     fn memberships(&self) -> Vec<String> {
         let changes = self.0.trace().iter().filter_map(|event| match &event.what {
-            What::Server(server, Fact::MembershipChanged(it)) if *server == id(1) => Some(it),
+            EventKind::Server(server, Fact::MembershipChanged(it)) if *server == id(1) => Some(it),
             _ => None,
         });
         changes.filter(|it| !it.is_joint()).map(ToString::to_string).collect()
@@ -133,7 +133,7 @@ fn a_lost_block_counts_although_nobody_knew_that_it_was_committed() {
         }
         // Its acknowledgement is in flight, and commits the block after the loss.
         bank.act("crash S2, edit S2 block/5 removed").run(100);
-        assert_eq!(bank.0.judges().committed().height(), Index(5));
+        assert_eq!(bank.0.checkers().committed().height(), Index(5));
         bank.act("crash S1, heal, restart S2").run(3_000);
         // A restart does not end the abstention.
         bank.act("crash S2, restart S2").run(3_000);
@@ -225,7 +225,7 @@ fn the_administrators_request_wins_at_every_moment_of_a_repair() {
                     let leader = world.server(world.leader().unwrap()).unwrap();
                     assert_eq!(leader.raft().membership().to_string(), wanted);
                     assert_eq!(world.repair_stage(id(2)), None, "{wanted}");
-                    assert_eq!(bank.0.judges().violations().next(), None, "{wanted}");
+                    assert_eq!(bank.0.checkers().violations().next(), None, "{wanted}");
                 }
             }
             assert!(accepted >= 5, "{wanted}: {accepted}");

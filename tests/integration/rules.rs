@@ -8,7 +8,7 @@
 //! `UPDATE=1 cargo test --test integration rules` writes what came of a scenario into its file.
 
 use raftbank::base::{Rule, Rules};
-use raftbank::check::Defence;
+use raftbank::check::RuleEffect;
 use raftbank::scenario::{Condition, Player, Scenario, Statement, play_exactly};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -46,15 +46,15 @@ fn prove(rule: Rule) -> Result<(), String> {
 fn without(rule: Rule, scenario: &Scenario, text: &str) -> Result<(), String> {
     let (outputs, simulation) =
         play_exactly(scenario).map_err(|error| format!("{rule}: {error}"))?;
-    let broken: Vec<_> = simulation.judges().violations().map(|it| it.property).collect();
-    match Defence::of(rule) {
-        Defence::Safety(property) if !broken.contains(&property) => {
+    let broken: Vec<_> = simulation.checkers().violations().map(|it| it.property).collect();
+    match RuleEffect::of(rule) {
+        RuleEffect::Safety(property) if !broken.contains(&property) => {
             return Err(format!("{rule}: {property} is not broken, but {broken:?}"));
         }
-        Defence::Liveness(_) if !broken.is_empty() => {
+        RuleEffect::Liveness(_) if !broken.is_empty() => {
             return Err(format!("{rule}: only progress should suffer, but {broken:?} are broken"));
         }
-        Defence::Safety(_) | Defence::Liveness(_) | Defence::Accountability => {}
+        RuleEffect::Safety(_) | RuleEffect::Liveness(_) | RuleEffect::Accountability => {}
     }
     if broken.is_empty() == expects_broken(scenario) {
         return Err(format!("{rule}: what is broken must be named by an 'expect broken'"));
@@ -88,9 +88,9 @@ fn with(rule: Rule, scenario: &Scenario) -> Result<(), String> {
             (Some(player), statement) => {
                 let outcome = player.execute(line, statement);
                 unmet += usize::from(matches!(statement, Statement::Expect(_)) && outcome.is_err());
-                let clean = player.simulation().judges().is_clean();
+                let clean = player.simulation().checkers().is_clean();
                 outcome.or(if clean { Ok(()) } else { Err(()) }).map_err(|()| {
-                    let mut violations = player.simulation().judges().violations();
+                    let mut violations = player.simulation().checkers().violations();
                     let first = violations.next().expect("there was one");
                     format!("{rule}: with the rule on, line {line} breaks {first}")
                 })?;
@@ -98,7 +98,7 @@ fn with(rule: Rule, scenario: &Scenario) -> Result<(), String> {
             (None, _) => unreachable!("a scenario that was read begins with its cluster"),
         }
     }
-    if matches!(Defence::of(rule), Defence::Liveness(_)) && unmet == 0 {
+    if matches!(RuleEffect::of(rule), RuleEffect::Liveness(_)) && unmet == 0 {
         return Err(format!("{rule}: with the rule on, the clients are left waiting all the same"));
     }
     let mut player = player.expect("a scenario that was read sets up a cluster");

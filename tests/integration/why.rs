@@ -12,7 +12,7 @@ use raftbank::raft::Role;
 use raftbank::scenario::{Scenario, play_exactly};
 use raftbank::server::Fact;
 use raftbank::sim::{Action, Node, Simulation, World, swarm};
-use raftbank::trace::{Event, EventId, Kept, Trace, What};
+use raftbank::trace::{DiskRecord, Event, EventId, EventKind, Trace};
 use raftbank::why::{Answer, Claim, Question, Reason, Remedy, answer};
 use rand::RngExt;
 
@@ -161,7 +161,7 @@ fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
         }),
         Claim::Down { server } => raft(server).is_none(),
         Claim::Voted { voter, candidate } => simulation.trace().iter().any(|event| {
-            let What::Server(who, Fact::Voted(_, whom)) = &event.what else { return false };
+            let EventKind::Server(who, Fact::Voted(_, whom)) = &event.what else { return false };
             (who, whom) == (voter, candidate)
         }),
         Claim::NoVote { voter, candidate } => raft(candidate)
@@ -176,7 +176,7 @@ fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
         }
         Claim::Committed { height, hash: Some(hash) } => {
             let applied = |event: &Event| {
-                let What::Server(_, Fact::Applied { block, .. }) = &event.what else {
+                let EventKind::Server(_, Fact::Applied { block, .. }) = &event.what else {
                     return false;
                 };
                 block.hash() == *hash
@@ -184,11 +184,11 @@ fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
             knows_committed(world, *height, *hash) || simulation.trace().iter().any(applied)
         }
         Claim::Committed { height, hash: None } => {
-            let stored = |(_, node): (ServerId, &Node)| match Kept::read(
+            let stored = |(_, node): (ServerId, &Node)| match DiskRecord::read(
                 ServerKey::Snapshot,
                 node.disk().image().get("snapshot")?,
             )? {
-                Kept::Snapshot { height, .. } => Some(height),
+                DiskRecord::Snapshot { height, .. } => Some(height),
                 _ => None,
             };
             up().any(|server| server.base() > *height)
@@ -199,7 +199,8 @@ fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
         }),
         Claim::Refused { server, height } => {
             let refused = |event: &Event| {
-                let What::Server(who, Fact::BlockRefused { height: it, .. }) = &event.what else {
+                let EventKind::Server(who, Fact::BlockRefused { height: it, .. }) = &event.what
+                else {
                     return false;
                 };
                 (who, it) == (server, height)

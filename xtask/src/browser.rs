@@ -1,7 +1,7 @@
 //! A Chromium or Chrome with its driver, for the tests that need a real browser.
 
+use crate::build_env::{BuildEnv, find_on_path};
 use crate::child::{output_of, run};
-use crate::workshop::{Workshop, find_on_path};
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -38,38 +38,38 @@ impl Browser {
 }
 
 /// Finds the browser and its driver, or installs both where Debian's apt-get can.
-pub fn provide(workshop: &mut Workshop) -> Result<(), String> {
-    if workshop.browser.is_none() {
+pub fn provide(build_env: &mut BuildEnv) -> Result<(), String> {
+    if build_env.browser.is_none() {
         let found = match find()? {
             Some(browser) => Some(browser),
             None => {
-                install(workshop)?;
+                install(build_env)?;
                 find()?
             }
         };
-        workshop.browser = Some(found.ok_or(WHAT_TO_INSTALL)?);
+        build_env.browser = Some(found.ok_or(WHAT_TO_INSTALL)?);
     }
     Ok(())
 }
 
 /// Finds Firefox, or installs it where Debian's apt-get can. Its driver finds it by itself, unless
 /// FIREFOX names it.
-pub fn provide_firefox(workshop: &Workshop) -> Result<(), String> {
+pub fn provide_firefox(build_env: &BuildEnv) -> Result<(), String> {
     let is_there = || find_on_path("firefox").is_some() || find_on_path("firefox-esr").is_some();
     if named("FIREFOX")?.is_some() || is_there() || Path::new(FIREFOX_ON_MACS).is_file() {
         return Ok(());
     }
-    install_packages(workshop, &["firefox-esr"]).map_err(|reason| {
+    install_packages(build_env, &["firefox-esr"]).map_err(|reason| {
         format!("{reason}. Install Firefox, or name its program in the variable FIREFOX")
     })
 }
 
 /// Finds WebKitGTK's driver and Xvfb, or installs them where Debian's apt-get can.
-pub fn provide_webkit(workshop: &Workshop) -> Result<(), String> {
+pub fn provide_webkit(build_env: &BuildEnv) -> Result<(), String> {
     if ["WebKitWebDriver", "Xvfb"].iter().all(|program| find_on_path(program).is_some()) {
         return Ok(());
     }
-    install_packages(workshop, &["webkit2gtk-driver", "xvfb"])
+    install_packages(build_env, &["webkit2gtk-driver", "xvfb"])
         .map_err(|reason| format!("{reason}. Have WebKitWebDriver and Xvfb on PATH"))
 }
 
@@ -103,32 +103,32 @@ fn named(variable: &str) -> Result<Option<PathBuf>, String> {
     })
 }
 
-fn install(workshop: &Workshop) -> Result<(), String> {
-    install_packages(workshop, &["chromium", "chromium-driver"])
+fn install(build_env: &BuildEnv) -> Result<(), String> {
+    install_packages(build_env, &["chromium", "chromium-driver"])
         .map_err(|reason| format!("{reason}. {WHAT_TO_INSTALL}"))
 }
 
 /// Installs packages where Debian's apt-get can.
-pub fn install_packages(workshop: &Workshop, packages: &[&str]) -> Result<(), String> {
-    let Some(privilege) = apt_privilege(workshop) else {
+pub fn install_packages(build_env: &BuildEnv, packages: &[&str]) -> Result<(), String> {
+    let Some(privilege) = apt_privilege(build_env) else {
         return Err(format!("{} cannot be installed here by itself", packages.join(" and ")));
     };
     println!("Installing {} with apt-get (once; about a minute).", packages.join(" and "));
     let apt = |args: &[&str]| {
         let words: Vec<&str> = [privilege, &["apt-get", "-qq"], args].concat();
-        let mut command = workshop.command(words[0]);
+        let mut command = build_env.command(words[0]);
         run(command.args(&words[1..]).env("DEBIAN_FRONTEND", "noninteractive"))
     };
     apt(&["update"]).and_then(|()| apt(&[&["install", "-y"], packages].concat()))
 }
 
 /// What to put before `apt-get` so that it may install; nothing if it cannot.
-fn apt_privilege(workshop: &Workshop) -> Option<&'static [&'static str]> {
+fn apt_privilege(build_env: &BuildEnv) -> Option<&'static [&'static str]> {
     if !Path::new("/etc/debian_version").is_file() || find_on_path("apt-get").is_none() {
         return None;
     }
-    if output_of(workshop.command("id").arg("-u")).as_deref() == Some("0") {
+    if output_of(build_env.command("id").arg("-u")).as_deref() == Some("0") {
         return Some(&[]);
     }
-    output_of(workshop.command("sudo").args(["-n", "true"])).map(|_| &["sudo", "-n"][..])
+    output_of(build_env.command("sudo").args(["-n", "true"])).map(|_| &["sudo", "-n"][..])
 }

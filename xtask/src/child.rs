@@ -1,6 +1,6 @@
 //! Running other programs, and listening to those that count tests.
 
-use crate::tally::Tally;
+use crate::test_counts::TestCounts;
 use std::io::{self, BufRead, BufReader, IsTerminal, Write};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::Arc;
@@ -91,11 +91,11 @@ impl Drop for Background {
 }
 
 /// Like [`run`], and adds up the summary lines of test runners in its standard output.
-pub fn run_counting(command: &mut Command, tally: &mut Tally) -> Result<(), String> {
+pub fn run_counting(command: &mut Command, test_counts: &mut TestCounts) -> Result<(), String> {
     let spawned = command.stdout(Stdio::piped()).spawn();
     let mut child = spawned.map_err(|error| cannot_start(command, &error))?;
     let mut lines = BufReader::new(child.stdout.take().expect("its standard output is piped"));
-    let copied = copy_and_count(&mut lines, &mut io::stdout(), tally);
+    let copied = copy_and_count(&mut lines, &mut io::stdout(), test_counts);
     let status = child.wait().map_err(|error| cannot_start(command, &error))?;
     copied.map_err(|error| format!("lost the output of `{}`: {error}", shown(command)))?;
     check(command, status)
@@ -110,14 +110,14 @@ pub fn output_of(command: &mut Command) -> Option<String> {
 fn copy_and_count(
     from: &mut impl BufRead,
     to: &mut impl Write,
-    tally: &mut Tally,
+    test_counts: &mut TestCounts,
 ) -> io::Result<()> {
     let mut line = Vec::new();
     while from.read_until(b'\n', &mut line)? > 0 {
         to.write_all(&line)?;
         to.flush()?;
-        if let Some(counted) = Tally::of_line(&String::from_utf8_lossy(&line)) {
-            *tally += counted;
+        if let Some(counted) = TestCounts::of_line(&String::from_utf8_lossy(&line)) {
+            *test_counts += counted;
         }
         line.clear();
     }
@@ -152,9 +152,10 @@ mod tests {
     #[test]
     fn output_goes_through_unchanged_and_is_counted() {
         let text = b"running 3 tests\ntest result: ok. 3 passed; 0 failed; 0 ignored\n\xff\nno end";
-        let (mut copy, mut tally) = (Vec::new(), Tally::default());
-        copy_and_count(&mut text.as_slice(), &mut copy, &mut tally).expect("memory does not fail");
+        let (mut copy, mut test_counts) = (Vec::new(), TestCounts::default());
+        copy_and_count(&mut text.as_slice(), &mut copy, &mut test_counts)
+            .expect("memory does not fail");
         assert_eq!(copy, text);
-        assert_eq!(tally, Tally { passed: 3, failed: 0 });
+        assert_eq!(test_counts, TestCounts { passed: 3, failed: 0 });
     }
 }

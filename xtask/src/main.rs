@@ -9,6 +9,7 @@
 
 mod args;
 mod browser;
+mod build_env;
 mod child;
 mod dist;
 mod measure;
@@ -18,43 +19,42 @@ mod planted;
 mod semver;
 mod serve;
 mod steps;
-mod tally;
 mod test;
+mod test_counts;
 mod tools;
-mod workshop;
 
 use args::Task;
+use build_env::BuildEnv;
 use clap::Parser;
 use std::error::Error;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use workshop::Workshop;
 
 /// `cargo xtask build`: the page as it is published.
-fn build(mut workshop: Workshop, dist: Option<PathBuf>, debug: bool) -> Result<(), String> {
-    let dist = dist.unwrap_or_else(|| workshop.root.join("dist"));
+fn build(mut build_env: BuildEnv, dist: Option<PathBuf>, debug: bool) -> Result<(), String> {
+    let dist = dist.unwrap_or_else(|| build_env.root.join("dist"));
     let is_in_use = dist.read_dir().is_ok_and(|mut files| files.next().is_some());
     if is_in_use && !["index.html", "worker.js"].iter().all(|file| dist.join(file).is_file()) {
         return Err(format!("{} holds other files, which a build would delete", dist.display()));
     }
     let profile = if debug { "dev" } else { page::PUBLISHED };
-    page::build_first(&mut workshop, profile, &dist)?;
+    page::build_first(&mut build_env, profile, &dist)?;
     println!("The page is in {}: any web server can publish that folder.", dist.display());
     Ok(())
 }
 
 fn run(task: Task) -> Result<(), Box<dyn Error>> {
-    let workshop = Workshop::open();
+    let build_env = BuildEnv::open();
     match task {
-        Task::Build { folder, debug } => build(workshop, folder, debug)?,
-        Task::Dist => dist::dist(workshop)?,
-        Task::Lessons => page::lessons::for_trunk(&workshop)?,
-        Task::LogWorker => page::log_worker::for_trunk(workshop)?,
-        Task::Serve(options) => serve::serve(workshop, &options)?,
-        Task::Measure(options) => measure::measure(workshop, &options)?,
-        Task::Planted(options) => planted::planted(&workshop, &options)?,
-        Task::Semver { only } => semver::check(workshop, &only)?,
-        Task::Test { only } => test::test(workshop, &only)?,
+        Task::Build { folder, debug } => build(build_env, folder, debug)?,
+        Task::Dist => dist::dist(build_env)?,
+        Task::Lessons => page::lessons::for_trunk(&build_env)?,
+        Task::LogWorker => page::log_worker::for_trunk(build_env)?,
+        Task::Serve(options) => serve::serve(build_env, &options)?,
+        Task::Measure(options) => measure::measure(build_env, &options)?,
+        Task::Planted(options) => planted::planted(&build_env, &options)?,
+        Task::Semver { only } => semver::check(build_env, &only)?,
+        Task::Test { only } => test::test(build_env, &only)?,
     }
     Ok(())
 }

@@ -1,8 +1,8 @@
 //! `cargo xtask semver`: compares the public API of each library crate with the last release's.
 
+use crate::build_env::BuildEnv;
 use crate::child::{output_of, run};
 use crate::tools::{self, Need};
-use crate::workshop::Workshop;
 
 /// The commit of the last release, 0.2.0.
 const BASELINE: &str = "b2d0f0761eedd64643c402a5b62d7ec87e387288";
@@ -35,15 +35,15 @@ pub enum SemverError {
 }
 
 /// Checks the crates in `only`, or all of them. One crate's failure does not stop the others.
-pub fn check(mut workshop: Workshop, only: &[String]) -> Result<(), SemverError> {
-    require_commit(&workshop, BASELINE)?;
-    tools::provide(&mut workshop, Need::SemverChecks).map_err(SemverError::Install)?;
+pub fn check(mut build_env: BuildEnv, only: &[String]) -> Result<(), SemverError> {
+    require_commit(&build_env, BASELINE)?;
+    tools::provide(&mut build_env, Need::SemverChecks).map_err(SemverError::Install)?;
     let mut failed = Vec::new();
     for name in
         CRATES.into_iter().filter(|name| only.is_empty() || only.iter().any(|it| it == name))
     {
         // Called directly, because cargo would prefer another version in its own bin folder.
-        let mut command = workshop.command("cargo-semver-checks");
+        let mut command = build_env.command("cargo-semver-checks");
         command.args(["semver-checks", "--package", name, "--baseline-rev", BASELINE]);
         // Otherwise a step from 0.2 to 0.3 would allow every break.
         command.args(["--release-type", "minor"]);
@@ -57,8 +57,8 @@ pub fn check(mut workshop: Workshop, only: &[String]) -> Result<(), SemverError>
     if failed.is_empty() { Ok(()) } else { Err(SemverError::Failed(failed)) }
 }
 
-fn require_commit(workshop: &Workshop, commit: &'static str) -> Result<(), SemverError> {
-    let found = output_of(workshop.command("git").args(["cat-file", "-e", commit]));
+fn require_commit(build_env: &BuildEnv, commit: &'static str) -> Result<(), SemverError> {
+    let found = output_of(build_env.command("git").args(["cat-file", "-e", commit]));
     found.map(drop).ok_or(SemverError::MissingBaseline(commit))
 }
 
@@ -69,7 +69,7 @@ mod tests {
     #[test]
     fn a_missing_baseline_says_how_to_fetch_it() {
         let missing = "0123456789012345678901234567890123456789";
-        let error = require_commit(&Workshop::open(), missing).unwrap_err().to_string();
+        let error = require_commit(&BuildEnv::open(), missing).unwrap_err().to_string();
         assert!(error.contains(missing) && error.contains("--unshallow"), "{error}");
     }
 }

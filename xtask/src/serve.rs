@@ -1,8 +1,8 @@
 //! `cargo xtask serve`: the page on this machine, rebuilt when a source changes.
 
 use crate::args::ServeOptions;
+use crate::build_env::BuildEnv;
 use crate::page;
-use crate::workshop::Workshop;
 use notify::{Event, RecommendedWatcher, RecursiveMode, Watcher};
 use raftbank_host::{NO_WORKER, Server, Site};
 use std::error::Error;
@@ -17,14 +17,14 @@ const FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 /// Changes that follow each other within this time cause one build.
 const DEBOUNCE: Duration = Duration::from_millis(200);
 
-pub fn serve(mut workshop: Workshop, options: &ServeOptions) -> Result<(), Box<dyn Error>> {
+pub fn serve(mut build_env: BuildEnv, options: &ServeOptions) -> Result<(), Box<dyn Error>> {
     let listener = options.server.listen()?;
     let profile = if options.debug { "dev" } else { page::PUBLISHED };
-    let dist = workshop.target.join("xtask").join("serve");
+    let dist = build_env.target.join("xtask").join("serve");
     let replace_worker = || fs::write(dist.join(NO_WORKER.0), NO_WORKER.1);
-    let (_watcher, changes) = watch(&workshop.root.canonicalize()?)?;
+    let (_watcher, changes) = watch(&build_env.root.canonicalize()?)?;
     println!("Building the page (a few minutes the first time).");
-    page::build_first(&mut workshop, profile, &dist)?;
+    page::build_first(&mut build_env, profile, &dist)?;
     replace_worker()?;
     options.server.notes(&listener).iter().for_each(|note| println!("{note}"));
     let server = Server::start(Site::folder(&dist), listener)?;
@@ -33,7 +33,7 @@ pub fn serve(mut workshop: Workshop, options: &ServeOptions) -> Result<(), Box<d
     loop {
         println!("{} changed.", changes.recv()?.display());
         while changes.recv_timeout(DEBOUNCE).is_ok() {}
-        match page::build(&workshop, profile, &dist) {
+        match page::build(&build_env, profile, &dist) {
             Ok(()) => replace_worker().map(|()| println!("The page is rebuilt. Reload it."))?,
             Err(reason) => println!("{reason}. The previous build is still served."),
         }

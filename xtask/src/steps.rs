@@ -1,11 +1,11 @@
 //! The steps of `cargo xtask test`, cheapest first.
 
+use crate::build_env::BuildEnv;
 use crate::child::{run, run_counting};
 use crate::packages::NPM;
 use crate::page;
-use crate::tally::Tally;
+use crate::test_counts::TestCounts;
 use crate::tools::Need;
-use crate::workshop::Workshop;
 use std::env;
 use std::path::Path;
 use std::process::Command;
@@ -22,7 +22,7 @@ pub struct Step {
     pub about: &'static str,
     pub needs: &'static [Need],
     /// Runs it; tests that it executes are added to the tally.
-    pub run: fn(&Workshop, &mut Tally) -> Result<(), String>,
+    pub run: fn(&BuildEnv, &mut TestCounts) -> Result<(), String>,
 }
 
 /// All steps, in the order in which they run.
@@ -37,7 +37,7 @@ pub const STEPS: &[Step] = &[
         name: "scripts",
         about: "the page's JavaScript passes ESLint and TypeScript",
         needs: &[Need::Npm],
-        run: |workshop, _| run(workshop.command(NPM).args(["run", "--silent", "check"])),
+        run: |build_env, _| run(build_env.command(NPM).args(["run", "--silent", "check"])),
     },
     Step { name: "clippy", about: "no warning natively", needs: &[Need::Components], run: clippy },
     Step {
@@ -68,7 +68,7 @@ pub const STEPS: &[Step] = &[
         name: "build",
         about: "the page, optimised",
         needs: &[Need::WasmTarget, Need::WasmBindgen],
-        run: |workshop, _| page::build(workshop, page::PUBLISHED, &workshop.dist()),
+        run: |build_env, _| page::build(build_env, page::PUBLISHED, &build_env.dist()),
     },
     Step {
         name: "weight",
@@ -80,13 +80,13 @@ pub const STEPS: &[Step] = &[
         name: "e2e",
         about: "the built page, used as a person would",
         needs: &[Need::Browser, Need::Npm],
-        run: |workshop, tally| e2e(workshop, &workshop.dist(), "chromium::", tally),
+        run: |build_env, test_counts| e2e(build_env, &build_env.dist(), "chromium::", test_counts),
     },
     Step {
         name: "firefox",
         about: "what must work in every browser works in Firefox",
         needs: &[Need::Browser, Need::Npm, Need::Firefox],
-        run: |workshop, tally| e2e(workshop, &workshop.dist(), "firefox::", tally),
+        run: |build_env, test_counts| e2e(build_env, &build_env.dist(), "firefox::", test_counts),
     },
     // WebKitGTK exists for Linux alone.
     #[cfg(target_os = "linux")]
@@ -94,7 +94,7 @@ pub const STEPS: &[Step] = &[
         name: "webkit",
         about: "and in WebKit",
         needs: &[Need::Browser, Need::Npm, Need::WebKit],
-        run: |workshop, tally| e2e(workshop, &workshop.dist(), "webkit::", tally),
+        run: |build_env, test_counts| e2e(build_env, &build_env.dist(), "webkit::", test_counts),
     },
     Step {
         name: "trunk",
@@ -118,19 +118,19 @@ pub const STEPS: &[Step] = &[
     },
 ];
 
-fn fmt(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    run(workshop.cargo().args(["fmt", "--all", "--check"]))
+fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+    run(build_env.cargo().args(["fmt", "--all", "--check"]))
 }
 
-fn clippy(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    run(workshop
+fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+    run(build_env
         .cargo()
         .args(["clippy", "--quiet", "--workspace", "--all-targets"])
         .args(["--", "-D", "warnings"]))
 }
 
-fn clippy_wasm(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    let mut command = workshop.cargo();
+fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+    let mut command = build_env.cargo();
     command.args(["clippy", "--quiet", "--target", "wasm32-unknown-unknown", "--lib", "--bins"]);
     command.args(["--package", "raftbank", "--package", page::log_worker::PROGRAM.0]);
     // Not --tests: the modules' own tests are native, and so is what they depend on.
@@ -138,39 +138,39 @@ fn clippy_wasm(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
     run(&mut command)
 }
 
-fn native(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
-    let mut command = workshop.cargo();
+fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
+    let mut command = build_env.cargo();
     command.args(["test", "--quiet", "--no-fail-fast", "--workspace"]);
-    run_counting(&mut command, tally)
+    run_counting(&mut command, test_counts)
 }
 
-fn docs(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    run(workshop
+fn docs(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+    run(build_env
         .cargo()
         .args(["doc", "--quiet", "--workspace", "--lib", "--no-deps", "--document-private-items"])
         // It is written for who works on the engine, and leads to private modules too.
         .env("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links"))
 }
 
-fn browser(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
-    let mut command = workshop.cargo();
+fn browser(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
+    let mut command = build_env.cargo();
     command.args(["test", "--target", "wasm32-unknown-unknown", "--test", "web"]);
     // A slow test would otherwise be reported as one that was never found.
     command.env("WASM_BINDGEN_TEST_TIMEOUT", "300").env_remove("RUSTFLAGS");
     // With the engine's own frames in it, a failure's message would be hard to find.
     command.env("RUST_BACKTRACE", "0");
-    the_browser(workshop).name_to(&mut command);
-    run_counting(&mut command, tally)
+    the_browser(build_env).name_to(&mut command);
+    run_counting(&mut command, test_counts)
 }
 
-pub fn weigh(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    run(workshop.command("node").arg("xtask/weigh.mjs").arg(workshop.dist()))
+pub fn weigh(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+    run(build_env.command("node").arg("xtask/weigh.mjs").arg(build_env.dist()))
 }
 
 /// A program of the workspace as the tests build it. `cargo run` would resolve other features and
 /// compile everything again.
-pub fn test_program(workshop: &Workshop, name: &str) -> Result<Command, String> {
-    run(workshop.cargo().args([
+pub fn test_program(build_env: &BuildEnv, name: &str) -> Result<Command, String> {
+    run(build_env.cargo().args([
         "test",
         "--quiet",
         "--workspace",
@@ -180,12 +180,12 @@ pub fn test_program(workshop: &Workshop, name: &str) -> Result<Command, String> 
         "--test",
         "integration",
     ]))?;
-    Ok(workshop.command(workshop.target.join("debug").join(name)))
+    Ok(build_env.command(build_env.target.join("debug").join(name)))
 }
 
-fn trunk(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
-    let dist = workshop.dist().with_file_name("trunk");
-    let mut command = workshop.command("trunk");
+fn trunk(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
+    let dist = build_env.dist().with_file_name("trunk");
+    let mut command = build_env.command("trunk");
     command.args(["build", "--offline", "--release", "--dist"]).arg(&dist);
     // RUSTFLAGS would silently replace the flags in .cargo/config.toml, simd128 with them.
     command.env_remove("RUSTFLAGS");
@@ -194,60 +194,65 @@ fn trunk(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
         command.env("NO_COLOR", "true");
     }
     run(&mut command)?;
-    e2e(workshop, &dist, "chromium::the_page_opens", tally)
+    e2e(build_env, &dist, "chromium::the_page_opens", test_counts)
 }
 
 /// Runs the end-to-end tests that match a filter, with the page in `dist`.
-fn e2e(workshop: &Workshop, dist: &Path, filter: &str, tally: &mut Tally) -> Result<(), String> {
-    run_counting(&mut e2e_command(workshop, dist, filter), tally)
+fn e2e(
+    build_env: &BuildEnv,
+    dist: &Path,
+    filter: &str,
+    test_counts: &mut TestCounts,
+) -> Result<(), String> {
+    run_counting(&mut e2e_command(build_env, dist, filter), test_counts)
 }
 
-fn e2e_command(workshop: &Workshop, dist: &Path, filter: &str) -> Command {
-    let mut command = workshop.cargo();
+fn e2e_command(build_env: &BuildEnv, dist: &Path, filter: &str) -> Command {
+    let mut command = build_env.cargo();
     command.args(["test", "--workspace", "--test", "e2e", "--", filter]).env("RAFTBANK_PAGE", dist);
-    the_browser(workshop).name_to(&mut command);
+    the_browser(build_env).name_to(&mut command);
     command
 }
 
-fn serve(workshop: &Workshop, tally: &mut Tally) -> Result<(), String> {
+fn serve(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
     let with_page = |task| {
-        let mut command = workshop.cargo();
+        let mut command = build_env.cargo();
         // Naming a test keeps the features of the other steps, so only the top crate is rebuilt.
         command.args([task, "--quiet", "--workspace", "--bin", "raftbank", "--test", "e2e"]);
-        command.args(["--features", "raftbank/page"]).env("RAFTBANK_PAGE", workshop.dist());
+        command.args(["--features", "raftbank/page"]).env("RAFTBANK_PAGE", build_env.dist());
         command
     };
     run(with_page("clippy").args(["--", "-D", "warnings"]))?;
     run(&mut with_page("build"))?;
     let name = format!("raftbank{}", env::consts::EXE_SUFFIX);
-    let program = workshop.target.join("xtask").join(&name);
-    std::fs::copy(workshop.target.join("debug").join(name), &program)
+    let program = build_env.target.join("xtask").join(&name);
+    std::fs::copy(build_env.target.join("debug").join(name), &program)
         .map_err(|it| it.to_string())?;
     for test in [
         "the_bank_survives_a_reload",
         "logs_are_taken_from_the_command_line",
         "a_tests_failure_is_drawn",
     ] {
-        let mut command = e2e_command(workshop, &workshop.dist(), &format!("chromium::{test}"));
-        run_counting(command.env("RAFTBANK_PROGRAM", &program), tally)?;
+        let mut command = e2e_command(build_env, &build_env.dist(), &format!("chromium::{test}"));
+        run_counting(command.env("RAFTBANK_PROGRAM", &program), test_counts)?;
     }
     Ok(())
 }
 
-fn swarm(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
+fn swarm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
     let seeds = env::var("RAFTBANK_SEEDS").unwrap_or_else(|_| fresh_seeds());
     println!("To repeat these runs: RAFTBANK_SEEDS={seeds} cargo xtask test --only swarm");
     // A random run is no test that somebody wrote: it is not counted as one.
-    run(test_program(workshop, "raftbank")?.args(["swarm", "--seeds", &seeds]))
+    run(test_program(build_env, "raftbank")?.args(["swarm", "--seeds", &seeds]))
 }
 
 #[cfg(unix)]
-fn reference(workshop: &Workshop, _: &mut Tally) -> Result<(), String> {
-    run(workshop.cargo().args(["build", "--quiet", "--workspace", "--example", "reference"]))?;
-    let node = workshop.target.join("debug/examples/reference");
+fn reference(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+    run(build_env.cargo().args(["build", "--quiet", "--workspace", "--example", "reference"]))?;
+    let node = build_env.target.join("debug/examples/reference");
     for mode in [["--lockstep", "--seeds=0..100"], ["--time-limit=3", "--rate=20"]] {
-        let mut command = test_program(workshop, "raftbank")?;
-        command.arg("test").args(mode).arg("--out").arg(&workshop.target).arg("--").arg(&node);
+        let mut command = test_program(build_env, "raftbank")?;
+        command.arg("test").args(mode).arg("--out").arg(&build_env.target).arg("--").arg(&node);
         run(&mut command)?;
     }
     Ok(())
@@ -260,6 +265,6 @@ fn fresh_seeds() -> String {
     format!("{first}..{}", first + SWARM_RUNS)
 }
 
-pub fn the_browser(workshop: &Workshop) -> &crate::browser::Browser {
-    workshop.browser.as_ref().expect("the step says that it needs a browser")
+pub fn the_browser(build_env: &BuildEnv) -> &crate::browser::Browser {
+    build_env.browser.as_ref().expect("the step says that it needs a browser")
 }

@@ -1,7 +1,7 @@
 //! The programs that the page and the tests need besides cargo: found, or installed once.
 
+use crate::build_env::{BuildEnv, cache_folder, find_on_path};
 use crate::child::{Background, output_of, run, run_with_signs_of_life};
-use crate::workshop::{Workshop, cache_folder, find_on_path};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -48,46 +48,46 @@ pub enum Need {
 }
 
 /// Finds or installs what is needed, and says so where that takes time.
-pub fn provide(workshop: &mut Workshop, need: Need) -> Result<(), String> {
+pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<(), String> {
     match need {
-        Need::Components => provide_components(workshop),
-        Need::WasmTarget => provide_wasm_target(workshop),
-        Need::Trunk => provide_tool(workshop, &trunk()),
+        Need::Components => provide_components(build_env),
+        Need::WasmTarget => provide_wasm_target(build_env),
+        Need::Trunk => provide_tool(build_env, &trunk()),
         Need::WasmBindgen => {
-            let tool = wasm_bindgen(&workshop.root)?;
-            provide_tool(workshop, &tool)
+            let tool = wasm_bindgen(&build_env.root)?;
+            provide_tool(build_env, &tool)
         }
-        Need::Browser => crate::browser::provide(workshop),
+        Need::Browser => crate::browser::provide(build_env),
         Need::Firefox => {
-            crate::browser::provide_firefox(workshop)?;
-            provide_tool(workshop, &geckodriver())
+            crate::browser::provide_firefox(build_env)?;
+            provide_tool(build_env, &geckodriver())
         }
-        Need::WebKit => crate::browser::provide_webkit(workshop),
-        Need::Npm => crate::packages::provide_node_modules(workshop),
-        Need::Languages => crate::packages::provide_languages(workshop),
-        Need::Etcd => crate::packages::provide_etcd(workshop),
-        Need::SemverChecks => provide_tool(workshop, &semver_checks()),
+        Need::WebKit => crate::browser::provide_webkit(build_env),
+        Need::Npm => crate::packages::provide_node_modules(build_env),
+        Need::Languages => crate::packages::provide_languages(build_env),
+        Need::Etcd => crate::packages::provide_etcd(build_env),
+        Need::SemverChecks => provide_tool(build_env, &semver_checks()),
     }
 }
 
-fn provide_components(workshop: &Workshop) -> Result<(), String> {
-    let works = |task| output_of(workshop.cargo().args([task, "--version"])).is_some();
+fn provide_components(build_env: &BuildEnv) -> Result<(), String> {
+    let works = |task| output_of(build_env.cargo().args([task, "--version"])).is_some();
     if works("fmt") && works("clippy") {
         return Ok(());
     }
-    with_rustup(workshop, &["component", "add", "rustfmt", "clippy"], "rustfmt and clippy")
+    with_rustup(build_env, &["component", "add", "rustfmt", "clippy"], "rustfmt and clippy")
 }
 
-fn provide_wasm_target(workshop: &Workshop) -> Result<(), String> {
+fn provide_wasm_target(build_env: &BuildEnv) -> Result<(), String> {
     let libraries =
-        output_of(workshop.command("rustc").args(["--print", "target-libdir", "--target", WASM]));
+        output_of(build_env.command("rustc").args(["--print", "target-libdir", "--target", WASM]));
     if libraries.is_some_and(|folder| Path::new(&folder).is_dir()) {
         return Ok(());
     }
-    with_rustup(workshop, &["target", "add", WASM], &format!("Rust's {WASM} target"))
+    with_rustup(build_env, &["target", "add", WASM], &format!("Rust's {WASM} target"))
 }
 
-fn with_rustup(workshop: &Workshop, args: &[&str], what: &str) -> Result<(), String> {
+fn with_rustup(build_env: &BuildEnv, args: &[&str], what: &str) -> Result<(), String> {
     if find_on_path("rustup").is_none() {
         return Err(format!(
             "{what} is missing, and so is rustup, which would add it: \
@@ -95,7 +95,7 @@ fn with_rustup(workshop: &Workshop, args: &[&str], what: &str) -> Result<(), Str
         ));
     }
     println!("Adding {what} with rustup (once; less than a minute).");
-    run(workshop.command("rustup").args(args))
+    run(build_env.command("rustup").args(args))
 }
 
 /// A tool that cargo can install.
@@ -161,10 +161,10 @@ fn locked_version<'a>(lock: &'a str, package: &str) -> Option<&'a str> {
     lines.nth(1)?.strip_prefix("version = \"")?.strip_suffix('"')
 }
 
-fn provide_tool(workshop: &mut Workshop, tool: &Tool) -> Result<(), String> {
-    if !tool.find(workshop)? {
+fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<(), String> {
+    if !tool.find(build_env)? {
         let what = format!("{} {}", tool.package, tool.version);
-        run_with_signs_of_life(&mut tool.compilation(workshop)?, &what)?;
+        run_with_signs_of_life(&mut tool.compilation(build_env)?, &what)?;
         tool.check()?;
     }
     Ok(())
@@ -173,15 +173,15 @@ fn provide_tool(workshop: &mut Workshop, tool: &Tool) -> Result<(), String> {
 /// Compiles wasm-bindgen, if it is missing, on the cores that `meanwhile` leaves idle. Linking the
 /// page keeps only one busy.
 pub fn provide_wasm_bindgen_during(
-    workshop: &mut Workshop,
-    meanwhile: impl FnOnce(&Workshop) -> Result<(), String>,
+    build_env: &mut BuildEnv,
+    meanwhile: impl FnOnce(&BuildEnv) -> Result<(), String>,
 ) -> Result<(), String> {
-    let tool = wasm_bindgen(&workshop.root)?;
-    if tool.find(workshop)? {
-        return meanwhile(workshop);
+    let tool = wasm_bindgen(&build_env.root)?;
+    if tool.find(build_env)? {
+        return meanwhile(build_env);
     }
-    let compilation = Background::start(&mut tool.compilation(workshop)?)?;
-    meanwhile(workshop)?;
+    let compilation = Background::start(&mut tool.compilation(build_env)?)?;
+    meanwhile(build_env)?;
     println!("Finishing {} {}.", tool.package, tool.version);
     compilation.wait()?;
     tool.check()
@@ -190,17 +190,17 @@ pub fn provide_wasm_bindgen_during(
 impl Tool {
     /// Finds it on PATH or in the user's cache, or fetches it ready-made; false if it has to be
     /// compiled, which it then says.
-    fn find(&self, workshop: &mut Workshop) -> Result<bool, String> {
+    fn find(&self, build_env: &mut BuildEnv) -> Result<bool, String> {
         if self.programs.iter().all(|program| self.is_version_of(Path::new(program))) {
             return Ok(true);
         }
         let home = self.home()?;
-        workshop.add_folder(home.join("bin"));
+        build_env.add_folder(home.join("bin"));
         if self.is_in(&home) {
             return Ok(true);
         }
         let Self { package, version, duration, .. } = self;
-        for mut download in self.downloads(workshop, &home) {
+        for mut download in self.downloads(build_env, &home) {
             println!("Fetching {package} {version} into {} (once).", home.display());
             if run(download.current_dir(env::temp_dir())).is_ok() && self.is_in(&home) {
                 return Ok(true);
@@ -234,15 +234,15 @@ impl Tool {
     }
 
     /// The ways to get a prebuilt copy with the package managers that are installed.
-    fn downloads(&self, workshop: &Workshop, home: &Path) -> impl Iterator<Item = Command> {
+    fn downloads(&self, build_env: &BuildEnv, home: &Path) -> impl Iterator<Item = Command> {
         let binstall = find_on_path("cargo-binstall").map(|_| {
-            let mut command = workshop.cargo();
+            let mut command = build_env.cargo();
             command.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
             command.arg(home).arg(format!("{}@{}", self.package, self.version));
             command
         });
         let conda = find_on_path("micromamba").filter(|_| self.is_on_conda_forge).map(|program| {
-            let mut command = workshop.command(program);
+            let mut command = build_env.command(program);
             command.args(["create", "-qy", "--override-channels", "-c", "conda-forge", "-p"]);
             command.arg(home).arg(format!("{}=={}", self.package, self.version));
             command
@@ -250,8 +250,8 @@ impl Tool {
         binstall.into_iter().chain(conda)
     }
 
-    fn compilation(&self, workshop: &Workshop) -> Result<Command, String> {
-        let mut command = workshop.low_priority_cargo();
+    fn compilation(&self, build_env: &BuildEnv) -> Result<Command, String> {
+        let mut command = build_env.low_priority_cargo();
         command.args(["install", "--locked", "--no-default-features", "--root"]);
         command.arg(self.home()?).args(["--version", &self.version, self.package]);
         for program in self.programs {

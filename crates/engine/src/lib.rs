@@ -17,8 +17,9 @@ pub mod chain;
 pub mod channel;
 pub mod check;
 pub mod client;
-mod compat;
+
 pub mod disk;
+mod legacy;
 pub mod scenario;
 pub mod server;
 pub mod sign;

@@ -1,9 +1,9 @@
 //! Everything that can be said about a log: the verdict, the findings and the diagnoses.
 
 use crate::diagnosis::{self, Diagnosis, Health};
-use crate::promise::Finding;
+use crate::property::Finding;
 use crate::read::tester::FAILURE_PREFIX;
-use crate::{Log, Promise, Report};
+use crate::{Log, Property, Report};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -77,7 +77,7 @@ impl Analysis {
         let diagnoses = diagnosis::of_runs(&report);
         let is_checked = report.verdicts.iter().any(|it| it.is_checked() && it.checks > 0);
         // A cluster without a leader has little to check but that its terms only rise.
-        let terms_rise = report.verdicts[Promise::NothingGoesBack as usize].checks > 1;
+        let terms_rise = report.verdicts[Property::NothingGoesBack as usize].checks > 1;
         let is_stuck = diagnoses.iter().any(|it| it.health == Health::Stuck);
         let outcome = if !report.findings.is_empty() {
             Outcome::Broken

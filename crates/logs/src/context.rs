@@ -1,7 +1,7 @@
 //! What a line says beyond its [`Event`]: the format, the server's own clock, and the
 //! details that a diagnosis needs.
 
-use crate::event::{Event, Place, Server, What};
+use crate::event::{Event, EventKind, Position, Server};
 use crate::read::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -36,7 +36,11 @@ impl Context {
     /// A term that the speaker of its event has reached, or 0.
     pub fn own_term(&self, event: &Event) -> u32 {
         let stated = self.detail.map_or(0, Detail::own_term);
-        if matches!(event.what, What::Received(_)) { stated } else { event.what.term().max(stated) }
+        if matches!(event.what, EventKind::Received(_)) {
+            stated
+        } else {
+            event.what.term().max(stated)
+        }
     }
 }
 
@@ -85,7 +89,7 @@ impl Format {
     }
 }
 
-/// What [`What`] has no variant for. It comes with a `What::Note` unless stated
+/// What [`EventKind`] has no variant for. It comes with a `EventKind::Note` unless stated
 /// otherwise. A term of 0 is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -93,7 +97,7 @@ pub enum Detail {
     /// The server's current term. It may come with any event, such as a commit.
     Term(u32),
     /// Where the server's own log ends. It may come with any event, such as a vote.
-    LogEnd(Place),
+    LogEnd(Position),
     /// It begins a round of pre-votes, and stays in this term.
     PreCandidate {
         term: u32,
@@ -155,9 +159,9 @@ pub enum Detail {
     DataLoss,
     /// Its disk or its heartbeats were late.
     Slow,
-    /// It stops on request. It comes with a `What::Crash`.
+    /// It stops on request. It comes with a `EventKind::Crash`.
     Shutdown,
-    /// It stops on an error. It comes with a `What::Crash`.
+    /// It stops on an error. It comes with a `EventKind::Crash`.
     Panic,
     /// The line comes from a server of an earlier test, and is left out.
     Straggler,

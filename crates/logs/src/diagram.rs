@@ -1,6 +1,6 @@
 //! What a diagram of a log needs: who was what when, and which messages went where.
 
-use super::event::{Content, Event, Message as Said, Server, What};
+use super::event::{Content, Event, EventKind, Message as Said, Server};
 use super::judge::replica::Role;
 use raftbank_raft::base::shared_sort;
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ pub struct Stretch {
 
 /// The time in which a server led a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Reign {
+pub struct LeaderSpan {
     pub leader: Server,
     pub term: u32,
     pub from: Point,
@@ -109,25 +109,27 @@ impl Draft {
             lanes.for_each(|lane| lane.push(unknown));
         }
         match event.what {
-            What::Sent(message) => {
+            EventKind::Sent(message) => {
                 self.infer_role(event, message.content);
                 self.answer(event, message);
                 self.send(event, message);
             }
-            What::Received(message) => {
+            EventKind::Received(message) => {
                 self.tells_arrivals = true;
                 self.receive(event, message);
             }
-            What::Start { term, .. } | What::Follow { term } => {
+            EventKind::Start { term, .. } | EventKind::Follow { term } => {
                 self.turn(event, Role::Follower, term);
             }
-            What::Crash => self.turn(event, Role::Down, 0),
-            What::Timeout { term } => self.turn(event, Role::Candidate, term),
-            What::Lead { term } => {
+            EventKind::Crash => self.turn(event, Role::Down, 0),
+            EventKind::Timeout { term } => self.turn(event, Role::Candidate, term),
+            EventKind::Lead { term } => {
                 self.turn(event, Role::Leader, term);
                 self.count_votes(event, term);
             }
-            What::Commit { index, .. } | What::Apply { index, .. } if index > self.commit => {
+            EventKind::Commit { index, .. } | EventKind::Apply { index, .. }
+                if index > self.commit =>
+            {
                 self.commit = index;
                 self.diagram.commits.push(event.into());
             }
@@ -265,14 +267,14 @@ impl From<&Event> for Point {
 
 impl Diagram {
     /// Who led when, in the order in which it began.
-    pub fn reigns(&self) -> Vec<Reign> {
+    pub fn reigns(&self) -> Vec<LeaderSpan> {
         let mut reigns = Vec::new();
         for (server, lane) in self.lanes.iter().enumerate() {
             for (place, stretch) in lane.iter().enumerate() {
                 if stretch.role == Role::Leader {
                     let until_us = lane.get(place + 1).map(|next| next.from.at_us);
                     let Stretch { from, term, .. } = *stretch;
-                    reigns.push(Reign { leader: Server(server as u8), term, from, until_us });
+                    reigns.push(LeaderSpan { leader: Server(server as u8), term, from, until_us });
                 }
             }
         }

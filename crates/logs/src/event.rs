@@ -35,7 +35,7 @@ impl Value {
 /// Where a log ends. The order is the one in which a voter compares logs: the later term first,
 /// then the longer log (paper §5.4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Place {
+pub struct Position {
     /// The term of the last entry; 0 if there is none.
     pub term: u32,
     /// Its index, or 0.
@@ -51,18 +51,18 @@ pub struct Event {
     pub line: u32,
     /// Who did it. Of a message that arrives this is the receiver.
     pub server: Server,
-    pub what: What,
+    pub what: EventKind,
 }
 
 /// The kinds of events. Where a line may leave out its term, 0 stands for none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum What {
+pub enum EventKind {
     /// It sent a message.
     Sent(Message),
     /// It got a message. Most logs do not say that: the answer does.
     Received(Message),
     /// It began a life, in this term, with a log that ends here.
-    Start { term: u32, last: Option<Place> },
+    Start { term: u32, last: Option<Position> },
     /// It stopped.
     Crash,
     /// It follows.
@@ -99,7 +99,7 @@ pub struct Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Content {
     /// It asks for a vote, for a log that ends here.
-    Vote { term: u32, last: Option<Place> },
+    Vote { term: u32, last: Option<Position> },
     /// It gives the vote.
     Grant { term: u32 },
     /// It refuses the vote.
@@ -139,7 +139,7 @@ impl Content {
     }
 }
 
-impl What {
+impl EventKind {
     /// The latest term that it mentions; 0 if none.
     pub fn term(self) -> u32 {
         match self {

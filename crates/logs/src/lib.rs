@@ -44,8 +44,9 @@ mod duration;
 mod event;
 mod format;
 mod judge;
+mod legacy;
 mod log;
-mod promise;
+mod property;
 mod read;
 mod reading;
 #[cfg(test)]
@@ -55,28 +56,30 @@ mod view;
 pub use analysis::{Analysis, Outcome, Suspicion, TestFailure};
 pub use context::{Context, Detail, Format, Refusal, Servers};
 pub use diagnosis::{Cause, CauseKind, Diagnosis, Health, Period, Statement};
-pub use diagram::{Diagram, Message, Point, Reign, Stretch};
+pub use diagram::{Diagram, LeaderSpan, Message, Point, Stretch};
 pub use duration::Span;
-pub use event::{Content, Event, Message as Said, Place, Server, Value, What};
+pub use event::{Content, Event, EventKind, Message as Said, Position, Server, Value};
 pub use format::{KINDS, Pattern, PatternError};
 pub use judge::FINDINGS_KEPT;
 pub use judge::replica::Role;
 pub use log::{Fault, Log, Run, SourceFile, Test, UnknownWords, Unusable};
-pub use promise::{Finding, Need, Promise, Verdict};
+pub use property::{Finding, Need, Property, Verdict};
 pub use read::names::MAX_SERVERS;
 pub use read::time::Timestamp;
 pub use read::{FAULTS_KEPT, FileSet, MAX_BYTES, Options, Reader, Shape};
 pub use view::{Moment, Replay, ServerFacts};
 
+pub use crate::legacy::*;
+
 use diagram::Draft;
-use judge::Judges;
+use judge::Checkers;
 use serde::{Deserialize, Serialize};
 
 /// A log that is being judged and drawn.
 #[derive(Clone, Debug)]
 pub struct Examination {
     log: Log,
-    judges: Judges,
+    checkers: Checkers,
     draft: Draft,
     /// How many events were looked at, and how many runs have begun.
     seen: usize,
@@ -89,17 +92,17 @@ pub struct Report {
     pub log: Log,
     /// The broken promises, the first first, at most [`FINDINGS_KEPT`].
     pub findings: Vec<Finding>,
-    /// What became of each promise, in the order of [`Promise::ALL`].
-    pub verdicts: [Verdict; Promise::ALL.len()],
+    /// What became of each promise, in the order of [`Property::ALL`].
+    pub verdicts: [Verdict; Property::ALL.len()],
     pub diagram: Diagram,
 }
 
 impl Examination {
     /// Begins with a log.
     pub fn new(log: Log) -> Self {
-        let judges = Judges::default();
+        let checkers = Checkers::default();
         let draft = Draft::new(log.servers.len());
-        Self { log, judges, draft, seen: 0, runs: 0 }
+        Self { log, checkers, draft, seen: 0, runs: 0 }
     }
 
     /// Looks at this many more events. True if that was all.
@@ -110,10 +113,10 @@ impl Examination {
                 self.log.run_details.get(self.runs).filter(|it| it.events.start == place)
             {
                 self.runs += 1;
-                self.judges.begin_run(&self.log, run);
+                self.checkers.begin_run(&self.log, run);
                 self.draft.begin_run();
             }
-            self.judges.step(&self.log);
+            self.checkers.step(&self.log);
             self.draft.observe(&self.log.events[place]);
             if self.log.contexts[place].detail == Some(Detail::Boot) {
                 self.draft.boot(&self.log.events[place]);
@@ -141,7 +144,7 @@ impl Examination {
 
     fn conclude(mut self) -> (Report, Vec<Suspicion>) {
         self.advance(usize::MAX);
-        let (findings, suspicions, verdicts) = self.judges.finish();
+        let (findings, suspicions, verdicts) = self.checkers.finish();
         (Report { log: self.log, findings, verdicts, diagram: self.draft.finish() }, suspicions)
     }
 }

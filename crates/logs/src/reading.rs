@@ -1,7 +1,7 @@
 //! Says in words how a line was read, so that users can check the evidence.
 
 use crate::context::{Detail, Refusal};
-use crate::event::{Content, Place, Server, What};
+use crate::event::{Content, EventKind, Position, Server};
 use crate::log::Log;
 
 impl Log {
@@ -11,7 +11,7 @@ impl Log {
         let run = self.run_of(position);
         let name = |server: Server| self.name_in(run, server);
         let action = match (event.what, context.detail) {
-            (What::Note | What::Crash, Some(detail)) => of_detail(detail, &name),
+            (EventKind::Note | EventKind::Crash, Some(detail)) => of_detail(detail, &name),
             (what, Some(Detail::Refused { reason, .. })) => of_event(what, &name) + reason.clause(),
             (what, _) => of_event(what, &name),
         };
@@ -23,9 +23,9 @@ impl Log {
     pub fn event_of_line(&self, line: u32) -> Option<usize> {
         let first = self.events.iter().position(|event| event.line == line)?;
         let events = self.events[first..].iter().take_while(|event| event.line == line);
-        let weight = |what: What| match what {
-            What::Note => 0,
-            What::Received(_) | What::Follow { .. } | What::Commit { .. } => 1,
+        let weight = |what: EventKind| match what {
+            EventKind::Note => 0,
+            EventKind::Received(_) | EventKind::Follow { .. } | EventKind::Commit { .. } => 1,
             _ => 2,
         };
         (first..)
@@ -53,9 +53,9 @@ fn in_term(term: u32) -> String {
     if term == 0 { String::new() } else { format!(" in term {term}") }
 }
 
-fn of_event<'a>(what: What, name: &impl Fn(Server) -> &'a str) -> String {
+fn of_event<'a>(what: EventKind, name: &impl Fn(Server) -> &'a str) -> String {
     let action = match what {
-        What::Sent(message) => {
+        EventKind::Sent(message) => {
             let peer = name(message.peer);
             match message.content {
                 Content::Vote { .. } => format!("asks {peer} for its vote"),
@@ -64,23 +64,25 @@ fn of_event<'a>(what: What, name: &impl Fn(Server) -> &'a str) -> String {
                 content => format!("sends {peer} {}", of_content(content)),
             }
         }
-        What::Received(message) => {
+        EventKind::Received(message) => {
             format!("receives {} from {}", of_content(message.content), name(message.peer))
         }
-        What::Start { term: 0, last: Some(Place { index: 0, .. }) } => {
+        EventKind::Start { term: 0, last: Some(Position { index: 0, .. }) } => {
             "starts with no state".to_owned()
         }
-        What::Start { .. } => "starts".to_owned(),
-        What::Crash => "stops".to_owned(),
-        What::Follow { .. } => "becomes follower".to_owned(),
-        What::Timeout { .. } => "becomes candidate".to_owned(),
-        What::Lead { .. } => "becomes leader".to_owned(),
-        What::Store { index, term, .. } => return format!("stores entry {index} of term {term}"),
-        What::Truncate { from } => format!("removes its entries from {from} on"),
-        What::Snapshot { index, .. } => format!("installs a snapshot up to entry {index}"),
-        What::Commit { index, .. } => format!("has commit index {index}"),
-        What::Apply { index, .. } => format!("applies entry {index}"),
-        What::Note => "prints a line that is not judged".to_owned(),
+        EventKind::Start { .. } => "starts".to_owned(),
+        EventKind::Crash => "stops".to_owned(),
+        EventKind::Follow { .. } => "becomes follower".to_owned(),
+        EventKind::Timeout { .. } => "becomes candidate".to_owned(),
+        EventKind::Lead { .. } => "becomes leader".to_owned(),
+        EventKind::Store { index, term, .. } => {
+            return format!("stores entry {index} of term {term}");
+        }
+        EventKind::Truncate { from } => format!("removes its entries from {from} on"),
+        EventKind::Snapshot { index, .. } => format!("installs a snapshot up to entry {index}"),
+        EventKind::Commit { index, .. } => format!("has commit index {index}"),
+        EventKind::Apply { index, .. } => format!("applies entry {index}"),
+        EventKind::Note => "prints a line that is not judged".to_owned(),
     };
     action + &in_term(what.term())
 }

@@ -6,7 +6,7 @@ use raftbank::base::{Revision, Rule};
 use raftbank::scenario::to_text;
 use raftbank::sim::run::OPEN_END;
 use raftbank::sim::shrink::{Shrunk, shrink};
-use raftbank::sim::swarm::{Failure, Kind, Report};
+use raftbank::sim::swarm::{Failure, FailureKind, Report};
 use serde_json::json;
 use std::fs;
 use std::panic::{self, AssertUnwindSafe};
@@ -151,7 +151,7 @@ fn save(folder: &Path, failure: &Failure, shrunk: &Shrunk) -> Option<PathBuf> {
 /// further breaks it again, and must not take the search with him.
 fn story(shrunk: &Shrunk) -> String {
     let (mut run, claim) = (shrunk.run.clone(), shrunk.wrong.to_string());
-    if shrunk.wrong.kind == Kind::Assertion {
+    if shrunk.wrong.kind == FailureKind::Assertion {
         (run.steps, run.until) = (run.steps.saturating_sub(1), OPEN_END);
     }
     let told = panic::catch_unwind(AssertUnwindSafe(|| to_text(&run, &claim)));
@@ -185,18 +185,18 @@ mod tests {
     use super::*;
     use raftbank::base::Rules;
     use raftbank::scenario::{Scenario, play_exactly};
-    use raftbank::sim::swarm::{Wrong, sample};
+    use raftbank::sim::swarm::{FailureReason, sample};
 
-    fn shrunk(kind: Kind) -> Shrunk {
+    fn shrunk(kind: FailureKind) -> Shrunk {
         let run = sample(3, Rules::ALL_ON);
-        let wrong = Wrong { kind, why: "this must not be".to_owned() };
+        let wrong = FailureReason { kind, why: "this must not be".to_owned() };
         Shrunk { run, wrong, events: 0, executions: 0 }
     }
 
     /// The last step would break the assertion.
     #[test]
     fn a_run_that_breaks_an_assertion_is_told_up_to_there() {
-        for (kind, missing) in [(Kind::Stuck, 0), (Kind::Assertion, 1)] {
+        for (kind, missing) in [(FailureKind::Stuck, 0), (FailureKind::Assertion, 1)] {
             let shrunk = shrunk(kind);
             let scenario = Scenario::parse(&story(&shrunk)).expect("it is a scenario");
             assert!(scenario.claim.ends_with("this must not be"), "{}", scenario.claim);

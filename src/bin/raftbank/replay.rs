@@ -204,7 +204,7 @@ fn play_run(
         return Ok(true);
     }
     if opened.is_stored {
-        let balances = simulation.judges().committed().balances().iter();
+        let balances = simulation.checkers().committed().balances().iter();
         let balances: Vec<_> =
             balances.map(|(account, amount)| format!("{account} {amount}")).collect();
         say(format!("balances: {}", balances.join(", ")), quiet);
@@ -287,7 +287,7 @@ fn tell(replay: &Replay, quiet: bool) -> bool {
     let simulation = replay.simulation();
     let (events, now) = (simulation.trace().last_id().0, simulation.world().now());
     say(format!("{events} events by {now}"), quiet);
-    for violation in simulation.judges().violations() {
+    for violation in simulation.checkers().violations() {
         say(format!("violated: {violation}"), quiet);
     }
     let verdict = replay.verdict();
@@ -303,7 +303,7 @@ fn tell(replay: &Replay, quiet: bool) -> bool {
         }
         _ => {}
     }
-    simulation.judges().is_clean() && verdict != Verdict::Broken
+    simulation.checkers().is_clean() && verdict != Verdict::Broken
 }
 
 fn say(line: String, traced: bool) {

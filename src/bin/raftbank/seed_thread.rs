@@ -4,7 +4,7 @@
 //! Rust names the thread in both cases, so each seed runs on a thread that is named after it.
 
 use crate::terminal::{errln, outln};
-use raftbank::sim::swarm::Kind;
+use raftbank::sim::swarm::FailureKind;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -32,7 +32,8 @@ pub fn report_panics(as_json: bool) {
             print(panic);
         }
         if let Some(seed) = current_seed().filter(|_| cfg!(panic = "abort")) {
-            let (kind, why) = (Kind::Assertion.name(), panic.payload_as_str().unwrap_or_default());
+            let (kind, why) =
+                (FailureKind::Assertion.name(), panic.payload_as_str().unwrap_or_default());
             match as_json {
                 true => outln!(
                     "{}",

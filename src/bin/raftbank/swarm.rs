@@ -7,7 +7,7 @@ use crate::seed_thread::{report_panics, with_seed};
 use crate::terminal::{errln, outln};
 use clap::Args;
 use raftbank::base::{Revision, Rule, Rules};
-use raftbank::check::Defence;
+use raftbank::check::RuleEffect;
 use raftbank::sim::shrink;
 use raftbank::sim::swarm::{self, Failure, Options};
 use std::path::PathBuf;
@@ -117,7 +117,7 @@ fn prove(arguments: &Arguments) -> bool {
     let mut all = true;
     for rule in Rule::ALL {
         // The others only keep the bank going: no run without them says anything wrong.
-        let Defence::Safety(property) = Defence::of(rule) else { continue };
+        let RuleEffect::Safety(property) = RuleEffect::of(rule) else { continue };
         let rules = Rules::ALL_ON.without(rule);
         let options = Options { rules, digest: false, sought: Some(property) };
         let mut first: Option<Failure> = None;

@@ -51,7 +51,8 @@ fn says(pair: [&Branch; 2]) -> String {
     let (new, old) = if left(one, other) { (one, other) } else { (other, one) };
     let (name, since) = (short(new.name()), new.fork().map_or(Time::ZERO, |fork| fork.at));
     let pause = without_leader(new, since).0.saturating_sub(without_leader(old, since).0);
-    let [ahead, behind] = [new, old].map(|it| it.shown().judges().committed().height().0 as usize);
+    let [ahead, behind] =
+        [new, old].map(|it| it.shown().checkers().committed().height().0 as usize);
     let is_long = Span(pause) >= PAUSE_MIN;
     let it = if is_long { "It".to_owned() } else { format!("“{name}”") };
     let chain = match (ahead.saturating_sub(behind), behind.saturating_sub(ahead)) {
@@ -91,7 +92,7 @@ fn without_leader(branch: &Branch, since: Time) -> Span {
 }
 
 fn differ_from(one: &Simulation, other: &Simulation) -> Option<Index> {
-    let (one, other) = (one.judges().committed(), other.judges().committed());
+    let (one, other) = (one.checkers().committed(), other.checkers().committed());
     let low = one.base().max(other.base()).0;
     let mut heights = (low..=one.height().min(other.height()).0).map(Index);
     heights.find(|height| one.block(*height) != other.block(*height))
@@ -100,7 +101,7 @@ fn differ_from(one: &Simulation, other: &Simulation) -> Option<Index> {
 /// Everything that differs, in the words of the column.
 fn rows(pair: [&Simulation; 2]) -> Vec<ContrastRow> {
     let worlds = pair.map(Simulation::world);
-    let committed = pair.map(|it| it.judges().committed());
+    let committed = pair.map(|it| it.checkers().committed());
     let row = |what: &str, values: [String; 2]| ContrastRow { what: what.to_owned(), values };
     let term = |it: &World| it.view().latest_term().map_or("–".to_owned(), |it| it.to_string());
     let mut rows = vec![

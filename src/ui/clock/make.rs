@@ -1,6 +1,6 @@
 //! The clock from the branches of a run.
 
-use super::{Clock, Film, Reign, Sign, Tab};
+use super::{Clock, Film, LeaderSpan, Sign, Tab};
 use crate::base::{Time, shared_sort};
 use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
 use crate::ui::kit::time::{clock, clock_and_unit};
@@ -60,7 +60,7 @@ impl Film {
         let stretch = |span: &Stretch| (part(span.from), part(span.until.unwrap_or(end)));
         let whole = all_reigns(branches).into_iter().map(|reign| {
             let (from, until) = stretch(&reign.span);
-            Reign::whole(from, until, reign.term.0, format!("{} leads", reign.leader))
+            LeaderSpan::whole(from, until, reign.term.0, format!("{} leads", reign.leader))
         });
         let reigns = in_rows(&whole.collect::<Vec<_>>());
         let mut film = Self {
@@ -105,12 +105,12 @@ fn forks<'a>(branches: &'a Branches, viewed: &'a Branch) -> impl Iterator<Item =
 
 /// The reigns of the branches that are shown, in the order in which they began. What two have in
 /// common is there once, as long as in the one where it lasted longer.
-fn all_reigns(branches: &Branches) -> Vec<history::Reign> {
-    let mut all: Vec<history::Reign> =
+fn all_reigns(branches: &Branches) -> Vec<history::LeaderSpan> {
+    let mut all: Vec<history::LeaderSpan> =
         branches.viewed().history().reigns().iter().copied().collect();
     let Some(other) = branches.compared() else { return all };
     for reign in other.history().reigns().iter() {
-        let is_it = |it: &&mut history::Reign| {
+        let is_it = |it: &&mut history::LeaderSpan| {
             (it.leader, it.term, it.span.from) == (reign.leader, reign.term, reign.span.from)
         };
         match all.iter_mut().find(is_it) {
@@ -127,11 +127,11 @@ fn all_reigns(branches: &Branches) -> Vec<history::Reign> {
 
 /// Reigns beside each other: where several overlap, each gets a row of its own. They come in the order in
 /// which they began, and are cut into parts wherever one begins or ends.
-pub fn in_rows(all: &[Reign]) -> Vec<Reign> {
+pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
     let mut edges: Vec<f64> = all.iter().flat_map(|reign| [reign.from, reign.until]).collect();
     shared_sort::sort_by(&mut edges, f64::total_cmp);
     edges.dedup();
-    let mut parts: Vec<Reign> = Vec::new();
+    let mut parts: Vec<LeaderSpan> = Vec::new();
     // Those that begin later cannot rule yet, and those that ended do no more.
     let (mut rule, mut next): (Vec<usize>, usize) = (Vec::new(), 0);
     for edge in edges.windows(2) {
@@ -143,8 +143,8 @@ pub fn in_rows(all: &[Reign]) -> Vec<Reign> {
         rule.retain(|place| all[*place].until > from);
         let rows = rule.len();
         for (row, place) in rule.iter().enumerate() {
-            let Reign { from: began, term, name, .. } = &all[*place];
-            let is_same = |it: &&mut Reign| {
+            let LeaderSpan { from: began, term, name, .. } = &all[*place];
+            let is_same = |it: &&mut LeaderSpan| {
                 it.until == from && (it.term, it.row, it.rows) == (*term, row, rows)
             };
             let before = parts.iter_mut().rev().take(2 * rows + 2).find(is_same);
@@ -153,7 +153,7 @@ pub fn in_rows(all: &[Reign]) -> Vec<Reign> {
                 None => {
                     // Where several share the height, there is no room for a name.
                     let name = name.clone().filter(|_| rows == 1);
-                    parts.push(Reign { from, until, term: *term, name, row, rows });
+                    parts.push(LeaderSpan { from, until, term: *term, name, row, rows });
                 }
             }
         }
@@ -161,7 +161,7 @@ pub fn in_rows(all: &[Reign]) -> Vec<Reign> {
     parts
 }
 
-pub fn gaps(reigns: &[Reign], end: f64) -> Vec<(f64, f64)> {
+pub fn gaps(reigns: &[LeaderSpan], end: f64) -> Vec<(f64, f64)> {
     let mut gaps = Vec::new();
     let mut ruled = 0.0;
     for reign in reigns {

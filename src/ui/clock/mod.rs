@@ -86,7 +86,7 @@ pub struct Tab {
 /// The run at a glance. Places are parts of the film's width, from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Film {
-    pub reigns: Vec<Reign>,
+    pub reigns: Vec<LeaderSpan>,
     pub leaderless: Vec<(f64, f64)>,
     pub commits: Vec<f64>,
     pub cuts: Vec<(f64, f64)>,
@@ -104,7 +104,7 @@ pub struct Film {
 
 /// A part of a reign. Where several servers led at once, each has a row of its own.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Reign {
+pub struct LeaderSpan {
     pub from: f64,
     pub until: f64,
     pub term: u64,
@@ -114,7 +114,7 @@ pub struct Reign {
     pub rows: usize,
 }
 
-impl Reign {
+impl LeaderSpan {
     /// A reign before it has a row.
     pub fn whole(from: f64, until: f64, term: u64, name: String) -> Self {
         Self { from, until, term, name: Some(name), row: 0, rows: 1 }

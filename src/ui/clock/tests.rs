@@ -40,7 +40,7 @@ fn the_film_shows_who_led_and_where_nobody_did() {
     assert!(film.signs.iter().any(|(_, sign)| *sign == Sign::Crash));
     assert!(film.head == film.end && film.end < 1.0, "what is to come has room");
     for stretch in &film.leaderless {
-        let rules = |reign: &Reign| reign.from < stretch.1 && reign.until > stretch.0;
+        let rules = |reign: &LeaderSpan| reign.from < stretch.1 && reign.until > stretch.0;
         assert!(!film.reigns.iter().any(rules), "{stretch:?} {film:?}");
     }
 }

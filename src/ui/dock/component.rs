@@ -80,15 +80,17 @@ fn pane(tab: Tab, view: &ViewModel, send: &Callback<Command>) -> Html {
 }
 
 fn drawn(view: &ViewModel, send: &Callback<Command>) -> Html {
-    let kept = |what: What| html! { <Kept {what} {send} /> };
+    let kept = |what: EventKind| html! { <Kept {what} {send} /> };
     let (key, picture): (Html, Rc<dyn axis::drawing::Picture>) = match view.clone() {
-        ViewModel::Ledger(ledger) => return kept(What::Ledger(ledger)),
-        ViewModel::Chain(chain) => return kept(What::Chain(chain)),
+        ViewModel::Ledger(ledger) => return kept(EventKind::Ledger(ledger)),
+        ViewModel::Chain(chain) => return kept(EventKind::Chain(chain)),
         ViewModel::Follow(model) => return follow_view(&model, send),
         ViewModel::Links(model) => {
-            return links_view(&model, kept(What::Links(model.matrix.clone())), send);
+            return links_view(&model, kept(EventKind::Links(model.matrix.clone())), send);
         }
-        ViewModel::Log(model) => return log_view(&model, kept(What::Log(model.clone())), send),
+        ViewModel::Log(model) => {
+            return log_view(&model, kept(EventKind::Log(model.clone())), send);
+        }
         ViewModel::Safety(model) => return safety_view(&model, send),
         ViewModel::SpaceTime(model) => {
             let toggle = send.reform(|kind| Command::Dock(Ask::ToggleMessages(kind)));
@@ -125,7 +127,7 @@ pub fn heights(tab: Tab, heights: &Heights, send: &Callback<Command>) -> Html {
 /// What is drawn anew only when it changes: it has hundreds of elements, of which hardly any changes
 /// while others do.
 #[derive(Clone, PartialEq)]
-enum What {
+enum EventKind {
     Ledger(Rc<ledger::Ledger>),
     Chain(Rc<chain::Chain>),
     Links(Rc<links::Matrix>),
@@ -134,13 +136,13 @@ enum What {
 
 #[derive(Properties, PartialEq)]
 struct KeptProps {
-    what: What,
+    what: EventKind,
     send: Callback<Command>,
 }
 
 #[component]
 fn Kept(KeptProps { what, send }: &KeptProps) -> Html {
-    let tab = if matches!(what, What::Ledger(_)) { Tab::Ledger } else { Tab::Chain };
+    let tab = if matches!(what, EventKind::Ledger(_)) { Tab::Ledger } else { Tab::Chain };
     let pane = use_size({
         let send = send.clone();
         move |width, height| {
@@ -148,10 +150,10 @@ fn Kept(KeptProps { what, send }: &KeptProps) -> Html {
         }
     });
     match what {
-        What::Ledger(ledger) => ledger_view(ledger, pane, send),
-        What::Chain(chain) => chain_view(chain, pane, send),
-        What::Links(links) => matrix(links, send),
-        What::Log(log) => lines(log),
+        EventKind::Ledger(ledger) => ledger_view(ledger, pane, send),
+        EventKind::Chain(chain) => chain_view(chain, pane, send),
+        EventKind::Links(links) => matrix(links, send),
+        EventKind::Log(log) => lines(log),
     }
 }
 

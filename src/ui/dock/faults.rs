@@ -8,7 +8,7 @@ use crate::ui::dock::axis::style::{Ink, Style};
 
 #[derive(Clone, Debug, Default)]
 pub struct Faults {
-    pub reigns: Vec<Reign>,
+    pub reigns: Vec<LeaderSpan>,
     pub faults: Vec<Fault>,
 }
 
@@ -22,7 +22,7 @@ pub struct Spell {
 }
 
 #[derive(Clone, Debug)]
-pub struct Reign {
+pub struct LeaderSpan {
     pub leader: String,
     pub spell: Spell,
 }
@@ -113,7 +113,7 @@ impl Faults {
             let shade = Style::fill(Ink::OPEN_SOFT).pale(0.5);
             drawing.path(shade).rectangle((from, plot.top), (to, plot.bottom));
         }
-        for Reign { spell, .. } in &self.reigns {
+        for LeaderSpan { spell, .. } in &self.reigns {
             if let Some((from, to)) = plot.stretch(spell.from, spell.to) {
                 let y = plot.bottom + 5.0;
                 drawing.path(Style::line(Ink::of_term(spell.term), 4.0)).line((from, y), (to, y));
@@ -174,7 +174,7 @@ impl Faults {
         let reigns = run.reigns().iter().filter_map(|reign| {
             let (from, to) = seen(&reign.span)?;
             let spell = Spell { role: Role::Leader, term: reign.term.0, from, to };
-            Some(Reign { leader: reign.leader.to_string(), spell })
+            Some(LeaderSpan { leader: reign.leader.to_string(), spell })
         });
         let cuts = run.reigns().cuts().map(|cut| (FaultKind::Cut, cut));
         let network = cuts.chain(run.reigns().slow().map(|slow| (FaultKind::Slow, slow)));

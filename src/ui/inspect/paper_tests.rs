@@ -10,7 +10,7 @@ use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message, Position, RequestVote, Role};
 use crate::server::{MessageProof, Packet, Server};
 use crate::sim::{Simulation, World, swarm};
-use crate::trace::{MessageId, Passage, What};
+use crate::trace::{Envelope, EventKind, MessageId};
 use crate::ui::look::{Look, Selection, Watch};
 use crate::ui::reading::leader_id;
 use crate::ui::testing::{act, fresh, pass};
@@ -51,7 +51,7 @@ fn real_reply(
 /// The decision that the receiver's own state explains; `None` if it does not reply.
 fn real_decision(
     server: &Server,
-    passage: &Passage,
+    passage: &Envelope,
     reply: Option<&Message<Block>>,
     now: Time,
 ) -> Option<Decision> {
@@ -145,7 +145,7 @@ fn check_words(paper: &InPaper, context: &str) {
 }
 
 /// A result is processed exactly if its receiver was in its term, and in the role that waits for it.
-fn check_result(before: &World, simulation: &Simulation, passage: &Passage, context: &str) {
+fn check_result(before: &World, simulation: &Simulation, passage: &Envelope, context: &str) {
     let (Endpoint::Server(id), Some(message)) = (passage.to, raft(&passage.packet)) else { return };
     let waiting = match message {
         Message::RequestVoteReply(reply) if reply.pre_vote => Role::PreCandidate,
@@ -167,11 +167,11 @@ fn check_result(before: &World, simulation: &Simulation, passage: &Passage, cont
 }
 
 /// The message that arrives with the world's next step, if one does.
-fn next_arrival(world: &World) -> Option<Passage> {
+fn next_arrival(world: &World) -> Option<Envelope> {
     let mut next = world.clone();
     next.step();
     next.drain_events().into_iter().find_map(|event| match event.what {
-        What::Arrived(passage) => Some(passage),
+        EventKind::Arrived(passage) => Some(passage),
         _ => None,
     })
 }

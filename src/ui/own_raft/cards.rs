@@ -2,7 +2,7 @@
 
 use super::{cite, harness};
 use crate::base::ServerId;
-use crate::foreign::{Detail, Log, Moment, Place, ServerFacts};
+use crate::logs::{Detail, Log, Moment, Position, ServerFacts};
 use crate::raft::Role;
 use crate::ui::kit::prose::number;
 use crate::ui::kit::words::list;
@@ -19,7 +19,7 @@ pub struct Card {
     pub name: Option<String>,
     /// Its file, if the log has several.
     pub file: Option<String>,
-    pub log_end: Option<Place>,
+    pub log_end: Option<Position>,
 }
 
 impl Card {

@@ -1,7 +1,7 @@
 //! Says when and where a line was printed.
 
 use crate::base::Time;
-use crate::foreign::{Log, Timestamp};
+use crate::logs::{Log, Timestamp};
 use crate::ui::kit::time::clock;
 
 /// The most characters that are shown of a line.

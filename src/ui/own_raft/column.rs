@@ -3,8 +3,8 @@
 
 use super::{cite, names};
 use crate::base::shared_sort;
-use crate::foreign::{
-    Analysis, Diagnosis, Health, Log, Outcome, Promise, Statement, Test, TestFailure, Verdict,
+use crate::logs::{
+    Analysis, Diagnosis, Health, Log, Outcome, Property, Statement, Test, TestFailure, Verdict,
 };
 use crate::ui::kit::words::{count, list, thousands};
 
@@ -295,14 +295,14 @@ fn coverage(log: &Log) -> String {
 
 fn check(verdict: &Verdict, is_production: bool) -> Check {
     let name = match verdict.promise {
-        Promise::OneLeader => "Election Safety",
-        Promise::LogMatching => "Log Matching",
-        Promise::LeaderKeeps => "Leader Append-Only",
-        Promise::CommittedAgree => "State Machine Safety",
-        Promise::LeaderHasCommitted => "Leader Completeness",
-        Promise::OneVote => "One Vote per Term",
-        Promise::NothingGoesBack => "Rising Terms and Commits",
-        Promise::CompleteLogWins => "Election Restriction",
+        Property::OneLeader => "Election Safety",
+        Property::LogMatching => "Log Matching",
+        Property::LeaderKeeps => "Leader Append-Only",
+        Property::CommittedAgree => "State Machine Safety",
+        Property::LeaderHasCommitted => "Leader Completeness",
+        Property::OneVote => "One Vote per Term",
+        Property::NothingGoesBack => "Rising Terms and Commits",
+        Property::CompleteLogWins => "Election Restriction",
     };
     let needs = verdict.missing.iter().filter(|_| !is_production);
     Check {

@@ -9,7 +9,7 @@ mod wording;
 
 use super::OwnLog;
 use super::column::Column;
-use crate::foreign::Analysis;
+use crate::logs::Analysis;
 use crate::ui::address::Display;
 use crate::ui::browser;
 use crate::ui::command::Command;

@@ -2,8 +2,10 @@
 
 use super::{OwnLog, cite};
 use crate::base::{Span, Time, shared_sort};
-use crate::foreign::{self, Promise, Role, Server};
-use crate::ui::clock::{Film, Label, Reign, SPEED_DEFAULT, Seek, Sign, in_rows, nearest_speed};
+use crate::logs::{self, Property, Role, Server};
+use crate::ui::clock::{
+    Film, Label, LeaderSpan, SPEED_DEFAULT, Seek, Sign, in_rows, nearest_speed,
+};
 use crate::ui::dock::axis::View;
 use std::rc::Rc;
 
@@ -110,22 +112,21 @@ impl OwnLog {
         let report = &self.analysis.report;
         let (begin, end) = self.times_us();
         let is_own = |line: u32| self.run().events.contains(&self.event_of(line));
-        let parts = |points: &mut dyn Iterator<Item = foreign::Point>| {
+        let parts = |points: &mut dyn Iterator<Item = logs::Point>| {
             let own = points.filter(|it| (begin..=end).contains(&it.at_us) && is_own(it.line));
             thinned(own.map(|it| self.part(it.at_us)).collect())
         };
         let downs = report.diagram.lanes.iter().flatten().filter(|it| it.role == Role::Down);
         let crashes = parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, Sign::Crash));
         let findings = report.findings.iter();
-        let broken =
-            parts(&mut findings.map(|it| foreign::Point { at_us: it.at_us, line: it.line }));
+        let broken = parts(&mut findings.map(|it| logs::Point { at_us: it.at_us, line: it.line }));
 
         let periods = &self.analysis.diagnoses[self.run].periods;
         let outages = periods.iter().filter(|it| it.leader.is_none());
         let outages = outages.map(|it| (self.part(it.from_us), self.part(it.until_us), it));
         let outages: Vec<_> = outages.filter(|(from, until, _)| until - from >= NEAR).collect();
         let lengths = outages.iter().map(|(from, until, it)| {
-            let length = foreign::Span(it.until_us.saturating_sub(it.from_us));
+            let length = logs::Span(it.until_us.saturating_sub(it.from_us));
             Label::Outage { from: *from, until: *until, text: format!("no leader for {length}") }
         });
         let times = (0..TIMES).map(|step| begin + (end - begin) / TIMES * step);
@@ -147,7 +148,7 @@ impl OwnLog {
     }
 
     /// The diagnosis has one leader at a time. Where two led a term, each server's own word counts.
-    fn reigns(&self, is_own: &dyn Fn(u32) -> bool) -> Vec<Reign> {
+    fn reigns(&self, is_own: &dyn Fn(u32) -> bool) -> Vec<LeaderSpan> {
         let reign = |(leader, term): (Server, u32), from_us, until_us| {
             let (from, until, label) =
                 (self.part(from_us), self.part(until_us), self.label(leader));
@@ -156,15 +157,15 @@ impl OwnLog {
                 length if length < NAMED_IN_FULL || term == 0 => format!("{label} leads"),
                 _ => format!("{label} leads term {term}"),
             };
-            Reign::whole(from, until, term.into(), name)
+            LeaderSpan::whole(from, until, term.into(), name)
         };
         let (report, periods) = (&self.analysis.report, &self.analysis.diagnoses[self.run].periods);
         let mut findings = report.findings.iter().zip(&self.finding_runs);
         let has_two =
-            findings.any(|(it, run)| it.promise == Promise::OneLeader && *run == self.run);
+            findings.any(|(it, run)| it.promise == Property::OneLeader && *run == self.run);
         if has_two || periods.is_empty() {
             let own = report.diagram.reigns().into_iter().filter(|it| is_own(it.from.line));
-            let until_us = |it: &foreign::Reign| it.until_us.unwrap_or(u64::MAX);
+            let until_us = |it: &logs::LeaderSpan| it.until_us.unwrap_or(u64::MAX);
             return own
                 .map(|it| reign((it.leader, it.term), it.from.at_us, until_us(&it)))
                 .collect();
@@ -174,7 +175,7 @@ impl OwnLog {
 }
 
 /// Of many reigns, those that are too short to be seen are joined, so that they leave no false gap.
-fn joined(mut reigns: Vec<Reign>) -> Vec<Reign> {
+fn joined(mut reigns: Vec<LeaderSpan>) -> Vec<LeaderSpan> {
     if reigns.len() > REIGNS_MAX {
         reigns.dedup_by(|next, kept| {
             let is_joined = next.until - kept.from < 1.0 / REIGNS_MAX as f64;

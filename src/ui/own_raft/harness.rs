@@ -2,7 +2,7 @@
 
 use super::OwnLog;
 use crate::base::{Time, shared_sort};
-use crate::foreign::{Detail, Log, Server, What};
+use crate::logs::{Detail, EventKind, Log, Server};
 use crate::ui::dock::axis::Window;
 use crate::ui::dock::axis::drawing::Target;
 use crate::ui::dock::faults::{Fault, FaultKind, Faults};
@@ -45,7 +45,7 @@ impl Harness {
         let mut sent = Vec::new();
         for position in events {
             let event = &log.events[position];
-            if let What::Sent(message) = event.what
+            if let EventKind::Sent(message) = event.what
                 && message.id > 0
             {
                 sent.push((message.id, event.line));

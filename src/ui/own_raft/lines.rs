@@ -2,7 +2,7 @@
 //! the log at a time.
 
 use super::{OwnLog, cite};
-use crate::foreign::Log;
+use crate::logs::Log;
 use crate::ui::kit::find::Wanted;
 use std::collections::BTreeSet;
 

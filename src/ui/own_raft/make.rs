@@ -2,7 +2,7 @@
 
 use super::{OwnLog, cite};
 use crate::base::{Span, Time, shared_sort};
-use crate::foreign::{self, Content, Event, Point, Role, Stretch, What};
+use crate::logs::{self, Content, Event, EventKind, Point, Role, Stretch};
 use crate::ui::dock::axis::Window;
 use crate::ui::dock::axis::drawing::Target;
 use crate::ui::dock::spacetime::{self, Diagram, Kind, Lane, Mark, MarkKind, Message, Spell};
@@ -21,7 +21,7 @@ pub(super) struct Timing {
 }
 
 impl Timing {
-    pub fn of(diagram: &foreign::Diagram) -> Self {
+    pub fn of(diagram: &logs::Diagram) -> Self {
         let whole = diagram.messages.iter().filter_map(|message| {
             let (sent, received) = message.sent.zip(message.received)?;
             Some(received.at_us.saturating_sub(sent.at_us))
@@ -37,12 +37,7 @@ impl Timing {
         Self { usual, longest, beats }
     }
 
-    fn message(
-        &self,
-        it: &foreign::Message,
-        lanes: (u8, u8),
-        is_selected: bool,
-    ) -> Option<Message> {
+    fn message(&self, it: &logs::Message, lanes: (u8, u8), is_selected: bool) -> Option<Message> {
         let first = it.sent.or(it.received)?;
         let sent = it.sent.map_or(Time(first.at_us.saturating_sub(self.usual.0)), time);
         let is_reply = !matches!(it.content, Content::Vote { .. } | Content::Append { .. });
@@ -86,7 +81,7 @@ impl OwnLog {
 
     fn messages(&self, window: &Window) -> (Vec<Message>, bool) {
         let all = &self.analysis.report.diagram.messages;
-        let heard = |it: &foreign::Message| it.sent.or(it.received).map_or(Time::ZERO, time);
+        let heard = |it: &logs::Message| it.sent.or(it.received).map_or(Time::ZERO, time);
         let Timing { usual, longest, .. } = self.timing;
         let first = all.partition_point(|it| heard(it) + longest < window.from);
         let last = all.partition_point(|it| heard(it) <= window.to + usual).max(first);
@@ -155,15 +150,15 @@ impl OwnLog {
     fn words(&self, event: &Event) -> Option<String> {
         let name = |server| self.label(server);
         let does = match event.what {
-            What::Sent(message) => match message.content {
+            EventKind::Sent(message) => match message.content {
                 Content::Grant { .. } => format!("votes for {}", name(message.peer)),
                 Content::Vote { .. } => "votes for itself".to_owned(),
                 _ => return None,
             },
-            What::Store { index, .. } => format!("stores {index}"),
-            What::Truncate { from } => format!("drops {from}"),
-            What::Commit { index, .. } => format!("commits {index}"),
-            What::Apply { index, .. } => format!("applies {index}"),
+            EventKind::Store { index, .. } => format!("stores {index}"),
+            EventKind::Truncate { from } => format!("drops {from}"),
+            EventKind::Commit { index, .. } => format!("commits {index}"),
+            EventKind::Apply { index, .. } => format!("applies {index}"),
             _ => return None,
         };
         Some(format!("{} {does}", name(event.server)))

@@ -1,7 +1,7 @@
 //! Your own Raft: logs from elsewhere, played in the picture, with a diagnosis and what they broke.
 //!
 //! It has the page to itself while it is open, and knows nothing of the bank. A worker reads and judges
-//! the files (`raftbank_log_worker`), so nothing here may call a parser of [`crate::foreign`]: that
+//! the files (`raftbank_log_worker`), so nothing here may call a parser of [`crate::logs`]: that
 //! would link it into the page. An [`OwnLog`] holds the result, and the run, the moment, the line and
 //! the broken promise that somebody looks at.
 
@@ -22,7 +22,7 @@ mod tests;
 pub use lines::{Row, SHOWN_MAX, Search};
 
 use crate::base::{Span, Time, shared_sort};
-use crate::foreign::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
+use crate::logs::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
 use crate::ui::clock::{Film, Label, Seek};
 use crate::ui::dock::axis::drawing::Target;
 use crate::ui::dock::axis::{Axis, AxisCommand, Horizon, View};

@@ -6,7 +6,7 @@
 use super::OwnLog;
 use super::cards::Card;
 use crate::base::ServerId;
-use crate::foreign::{Moment, Place};
+use crate::logs::{Moment, Position};
 use crate::ui::kit::decimal::tenths;
 use crate::ui::kit::entry::{index_text, term_text, term_tint};
 use crate::ui::kit::geometry::Point;
@@ -203,7 +203,7 @@ fn fitted(text: &str, length: usize) -> String {
 }
 
 /// The end of a server's log, at a card's left or right edge.
-fn last_entry(end: Option<Place>, is_left: bool, y: f64) -> String {
+fn last_entry(end: Option<Position>, is_left: bool, y: f64) -> String {
     const LABEL: f64 = 64.0;
     let digits = end.map_or(0, |end| end.term.checked_ilog10().unwrap_or(0) + 1);
     let width = (f64::from(digits) * 7.5 + 16.0).max(38.0);
@@ -219,8 +219,8 @@ fn last_entry(end: Option<Place>, is_left: bool, y: f64) -> String {
     };
     let index = |index| index_text(index, middle, 11.0, 12.0, false);
     let inside = match end {
-        Some(Place { index: 0, term: 0 }) => words(30, "none"),
-        Some(end @ Place { term: 0, .. }) => {
+        Some(Position { index: 0, term: 0 }) => words(30, "none"),
+        Some(end @ Position { term: 0, .. }) => {
             entry("hatched") + &words(30, "t?") + &index(end.index)
         }
         Some(end) => {

@@ -1,5 +1,5 @@
 use super::*;
-use crate::foreign::{Examination, FileSet, Options, Outcome};
+use crate::logs::{Examination, FileSet, Options, Outcome};
 use crate::ui::clock::{Seek, Sign};
 use crate::ui::dock::axis::drawing::{Picture, Room};
 use crate::ui::dock::ledger::Ledger;

@@ -3,13 +3,13 @@
 use crate::audit::Lie;
 use crate::base::{ServerId, Set};
 use crate::chain::Block;
-use crate::check::Trial;
+use crate::check::Accountability;
 use crate::sign::{BlockId, Text};
 use crate::sim::{Simulation, World};
 
 fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
-    let trial = simulation.judges().trial();
-    trial.into_iter().flat_map(Trial::lies).map(|(_, lie)| lie)
+    let trial = simulation.checkers().trial();
+    trial.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie)
 }
 
 /// Without a rule an honest server may contradict itself: then only who was told to lie is accused.

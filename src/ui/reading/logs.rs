@@ -26,7 +26,7 @@ impl<'a> Logs<'a> {
 
     /// The same, with the commits that no server may know of now.
     pub fn with_commits(simulation: &'a Simulation) -> Self {
-        Self { observed: Some(simulation.judges().committed()), ..Self::of(simulation.world()) }
+        Self { observed: Some(simulation.checkers().committed()), ..Self::of(simulation.world()) }
     }
 
     pub fn get(&self, id: ServerId) -> Option<&Log<'a>> {

@@ -8,7 +8,7 @@ use super::{Inner, Runtime, reload};
 use crate::base::verdict::Verdict;
 use crate::input::LinkOptions;
 use crate::sim::history::History;
-use crate::sim::run::{Finding, Look};
+use crate::sim::run::{Finding, InitialView};
 use crate::sim::{Replay, Run, RunError, Simulation, Stamped};
 use crate::ui::address::{Destination, Wanted};
 use crate::ui::clock::{SPEEDS, nearest_speed};
@@ -63,7 +63,7 @@ struct Arrived {
     /// What is to be done again while somebody watches.
     to_come: Vec<Stamped>,
     name: Option<String>,
-    look: Look,
+    look: InitialView,
     /// Why it is not what it was where it was made.
     warning: Option<String>,
     /// That an older engine wrote it, if there is nothing to warn of.
@@ -276,14 +276,14 @@ impl Inner {
     }
 
     /// What a run that leaves the page asks to look at: what is looked at now.
-    pub(super) fn look(&self) -> Look {
+    pub(super) fn look(&self) -> InitialView {
         let chosen = match self.screen.watch.look.selection {
             Some(Selection::Server(server)) => Some(server),
             _ => None,
         };
         let caption = self.session.scene.guest.as_ref().and_then(|guest| guest.caption.as_ref());
         let caption = caption.map(ToString::to_string);
-        Look { from: None, chosen, speed: Some(SPEEDS[self.session.scene.speed].1), caption }
+        InitialView { from: None, chosen, speed: Some(SPEEDS[self.session.scene.speed].1), caption }
     }
 
     /// The run as it leaves the page.

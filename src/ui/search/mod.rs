@@ -19,7 +19,7 @@ pub use view::{Meter, View};
 
 use crate::base::Time;
 use crate::sim::history::History;
-use crate::sim::run::{Look, VERSION};
+use crate::sim::run::{InitialView, VERSION};
 use crate::sim::swarm::search::{Progress, search};
 use crate::sim::{Config, Disks, Run, World};
 use crate::ui::command::SearchTab;
@@ -137,7 +137,7 @@ impl Search {
             actions: Vec::new(),
             until: Time::ZERO,
             steps: 0,
-            look: Look::default(),
+            look: InitialView::default(),
             seal: None,
         };
         run.to_json()

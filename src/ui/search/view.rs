@@ -3,7 +3,7 @@
 use super::steps::{Step, steps};
 use super::{RUNS, Retry, Search, Status};
 use crate::base::Rule;
-use crate::check::{Defence, Violation};
+use crate::check::{RuleEffect, Violation};
 use crate::sim::history::History;
 use crate::ui::command::{Command, SearchCommand, SearchTab};
 use crate::ui::kit::prose::{NBSP, by, count, moment, number};
@@ -129,7 +129,7 @@ impl Search {
         let (end, world) = (history.tip(), history.tip().world());
         // Other promises may have broken on the way. The run was cut at this one.
         let violation = promise::first(end).filter(|it| it.at == world.now());
-        let violation = violation.or_else(|| end.judges().violations().max_by_key(|it| it.event));
+        let violation = violation.or_else(|| end.checkers().violations().max_by_key(|it| it.event));
         let actions = world.actions();
         let run = thousands(seed.saturating_sub(self.first_seed) + 1);
         let heading = match actions.len() {
@@ -208,7 +208,7 @@ impl Search {
 fn explain_nothing(rules_off: &[Rule]) -> &'static str {
     match rules_off {
         [] => "All the rules are on, so no failure was expected. Switch one off and search again.",
-        off if off.iter().any(|rule| matches!(Defence::of(*rule), Defence::Safety(_))) => {
+        off if off.iter().any(|rule| matches!(RuleEffect::of(*rule), RuleEffect::Safety(_))) => {
             "The failure may be rare, or impossible with your settings. Another search tries other runs."
         }
         _ => {

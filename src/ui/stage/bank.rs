@@ -61,14 +61,14 @@ impl<'a> BankLayer<'a> {
 fn client(simulation: &Simulation, id: ClientId, look: &Look, emphasis: &Emphasis) -> ClientMark {
     let world = simulation.world();
     let account = id.account();
-    let committed = simulation.judges().committed();
+    let committed = simulation.checkers().committed();
     let ahead = reading::most_advanced(world);
     let said = ahead.and_then(|server| {
         let said = server.committed_ledger().balance(account)?;
         Some((said, committed.balance_at(account, server.applied()).filter(|was| *was != said)))
     });
     let (balance, was) = match said {
-        Some((said, Some(was))) if !simulation.judges().is_clean() => (Some(said), Some(was)),
+        Some((said, Some(was))) if !simulation.checkers().is_clean() => (Some(said), Some(was)),
         Some((said, _)) => (committed.balance_at(account, committed.height()).or(Some(said)), None),
         None => (committed.balance_at(account, committed.height()), None),
     };
@@ -97,7 +97,7 @@ impl Emphasis {
             world.node(id).map(|node| Condition::of(world, id, node))
         };
         let holds = |simulation: &Simulation, id: ClientId| {
-            let committed = simulation.judges().committed();
+            let committed = simulation.checkers().committed();
             committed.balance_at(id.account(), committed.height())
         };
         let servers = one.world().nodes().map(|(id, _)| id);

@@ -8,7 +8,7 @@ use crate::channel::DropReason;
 use crate::server::{Packet, Server};
 use crate::sim::view::{message_kind, messages, party};
 use crate::sim::{Simulation, World};
-use crate::trace::{Event, MessageId, Passage, What};
+use crate::trace::{Envelope, Event, EventKind, MessageId};
 use crate::view::{MessageKind, MessageView, Party};
 
 /// The most messages that are drawn, and the most crosses for those that were lost.
@@ -214,7 +214,7 @@ fn lost(simulation: &Simulation, picture: &Picture) -> Vec<Mark> {
     let moment = simulation.world().channel().settings().delay_max;
     let recent = simulation.trace().iter().rev().take(RECENT_MAX);
     let dropped = recent.take_while(|event| now.since(event.at) < moment).filter_map(|event| {
-        let What::Dropped(passage, reason) = &event.what else { return None };
+        let EventKind::Dropped(passage, reason) = &event.what else { return None };
         let part = part_when_lost(simulation, event, passage, *reason)?;
         let (from, to) = (end(picture, party(passage.from))?, end(picture, party(passage.to))?);
         let (message, kind) = (passage.message, MarkKind::Lost);
@@ -228,7 +228,7 @@ fn lost(simulation: &Simulation, picture: &Picture) -> Vec<Mark> {
 fn part_when_lost(
     simulation: &Simulation,
     event: &Event,
-    passage: &Passage,
+    passage: &Envelope,
     reason: DropReason,
 ) -> Option<f64> {
     let sent = event.cause.and_then(|cause| simulation.trace().get(cause));
@@ -243,9 +243,9 @@ fn part_when_lost(
 
 /// How far a message had come when somebody took it off. When it would have arrived is known no
 /// more, so that its link's middle delay stands for its own.
-fn part_when_removed(simulation: &Simulation, event: &Event, passage: &Passage) -> f64 {
+fn part_when_removed(simulation: &Simulation, event: &Event, passage: &Envelope) -> f64 {
     let is_it = |earlier: &&Event| match &earlier.what {
-        What::Sent(it) | What::Duplicated(it) => it.message == passage.message,
+        EventKind::Sent(it) | EventKind::Duplicated(it) => it.message == passage.message,
         _ => false,
     };
     let sent = simulation.trace().iter().rev().take(RECENT_MAX).find(is_it);

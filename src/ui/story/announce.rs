@@ -4,14 +4,14 @@ use super::promise;
 use super::words::by;
 use crate::server::Fact;
 use crate::sim::Simulation;
-use crate::trace::{Event, EventId, StopReason, What};
+use crate::trace::{Event, EventId, EventKind, StopReason};
 
 const SAID_MAX: usize = 3;
 
 /// What is said of everything that has happened after an event; nothing if it is not worth it.
 pub fn since(simulation: &Simulation, heard: EventId) -> Option<String> {
     let mut news: Vec<String> = simulation.trace().after(heard).filter_map(of).collect();
-    let fresh = simulation.judges().violations().filter(|found| found.event > heard).count();
+    let fresh = simulation.checkers().violations().filter(|found| found.event > heard).count();
     if fresh > 0 {
         let found = promise::first(simulation).filter(|found| found.event > heard);
         let broken = by(fresh, "A promise is broken.", "Several promises are broken.");
@@ -26,12 +26,12 @@ pub fn since(simulation: &Simulation, heard: EventId) -> Option<String> {
 
 fn of(event: &Event) -> Option<String> {
     Some(match &event.what {
-        What::Server(id, Fact::BecameLeader(term)) => format!("{id} leads term {term}."),
-        What::Server(id, Fact::Recovered { .. }) if event.cause.is_some() => {
+        EventKind::Server(id, Fact::BecameLeader(term)) => format!("{id} leads term {term}."),
+        EventKind::Server(id, Fact::Recovered { .. }) if event.cause.is_some() => {
             format!("{id} is back.")
         }
-        What::Crashed { server, .. } => format!("{server} has crashed."),
-        What::Stopped(server, why) => match why {
+        EventKind::Crashed { server, .. } => format!("{server} has crashed."),
+        EventKind::Stopped(server, why) => match why {
             StopReason::Planned => format!("{server} is shut down."),
             StopReason::DiskFull { .. } => {
                 format!("{server} has stopped, because there is no room on disk.")

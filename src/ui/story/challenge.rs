@@ -7,7 +7,7 @@ use super::trial::Trial;
 use super::words::{by, count, moment};
 use super::{Deed, Foot, Tone, Voice, Way, WayLook, review};
 use crate::base::{Endpoint, ServerId, Span};
-use crate::scenario::{Challenge, Condition, Goal, Outcome, Standing};
+use crate::scenario::{Challenge, Condition, Goal, Outcome, ServerState};
 use crate::sim::{Action, Simulation, World};
 use crate::trace::MessageId;
 use crate::ui::command::{Command, Wish};
@@ -51,7 +51,7 @@ pub(super) fn voice(reader: &Reader, trial: &Trial, simulation: &Simulation) -> 
 
 fn who_should_lead(goal: &Goal) -> Option<ServerId> {
     match goal.reach {
-        Condition::Server(server, Standing::Leads) => Some(server),
+        Condition::Server(server, ServerState::Leads) => Some(server),
         _ => None,
     }
 }

@@ -63,11 +63,11 @@ pub fn warning(finding: &Finding) -> Option<String> {
 mod tests {
     use super::*;
     use crate::base::Hash;
-    use crate::sim::run::Seal;
+    use crate::sim::run::ReplayChecksum;
 
     #[test]
     fn another_engine_is_told_of_with_what_differs() {
-        let seal = |events, text: &[u8]| Seal { events, hash: Hash::of(text) };
+        let seal = |events, text: &[u8]| ReplayChecksum { events, hash: Hash::of(text) };
         let (said, seen) = (seal(812, b"one"), seal(811, b"other"));
         let says = warning(&Finding::Differs { said: Some(said), seen, skipped: 1 }).unwrap();
         assert!(says.contains("Another version of Raftbank"), "{says}");

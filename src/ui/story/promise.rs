@@ -9,12 +9,12 @@ use super::words::{block, moment};
 use super::{Deed, Foot, Tone, Voice, Way, WayLook, work};
 use crate::bank::{RequestId, Verdict};
 use crate::base::{Endpoint, Index, Rule, ServerId, Term};
-use crate::check::{Defence, Property, Violation};
+use crate::check::{Property, RuleEffect, Violation};
 use crate::client::{self, Status};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Simulation, World};
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 use crate::ui::command::Command;
 use crate::ui::kit::Icon;
 use crate::ui::kit::words::list;
@@ -25,9 +25,9 @@ use crate::why::holds;
 /// The broken promise to speak of: one that a rule defends which is off, or else the first.
 pub fn first(simulation: &Simulation) -> Option<&Violation> {
     let off = simulation.world().config().rules.off();
-    let defended: Vec<Defence> = off.map(Defence::of).collect();
-    let is_defended = |found: &Violation| defended.contains(&Defence::Safety(found.property));
-    let found = simulation.judges().violations();
+    let defended: Vec<RuleEffect> = off.map(RuleEffect::of).collect();
+    let is_defended = |found: &Violation| defended.contains(&RuleEffect::Safety(found.property));
+    let found = simulation.checkers().violations();
     found.min_by_key(|found| (!is_defended(found), found.event))
 }
 
@@ -40,7 +40,7 @@ pub fn voice(simulation: &Simulation, found: &Violation) -> Voice {
         Deed::new(Icon::Fork, name, "everything else as it was", command)
     });
     let all = Property::ALL.len();
-    let held = all - simulation.judges().violations().count();
+    let held = all - simulation.checkers().violations().count();
     let see = Way::new("See them all", WayLook::Link, Command::Dock(Ask::Open(Tab::Safety)));
     Voice {
         comes_first: true,
@@ -67,7 +67,7 @@ fn blame(simulation: &Simulation) -> String {
 /// The rule that is off and would have kept the promise.
 fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
     let off = || simulation.world().config().rules.off();
-    let defends = |rule: &Rule| Defence::of(*rule) == Defence::Safety(property);
+    let defends = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
     off().find(defends).or_else(|| off().next())
 }
 
@@ -94,7 +94,7 @@ pub fn says(simulation: &Simulation, found: &Violation) -> String {
 
 /// Blocks are checked when they are appended, and their members when they are committed.
 fn unasked_members(event: &Event) -> Option<String> {
-    matches!(event.what, What::Server(_, Fact::Committed(_) | Fact::Applied { .. }))
+    matches!(event.what, EventKind::Server(_, Fact::Committed(_) | Fact::Applied { .. }))
         .then(|| "The members have changed, although nobody asked for that.".to_owned())
 }
 
@@ -128,7 +128,7 @@ fn in_general(property: Property) -> &'static str {
 }
 
 /// The server that an event is about, or that sent what it is about.
-fn subject(what: &What) -> Option<ServerId> {
+fn subject(what: &EventKind) -> Option<ServerId> {
     let sender = || match what.passage()?.from {
         Endpoint::Server(server) => Some(server),
         Endpoint::Client(_) => None,
@@ -187,7 +187,7 @@ fn twice(world: &World) -> Option<String> {
 
 fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
     let won = |event: &Event| match event.what {
-        What::Server(server, Fact::BecameLeader(term)) => Some((server, term)),
+        EventKind::Server(server, Fact::BecameLeader(term)) => Some((server, term)),
         _ => None,
     };
     let (now, term) = won(event)?;
@@ -199,7 +199,7 @@ fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
 
 /// The vote that an event tells of: who gave it, to whom, in which term.
 fn vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
-    let What::Sent(passage) = &event.what else { return None };
+    let EventKind::Sent(passage) = &event.what else { return None };
     match (passage.from, passage.to, &*passage.packet) {
         (
             Endpoint::Server(voter),
@@ -219,7 +219,8 @@ fn two_votes(simulation: &Simulation, event: &Event) -> Option<String> {
 
 fn stale(event: &Event) -> Option<String> {
     use client::Event::Answered;
-    let What::Client(client, Answered { from, verdict: Verdict::Balance { .. }, .. }) = &event.what
+    let EventKind::Client(client, Answered { from, verdict: Verdict::Balance { .. }, .. }) =
+        &event.what
     else {
         return None;
     };
@@ -254,7 +255,9 @@ fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
     let trace = simulation.trace();
     let had = |server: ServerId, by: EventId| {
         trace.iter().take_while(|event| event.id < by).any(|event| match &event.what {
-            What::Server(who, Fact::Appended(block)) => *who == server && holds(block, payment.id),
+            EventKind::Server(who, Fact::Appended(block)) => {
+                *who == server && holds(block, payment.id)
+            }
             _ => false,
         })
     };

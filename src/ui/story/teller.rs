@@ -118,7 +118,7 @@ impl Teller {
     /// A proved lie or a broken promise of which nobody has read yet.
     fn alarm(&self, scene: &Scene) -> Option<Voice> {
         let simulation = scene.simulation;
-        let trial = simulation.judges().trial();
+        let trial = simulation.checkers().trial();
         let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
         let all_well = all_honest && rules::are_safe(simulation.world().config().rules);
         // A lesson that switches a safety rule off, or has liars, tells itself what becomes of it.

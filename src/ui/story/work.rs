@@ -9,7 +9,7 @@ use crate::chain::Body;
 use crate::client::Status;
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Simulation, World};
-use crate::trace::What;
+use crate::trace::EventKind;
 use crate::ui::reading::block_copies;
 
 pub fn elected(
@@ -20,7 +20,7 @@ pub fn elected(
 ) -> Option<Claim> {
     let (id, term, of) = (leader.id(), leader.raft().term(), sight.voters());
     let since = since(sight.world, tempo.news());
-    let won = |what: &What| matches!(what, What::Server(by, Fact::BecameLeader(in_term)) if *by == id && *in_term == term);
+    let won = |what: &EventKind| matches!(what, EventKind::Server(by, Fact::BecameLeader(in_term)) if *by == id && *in_term == term);
     if of == 1
         || sight.members.is_joint()
         || !simulation.trace().since(since).any(|it| won(&it.what))

@@ -24,7 +24,7 @@ const ENGINE: &[(&str, &str)] = &[
     ),
 ];
 
-const EVERYWHERE: [&str; 2] = ["base", "input"];
+const EVERYWHERE: [&str; 4] = ["base", "input", "legacy", "text"];
 
 /// The parts of the page. Each imports only from earlier lines, so there is no cycle.
 const PAGE: &[&str] = &[
@@ -69,7 +69,7 @@ pub fn violations(file: &str, source: &str) -> Vec<String> {
     let mut found = Vec::new();
     if file.starts_with("ui/") {
         found.extend(page_imports(file, &tokens));
-    } else if file.contains('/') {
+    } else if file.contains('/') && !file.starts_with("legacy/") {
         found.extend(engine_imports(file, &tokens));
     }
     found.extend(browser_crates(file, &tokens));

@@ -2,7 +2,7 @@
 
 use super::{each, scenario, told};
 use raftbank::base::{Endpoint, Rule, Rules};
-use raftbank::check::{Defence, Property};
+use raftbank::check::{Property, RuleEffect};
 use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank::scenario::{Playback, Scenario, Statement, View, prose};
 use raftbank::sim::{Action, Simulation};
@@ -32,7 +32,7 @@ fn replayed(playback: &Playback) -> Simulation {
 }
 
 fn broken(playback: &Playback) -> Vec<Property> {
-    replayed(playback).judges().violations().map(|it| it.property).collect()
+    replayed(playback).checkers().violations().map(|it| it.property).collect()
 }
 
 /// The rules that are off, apart from the two extensions that the paper's Raft lacks.
@@ -77,9 +77,11 @@ fn every_rule_has_a_lesson_that_plays_without_it_and_then_with_it() {
         config.rules = config.rules.with(rule);
         assert_eq!((&config, off.run.seed), (&on.run.config, on.run.seed), "{rule}");
         assert_eq!((lacking(config.rules), broken(on)), (vec![], vec![]), "{rule}");
-        match Defence::of(rule) {
-            Defence::Safety(property) => assert!(broken(off).contains(&property), "{rule}"),
-            Defence::Liveness(_) | Defence::Accountability => assert_eq!(broken(off), [], "{rule}"),
+        match RuleEffect::of(rule) {
+            RuleEffect::Safety(property) => assert!(broken(off).contains(&property), "{rule}"),
+            RuleEffect::Liveness(_) | RuleEffect::Accountability => {
+                assert_eq!(broken(off), [], "{rule}")
+            }
         }
     }
 }

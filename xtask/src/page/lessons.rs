@@ -1,7 +1,7 @@
 //! The texts of all lessons in one file, which the page fetches once somebody wants to learn.
 
 use super::{read_text, write};
-use crate::workshop::Workshop;
+use crate::build_env::BuildEnv;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -13,15 +13,15 @@ pub const FILE: &str = "lessons.json";
 const LIBRARY: &str = "crates/engine/src/scenario/library";
 
 /// Puts the file beside the page that trunk is about to finish.
-pub fn for_trunk(workshop: &Workshop) -> Result<(), String> {
+pub fn for_trunk(build_env: &BuildEnv) -> Result<(), String> {
     let folder = env::var_os("TRUNK_STAGING_DIR").ok_or("trunk alone asks for this")?;
-    write(&Path::new(&folder).join(FILE), texts(workshop)?.as_bytes())
+    write(&Path::new(&folder).join(FILE), texts(build_env)?.as_bytes())
 }
 
 /// The texts by the lessons' names, as JSON.
-pub fn texts(workshop: &Workshop) -> Result<String, String> {
+pub fn texts(build_env: &BuildEnv) -> Result<String, String> {
     let mut files = Vec::new();
-    find(&workshop.root.join(LIBRARY), &mut files)?;
+    find(&build_env.root.join(LIBRARY), &mut files)?;
     files.sort();
     let text = |file: &PathBuf| {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();

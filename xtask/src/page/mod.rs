@@ -9,9 +9,9 @@ pub mod lessons;
 pub mod log_worker;
 mod policy;
 
+use crate::build_env::BuildEnv;
 use crate::child::{run, run_with_signs_of_life};
 use crate::tools::{Need, WASM, provide, provide_wasm_bindgen_during};
-use crate::workshop::Workshop;
 use document::{Code, File, assemble};
 use std::fs;
 use std::path::Path;
@@ -26,30 +26,30 @@ const SEARCH_WORKER: &str = "search-worker.js";
 pub const PUBLISHED: &str = "page";
 
 /// Builds the page, and installs meanwhile what that needs.
-pub fn build_first(workshop: &mut Workshop, profile: &str, dist: &Path) -> Result<(), String> {
-    provide(workshop, Need::WasmTarget)?;
-    provide_wasm_bindgen_during(workshop, |workshop| compile(workshop, profile))?;
-    bundle(workshop, profile, dist)
+pub fn build_first(build_env: &mut BuildEnv, profile: &str, dist: &Path) -> Result<(), String> {
+    provide(build_env, Need::WasmTarget)?;
+    provide_wasm_bindgen_during(build_env, |build_env| compile(build_env, profile))?;
+    bundle(build_env, profile, dist)
 }
 
 /// Builds the page with what is there.
-pub fn build(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), String> {
-    compile(workshop, profile)?;
-    bundle(workshop, profile, dist)
+pub fn build(build_env: &BuildEnv, profile: &str, dist: &Path) -> Result<(), String> {
+    compile(build_env, profile)?;
+    bundle(build_env, profile, dist)
 }
 
 /// Compiles the page's WebAssembly, as trunk would: each finds what the other has built.
-pub fn compile(workshop: &Workshop, profile: &str) -> Result<(), String> {
-    compile_programs(workshop, profile, &[("raftbank", PROGRAM), log_worker::PROGRAM])
+pub fn compile(build_env: &BuildEnv, profile: &str) -> Result<(), String> {
+    compile_programs(build_env, profile, &[("raftbank", PROGRAM), log_worker::PROGRAM])
 }
 
 /// Each program is given with its package.
 fn compile_programs(
-    workshop: &Workshop,
+    build_env: &BuildEnv,
     profile: &str,
     programs: &[(&str, &str)],
 ) -> Result<(), String> {
-    let mut command = workshop.cargo();
+    let mut command = build_env.cargo();
     command.args(["build", "--target", WASM, "--profile", profile]);
     for (package, program) in programs {
         command.args(["--package", package, "--bin", program]);
@@ -60,15 +60,15 @@ fn compile_programs(
 
 /// The script and the module that wasm-bindgen makes of a compiled program, for one of its targets.
 fn bind(
-    workshop: &Workshop,
+    build_env: &BuildEnv,
     profile: &str,
     program: &str,
     target: &str,
 ) -> Result<(Vec<u8>, Vec<u8>), String> {
-    let built = workshop.target.join(WASM).join(if profile == "dev" { "debug" } else { profile });
-    let glue = workshop.target.join("xtask").join("glue");
+    let built = build_env.target.join(WASM).join(if profile == "dev" { "debug" } else { profile });
+    let glue = build_env.target.join("xtask").join("glue");
     empty(&glue)?;
-    let mut command = workshop.command("wasm-bindgen");
+    let mut command = build_env.command("wasm-bindgen");
     command.args(["--target", target, "--no-typescript", "--out-dir"]).arg(&glue);
     run(command.arg(built.join(program).with_extension("wasm")))?;
     if glue.join("snippets").exists() {
@@ -79,15 +79,16 @@ fn bind(
 }
 
 /// Puts the compiled page into a folder, in place of all that was there.
-pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), String> {
-    let (script, wasm) = bind(workshop, profile, PROGRAM, "web")?;
+pub fn bundle(build_env: &BuildEnv, profile: &str, dist: &Path) -> Result<(), String> {
+    let (script, wasm) = bind(build_env, profile, PROGRAM, "web")?;
     let code = Code {
         script: File::named_by_digest(PROGRAM, ".js", script),
         wasm: File::named_by_digest(PROGRAM, "_bg.wasm", wasm),
     };
-    let lessons = File::named_by_digest("lessons", ".json", lessons::texts(workshop)?.into_bytes());
-    let (script, wasm) = log_worker::files(workshop, profile)?;
-    let search_worker = read(&workshop.root.join("www").join(SEARCH_WORKER))?;
+    let lessons =
+        File::named_by_digest("lessons", ".json", lessons::texts(build_env)?.into_bytes());
+    let (script, wasm) = log_worker::files(build_env, profile)?;
+    let search_worker = read(&build_env.root.join("www").join(SEARCH_WORKER))?;
     // What the page's scripts fetch later, by the names that they have there.
     let on_demand = [
         (lessons::FILE, lessons),
@@ -96,17 +97,17 @@ pub fn bundle(workshop: &Workshop, profile: &str, dist: &Path) -> Result<(), Str
         (log_worker::WASM, File::named_by_digest(log_worker::PROGRAM.1, "_bg.wasm", wasm)),
     ];
     let source = |name: &str| -> Result<String, String> {
-        let text = read_text(&workshop.root.join(name))?;
+        let text = read_text(&build_env.root.join(name))?;
         Ok(on_demand.iter().fold(text, |text, (plain, file)| text.replace(plain, &file.name)))
     };
-    let page = assemble(&read_text(&workshop.root.join("index.html"))?, &code, source)?;
+    let page = assemble(&read_text(&build_env.root.join("index.html"))?, &code, source)?;
 
     // Made beside the old one, which is served until the new one is whole.
     let new = dist.with_extension("new");
     empty(&new)?;
     // Trunk copies the search worker as it is. Here it has a digest in its name.
     for name in page.copies.iter().filter(|name| !name.ends_with(SEARCH_WORKER)) {
-        let from = workshop.root.join(name);
+        let from = build_env.root.join(name);
         write(&new.join(from.file_name().unwrap_or_default()), &read(&from)?)?;
     }
     for file in on_demand.iter().map(|(_, file)| file).chain([&code.script, &code.wasm]) {

@@ -99,12 +99,12 @@ fn write(path: &Path, text: &str) -> Result<(), PlantedError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::workshop::Workshop;
+    use crate::build_env::BuildEnv;
 
     #[test]
     fn every_bug_replaces_a_text_that_occurs_once_in_the_sources() {
         let folder = tempfile::tempdir().unwrap();
-        plant(&Workshop::open().root, folder.path()).unwrap_or_else(|error| panic!("{error}"));
+        plant(&BuildEnv::open().root, folder.path()).unwrap_or_else(|error| panic!("{error}"));
         for Bug { name, file, .. } in BUGS {
             let planted = read(&folder.path().join("crates").join(file)).unwrap();
             assert!(planted.contains(&format!("bug == {name:?}")), "{name} has no switch");

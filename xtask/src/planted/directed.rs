@@ -1,8 +1,8 @@
 //! Directed tests: the tests that catch the bugs that the swarm misses.
 
 use super::{CONTROL, PlantedError, SWITCH, io_error};
-use crate::tally::Tally;
-use crate::workshop::Workshop;
+use crate::build_env::BuildEnv;
+use crate::test_counts::TestCounts;
 use std::path::Path;
 use std::process::Stdio;
 
@@ -48,12 +48,12 @@ pub const DIRECTED_TESTS: &[DirectedTest] = &[
 
 impl DirectedTest {
     /// Runs the test in the planted copy, first without its bug and then with it.
-    pub fn verify(&self, workshop: &Workshop, copy: &Path) -> Result<(), PlantedError> {
+    pub fn verify(&self, build_env: &BuildEnv, copy: &Path) -> Result<(), PlantedError> {
         let Self { bug, name: test, .. } = *self;
-        if self.run(workshop, copy, CONTROL)? != (Tally { passed: 1, failed: 0 }) {
+        if self.run(build_env, copy, CONTROL)? != (TestCounts { passed: 1, failed: 0 }) {
             return Err(PlantedError::BrokenTest { test });
         }
-        if self.run(workshop, copy, bug)? != (Tally { passed: 0, failed: 1 }) {
+        if self.run(build_env, copy, bug)? != (TestCounts { passed: 0, failed: 1 }) {
             return Err(PlantedError::NotCaught { bug, test });
         }
         Ok(())
@@ -61,8 +61,13 @@ impl DirectedTest {
 
     /// Counts results, because an exit code would mistake a failed build for a caught bug, and a
     /// renamed test for one that passed.
-    fn run(&self, workshop: &Workshop, copy: &Path, bug: &str) -> Result<Tally, PlantedError> {
-        let mut command = workshop.cargo();
+    fn run(
+        &self,
+        build_env: &BuildEnv,
+        copy: &Path,
+        bug: &str,
+    ) -> Result<TestCounts, PlantedError> {
+        let mut command = build_env.cargo();
         command.current_dir(copy).args(["test", "--quiet", "--target-dir", "target"]);
         command.args(self.target).args(["--", "--exact", self.name]).env(SWITCH, bug);
         // With these set, a golden test would accept the bug's output.
@@ -70,7 +75,7 @@ impl DirectedTest {
         // Cargo's complaint about a failure that we expect would only mislead.
         command.stderr(if bug == CONTROL { Stdio::inherit() } else { Stdio::null() });
         let output = command.output().map_err(io_error(Path::new(command.get_program())))?;
-        let summary = String::from_utf8_lossy(&output.stdout).lines().find_map(Tally::of_line);
+        let summary = String::from_utf8_lossy(&output.stdout).lines().find_map(TestCounts::of_line);
         Ok(summary.unwrap_or_default())
     }
 }

@@ -11,8 +11,8 @@ mod copy;
 mod directed;
 
 use crate::args::PlantedOptions;
+use crate::build_env::BuildEnv;
 use crate::child::run_with_signs_of_life;
-use crate::workshop::Workshop;
 use bugs::{BUGS, Mode};
 use directed::DIRECTED_TESTS;
 use std::io::{self, BufRead, BufReader};
@@ -62,15 +62,15 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// Prints a table of the swarm's results, and one of the directed tests.
-pub fn planted(workshop: &Workshop, options: &PlantedOptions) -> Result<(), PlantedError> {
-    let folder = workshop.target.join("planted");
-    copy::plant(options.sources.as_ref().unwrap_or(&workshop.root), &folder)?;
+pub fn planted(build_env: &BuildEnv, options: &PlantedOptions) -> Result<(), PlantedError> {
+    let folder = build_env.target.join("planted");
+    copy::plant(options.sources.as_ref().unwrap_or(&build_env.root), &folder)?;
     if !options.directed {
-        measure_swarm(workshop, &folder, options)?;
+        measure_swarm(build_env, &folder, options)?;
     }
     let tests = DIRECTED_TESTS.iter().filter(|test| is_chosen(options, test.bug));
     for (index, test) in tests.enumerate() {
-        test.verify(workshop, &folder)?;
+        test.verify(build_env, &folder)?;
         if index == 0 {
             println!("\n| bug | caught by the test |\n|---|---|");
         }
@@ -85,11 +85,11 @@ fn is_chosen(options: &PlantedOptions, bug: &str) -> bool {
 
 /// Prints a row for each bug. A bug that the swarm misses is a measurement, and no error.
 fn measure_swarm(
-    workshop: &Workshop,
+    build_env: &BuildEnv,
     folder: &Path,
     options: &PlantedOptions,
 ) -> Result<(), PlantedError> {
-    let mut build = workshop.cargo();
+    let mut build = build_env.cargo();
     build.current_dir(folder).args(["build", "--release", "--target-dir", "target"]);
     run_with_signs_of_life(&mut build, "the engine with its bugs").map_err(PlantedError::Build)?;
     let driver = folder.join(format!("target/release/driver{}", env::consts::EXE_SUFFIX));

@@ -2,32 +2,32 @@
 
 use super::Property::{LeaderCompleteness, StateMachineSafety};
 use super::committed::Committed;
-use super::docket::Docket;
 use super::replica::{Log, Replica};
+use super::violations::Violations;
 use crate::base::{Index, Term};
 use crate::chain::Block;
 
 /// A server was elected: its log must hold whatever was committed in earlier terms.
-pub(super) fn elected(docket: &mut Docket, committed: &Committed, replica: &Replica) {
-    must_hold(docket, committed, replica, committed.height_before(replica.term));
+pub(super) fn elected(violations: &mut Violations, committed: &Committed, replica: &Replica) {
+    must_hold(violations, committed, replica, committed.height_before(replica.term));
 }
 
 /// Blocks up to a height were committed, in this term: the leaders of later terms must hold them
 /// already. Only those who still lead are asked, since the log of a deposed leader may change.
 pub(super) fn extended<'a>(
-    docket: &mut Docket,
+    violations: &mut Violations,
     committed: &Committed,
     term: Term,
     replicas: impl Iterator<Item = &'a Replica>,
 ) {
     for leader in replicas.filter(|replica| replica.leads() && replica.term > term) {
-        must_hold(docket, committed, leader, committed.height());
+        must_hold(violations, committed, leader, committed.height());
     }
 }
 
-fn must_hold(docket: &mut Docket, committed: &Committed, leader: &Replica, height: Index) {
+fn must_hold(violations: &mut Violations, committed: &Committed, leader: &Replica, height: Index) {
     let holds = is_agreed(committed, &leader.log, height);
-    docket.check(LeaderCompleteness, holds, || {
+    violations.check(LeaderCompleteness, holds, || {
         let Replica { id, term, log, .. } = leader;
         let missing = first_difference(committed, log, height);
         let committed_in = committed.term_of(missing);
@@ -43,7 +43,7 @@ fn must_hold(docket: &mut Docket, committed: &Committed, leader: &Replica, heigh
 ///
 /// What an earlier run committed says nothing here: its last block may have been committed along
 /// with a later one that this server has not heard of.
-pub(super) fn may_lead(docket: &mut Docket, committed: &Committed, replica: &Replica) {
+pub(super) fn may_lead(violations: &mut Violations, committed: &Committed, replica: &Replica) {
     let Some(tip) = committed.own_tip() else { return };
     let height = committed.height();
     let Replica { id, log, .. } = replica;
@@ -51,7 +51,7 @@ pub(super) fn may_lead(docket: &mut Docket, committed: &Committed, replica: &Rep
     if own < agreed {
         return;
     }
-    docket.check(LeaderCompleteness, is_agreed(committed, log, height), || {
+    violations.check(LeaderCompleteness, is_agreed(committed, log, height), || {
         let missing = first_difference(committed, log, height);
         format!(
             "the log of {id} ends with height {} of term {}, which is enough to be elected by \
@@ -78,7 +78,7 @@ fn is_agreed(committed: &Committed, log: &Log, height: Index) -> bool {
 /// A server says that its log is committed up to a height. True if that agrees with what others
 /// said before, so that the blocks above may be taken as committed.
 pub(super) fn claimed(
-    docket: &mut Docket,
+    violations: &mut Violations,
     committed: &Committed,
     replica: &Replica,
     height: Index,
@@ -86,7 +86,7 @@ pub(super) fn claimed(
     let known = committed.height().min(height);
     let agrees = is_agreed(committed, &replica.log, known);
     let is_consistent = replica.log.last() >= height && replica.committed <= height;
-    docket.check_with_excuse(StateMachineSafety, agrees && is_consistent, is_consistent, || {
+    violations.check_with_excuse(StateMachineSafety, agrees && is_consistent, is_consistent, || {
         let Replica { id, log, committed: former, .. } = replica;
         if !agrees {
             let differing = first_difference(committed, log, known);
@@ -104,9 +104,9 @@ pub(super) fn claimed(
 }
 
 /// A server removes its log from a height on: it must not be known there as committed.
-pub(super) fn truncated(docket: &mut Docket, replica: &Replica, from: Index) {
+pub(super) fn truncated(violations: &mut Violations, replica: &Replica, from: Index) {
     let Replica { id, committed, .. } = replica;
-    docket.check_with_excuse(StateMachineSafety, from > *committed, false, || {
+    violations.check_with_excuse(StateMachineSafety, from > *committed, false, || {
         format!(
             "{id} dropped its blocks from height {from} on, after it knew height {committed} as \
              committed"
@@ -117,7 +117,7 @@ pub(super) fn truncated(docket: &mut Docket, replica: &Replica, from: Index) {
 /// A server has applied a block: the next one of its own log, and the one that all others apply
 /// at that height.
 pub(super) fn applied(
-    docket: &mut Docket,
+    violations: &mut Violations,
     committed: &Committed,
     replica: &Replica,
     block: &Block,
@@ -129,16 +129,21 @@ pub(super) fn applied(
     let is_agreed = height < committed.base()
         || committed.block(height).is_some_and(|agreed| is_same(agreed, block));
     let is_consistent = in_order && is_own;
-    docket.check_with_excuse(StateMachineSafety, is_consistent && is_agreed, is_consistent, || {
-        let Replica { id, applied, .. } = replica;
-        if !in_order {
-            format!("{id} applied height {height} directly after {applied}")
-        } else if !is_own {
-            format!("{id} applied {block}, which is not in its log")
-        } else {
-            format!("{id} applied {block}, but another block was applied there before")
-        }
-    });
+    violations.check_with_excuse(
+        StateMachineSafety,
+        is_consistent && is_agreed,
+        is_consistent,
+        || {
+            let Replica { id, applied, .. } = replica;
+            if !in_order {
+                format!("{id} applied height {height} directly after {applied}")
+            } else if !is_own {
+                format!("{id} applied {block}, which is not in its log")
+            } else {
+                format!("{id} applied {block}, but another block was applied there before")
+            }
+        },
+    );
 }
 
 /// True if two blocks are the same in every part, not by their hash alone.

@@ -2,8 +2,8 @@
 
 use super::Property::{AcknowledgedStays, ExactlyOnce, NoPhantoms};
 use super::committed::Committed;
-use super::docket::Docket;
 use super::replica::{Log, Replica};
+use super::violations::Violations;
 use crate::bank::{Operation, Outcome, Reply, RequestId, Verdict};
 use crate::base::{AccountId, Index, Map, ServerId, Set};
 use crate::chain::Block;
@@ -19,23 +19,23 @@ impl Answers {
     /// A client has its answer to what it asked, if that is known.
     pub fn answered(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         committed: &Committed,
         (id, asked): (RequestId, Option<Operation>),
         verdict: Verdict,
     ) {
         match verdict {
             Verdict::Committed { height } => {
-                self.promise(docket, committed, id, height, Outcome::Applied);
+                self.promise(violations, committed, id, height, Outcome::Applied);
             }
             Verdict::Refused { height, refusal } => {
-                self.promise(docket, committed, id, height, Outcome::Refused(refusal));
+                self.promise(violations, committed, id, height, Outcome::Refused(refusal));
             }
             Verdict::Balance { committed: balance, pending: _, height } => {
-                told_balance(docket, committed, id, balance, height);
+                told_balance(violations, committed, id, balance, height);
             }
             Verdict::Stale { .. } => {
-                docket.check(AcknowledgedStays, is_used(committed, id, asked), || {
+                violations.check(AcknowledgedStays, is_used(committed, id, asked), || {
                     format!("{id} was answered as over, which its client has never said")
                 });
             }
@@ -52,7 +52,7 @@ impl Answers {
     /// client knows.
     pub fn contradicted(
         &self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         committed: &Committed,
         server: ServerId,
         block: &Block,
@@ -60,7 +60,7 @@ impl Answers {
         let height = block.height();
         for id in self.promised.get(&height).into_iter().flatten() {
             let promised = committed.block(height).and_then(|agreed| outcome_in(agreed, *id));
-            docket.check(AcknowledgedStays, outcome_in(block, *id) == promised, || {
+            violations.check(AcknowledgedStays, outcome_in(block, *id) == promised, || {
                 format!("{id} was answered at height {height}, where {server} now applied {block}")
             });
         }
@@ -69,7 +69,7 @@ impl Answers {
     /// A client was told that its transfer came out so at this height.
     fn promise(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         committed: &Committed,
         id: RequestId,
         height: Index,
@@ -85,7 +85,7 @@ impl Answers {
             true => Some(outcome),
             false => committed.block(height).and_then(|block| outcome_in(block, id)),
         };
-        docket.check(AcknowledgedStays, found == Some(outcome), || {
+        violations.check(AcknowledgedStays, found == Some(outcome), || {
             let truth = match found {
                 Some(found) => format!("it is {found}"),
                 None => "it does not stand there".to_owned(),
@@ -95,7 +95,7 @@ impl Answers {
                  {truth}"
             )
         });
-        docket.check(ExactlyOnce, place == Some(height), || match place {
+        violations.check(ExactlyOnce, place == Some(height), || match place {
             Some(place) => {
                 format!("{id} was answered at height {height}, but took effect at height {place}")
             }
@@ -121,7 +121,7 @@ fn is_used(committed: &Committed, id: RequestId, asked: Option<Operation>) -> bo
 
 /// A client was told its balance.
 fn told_balance(
-    docket: &mut Docket,
+    violations: &mut Violations,
     committed: &Committed,
     id: RequestId,
     balance: u64,
@@ -133,7 +133,7 @@ fn told_balance(
         return;
     }
     let held = committed.balance_at(account, height);
-    docket.check(AcknowledgedStays, held == Some(balance), || {
+    violations.check(AcknowledgedStays, held == Some(balance), || {
         let truth = match held {
             Some(held) => format!("{account} held {held}"),
             None => format!("nothing was known there of {account}"),
@@ -145,7 +145,7 @@ fn told_balance(
 /// A server replies: of what it says came of a transfer, the committed chain must hold the receipt,
 /// and what it says of a balance must follow from its own log.
 pub(super) fn replied(
-    docket: &mut Docket,
+    violations: &mut Violations,
     committed: &Committed,
     replica: &Replica,
     Reply { id, verdict }: Reply,
@@ -156,12 +156,17 @@ pub(super) fn replied(
         Verdict::Refused { height, refusal } => (height, Outcome::Refused(refusal)),
         Verdict::Balance { committed: held, pending, height } => {
             let expected = pending_balance(&replica.log, id.client.account(), held, height);
-            docket.check_with_excuse(NoPhantoms, expected == i128::from(pending), false, || {
-                format!(
-                    "{server} replied to {id} that its balance will be {pending}, but its log \
+            violations.check_with_excuse(
+                NoPhantoms,
+                expected == i128::from(pending),
+                false,
+                || {
+                    format!(
+                        "{server} replied to {id} that its balance will be {pending}, but its log \
                      leads from {held} at height {height} to {expected}"
-                )
-            });
+                    )
+                },
+            );
             return;
         }
         Verdict::Invalid { .. } | Verdict::Stale { .. } | Verdict::Busy => return,
@@ -174,7 +179,7 @@ pub(super) fn replied(
         }
         false => committed.block(height).and_then(|it| outcome_in(it, id)) == Some(outcome),
     };
-    docket.check(NoPhantoms, has_receipt, || {
+    violations.check(NoPhantoms, has_receipt, || {
         format!(
             "{server} replied to {id} that it is {outcome} at height {height}, of which the \
              committed chain holds no receipt"

@@ -4,7 +4,7 @@
 //! in the engine's encoding does not hide itself.
 
 use super::Property::ValidChain;
-use super::docket::Docket;
+use super::violations::Violations;
 use crate::bank::{Outcome, Refusal};
 use crate::base::{Index, ServerId};
 use crate::chain::{Block, Body, Header};
@@ -14,7 +14,7 @@ use sha2::{Digest, Sha256};
 /// `difficulty` leading zero bits, whatever it asks for itself. If the same block stands in another
 /// log, it was judged there: then it must only be the same in every part.
 pub(super) fn judge(
-    docket: &mut Docket,
+    violations: &mut Violations,
     (server, height, difficulty): (ServerId, Index, u8),
     parent: &Block,
     block: &Block,
@@ -24,7 +24,7 @@ pub(super) fn judge(
         Some(known) if known.header() == block.header() && known.body() == block.body() => None,
         _ => own_flaw(block, difficulty),
     });
-    docket.check(ValidChain, flaw.is_none(), || {
+    violations.check(ValidChain, flaw.is_none(), || {
         let flaw = flaw.unwrap_or_default();
         format!("{block} in the log of {server} is not valid: {flaw}")
     });

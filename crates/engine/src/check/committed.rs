@@ -1,8 +1,8 @@
 //! The chain that the servers have agreed on, and the money as it stands after each block.
 
-use super::docket::Docket;
 use super::money::Replay;
 use super::replica::Prefix;
+use super::violations::Violations;
 use crate::bank::Ledger;
 use crate::base::{AccountId, Index, Map, Membership, Term};
 use crate::chain::Block;
@@ -136,11 +136,11 @@ impl Committed {
     }
 
     /// The next block is committed, in this term.
-    pub(super) fn push(&mut self, docket: &mut Docket, block: &Block, term: Term) {
+    pub(super) fn push(&mut self, violations: &mut Violations, block: &Block, term: Term) {
         let before = self.prefix(self.height()).expect("the chain has its last block");
         let prefix = before.then(block.hash());
         let term = term.max(self.term_of(self.height()));
-        self.replay.execute(docket, self.height().next(), block);
+        self.replay.execute(violations, self.height().next(), block);
         let balances = match block.body().transactions.is_empty() {
             true => self.balances().clone(),
             false => self.replay.balances(),

@@ -3,7 +3,7 @@
 //! Such a server is not blamed for the edit. It counts as down until it takes part in an election by
 //! the log that it has left, and is held to every invariant from then on.
 
-use super::Judges;
+use super::Checkers;
 use super::replica::Role;
 use crate::action::ActionKind;
 use crate::base::{ServerId, Set, Term};
@@ -11,9 +11,9 @@ use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::disk::order::{Order, Step};
 use crate::server::Fact;
-use crate::trace::{Kept, What};
+use crate::trace::{DiskRecord, EventKind};
 
-impl Judges {
+impl Checkers {
     /// Call this before the first event. `damaged` are the servers that begin with a loss, and
     /// `repairs` the orders on the disks.
     pub(crate) fn allow_damage(
@@ -72,7 +72,7 @@ impl Judges {
             None => true,
         };
         if voter == candidate || !is_for_longer_log {
-            self.disks.votes(&mut self.docket, &self.committed, voter);
+            self.disks.votes(&mut self.violations, &self.committed, voter);
         }
     }
 }
@@ -88,13 +88,14 @@ pub(super) struct Edits {
 
 impl Edits {
     /// A server that starts from such a disk with this event.
-    pub fn observe(&mut self, what: &What) -> Option<ServerId> {
+    pub fn observe(&mut self, what: &EventKind) -> Option<ServerId> {
         match what {
-            What::Persisted(server, writes) => {
-                let has_state = writes.iter().any(|write| matches!(write, Kept::State { .. }));
+            EventKind::Persisted(server, writes) => {
+                let has_state =
+                    writes.iter().any(|write| matches!(write, DiskRecord::State { .. }));
                 self.recording.extend(has_state.then_some(*server));
             }
-            What::Acted(action) => match action.kind() {
+            EventKind::Acted(action) => match action.kind() {
                 ActionKind::Edit { server, key, .. }
                     if key.parse() == Ok(ServerKey::State) || !self.recording.contains(&server) =>
                 {
@@ -108,7 +109,7 @@ impl Edits {
                 }
                 _ => {}
             },
-            What::Server(server, Fact::Recovered { .. }) => {
+            EventKind::Server(server, Fact::Recovered { .. }) => {
                 return self.suspects.remove(server).then_some(*server);
             }
             _ => {}

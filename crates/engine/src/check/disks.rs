@@ -7,13 +7,13 @@
 
 use super::Property::{Durability, NothingGoesBack, OneVote, SoundDisk};
 use super::committed::Committed;
-use super::docket::Docket;
 use super::erasure::Copies;
 use super::replica::{Replica, is_quorum};
+use super::violations::Violations;
 use crate::base::{Hash, Index, Map, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::server::Checkpoint;
-use crate::trace::Kept;
+use crate::trace::DiskRecord;
 
 /// The disks of all servers that have recovered from theirs. Of the others nothing is known, so
 /// nothing is held against them.
@@ -44,7 +44,7 @@ impl Disks {
     /// A server begins a life with what its disk holds.
     pub fn recovered(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         committed: &Committed,
         server: ServerId,
         (term, vote): (Term, Option<ServerId>),
@@ -54,17 +54,17 @@ impl Disks {
         let former = self.disks.get(&server).map_or(Index::ZERO, Disk::base);
         // What it comes up with is what was written, and no less.
         if let Some(disk) = self.disks.get_mut(&server) {
-            disk.write_state(docket, server, term, vote);
+            disk.write_state(violations, server, term, vote);
         }
         let base = snapshot.map_or(Index::ZERO, |(height, _)| height);
-        docket.check(NothingGoesBack, base >= former, || {
+        violations.check(NothingGoesBack, base >= former, || {
             format!("the snapshot of {server} goes back from height {former} to {base}")
         });
         let blocks = blocks.iter().map(|block| (block.height(), block.hash())).collect();
         let disk = Disk { term, vote, snapshot, blocks, void: Map::new(), held: Index::ZERO };
         self.disks.insert(server, disk);
         self.compare(committed);
-        self.stays(docket, committed);
+        self.stays(violations, committed);
     }
 
     /// Somebody has edited a server's disk. Its blocks are unknown until it recovers.
@@ -87,9 +87,9 @@ impl Disks {
     }
 
     /// A server takes part in an election. From now on, what its disk lacks counts.
-    pub fn votes(&mut self, docket: &mut Docket, committed: &Committed, server: ServerId) {
+    pub fn votes(&mut self, violations: &mut Violations, committed: &Committed, server: ServerId) {
         if self.damaged.remove(&server) {
-            self.stays(docket, committed);
+            self.stays(violations, committed);
         }
     }
 
@@ -97,18 +97,18 @@ impl Disks {
     /// the promises hold after each.
     pub fn written(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         committed: &Committed,
         server: ServerId,
-        writes: &[Kept],
+        writes: &[DiskRecord],
     ) {
         for write in writes {
             let Some(disk) = self.disks.get_mut(&server) else { return };
             let before = disk.held;
-            disk.write(docket, server, *write);
+            disk.write(violations, server, *write);
             disk.compare(committed);
             if disk.held < before {
-                self.stays(docket, committed);
+                self.stays(violations, committed);
             }
         }
     }
@@ -118,14 +118,14 @@ impl Disks {
     /// must have said so itself, which is judged elsewhere.
     pub fn says_committed(
         &self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         replica: &Replica,
         (height, hash): (Index, Hash),
     ) {
         let (id, known) = (replica.id, replica.committed);
         let holds_it = |disk: &Disk| height < disk.base() || disk.hash_at(height) == Some(hash);
         let is_there = self.disks.get(&id).is_none_or(holds_it);
-        docket.check_with_excuse(Durability, height <= known && is_there, false, || {
+        violations.check_with_excuse(Durability, height <= known && is_there, false, || {
             let says = format!("the disk of {id} says that height {height} is committed");
             match is_there {
                 true => format!("{says}; it knew {known}"),
@@ -136,10 +136,10 @@ impl Disks {
 
     /// A sync of a server's disk has ended. What a snapshot replaces is removed along with it; a
     /// full disk may stop amid a sync, but then the server stops as well.
-    pub fn synced(&mut self, docket: &mut Docket, server: ServerId) {
+    pub fn synced(&mut self, violations: &mut Violations, server: ServerId) {
         let Some(disk) = self.disks.get_mut(&server) else { return };
         let left = disk.void.iter().find(|(_, is_old)| **is_old).map(|(height, _)| *height);
-        docket.check(SoundDisk, left.is_none(), || {
+        violations.check(SoundDisk, left.is_none(), || {
             let (height, base) = (left.unwrap_or_default(), disk.base());
             format!(
                 "{server} keeps its block {height}, which its snapshot of height {base} replaced"
@@ -149,13 +149,18 @@ impl Disks {
     }
 
     /// A server was the first to know more of the chain as committed.
-    pub fn extended(&mut self, docket: &mut Docket, committed: &Committed, first: &Replica) {
+    pub fn extended(
+        &mut self,
+        violations: &mut Violations,
+        committed: &Committed,
+        first: &Replica,
+    ) {
         self.compare(committed);
         let Replica { id, log, .. } = first;
         let (height, membership) = (committed.height(), log.membership());
         let is_own = !first.leads() || self.may_hold(*id, height);
         let holds = is_own && is_quorum(membership, |server| self.may_hold(server, height));
-        docket.check(Durability, holds, || match is_own {
+        violations.check(Durability, holds, || match is_own {
             true => {
                 let holders = self.shown(|disk| disk.held >= height);
                 format!(
@@ -167,21 +172,21 @@ impl Disks {
                 format!("{id} knows height {height} as committed, which is not on its own disk")
             }
         });
-        self.stays(docket, committed);
+        self.stays(violations, committed);
     }
 
     /// A server was the first to know more of the chain as committed, from its disk.
-    pub fn inherited(&mut self, docket: &mut Docket, committed: &Committed) {
+    pub fn inherited(&mut self, violations: &mut Violations, committed: &Committed) {
         self.compare(committed);
-        self.stays(docket, committed);
+        self.stays(violations, committed);
     }
 
     /// No quorum is without the committed chain: it could elect a leader that does not know it.
-    fn stays(&self, docket: &mut Docket, committed: &Committed) {
+    fn stays(&self, violations: &mut Violations, committed: &Committed) {
         let height = committed.height();
         let lacks = |server| !self.may_hold(server, height);
         let Some(membership) = committed.membership_at(height) else { return };
-        docket.check(Durability, !is_quorum(membership, lacks), || {
+        violations.check(Durability, !is_quorum(membership, lacks), || {
             let without = self.shown(|disk| disk.held < height);
             format!(
                 "height {height} is committed, but not on the disks of {without}: they are a \
@@ -225,34 +230,36 @@ impl Disk {
         }
     }
 
-    fn write(&mut self, docket: &mut Docket, server: ServerId, write: Kept) {
+    fn write(&mut self, violations: &mut Violations, server: ServerId, write: DiskRecord) {
         match write {
-            Kept::State { term, vote, .. } => self.write_state(docket, server, term, vote),
-            Kept::Block { height, term, hash } => {
-                self.judge_block(docket, server, (height, term, hash));
+            DiskRecord::State { term, vote, .. } => {
+                self.write_state(violations, server, term, vote)
+            }
+            DiskRecord::Block { height, term, hash } => {
+                self.judge_block(violations, server, (height, term, hash));
                 if self.blocks.insert(height, hash) != Some(hash) {
                     self.changed(height);
                 }
             }
-            Kept::Removed(height) => {
+            DiskRecord::Removed(height) => {
                 self.void.remove(&height);
                 // What a snapshot stands for is gone from here already.
                 if self.blocks.remove(&height).is_some() {
                     self.changed(height);
                     let last = self.last();
-                    docket.check(SoundDisk, last < height, || {
+                    violations.check(SoundDisk, last < height, || {
                         format!("{server} removes its block {height} while it keeps block {last}")
                     });
                 }
             }
-            Kept::Snapshot { height, hash, .. } => {
+            DiskRecord::Snapshot { height, hash, .. } => {
                 let is_there = self.snapshot == Some((height, hash));
                 let is_own = is_there || self.blocks.get(&height) == Some(&hash);
                 if !is_own {
                     self.changed(height);
                 }
                 let last = self.last();
-                docket.check(SoundDisk, is_own || last <= height, || {
+                violations.check(SoundDisk, is_own || last <= height, || {
                     format!(
                         "{server} keeps its blocks up to {last} behind a snapshot of height \
                          {height} that they do not follow"
@@ -263,7 +270,7 @@ impl Disk {
                 let replaced = std::mem::replace(&mut self.blocks, above);
                 self.void.extend(replaced.into_keys().map(|height| (height, false)));
             }
-            Kept::Other => {}
+            DiskRecord::Other => {}
         }
     }
 
@@ -271,14 +278,14 @@ impl Disk {
     /// is there before it.
     fn judge_block(
         &self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         server: ServerId,
         (height, term, hash): (Index, Term, Hash),
     ) {
         let last = self.last();
         let is_there = self.blocks.get(&height) == Some(&hash);
         let fits = is_there || height == last.next() || height == last && height > self.base();
-        docket.check(SoundDisk, fits && term <= self.term, || match fits {
+        violations.check(SoundDisk, fits && term <= self.term, || match fits {
             true => format!(
                 "{server} writes block {height} of term {term} while its disk is in term {}",
                 self.term
@@ -289,17 +296,17 @@ impl Disk {
 
     fn write_state(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         server: ServerId,
         term: Term,
         vote: Option<ServerId>,
     ) {
         let former = self.term;
-        docket.check(NothingGoesBack, term >= former, || {
+        violations.check(NothingGoesBack, term >= former, || {
             format!("the disk of {server} goes back from term {former} to {term}")
         });
         let given = self.vote.filter(|_| term == former);
-        docket.check(OneVote, given.is_none() || vote == given, || {
+        violations.check(OneVote, given.is_none() || vote == given, || {
             let shown = |vote: Option<ServerId>| vote.map_or("nobody".into(), |it| it.to_string());
             let (given, vote) = (shown(given), shown(vote));
             format!("the disk of {server} changes its vote in term {term} from {given} to {vote}")

@@ -1,12 +1,12 @@
 //! Election Safety, and Leader Append-Only.
 
 use super::Property::{ElectionSafety, LeaderAppendOnly};
-use super::docket::Docket;
 use super::replica::{Replica, is_quorum};
+use super::violations::Violations;
 use crate::base::{Endpoint, Index, Map, ServerId, Set, Term};
 use crate::raft::Message;
 use crate::server::Packet;
-use crate::trace::Passage;
+use crate::trace::Envelope;
 
 /// How many elected leaders are remembered. An older term comes back only if a server forgot
 /// thousands of elections; a day's page must not remember every one of them.
@@ -24,7 +24,7 @@ pub(super) struct Elections {
 
 impl Elections {
     /// Records a request for votes, if the message is one.
-    pub fn note_request(&mut self, passage: &Passage) {
+    pub fn note_request(&mut self, passage: &Envelope) {
         if let (Endpoint::Server(candidate), Packet::Raft(Message::RequestVote(request), _)) =
             (passage.from, &*passage.packet)
             && !request.pre_vote
@@ -53,7 +53,7 @@ impl Elections {
     /// A server won an election, by the votes of a quorum of those that it knows as members.
     /// Nobody else may have won that of the same term, nor may it itself in an earlier life, since
     /// it might then make other blocks in the same term.
-    pub fn won(&mut self, docket: &mut Docket, winner: &Replica) {
+    pub fn won(&mut self, violations: &mut Violations, winner: &Replica) {
         let Replica { id, term, log, .. } = winner;
         let former = self.leaders.get(term).copied();
         let votes = self.votes.get(id).filter(|(of, _)| of == term);
@@ -62,7 +62,7 @@ impl Elections {
         let holds = former.is_none() && is_elected;
         // False votes can elect a second server, but only by arriving.
         let is_excusable = is_elected && former != Some(*id);
-        docket.check_with_excuse(ElectionSafety, holds, is_excusable, || match former {
+        violations.check_with_excuse(ElectionSafety, holds, is_excusable, || match former {
             Some(former) if former != *id => {
                 format!("{id} was elected in term {term}, which {former} had won already")
             }
@@ -80,26 +80,26 @@ impl Elections {
 }
 
 /// A server puts a block at the end of its log: what any leader may do.
-pub(super) fn appended(docket: &mut Docket, replica: &Replica) {
+pub(super) fn appended(violations: &mut Violations, replica: &Replica) {
     if replica.leads() {
-        docket.check(LeaderAppendOnly, true, String::new);
+        violations.check(LeaderAppendOnly, true, String::new);
     }
 }
 
 /// Another log takes the place of a server's: what no leader may let happen.
-pub(super) fn replaced(docket: &mut Docket, replica: &Replica) {
+pub(super) fn replaced(violations: &mut Violations, replica: &Replica) {
     let Replica { id, term, .. } = replica;
     if replica.leads() {
-        docket.check(LeaderAppendOnly, false, || {
+        violations.check(LeaderAppendOnly, false, || {
             format!("{id} leads term {term}, and put a snapshot in the place of its log")
         });
     }
 }
 
 /// A server removes or overwrites its log from a height on: what no leader may do.
-pub(super) fn truncated(docket: &mut Docket, replica: &Replica, from: Index) {
+pub(super) fn truncated(violations: &mut Violations, replica: &Replica, from: Index) {
     let Replica { id, term, .. } = replica;
-    docket.check(LeaderAppendOnly, !replica.leads(), || {
+    violations.check(LeaderAppendOnly, !replica.leads(), || {
         format!("{id} leads term {term}, and dropped its blocks from height {from} on")
     });
 }

@@ -6,11 +6,11 @@
 use super::Property::Durability;
 use super::committed::Committed;
 use super::disks::Disks;
-use super::docket::Docket;
+use super::violations::Violations;
 use crate::base::{Hash, Index, Map, ServerId};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
-use crate::trace::Kept;
+use crate::trace::DiskRecord;
 
 /// The blocks of which one disk has a copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,9 +34,11 @@ impl Erasures {
         self.erasing = None;
         let copies = self.changed.entry(server).or_insert_with(|| disks.copies(server));
         let (Some(copies), Ok(key)) = (copies, key.parse()) else { return };
-        match (key, value.and_then(|value| Kept::read(key, value))) {
-            (_, Some(Kept::Block { height, hash, .. })) => _ = copies.blocks.insert(height, hash),
-            (_, Some(Kept::Snapshot { height, .. })) => copies.base = height,
+        match (key, value.and_then(|value| DiskRecord::read(key, value))) {
+            (_, Some(DiskRecord::Block { height, hash, .. })) => {
+                _ = copies.blocks.insert(height, hash)
+            }
+            (_, Some(DiskRecord::Snapshot { height, .. })) => copies.base = height,
             (ServerKey::Block(height), _) => _ = copies.blocks.remove(&height),
             (ServerKey::Snapshot, _) => copies.base = Index::ZERO,
             (ServerKey::State | ServerKey::Change, _) => {}
@@ -52,7 +54,7 @@ impl Erasures {
     /// Checks what a server that has just started is missing. `servers` are all of the cluster's.
     pub fn recovered(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         (committed, disks): (&Committed, &Disks),
         server: ServerId,
         servers: impl Iterator<Item = ServerId>,
@@ -66,7 +68,7 @@ impl Erasures {
         let heights = committed.base().0.max(1)..=committed.height().0;
         let mut blocks = heights.filter_map(|height| committed.block(Index(height)));
         let erased = blocks.find(|block| before.holds(block) && is_gone(block)).map(Block::height);
-        docket.check(Durability, erased.is_none(), || {
+        violations.check(Durability, erased.is_none(), || {
             let height = erased.unwrap_or_default();
             format!(
                 "the repair of {server} erases the last copy of block {height}, which is committed"

@@ -2,44 +2,44 @@
 //!
 //! Until then every promise holds in full: while a liar has had no occasion to lie, and whatever it does
 //! by tricks that honest servers see through. From then on the promises about several servers together may
-//! break without a bug ([`Docket::excuse_from_now`](super::docket::Docket::excuse_from_now)).
+//! break without a bug ([`Violations::excuse_from_now`](super::violations::Violations::excuse_from_now)).
 
-use super::{Judges, Violation};
+use super::{Checkers, Violation};
 use crate::action::{ActionKind, Trick};
 use crate::base::{Endpoint, ServerId, Set};
 use crate::raft::{AppendOutcome, Message};
 use crate::server::Packet;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
-impl Judges {
+impl Checkers {
     /// Of each property, the first violation that no lie excuses: a bug, or a rule that is off.
     pub(crate) fn unexcused(&self) -> impl Iterator<Item = &Violation> {
-        self.docket.unexcused()
+        self.violations.unexcused()
     }
 
     /// Whether a lie was told that can break promises.
     pub(crate) fn has_heard_lie(&self) -> bool {
-        self.docket.has_excuse()
+        self.violations.has_excuse()
     }
 
     /// Looks at an event of a run in which servers sign, before the other judges do.
     pub(super) fn observe_lies(&mut self, event: &Event) {
         match &event.what {
-            What::Acted(action) => {
+            EventKind::Acted(action) => {
                 if let ActionKind::Lie { server, trick } = action.kind() {
                     self.tricks.set(server, trick);
                 }
             }
-            What::Sent(passage) => {
+            EventKind::Sent(passage) => {
                 if let Endpoint::Server(sender) = passage.from
                     && let Some(replica) = self.replicas.get_mut(&sender)
                     && self.tricks.endangers_safety(sender, replica.leads(), &passage.packet)
                 {
                     replica.has_lied = true;
-                    self.docket.excuse_from_now();
+                    self.violations.excuse_from_now();
                 }
             }
-            What::Server(server, fact) => {
+            EventKind::Server(server, fact) => {
                 if let (Some(trial), Some(replica)) = (&mut self.trial, self.replicas.get(server)) {
                     trial.check_certificates(event, replica, fact);
                 }

@@ -1,7 +1,7 @@
 //! Keeps the judges' copy of each server's log in step with what that server reports.
 
 use super::replica::{Log, Prefix};
-use super::{Judges, agreement, blocks, elections, money, progress};
+use super::{Checkers, agreement, blocks, elections, money, progress};
 use crate::base::{Index, Membership, ServerId, Term};
 use crate::chain::Block;
 use crate::server::Checkpoint;
@@ -10,7 +10,7 @@ use crate::server::Checkpoint;
 /// that are behind all that is known of the committed chain add more.
 const ANCHORS_KEPT: usize = 64;
 
-impl Judges {
+impl Checkers {
     /// A server begins a life with this log. What it shares with the former one was judged.
     pub(super) fn recovered(
         &mut self,
@@ -31,7 +31,7 @@ impl Judges {
             }
         }
         self.replica(server);
-        progress::recovered(&mut self.docket, &self.replicas[&server], term);
+        progress::recovered(&mut self.violations, &self.replicas[&server], term);
         // A snapshot that was not yet on the disk is gone with the life that took it.
         if snapshot.map_or(Index::ZERO, Checkpoint::height) < self.replica(server).log.base() {
             let (block, members) = match snapshot {
@@ -57,8 +57,8 @@ impl Judges {
     pub(super) fn begins_after(&mut self, server: ServerId, checkpoint: &Checkpoint) {
         let (height, block) = (checkpoint.height(), &checkpoint.block);
         self.replica(server);
-        progress::began_after(&mut self.docket, &self.replicas[&server], height);
-        money::snapshot(&mut self.docket, &self.committed, server, checkpoint);
+        progress::began_after(&mut self.violations, &self.replicas[&server], height);
+        money::snapshot(&mut self.violations, &self.committed, server, checkpoint);
         // A crash before the sync brings the former snapshot back, and nobody else may know its prefix.
         let log = &self.replicas[&server].log;
         if let Some(former) = log.at(log.base()).filter(|_| log.base() < self.committed.base()) {
@@ -68,14 +68,14 @@ impl Judges {
         match stays {
             true => self.drop_first(server, height),
             false => {
-                elections::replaced(&mut self.docket, &self.replicas[&server]);
+                elections::replaced(&mut self.violations, &self.replicas[&server]);
                 self.replace_log(server, block, checkpoint.membership.clone());
             }
         }
         let replica = self.replica(server);
         replica.committed = replica.committed.max(height);
         replica.applied = replica.applied.max(height);
-        progress::heights(&mut self.docket, &self.replicas[&server]);
+        progress::heights(&mut self.violations, &self.replicas[&server]);
     }
 
     /// A server's log is empty, and begins after this block.
@@ -125,8 +125,8 @@ impl Judges {
     pub(super) fn truncated(&mut self, server: ServerId, from: Index) {
         self.replica(server);
         let replica = &self.replicas[&server];
-        elections::truncated(&mut self.docket, replica, from);
-        agreement::truncated(&mut self.docket, replica, from);
+        elections::truncated(&mut self.violations, replica, from);
+        agreement::truncated(&mut self.violations, replica, from);
         self.cut_log(server, from);
     }
 
@@ -135,9 +135,9 @@ impl Judges {
         if block.height() <= self.replica(server).log.last() {
             self.truncated(server, block.height());
         }
-        elections::appended(&mut self.docket, &self.replicas[&server]);
+        elections::appended(&mut self.violations, &self.replicas[&server]);
         self.extend_log(server, block);
-        agreement::may_lead(&mut self.docket, &self.committed, &self.replicas[&server]);
+        agreement::may_lead(&mut self.violations, &self.committed, &self.replicas[&server]);
     }
 
     fn cut_log(&mut self, server: ServerId, from: Index) {
@@ -150,14 +150,14 @@ impl Judges {
     }
 
     fn extend_log(&mut self, server: ServerId, block: &Block) {
-        let Self { docket, holdings, anchors, replicas, difficulty, .. } = self;
+        let Self { violations, holdings, anchors, replicas, difficulty, .. } = self;
         let next = replicas[&server].log.last().next();
         let anchor = anchors.get(&(next, block.hash())).copied();
         let log = &mut replicas.get_mut(&server).expect("the server is known").log;
         let parent = log.tip().block.clone();
         let prefix = log.push(block.clone(), anchor).prefix;
         let height = log.last();
-        let known = holdings.hold(docket, server, (height, prefix), block);
-        blocks::judge(docket, (server, height, *difficulty), &parent, block, known.as_ref());
+        let known = holdings.hold(violations, server, (height, prefix), block);
+        blocks::judge(violations, (server, height, *difficulty), &parent, block, known.as_ref());
     }
 }

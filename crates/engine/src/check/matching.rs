@@ -1,8 +1,8 @@
 //! Log Matching.
 
 use super::Property::LogMatching;
-use super::docket::Docket;
 use super::replica::Prefix;
+use super::violations::Violations;
 use crate::base::{Index, Map, ServerId, Term};
 use crate::chain::Block;
 
@@ -25,7 +25,7 @@ impl Holdings {
     /// another log holds it, after the same blocks, if one does.
     pub fn hold(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         server: ServerId,
         (height, prefix): (Index, Prefix),
         block: &Block,
@@ -34,7 +34,7 @@ impl Holdings {
         let alike = self.held.range((height, term, Prefix::LEAST)..);
         let mut alike = alike.take_while(|((at, of, _), _)| (*at, *of) == (height, term));
         let others = alike.find(|((_, _, other), _)| *other != prefix);
-        docket.check(LogMatching, others.is_none(), || {
+        violations.check(LogMatching, others.is_none(), || {
             let other = others.and_then(|(_, holding)| holding.holders.first());
             let other = other.expect("what is held has a holder");
             format!(

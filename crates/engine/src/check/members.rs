@@ -6,7 +6,7 @@
 
 use super::Property::ValidChain;
 use super::committed::Committed;
-use super::docket::Docket;
+use super::violations::Violations;
 use crate::base::{Hash, MAX_SERVERS, Map, Membership, ServerId, Set};
 use crate::chain::Block;
 use crate::disk::order::Seat;
@@ -123,16 +123,21 @@ impl MemberRequests {
     }
 
     /// Checks a block that has just been committed.
-    pub fn committed(&mut self, docket: &mut Docket, block: &Block) {
+    pub fn committed(&mut self, violations: &mut Violations, block: &Block) {
         let Some(members) = block.body().membership.as_ref().map(Membership::settled) else {
             return;
         };
-        docket.check_with_excuse(ValidChain, !self.unasked.contains(&block.hash()), true, || {
-            format!(
-                "block {} changes the members to {members}, which nobody asked for",
-                block.height()
-            )
-        });
+        violations.check_with_excuse(
+            ValidChain,
+            !self.unasked.contains(&block.hash()),
+            true,
+            || {
+                format!(
+                    "block {} changes the members to {members}, which nobody asked for",
+                    block.height()
+                )
+            },
+        );
         let overtaken = self.justified.iter().position(|asked| *asked == members).unwrap_or(0);
         self.justified.drain(..overtaken);
     }

@@ -38,7 +38,7 @@
 //!
 //! Every violation is recorded, whoever caused it. But a lie excuses only what comes after it, only if it
 //! can endanger safety at all ([`lies`]), and only promises about several servers together
-//! ([`Property::needs_honesty`]). The [`Trial`] adds what signatures promise.
+//! ([`Property::needs_honesty`]). The [`Accountability`] adds what signatures promise.
 //!
 //! # Caveats
 //!
@@ -62,9 +62,7 @@ mod blocks;
 mod certificates;
 mod committed;
 mod damage;
-mod defence;
 mod disks;
-mod docket;
 mod elections;
 mod erasure;
 mod forks;
@@ -77,17 +75,21 @@ mod money;
 mod progress;
 mod property;
 mod replica;
+mod rule_effect;
 #[cfg(test)]
 mod testing;
 #[cfg(test)]
 mod tests;
 mod trial;
+mod violations;
 
 pub use committed::{BLOCKS_KEPT, Balances, Committed};
-pub use defence::Defence;
-pub use docket::{Ruling, Violation};
 pub use property::Property;
-pub use trial::Trial;
+pub use rule_effect::RuleEffect;
+pub use trial::Accountability;
+pub use violations::{Ruling, Violation};
+
+pub use crate::legacy::check::*;
 
 use crate::action::ActionKind;
 use crate::bank::Ledger;
@@ -96,10 +98,9 @@ use crate::chain::Block;
 use crate::client;
 use crate::server::Fact;
 use crate::sign::Verifier;
-use crate::trace::{Event, EventId, Kept, What};
+use crate::trace::{DiskRecord, Event, EventId, EventKind};
 use answers::Answers;
 use disks::Disks;
-use docket::{Docket, Moment};
 use elections::Elections;
 use erasure::Erasures;
 use history::Live;
@@ -107,11 +108,12 @@ use lies::Tricks;
 use matching::Holdings;
 use members::MemberRequests;
 use replica::{Prefix, Replica, Role};
+use violations::{Moment, Violations};
 
 /// The judges. What they find depends on the events alone, in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judges {
-    docket: Docket,
+pub struct Checkers {
+    violations: Violations,
     genesis: Block,
     /// Leading zero bits that a block's hash must have.
     difficulty: u8,
@@ -135,7 +137,7 @@ pub struct Judges {
     answers: Answers,
     live: Live,
     /// Where servers sign.
-    trial: Option<Trial>,
+    trial: Option<Accountability>,
     tricks: Tricks,
 }
 
@@ -150,11 +152,11 @@ struct Claim {
     is_inherited: bool,
 }
 
-impl Judges {
+impl Checkers {
     /// New judges for a bank with these accounts and this difficulty.
     pub fn new(opening: &Ledger, genesis: &Block, founders: &Membership, difficulty: u8) -> Self {
         Self {
-            docket: Docket::default(),
+            violations: Violations::default(),
             genesis: genesis.clone(),
             difficulty,
             founders: founders.clone(),
@@ -178,11 +180,11 @@ impl Judges {
 
     /// The same judges, who hear what is signed, too.
     pub fn with_trial(self, verifier: Option<Verifier>) -> Self {
-        Self { trial: verifier.map(Trial::new), ..self }
+        Self { trial: verifier.map(Accountability::new), ..self }
     }
 
     /// What signatures have proved, where servers sign.
-    pub fn trial(&self) -> Option<&Trial> {
+    pub fn trial(&self) -> Option<&Accountability> {
         self.trial.as_ref()
     }
 
@@ -192,51 +194,54 @@ impl Judges {
         if event.id == EventId(1) {
             self.members.reloaded();
         }
-        self.docket.hear(event.into());
+        self.violations.hear(event.into());
         if let Some(trial) = &mut self.trial {
             trial.observe(event);
             self.observe_lies(event);
         }
         match &event.what {
-            What::Server(server, fact) => self.observe_fact(*server, fact, event.into()),
-            What::Client(_, event) => self.observe_client(event),
-            What::Crashed { server, kept, .. } => {
+            EventKind::Server(server, fact) => self.observe_fact(*server, fact, event.into()),
+            EventKind::Client(_, event) => self.observe_client(event),
+            EventKind::Crashed { server, kept, .. } => {
                 self.written(*server, kept);
                 self.replica(*server).role = Role::Down;
             }
-            What::Stopped(server, _) => self.replica(*server).role = Role::Down,
-            What::Persisted(server, writes) => {
+            EventKind::Stopped(server, _) => self.replica(*server).role = Role::Down,
+            EventKind::Persisted(server, writes) => {
                 self.written(*server, writes);
-                self.disks.synced(&mut self.docket, *server);
+                self.disks.synced(&mut self.violations, *server);
             }
-            What::Sent(passage) => {
+            EventKind::Sent(passage) => {
                 self.elections.note_request(passage);
                 if let Some((voter, term, candidate)) = progress::vote_told(passage) {
                     self.replica(voter);
-                    let Self { docket, replicas, .. } = self;
+                    let Self { violations, replicas, .. } = self;
                     let replica = replicas.get_mut(&voter).expect("the server is known");
-                    progress::voted(docket, replica, term, candidate);
+                    progress::voted(violations, replica, term, candidate);
                     self.observe_vote(voter, term, candidate);
                 }
             }
-            What::Arrived(passage) => {
+            EventKind::Arrived(passage) => {
                 if let Some((voter, term, candidate)) = progress::vote_told(passage) {
                     self.elections.voted(voter, term, candidate);
                 }
             }
-            What::Acted(action) => match action.kind() {
+            EventKind::Acted(action) => match action.kind() {
                 ActionKind::Members { membership } => {
                     self.members.requested(&self.committed, membership, event.cause.is_some());
                 }
                 other => self.observe_damage(other),
             },
-            What::Duplicated(_) | What::Tampered(_) | What::Dropped(..) | What::Timer(_) => {}
+            EventKind::Duplicated(_)
+            | EventKind::Tampered(_)
+            | EventKind::Dropped(..)
+            | EventKind::Timer(_) => {}
         }
     }
 
     /// The result for each property, in the order of [`Property::ALL`].
     pub fn verdicts(&self) -> impl Iterator<Item = Ruling<'_>> {
-        self.docket.rulings()
+        self.violations.rulings()
     }
 
     /// The first violation of each property that was violated.
@@ -261,9 +266,14 @@ impl Judges {
                 self.recovered = Some(server);
                 let snapshot = snapshot.as_deref();
                 self.recovered(server, *term, snapshot, blocks);
-                let Self { docket, committed, disks, erasures, replicas, .. } = self;
-                disks.recovered(docket, committed, server, (*term, *vote), (snapshot, blocks));
-                erasures.recovered(docket, (committed, disks), server, replicas.keys().copied());
+                let Self { violations, committed, disks, erasures, replicas, .. } = self;
+                disks.recovered(violations, committed, server, (*term, *vote), (snapshot, blocks));
+                erasures.recovered(
+                    violations,
+                    (committed, disks),
+                    server,
+                    replicas.keys().copied(),
+                );
             }
             Fact::EnteredTerm(term) => self.entered(server, *term),
             Fact::SnapshotTaken(checkpoint) | Fact::SnapshotInstalled { checkpoint, .. } => {
@@ -271,16 +281,16 @@ impl Judges {
             }
             Fact::Replied(reply) => {
                 self.replica(server);
-                let Self { docket, committed, replicas, .. } = self;
-                answers::replied(docket, committed, &replicas[&server], *reply);
+                let Self { violations, committed, replicas, .. } = self;
+                answers::replied(violations, committed, &replicas[&server], *reply);
             }
             Fact::BecameFollower(term, _) => self.became(server, Role::Follower, *term),
             Fact::BecameCandidate(term) => self.became(server, Role::Candidate, *term),
             Fact::BecameLeader(term) => {
                 self.became(server, Role::Leader, *term);
                 let winner = &self.replicas[&server];
-                self.elections.won(&mut self.docket, winner);
-                agreement::elected(&mut self.docket, &self.committed, winner);
+                self.elections.won(&mut self.violations, winner);
+                agreement::elected(&mut self.violations, &self.committed, winner);
             }
             Fact::Truncated(from) => self.truncated(server, *from),
             Fact::Appended(block) => self.appended(server, block),
@@ -314,8 +324,8 @@ impl Judges {
             client::Event::Resent { id, .. } => self.live.resent(*id),
             client::Event::Answered { id, verdict, .. } => {
                 let asked = (*id, self.live.asked(*id));
-                self.answers.answered(&mut self.docket, &self.committed, asked, *verdict);
-                self.live.answered(&mut self.docket, *id, *verdict);
+                self.answers.answered(&mut self.violations, &self.committed, asked, *verdict);
+                self.live.answered(&mut self.violations, *id, *verdict);
             }
             client::Event::Busy { .. } | client::Event::Ignored { .. } => {}
         }
@@ -326,20 +336,20 @@ impl Judges {
         replicas.entry(id).or_insert_with(|| Replica::new(id, genesis, founders))
     }
 
-    fn written(&mut self, server: ServerId, writes: &[Kept]) {
+    fn written(&mut self, server: ServerId, writes: &[DiskRecord]) {
         self.replica(server);
-        let Self { docket, committed, disks, replicas, .. } = self;
+        let Self { violations, committed, disks, replicas, .. } = self;
         for write in writes {
-            disks.written(docket, committed, server, &[*write]);
-            if let Kept::State { committed: Some(last), .. } = write {
-                disks.says_committed(docket, &replicas[&server], *last);
+            disks.written(violations, committed, server, &[*write]);
+            if let DiskRecord::State { committed: Some(last), .. } = write {
+                disks.says_committed(violations, &replicas[&server], *last);
             }
         }
     }
 
     fn entered(&mut self, server: ServerId, term: Term) {
         self.replica(server);
-        progress::entered(&mut self.docket, &self.replicas[&server], term);
+        progress::entered(&mut self.violations, &self.replicas[&server], term);
         self.replica(server).term = term;
     }
 
@@ -349,7 +359,7 @@ impl Judges {
     }
 
     /// Judges a commit index that was reported, unless the next event still belongs to it.
-    fn settle_claim(&mut self, next: &What) {
+    fn settle_claim(&mut self, next: &EventKind) {
         let Some(Claim { server, height, moment, is_inherited }) = self.claim else { return };
         let is_log_change = |fact: &Fact| {
             matches!(
@@ -360,43 +370,43 @@ impl Judges {
                     | Fact::SnapshotInstalled { .. }
             )
         };
-        if matches!(next, What::Server(id, fact) if *id == server && is_log_change(fact)) {
+        if matches!(next, EventKind::Server(id, fact) if *id == server && is_log_change(fact)) {
             return;
         }
         self.claim = None;
-        self.docket.hear(moment);
+        self.violations.hear(moment);
         self.commit(server, height, is_inherited);
     }
 
     /// A server knows its log as committed up to a height.
     fn commit(&mut self, server: ServerId, height: Index, is_inherited: bool) {
         self.replica(server);
-        let Self { docket, committed, replicas, disks, answers, live, members, .. } = self;
+        let Self { violations, committed, replicas, disks, answers, live, members, .. } = self;
         let replica = replicas.get_mut(&server).expect("the server is known");
-        let agrees = agreement::claimed(docket, committed, replica, height);
-        progress::committed(docket, replica, height);
+        let agrees = agreement::claimed(violations, committed, replica, height);
+        progress::committed(violations, replica, height);
         replica.committed = height;
-        progress::heights(docket, replica);
+        progress::heights(violations, replica);
         let term = replica.term;
         let before = committed.height();
         if agrees {
             for at in before.0 + 1..=height.min(replica.log.last()).0 {
                 let Some(entry) = replica.log.get(Index(at)) else { break };
-                committed.push(docket, &entry.block, term);
-                live.committed(docket, &entry.block);
-                members.committed(docket, &entry.block);
+                committed.push(violations, &entry.block, term);
+                live.committed(violations, &entry.block);
+                members.committed(violations, &entry.block);
             }
         }
         if committed.height() > before {
             answers.forget_below(committed.base());
             if is_inherited {
                 committed.inherit();
-                disks.inherited(docket, committed);
+                disks.inherited(violations, committed);
             } else {
-                disks.extended(docket, committed, replica);
+                disks.extended(violations, committed, replica);
             }
-            agreement::extended(docket, committed, term, replicas.values());
-            replicas.values().for_each(|it| agreement::may_lead(docket, committed, it));
+            agreement::extended(violations, committed, term, replicas.values());
+            replicas.values().for_each(|it| agreement::may_lead(violations, committed, it));
         }
     }
 
@@ -406,14 +416,14 @@ impl Judges {
         if height > self.replica(server).committed {
             self.commit(server, height, false);
         }
-        let Self { docket, committed, replicas, answers, .. } = self;
+        let Self { violations, committed, replicas, answers, .. } = self;
         let replica = replicas.get_mut(&server).expect("the server is known");
-        agreement::applied(docket, committed, replica, block);
+        agreement::applied(violations, committed, replica, block);
         replica.applied = height;
-        progress::heights(docket, replica);
-        money::applied(docket, committed, server, block, balances);
+        progress::heights(violations, replica);
+        money::applied(violations, committed, server, block, balances);
         if committed.block(height).is_some_and(|agreed| agreed.hash() != block.hash()) {
-            answers.contradicted(docket, committed, server, block);
+            answers.contradicted(violations, committed, server, block);
         }
     }
 }

@@ -5,7 +5,7 @@ use super::Property::{
     Conservation, ExactlyOnce, NoOverdraft, ReplicaAgreement, TrueSnapshot, ValidChain,
 };
 use super::committed::{Balances, Committed};
-use super::docket::Docket;
+use super::violations::Violations;
 use crate::bank::{Ledger, Outcome, Recorded, Refusal, RequestId, Session, Transaction};
 use crate::base::{AccountId, ClientId, Hash, Index, Map, ServerId};
 use crate::chain::Block;
@@ -89,13 +89,13 @@ impl Replay {
     }
 
     /// Executes the block at a height, and judges what it says came of its transactions.
-    pub fn execute(&mut self, docket: &mut Docket, height: Index, block: &Block) {
+    pub fn execute(&mut self, violations: &mut Violations, height: Index, block: &Block) {
         for (transaction, stated) in block.receipts() {
             let id = transaction.id;
             let former = self.place(id);
             // What is over has taken effect, or was no transfer, or never was to.
             let is_new = former.is_none() && !self.is_over(id);
-            docket.check_with_excuse(ExactlyOnce, is_new, false, || match former {
+            violations.check_with_excuse(ExactlyOnce, is_new, false, || match former {
                 Some(former) => {
                     format!("{id} takes effect at height {former}, and again at height {height}")
                 }
@@ -112,7 +112,7 @@ impl Replay {
             let outcome = self.pay(transaction);
             self.derailed |= outcome != Ok(stated);
             self.remember(transaction, Recorded { height, outcome: stated });
-            docket.check(NoOverdraft, outcome == Ok(stated), || {
+            violations.check(NoOverdraft, outcome == Ok(stated), || {
                 let right = outcome.map_or_else(str::to_owned, |outcome| outcome.to_string());
                 format!(
                     "block {height} says of {id}, {transaction}: {stated}; but by the chain \
@@ -121,14 +121,14 @@ impl Replay {
             });
         }
         let sum: u128 = self.balances.values().sum();
-        docket.check(Conservation, sum == self.total, || {
+        violations.check(Conservation, sum == self.total, || {
             format!("the chain leads to {sum} at height {height}, not {}", self.total)
         });
         if !self.derailed {
             let root =
                 state_root(self.balances.iter().map(|(id, held)| (*id, *held)), &self.sessions);
             let stated = block.body().state_root;
-            docket.check(ValidChain, root == stated, || {
+            violations.check(ValidChain, root == stated, || {
                 let (root, stated) = (root.short(), stated.short());
                 format!("{block} names the state root {stated}, but the chain leads to {root}")
             });
@@ -224,7 +224,7 @@ pub(super) fn remembered(ledger: &Ledger) -> impl Iterator<Item = (RequestId, Re
 
 /// A snapshot stands for the committed chain up to its height, and holds the accounts after it.
 pub(super) fn snapshot(
-    docket: &mut Docket,
+    violations: &mut Violations,
     committed: &Committed,
     server: ServerId,
     checkpoint: &Checkpoint,
@@ -245,7 +245,7 @@ pub(super) fn snapshot(
     );
     let has_root = committed.replay().derailed || root == checkpoint.block.body().state_root;
     let has_members = committed.membership_at(height) == Some(&checkpoint.membership);
-    docket.check(TrueSnapshot, is_block && is_ledger && has_root && has_members, || {
+    violations.check(TrueSnapshot, is_block && is_ledger && has_root && has_members, || {
         let why = match (committed.block(height), is_block) {
             (None, _) => "nobody knows that height as committed",
             (Some(_), false) => "another block is committed there",
@@ -259,7 +259,7 @@ pub(super) fn snapshot(
 
 /// A server says what all accounts hold after a block that it has applied.
 pub(super) fn applied(
-    docket: &mut Docket,
+    violations: &mut Violations,
     committed: &Committed,
     server: ServerId,
     block: &Block,
@@ -268,7 +268,7 @@ pub(super) fn applied(
     let height = block.height();
     let sum: u128 = balances.iter().map(|(_, balance)| u128::from(*balance)).sum();
     let total = committed.replay().total;
-    docket.check(Conservation, sum == total, || {
+    violations.check(Conservation, sum == total, || {
         format!("{server} has {sum} in all accounts at height {height}, not {total}")
     });
     // Where it has applied another block, State Machine Safety is broken, and the balances
@@ -277,7 +277,7 @@ pub(super) fn applied(
         return;
     }
     let Some(expected) = committed.balances_at(height) else { return };
-    docket.check(ReplicaAgreement, **expected == *balances, || {
+    violations.check(ReplicaAgreement, **expected == *balances, || {
         let shown = |balances: &[(AccountId, u64)]| {
             let each: Vec<_> = balances.iter().map(|(id, held)| format!("{id} {held}")).collect();
             each.join(", ")

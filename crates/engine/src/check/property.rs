@@ -78,7 +78,7 @@ impl Property {
     ];
 
     /// Whether a lie can break it. The others are about one server or one chain, and hold whatever
-    /// liars do. Single checks differ from their property: see `Docket::check_with_excuse`.
+    /// liars do. Single checks differ from their property: see `Violations::check_with_excuse`.
     pub(super) fn needs_honesty(self) -> bool {
         match self {
             Self::ElectionSafety

@@ -1,6 +1,6 @@
 //! Invented runs for tests: blocks and events that need no engine.
 
-use super::{Judges, Property};
+use super::{Checkers, Property};
 use crate::action::Action;
 use crate::bank::{Ledger, Operation, Outcome, Refusal, Request, RequestId, Transaction, Verdict};
 use crate::base::{AccountId, ClientId, Endpoint, Hash, Index, Membership, ServerId, Term, Time};
@@ -8,7 +8,7 @@ use crate::chain::{self, Block, Body, Header};
 use crate::client;
 use crate::raft::{Message, RequestVoteReply};
 use crate::server::{Checkpoint, Fact, MessageProof, Packet};
-use crate::trace::{Event, EventId, Kept, MessageId, Passage, What};
+use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, MessageId};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ pub(super) type Receipt = (Transaction, Outcome);
 
 /// Judges, and events that are made up for them, one millisecond after the other.
 pub(super) struct Story {
-    pub judges: Judges,
+    pub checkers: Checkers,
     pub genesis: Block,
     events: u64,
     /// The latest term that each server has written.
@@ -41,8 +41,8 @@ impl Story {
         let genesis = chain::genesis(&opening);
         LEDGERS.with_borrow_mut(|ledgers| ledgers.insert(genesis.hash(), opening.clone()));
         let founders = Membership::of(ServerId::first(3));
-        let judges = Judges::new(&opening, &genesis, &founders, difficulty);
-        Self { judges, genesis, events: 0, terms: BTreeMap::new() }
+        let checkers = Checkers::new(&opening, &genesis, &founders, difficulty);
+        Self { checkers, genesis, events: 0, terms: BTreeMap::new() }
     }
 
     /// S1 leads term 1, and has applied one block with these receipts.
@@ -72,15 +72,15 @@ impl Story {
         story
     }
 
-    pub fn event(&mut self, what: What) -> &mut Self {
+    pub fn event(&mut self, what: EventKind) -> &mut Self {
         self.events += 1;
         let (id, at) = (EventId(self.events), Time(self.events * 1000));
-        self.judges.observe(&Event { id, at, cause: None, what });
+        self.checkers.observe(&Event { id, at, cause: None, what });
         self
     }
 
     pub fn fact(&mut self, server: u8, fact: Fact) -> &mut Self {
-        self.event(What::Server(self::server(server), fact))
+        self.event(EventKind::Server(self::server(server), fact))
     }
 
     pub fn recovers(&mut self, server: u8, term: u64, blocks: &[&Block]) -> &mut Self {
@@ -112,14 +112,14 @@ impl Story {
     /// A server is elected by these others.
     pub fn wins(&mut self, server: u8, term: u64, voters: &[u8]) -> &mut Self {
         for voter in voters {
-            self.event(What::Arrived(vote(*voter, term, server)));
+            self.event(EventKind::Arrived(vote(*voter, term, server)));
         }
         self.fact(server, Fact::BecameLeader(Term(term)))
     }
 
     /// A server gives its vote.
     pub fn votes(&mut self, voter: u8, term: u64, candidate: u8) -> &mut Self {
-        self.event(What::Sent(vote(voter, term, candidate)))
+        self.event(EventKind::Sent(vote(voter, term, candidate)))
     }
 
     pub fn follows(&mut self, server: u8, term: u64) -> &mut Self {
@@ -127,7 +127,7 @@ impl Story {
     }
 
     pub fn crashes(&mut self, server: u8) -> &mut Self {
-        self.event(What::Crashed { server: self::server(server), kept: [].into(), lost: 0 })
+        self.event(EventKind::Crashed { server: self::server(server), kept: [].into(), lost: 0 })
     }
 
     pub fn appends(&mut self, server: u8, blocks: &[&Block]) -> &mut Self {
@@ -143,16 +143,16 @@ impl Story {
         for block in blocks {
             let (height, term, hash) = (block.height(), block.term(), block.hash());
             if self.terms.insert(server, term).is_none_or(|former| former < term) {
-                kept.push(Kept::State { term, vote: None, committed: None });
+                kept.push(DiskRecord::State { term, vote: None, committed: None });
             }
-            kept.push(Kept::Block { height, term, hash });
+            kept.push(DiskRecord::Block { height, term, hash });
         }
         self.writes(server, &kept)
     }
 
     /// Writes become durable on a server's disk.
-    pub fn writes(&mut self, server: u8, kept: &[Kept]) -> &mut Self {
-        self.event(What::Persisted(self::server(server), kept.into()))
+    pub fn writes(&mut self, server: u8, kept: &[DiskRecord]) -> &mut Self {
+        self.event(EventKind::Persisted(self::server(server), kept.into()))
     }
 
     pub fn truncates(&mut self, server: u8, from: u64) -> &mut Self {
@@ -185,13 +185,13 @@ impl Story {
 
     fn submits(&mut self, request: Request) -> &mut Self {
         let asked = client::Event::Submitted { request, to: server(1) };
-        self.event(What::Client(request.id.client, asked))
+        self.event(EventKind::Client(request.id.client, asked))
     }
 
     pub fn answered(&mut self, client: u8, seq: u64, verdict: Verdict) -> &mut Self {
         let id = request(client, seq);
         let answer = client::Event::Answered { id, from: server(1), verdict, attempts: 1 };
-        self.event(What::Client(id.client, answer))
+        self.event(EventKind::Client(id.client, answer))
     }
 
     /// Ends the story: nothing was wrong with it.
@@ -202,8 +202,8 @@ impl Story {
     /// Ends the story: exactly these promises were broken. What the judges said of the first.
     pub fn breaks(&mut self, expected: &[Property]) -> String {
         // A last commit index is judged only when something else happens.
-        self.event(What::Acted(Action::Heal.into()));
-        let found: Vec<_> = self.judges.violations().collect();
+        self.event(EventKind::Acted(Action::Heal.into()));
+        let found: Vec<_> = self.checkers.violations().collect();
         let properties: Vec<_> = found.iter().map(|violation| violation.property).collect();
         assert_eq!(properties, expected, "{found:#?}");
         found.first().map_or(String::new(), |violation| violation.what.clone())
@@ -231,12 +231,12 @@ pub(super) fn refused(from: u8, seq: u64, to: u8, amount: u64, balance: u64) -> 
 }
 
 /// A vote on its way.
-fn vote(voter: u8, term: u64, candidate: u8) -> Passage {
+fn vote(voter: u8, term: u64, candidate: u8) -> Envelope {
     let term = Term(term);
     let reply =
         Message::RequestVoteReply(RequestVoteReply { term, granted: true, pre_vote: false });
     let [from, to] = [voter, candidate].map(|id| Endpoint::Server(server(id)));
-    Passage {
+    Envelope {
         message: MessageId(1),
         from,
         to,

@@ -28,7 +28,7 @@ use crate::server::{Fact, MessageProof, Packet};
 use crate::sign::{
     Answer, BlockId, CommitCertificate, ElectionCertificate, Signature, Text, Verifier,
 };
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 use std::sync::Arc;
 
 /// How many blocks there are from one time that it forgets old ones to the next.
@@ -36,7 +36,7 @@ const FORGETS_EVERY: u64 = 64;
 
 /// What signatures have proved so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Trial {
+pub struct Accountability {
     verifier: Verifier,
     liars: Set<ServerId>,
     /// Where servers can notice that they lost blocks.
@@ -55,7 +55,7 @@ pub struct Trial {
     broken: Option<String>,
 }
 
-impl Trial {
+impl Accountability {
     /// On the chain whose signatures this verifier checks.
     pub fn new(verifier: Verifier) -> Self {
         Self {
@@ -96,12 +96,12 @@ impl Trial {
     /// Looks at the next event.
     pub fn observe(&mut self, event: &Event) {
         self.event = event.id;
-        if let What::Server(_, fact) = &event.what {
+        if let EventKind::Server(_, fact) = &event.what {
             self.learn_blocks(fact);
         }
         self.liars.extend(self.edits.as_mut().and_then(|edits| edits.observe(&event.what)));
         let objection = match &event.what {
-            What::Acted(action) => {
+            EventKind::Acted(action) => {
                 self.liars.extend(match action.kind() {
                     ActionKind::Lie { server, .. } => Some(server),
                     ActionKind::Edit { server, .. } | ActionKind::RepairStep { server, .. }
@@ -113,11 +113,11 @@ impl Trial {
                 });
                 None
             }
-            What::Sent(passage) => {
+            EventKind::Sent(passage) => {
                 let Endpoint::Server(from) = passage.from else { return };
                 self.hear(from, passage.to, &passage.packet)
             }
-            What::Server(server, fact) if !self.liars.contains(server) => match fact {
+            EventKind::Server(server, fact) if !self.liars.contains(server) => match fact {
                 Fact::Applied { block, .. } => {
                     self.unsigned(*server, block).or_else(|| self.commits(*server, block))
                 }

@@ -24,7 +24,9 @@
 //!   a browser that was killed before it had written anything. The bank then comes back.
 
 use super::{Disk, DiskError, MemoryDisk, Write};
+
 use crate::base::Set;
+pub use crate::legacy::disk::journal::*;
 use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
@@ -71,7 +73,7 @@ pub struct Journal {
 
 /// A disk, seen beside its journal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum JournalStatus {
     /// It has all that the journal has, but for what somebody changed or removed on purpose.
     Level,
     /// It lacks what came after this batch.
@@ -86,17 +88,17 @@ pub enum Standing {
 impl Journal {
     /// Compares a disk with its journal. `keys` is how many it has now, and `is_empty` tells that there
     /// is no bank on it.
-    pub fn compare(&self, mark: Option<Mark>, keys: u32, is_empty: bool) -> Standing {
+    pub fn compare(&self, mark: Option<Mark>, keys: u32, is_empty: bool) -> JournalStatus {
         match mark {
-            Some(Mark { batch, .. }) if batch < self.newest => Standing::Behind { batch },
+            Some(Mark { batch, .. }) if batch < self.newest => JournalStatus::Behind { batch },
             Some(Mark { batch, keys: Some(then) }) if batch == self.newest && keys < then => {
-                Standing::Fewer
+                JournalStatus::Fewer
             }
             // No mark has ever arrived, or somebody deleted it with all the rest.
             None if is_empty && self.newest > 0 && self.age_ms < FIRST_WRITE_MS => {
-                Standing::Behind { batch: 0 }
+                JournalStatus::Behind { batch: 0 }
             }
-            _ => Standing::Level,
+            _ => JournalStatus::Level,
         }
     }
 }

@@ -45,7 +45,7 @@ pub enum Condition {
     /// runs with a rule switched off.
     Broken(Property),
     /// `S1 leads`: the state of one server.
-    Server(ServerId, Standing),
+    Server(ServerId, ServerState),
 }
 
 /// What became of a request.
@@ -67,7 +67,7 @@ pub enum Fate {
 
 /// The state of a server. Of a server that is down, only the length of its last chain is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum ServerState {
     /// `up`.
     Up,
     /// `down`, crashed or stopped.
@@ -214,24 +214,24 @@ fn fate(cursor: &mut Cursor<'_>) -> Result<Fate, ScenarioError> {
     }
 }
 
-fn standing(cursor: &mut Cursor<'_>) -> Result<Standing, ScenarioError> {
+fn standing(cursor: &mut Cursor<'_>) -> Result<ServerState, ScenarioError> {
     let start = cursor.clone();
     let height = |cursor: &mut Cursor<'_>| whole(cursor, "a height").map(Index);
     match cursor.word(A_STANDING)?.text {
-        "up" => Ok(Standing::Up),
-        "down" => Ok(Standing::Down),
-        "leads" => Ok(Standing::Leads),
-        "campaigns" => Ok(Standing::Campaigns),
-        "follows" => Ok(Standing::Follows(cursor.server()?)),
-        "term" => Ok(Standing::Term(Term(whole(cursor, "a term")?))),
-        "voted" => Ok(Standing::Voted(cursor.server()?)),
-        "commits" => height(cursor).map(Standing::Commits),
-        "has" => height(cursor).map(Standing::Has),
-        "log" => height(cursor).map(Standing::Log),
-        "mined" => height(cursor).map(Standing::Mined),
-        "dropped" => height(cursor).map(Standing::Dropped),
-        "mining" => Ok(Standing::Mining),
-        "convicted" => Ok(Standing::Convicted),
+        "up" => Ok(ServerState::Up),
+        "down" => Ok(ServerState::Down),
+        "leads" => Ok(ServerState::Leads),
+        "campaigns" => Ok(ServerState::Campaigns),
+        "follows" => Ok(ServerState::Follows(cursor.server()?)),
+        "term" => Ok(ServerState::Term(Term(whole(cursor, "a term")?))),
+        "voted" => Ok(ServerState::Voted(cursor.server()?)),
+        "commits" => height(cursor).map(ServerState::Commits),
+        "has" => height(cursor).map(ServerState::Has),
+        "log" => height(cursor).map(ServerState::Log),
+        "mined" => height(cursor).map(ServerState::Mined),
+        "dropped" => height(cursor).map(ServerState::Dropped),
+        "mining" => Ok(ServerState::Mining),
+        "convicted" => Ok(ServerState::Convicted),
         _ => Err(start.unexpected(A_STANDING)),
     }
 }
@@ -286,7 +286,7 @@ impl fmt::Display for Fate {
     }
 }
 
-impl fmt::Display for Standing {
+impl fmt::Display for ServerState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Up => f.write_str("up"),

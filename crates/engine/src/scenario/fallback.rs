@@ -4,7 +4,7 @@
 //! An older engine's result is used only if the scenario passes there. Otherwise the failure on the
 //! current engine is reported.
 
-use super::{Condition, Scenario, ScenarioError, Standing, Statement};
+use super::{Condition, Scenario, ScenarioError, ServerState, Statement};
 use crate::action::ActionKind;
 use crate::base::{Change, Revision, Rules};
 use crate::sim::Simulation;
@@ -48,7 +48,7 @@ impl Scenario {
     /// True if a run that played to its end has violated no invariant, or the text says that it does.
     pub(super) fn accepts(&self, run: &Simulation) -> bool {
         let mut transcript = self.blocks.iter().flat_map(|block| block.expected.iter().flatten());
-        run.judges().is_clean()
+        run.checkers().is_clean()
             || transcript.any(|line| line.contains("BROKEN"))
             || self.statements().filter_map(|(_, it)| condition_of(it)).any(expects_violation)
     }
@@ -85,7 +85,7 @@ fn condition_of(statement: &Statement) -> Option<&Condition> {
 
 fn expects_violation(condition: &Condition) -> bool {
     match condition {
-        Condition::Broken(_) | Condition::Server(_, Standing::Convicted) => true,
+        Condition::Broken(_) | Condition::Server(_, ServerState::Convicted) => true,
         Condition::All(parts) | Condition::Any(parts) => parts.iter().any(expects_violation),
         _ => false,
     }

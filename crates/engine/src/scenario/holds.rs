@@ -1,7 +1,7 @@
 //! Evaluates conditions, and explains what is true instead.
 
 use super::Past;
-use super::condition::{Condition, Fate, Standing};
+use super::condition::{Condition, Fate, ServerState};
 use crate::bank::Verdict;
 use crate::base::{ClientId, ServerId};
 use crate::client::{RequestState, Status};
@@ -95,7 +95,7 @@ impl Condition {
             Self::All(conditions) | Self::Any(conditions) => {
                 conditions.iter().find_map(|condition| condition.stranger(world))
             }
-            Self::Server(id, Standing::Follows(other) | Standing::Voted(other)) => {
+            Self::Server(id, ServerState::Follows(other) | ServerState::Voted(other)) => {
                 no_server(id).or(no_server(other))
             }
             Self::Server(id, _) => no_server(id),
@@ -138,7 +138,7 @@ impl Fate {
     }
 }
 
-impl Standing {
+impl ServerState {
     fn holds(self, id: ServerId, world: &World, past: &Past) -> bool {
         match self {
             Self::Mined(height) => return past.mined.contains(&(id, height)),

@@ -44,7 +44,7 @@ mod transcript;
 mod view;
 
 pub use crate::action::{TextError as ScenarioError, parse_action};
-pub use condition::{Condition, Fate, Standing};
+pub use condition::{Condition, Fate, ServerState};
 pub use goal::{Attempt, Forbidden, Goal, Outcome};
 pub use identity::Difference;
 pub use opening::Opening;
@@ -64,3 +64,5 @@ pub use view::View;
 // The names of release bef1916.
 pub use playback::{Playback as Told, prepare as tell, prepare_within as tell_within};
 pub use preparation::Preparation as Telling;
+
+pub use crate::legacy::scenario::*;

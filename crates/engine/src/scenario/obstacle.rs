@@ -1,7 +1,7 @@
 //! Says in a sentence why a goal has not been reached.
 
 use super::Past;
-use super::condition::{Condition, Standing};
+use super::condition::{Condition, ServerState};
 use crate::bank::RequestId;
 use crate::base::ServerId;
 use crate::check::Property;
@@ -28,18 +28,18 @@ impl Condition {
                 nearest.map_or_else(String::new, |it| it.obstacle(world, past))
             }
             Self::Not(it) => match **it {
-                Self::Server(server, Standing::Leads) => format!("{server} still leads."),
+                Self::Server(server, ServerState::Leads) => format!("{server} still leads."),
                 Self::Balance(account, balance) => format!("{account} still has {balance}."),
                 _ => format!("'{it}' still holds."),
             },
             Self::NoLeader => leaders(world, ""),
-            Self::Server(server, Standing::Leads | Standing::Dropped(_))
+            Self::Server(server, ServerState::Leads | ServerState::Dropped(_))
                 if world.server(*server).is_none() =>
             {
                 format!("{server} is down.")
             }
-            Self::Leader | Self::Server(_, Standing::Leads) => leaders(world, "Only "),
-            Self::Server(server, Standing::Dropped(_)) => not_dropped(world, past, *server),
+            Self::Leader | Self::Server(_, ServerState::Leads) => leaders(world, "Only "),
+            Self::Server(server, ServerState::Dropped(_)) => not_dropped(world, past, *server),
             Self::Request(id, _) => answer(world, *id),
             Self::Broken(property) => unbroken(*property),
             _ => format!("'{self}' does not hold."),

@@ -1,10 +1,10 @@
 //! What has happened since a run began, as far as conditions need it.
 
 use crate::base::{Index, Map, ServerId, Set};
-use crate::check::{Property, Trial};
+use crate::check::{Accountability, Property};
 use crate::server::Fact;
 use crate::sim::Simulation;
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 
 /// Facts about the past for conditions: the world does not remember them.
 #[derive(Clone, Debug, Default)]
@@ -28,13 +28,14 @@ impl Past {
     pub fn look(&mut self, simulation: &Simulation) {
         simulation.trace().after(self.last_event).for_each(|event| self.observe(event));
         self.last_event = simulation.trace().last_id();
-        self.broken.extend(simulation.judges().violations().map(|violation| violation.property));
-        let trial = simulation.judges().trial();
-        self.convicted.extend(trial.into_iter().flat_map(Trial::lies).map(|(_, lie)| lie.liar));
+        self.broken.extend(simulation.checkers().violations().map(|violation| violation.property));
+        let trial = simulation.checkers().trial();
+        self.convicted
+            .extend(trial.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie.liar));
     }
 
     fn observe(&mut self, event: &Event) {
-        let What::Server(server, fact) = &event.what else { return };
+        let EventKind::Server(server, fact) = &event.what else { return };
         match fact {
             Fact::Recovered { snapshot, blocks, .. } => {
                 let base = snapshot.as_ref().map_or(0, |checkpoint| checkpoint.height().0);

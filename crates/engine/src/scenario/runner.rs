@@ -11,7 +11,7 @@ use super::statement::Statement;
 use super::transcript::Transcript;
 use super::{Past, Playback, Scenario, ScenarioError};
 use crate::base::{Endpoint, ServerId, Time};
-use crate::check::Trial;
+use crate::check::Accountability;
 use crate::disk::Disk;
 use crate::sim::{Action, Disks, Simulation};
 use crate::trace::EventId;
@@ -349,13 +349,16 @@ impl Player {
         self.past.look(&self.simulation);
         self.lesson.look(&self.simulation, &self.past);
         let all_on = self.simulation.world().config().rules.all_on();
-        let trial = self.simulation.judges().trial();
-        if let Some(why) = trial.and_then(Trial::broken).filter(|_| all_on) {
+        let trial = self.simulation.checkers().trial();
+        if let Some(why) = trial.and_then(Accountability::broken).filter(|_| all_on) {
             return Err(format!("signatures do not keep what they promise: {why}"));
         }
-        trial.into_iter().flat_map(Trial::lies).for_each(|(_, lie)| self.transcript.proved(lie));
+        trial
+            .into_iter()
+            .flat_map(Accountability::lies)
+            .for_each(|(_, lie)| self.transcript.proved(lie));
         let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
-        for violation in self.simulation.judges().violations() {
+        for violation in self.simulation.checkers().violations() {
             if all_on && all_honest {
                 return Err(format!("a promise is broken: {violation}"));
             }
@@ -367,7 +370,7 @@ impl Player {
     /// The balances, and how many properties were checked and held. The number of events is left
     /// out, because it changes with every message that the engine saves.
     fn check(&self) -> String {
-        let verdicts = self.simulation.judges().verdicts();
+        let verdicts = self.simulation.checkers().verdicts();
         let held = verdicts.filter(|ruling| ruling.checked > 0 && ruling.violations == 0).count();
         let broken = match self.past.broken.len() {
             0 => String::new(),

@@ -11,7 +11,7 @@ use crate::chain::Block;
 use crate::check::{Property, Violation};
 use crate::client;
 use crate::server::Fact;
-use crate::trace::{Event, Passage, What};
+use crate::trace::{Envelope, Event, EventKind};
 use std::fmt;
 
 /// The lines since they were last taken, and what must be remembered to go on.
@@ -64,8 +64,8 @@ impl Transcript {
     /// Takes in the next event.
     pub(super) fn observe(&mut self, event: &Event) {
         match &event.what {
-            What::Client(_, event) => self.observe_client(event),
-            What::Server(server, Fact::Recovered { term, snapshot, blocks, .. }) => {
+            EventKind::Client(_, event) => self.observe_client(event),
+            EventKind::Server(server, Fact::Recovered { term, snapshot, blocks, .. }) => {
                 let base = snapshot.as_ref().map_or(0, |checkpoint| checkpoint.height().0);
                 let end = base + blocks.len() as u64;
                 self.ends.insert(*server, Index(end));
@@ -78,8 +78,8 @@ impl Transcript {
                     self.add(format!("{server} recovers: term {term}, log {end}{after}"));
                 }
             }
-            What::Server(server, fact) => self.observe_server(*server, fact),
-            What::Crashed { server, kept, lost } => {
+            EventKind::Server(server, fact) => self.observe_server(*server, fact),
+            EventKind::Crashed { server, kept, lost } => {
                 self.candidates.remove(server);
                 self.add(match (kept.len(), *lost) {
                     (0, 0) => format!("{server} crashes"),
@@ -88,20 +88,20 @@ impl Transcript {
                     }
                 });
             }
-            What::Stopped(server, reason) => {
+            EventKind::Stopped(server, reason) => {
                 self.candidates.remove(server);
                 self.add(format!("{server} stops: {reason}"));
             }
-            What::Tampered(Passage { from, to, .. }) => {
+            EventKind::Tampered(Envelope { from, to, .. }) => {
                 self.add(format!("somebody alters a block on its way from {from} to {to}"));
             }
-            What::Acted(_)
-            | What::Sent(_)
-            | What::Duplicated(_)
-            | What::Arrived(_)
-            | What::Dropped(..)
-            | What::Timer(_)
-            | What::Persisted(..) => {}
+            EventKind::Acted(_)
+            | EventKind::Sent(_)
+            | EventKind::Duplicated(_)
+            | EventKind::Arrived(_)
+            | EventKind::Dropped(..)
+            | EventKind::Timer(_)
+            | EventKind::Persisted(..) => {}
         }
     }
 

@@ -1,6 +1,6 @@
 //! What a server can show to whoever [audits](crate::audit) it.
 
-use super::recovery::Kept;
+use super::recovery::Recovered;
 use super::{Checkpoint, Server, Setup, Unreadable};
 use crate::audit::{Bank, Excerpt};
 use crate::bank::{RequestId, Verdict};
@@ -29,7 +29,7 @@ impl Server {
 
 /// The chain on a server's disk, whether the server is up or not. Nothing, unless servers sign.
 pub fn excerpt_of_disk(setup: &Setup, disk: &dyn Disk) -> Result<Option<Excerpt>, Unreadable> {
-    let Kept { checkpoint, blocks, certificate, .. } = Kept::read(setup, disk)?;
+    let Recovered { checkpoint, blocks, certificate, .. } = Recovered::read(setup, disk)?;
     Ok(excerpt(setup, checkpoint.as_ref(), blocks.into_iter(), certificate.map(Arc::new)))
 }
 

@@ -72,10 +72,11 @@ impl Server {
         rng: Rng,
         now: Time,
     ) -> Result<Self, Unreadable> {
-        let mut kept =
-            Kept::read(&setup, disk).map_err(|error| damage::for_revision(error, setup.rules))?;
+        let mut kept = Recovered::read(&setup, disk)
+            .map_err(|error| damage::for_revision(error, setup.rules))?;
         let (unfinished, lost_end) = (kept.take_unfinished(&setup), kept.lost_end(&setup));
-        let Kept { hard_state, checkpoint, blocks, voted_for, certificate, end, loss, .. } = kept;
+        let Recovered { hard_state, checkpoint, blocks, voted_for, certificate, end, loss, .. } =
+            kept;
         let checkpoint = checkpoint.map(Arc::new);
         let base = checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.height());
         let stored = Stored { base, last: Index(base.0 + blocks.len() as u64) };
@@ -161,7 +162,7 @@ fn raft_config(setup: &Setup, id: ServerId) -> Config {
 
 /// What a disk holds, read and checked.
 #[derive(Debug)]
-pub(super) struct Kept {
+pub(super) struct Recovered {
     pub hard_state: HardState,
     /// What stands for the blocks that are kept no longer.
     pub checkpoint: Option<Checkpoint>,
@@ -183,7 +184,7 @@ pub(super) struct Kept {
     pub next_order: Option<Write>,
 }
 
-impl Kept {
+impl Recovered {
     /// Reads and checks all that is on the disk.
     pub fn read(setup: &Setup, disk: &dyn Disk) -> Result<Self, Unreadable> {
         let mut image = Image::new();

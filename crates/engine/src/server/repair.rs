@@ -5,7 +5,7 @@
 //! durable, so a crash only repeats them.
 
 use super::log_end::{LogEnd, Loss};
-use super::recovery::{Kept, unreadable};
+use super::recovery::{Recovered, unreadable};
 use super::storage::{State, Stored};
 use super::{Batch, Server, Setup, Unreadable};
 use crate::base::{Change, Index, Term, Time};
@@ -88,7 +88,11 @@ fn state_on(disk: &Image) -> Option<State> {
 }
 
 /// Reads a disk as it is once its order is carried out. The writes for that are in `unfinished`.
-pub(super) fn read_repaired(setup: &Setup, disk: &Image, order: Order) -> Result<Kept, Unreadable> {
+pub(super) fn read_repaired(
+    setup: &Setup,
+    disk: &Image,
+    order: Order,
+) -> Result<Recovered, Unreadable> {
     let mut rest = disk.clone();
     rest.remove(ORDER_KEY);
     let mut kept = match order.step {
@@ -102,7 +106,7 @@ pub(super) fn read_repaired(setup: &Setup, disk: &Image, order: Order) -> Result
             let end = Some(LogEnd::bound(Position { term, index }));
             let state = record::write(&State { term, end, ..State::default() });
             rest = Image::from([(state_key().into(), state.into())]);
-            Kept { is_state_new: true, ..read_with_state(setup, &rest, true)? }
+            Recovered { is_state_new: true, ..read_with_state(setup, &rest, true)? }
         }
     };
     let gone = disk.keys().filter(|key| !rest.contains_key(*key) && &***key != ORDER_KEY);
@@ -119,15 +123,15 @@ pub(super) fn read_repaired(setup: &Setup, disk: &Image, order: Order) -> Result
 }
 
 /// A disk that is under repair is never a new one, so its state must be there.
-fn read_with_state(setup: &Setup, disk: &Image, was_cut: bool) -> Result<Kept, Unreadable> {
+fn read_with_state(setup: &Setup, disk: &Image, was_cut: bool) -> Result<Recovered, Unreadable> {
     if !disk.contains_key(state_key().as_str()) {
         return Err(Unreadable::missing_state());
     }
-    Kept::read_image(setup, disk, was_cut)
+    Recovered::read_image(setup, disk, was_cut)
 }
 
 /// Removes keys until the rest can be read. Fails if the fault is in the state.
-fn salvage(setup: &Setup, disk: &mut Image) -> Result<Kept, Unreadable> {
+fn salvage(setup: &Setup, disk: &mut Image) -> Result<Recovered, Unreadable> {
     disk.retain(|key, _| key.parse::<ServerKey>().is_ok());
     let mut was_cut = false;
     loop {

@@ -6,7 +6,7 @@ use crate::base::{AccountId, ClientId, Membership, ServerId, Term};
 use crate::chain::{Candidate, Miner};
 use crate::disk::MemoryDisk;
 use crate::server::Setup;
-use crate::server::recovery::Kept;
+use crate::server::recovery::Recovered;
 use crate::server::recovery::tests::{DIFFICULTY, setup};
 use proptest::prelude::*;
 
@@ -117,7 +117,7 @@ impl Follower {
 
     /// The term and height of the last block that would be recovered.
     fn end(&self) -> (Term, Index) {
-        let kept = Kept::read(&self.setup, &self.disk).expect("each prefix can be recovered");
+        let kept = Recovered::read(&self.setup, &self.disk).expect("each prefix can be recovered");
         let base = kept.checkpoint.map_or(self.setup.genesis.clone(), |it| it.block);
         let last = kept.blocks.last().unwrap_or(&base);
         (last.term(), last.height())
@@ -135,15 +135,15 @@ impl Follower {
                 disk.sync().expect("there is room");
             };
             stage(&mut disk, &writes[..crash]);
-            let left = Kept::read(&self.setup, &disk).expect("it can be recovered").unfinished;
+            let left = Recovered::read(&self.setup, &disk).expect("it can be recovered").unfinished;
             for write in left {
                 assert_eq!(
-                    Kept::read(&self.setup, &disk).expect("it can be recovered").blocks,
+                    Recovered::read(&self.setup, &disk).expect("it can be recovered").blocks,
                     held
                 );
                 stage(&mut disk, &[write]);
             }
-            let kept = Kept::read(&self.setup, &disk).expect("it can be recovered");
+            let kept = Recovered::read(&self.setup, &disk).expect("it can be recovered");
             assert_eq!((kept.blocks, kept.unfinished), (held.clone(), vec![]));
         }
     }
@@ -156,14 +156,15 @@ impl Follower {
         for write in writes {
             self.disk.stage(write);
             self.disk.sync().expect("there is room");
-            let kept = Kept::read(&self.setup, &self.disk).expect("each prefix can be recovered");
+            let kept =
+                Recovered::read(&self.setup, &self.disk).expect("each prefix can be recovered");
             assert!(kept.blocks.len() <= 64, "what is void is not read");
             if self.rules.is_on(Rule::Signatures) {
                 let before = std::mem::replace(&mut last, self.end());
                 assert!(before <= last, "the chain's end goes back from {before:?} to {last:?}");
             }
         }
-        let kept = Kept::read(&self.setup, &self.disk).expect("the whole can be recovered");
+        let kept = Recovered::read(&self.setup, &self.disk).expect("the whole can be recovered");
         assert_eq!(kept.unfinished, [], "nothing is left to do");
         let held: Vec<&Block> = self.log[1..].iter().map(|(block, _)| block).collect();
         assert_eq!(kept.blocks.iter().collect::<Vec<_>>(), held);

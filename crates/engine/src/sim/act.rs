@@ -9,7 +9,7 @@ use crate::base::random::{Ppm, Rng};
 use crate::base::{ClientId, Endpoint, ServerId};
 use crate::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
 use crate::disk::{DiskError, Write};
-use crate::trace::{EventId, Kept, StopReason, What};
+use crate::trace::{DiskRecord, EventId, EventKind, StopReason};
 use rand::RngExt;
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ impl World {
             action: action.clone(),
         };
         Arc::make_mut(&mut self.actions).push(stamped);
-        let cause = self.record(None, What::Acted(action.clone().into()));
+        let cause = self.record(None, EventKind::Acted(action.clone().into()));
         self.carry_out_action(&action, cause)?;
         self.pursue_repairs();
         Ok(())
@@ -37,7 +37,7 @@ impl World {
         if self.check(&action).is_err() {
             return false;
         }
-        let cause = self.record(cause, What::Acted(action.clone().into()));
+        let cause = self.record(cause, EventKind::Acted(action.clone().into()));
         self.carry_out_action(&action, cause).is_ok()
     }
 
@@ -214,8 +214,8 @@ impl World {
         node.end_life(Down::Crashed);
         self.release_waiting(id);
         let lost = staged.len() - kept;
-        let kept = staged.iter().take(kept).map(Kept::of).collect();
-        self.record(Some(cause), What::Crashed { server: id, kept, lost });
+        let kept = staged.iter().take(kept).map(DiskRecord::of).collect();
+        self.record(Some(cause), EventKind::Crashed { server: id, kept, lost });
     }
 
     /// Sets the rate of a machine's clock. A wake-up that was scheduled at the old rate is void.

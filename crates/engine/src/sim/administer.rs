@@ -18,7 +18,7 @@ use super::{ActError, Action, World};
 use crate::base::{Change, Membership, ServerId, reached_by_quorum};
 use crate::raft::{ChangeRefused, Role};
 use crate::server::Server;
-use crate::trace::{EventId, StopReason, What};
+use crate::trace::{EventId, EventKind, StopReason};
 
 impl World {
     /// The servers that are up and believe that they lead. There may be several, of which all but
@@ -129,7 +129,7 @@ impl World {
         cause: Option<EventId>,
     ) {
         let action = Action::Members { membership: membership.clone() };
-        let cause = self.record(cause, What::Acted(action.into()));
+        let cause = self.record(cause, EventKind::Acted(action.into()));
         let now = self.local(leader);
         if self.up(leader).change_membership(membership, now).is_ok() {
             let output = self.machine(leader).take_output(now);
@@ -189,7 +189,7 @@ impl World {
             let node = self.nodes.get_mut(&id).expect("the server was just seen");
             node.end_life(Down::Stopped(StopReason::Planned));
             self.release_waiting(id);
-            self.record(cause, What::Stopped(id, StopReason::Planned));
+            self.record(cause, EventKind::Stopped(id, StopReason::Planned));
         }
     }
 

@@ -10,7 +10,7 @@ use crate::base::{ClientId, Endpoint, ServerId, Span, Time};
 use crate::channel::{Arrival, DropReason, Fate};
 use crate::disk::{DiskError, Write, record};
 use crate::server::{Output, Packet, Server};
-use crate::trace::{Event, EventId, Kept, MessageId, Passage, StopReason, What};
+use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, MessageId, StopReason};
 use std::sync::Arc;
 
 impl World {
@@ -87,16 +87,16 @@ impl World {
         if let Some(reason) = self.why_dropped(&flight) {
             self.network.channel.discard(reason);
             let Flight { from, to, packet, cause, .. } = flight;
-            let passage = Passage { message, from, to, packet };
-            self.record(Some(cause), What::Dropped(passage, reason));
+            let passage = Envelope { message, from, to, packet };
+            self.record(Some(cause), EventKind::Dropped(passage, reason));
             return;
         }
         let Flight { from, to, packet, cause, .. } = flight;
         self.network.channel.arrive(from, to).expect("the link was just seen to be whole");
-        let mut passage = Passage { message, from, to, packet };
+        let mut passage = Envelope { message, from, to, packet };
         let cause = self.tamper(&mut passage, cause);
         let packet = passage.packet.clone();
-        let cause = self.record(Some(cause), What::Arrived(passage));
+        let cause = self.record(Some(cause), EventKind::Arrived(passage));
         match to {
             Endpoint::Server(server) => {
                 let now = self.local(server);
@@ -142,7 +142,7 @@ impl World {
         node.wake(local);
         let output = node.take_output(local);
         let cause =
-            (!output.is_empty()).then(|| self.record(None, What::Timer(Endpoint::Server(id))));
+            (!output.is_empty()).then(|| self.record(None, EventKind::Timer(Endpoint::Server(id))));
         self.carry_out(id, output, cause);
     }
 
@@ -158,11 +158,11 @@ impl World {
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster have disks");
         let writes = node.syncing();
         let covered = node.syncing.take().expect("a sync that ends was under way");
-        let kept = |count: usize| writes.iter().take(count).map(Kept::of).collect();
+        let kept = |count: usize| writes.iter().take(count).map(DiskRecord::of).collect();
         if let Err(error) = node.disk.sync_first(writes.len()) {
             let cause = node.batches.front().and_then(|batch| batch.cause);
             if error.done > 0 {
-                self.record(cause, What::Persisted(id, kept(error.done)));
+                self.record(cause, EventKind::Persisted(id, kept(error.done)));
             }
             let key = match error.error {
                 DiskError::Full { key } => key,
@@ -172,7 +172,7 @@ impl World {
         }
         let last =
             node.batches.drain(..covered.batches).next_back().expect("a sync covers some batch");
-        let cause = self.record(last.cause, What::Persisted(id, kept(writes.len())));
+        let cause = self.record(last.cause, EventKind::Persisted(id, kept(writes.len())));
         let now = self.local(id);
         self.up(id).synced(last.ticket, now);
         self.after_server(id, Some(cause));
@@ -184,7 +184,7 @@ impl World {
         node.disk.lose_power(0);
         node.end_life(Down::Stopped(why.clone()));
         self.release_waiting(id);
-        self.record(cause, What::Stopped(id, why));
+        self.record(cause, EventKind::Stopped(id, why));
     }
 
     /// Carries out what a server wants after an input.
@@ -208,7 +208,7 @@ impl World {
     ) -> Option<EventId> {
         let mut cause = cause;
         for fact in output.facts {
-            let event = self.record(cause, What::Server(id, fact));
+            let event = self.record(cause, EventKind::Server(id, fact));
             cause = cause.or(Some(event));
         }
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster have outputs");
@@ -246,7 +246,7 @@ impl World {
         }
         let mut cause = cause;
         for event in output.events {
-            let event = self.record(cause, What::Client(id, event));
+            let event = self.record(cause, EventKind::Client(id, event));
             cause = cause.or(Some(event));
         }
         for (to, request) in output.sends {
@@ -274,34 +274,34 @@ impl World {
     fn send(&mut self, from: Endpoint, to: Endpoint, packet: Packet, cause: Option<EventId>) {
         let packet = Arc::new(packet);
         let message = self.network.next_message();
-        let passage = Passage { message, from, to, packet: packet.clone() };
-        let cause = self.record(cause, What::Sent(passage.clone()));
+        let passage = Envelope { message, from, to, packet: packet.clone() };
+        let cause = self.record(cause, EventKind::Sent(passage.clone()));
         match self.network.channel.send(from, to, self.schedule.now, &mut self.network.rng) {
             Fate::Dropped(reason) => {
-                self.record(Some(cause), What::Dropped(passage, reason));
+                self.record(Some(cause), EventKind::Dropped(passage, reason));
             }
             Fate::Arrives { first, again } => {
                 self.take_off(passage.clone(), first, cause);
                 if let Some(again) = again {
-                    let copy = Passage { message: self.network.next_message(), ..passage };
-                    let cause = self.record(Some(cause), What::Duplicated(copy.clone()));
+                    let copy = Envelope { message: self.network.next_message(), ..passage };
+                    let cause = self.record(Some(cause), EventKind::Duplicated(copy.clone()));
                     self.take_off(copy, again, cause);
                 }
             }
         }
     }
 
-    fn take_off(&mut self, passage: Passage, arrival: Arrival, cause: EventId) {
+    fn take_off(&mut self, passage: Envelope, arrival: Arrival, cause: EventId) {
         let Arrival { at: arrives_at, corrupted } = arrival;
         assert!(arrives_at.since(self.schedule.now) > Span::ZERO, "every message takes time");
-        let Passage { message, from, to, packet } = passage;
+        let Envelope { message, from, to, packet } = passage;
         let flight =
             Flight { from, to, packet, sent_at: self.schedule.now, arrives_at, corrupted, cause };
         self.network.in_flight.insert(message, flight);
         self.schedule.push(arrives_at, Due::Arrival(message));
     }
 
-    pub(super) fn record(&mut self, cause: Option<EventId>, what: What) -> EventId {
+    pub(super) fn record(&mut self, cause: Option<EventId>, what: EventKind) -> EventId {
         self.last_event.0 += 1;
         let id = self.last_event;
         assert!(cause.is_none_or(|cause| cause < id), "a cause comes before what it causes");

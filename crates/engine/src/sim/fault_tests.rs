@@ -6,7 +6,7 @@ use crate::bank::Operation;
 use crate::base::{AccountId, ClientId, Endpoint, ServerId, Span, Time};
 use crate::channel::{DropReason, LinkSettings};
 use crate::server::Fact;
-use crate::trace::{RunDigest, What};
+use crate::trace::{EventKind, RunDigest};
 
 fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a server's number")
@@ -40,7 +40,7 @@ fn pay(simulation: &mut Simulation) {
 }
 
 fn well(simulation: &Simulation) {
-    assert_eq!(simulation.judges().violations().next(), None);
+    assert_eq!(simulation.checkers().violations().next(), None);
     let world = simulation.world();
     assert!(world.clients().all(|client| client.unanswered() == 0), "everything is answered");
     let tips = world.nodes().map(|(_, node)| node.server().expect("all are up").tip().hash());
@@ -191,10 +191,8 @@ fn an_altered_block_is_refused_even_where_no_work_is_asked_for() {
     simulation.act(Action::Tamper { from, to }).expect("there is such a link");
     pay(&mut simulation);
     run(&mut simulation, Span::secs(5));
-    let altered =
-        |what: &What| matches!(what, What::Tampered(passage) if passage.to == Endpoint::Server(to));
-    let refused =
-        |what: &What| matches!(what, What::Server(id, Fact::BlockRefused { .. }) if *id == to);
+    let altered = |what: &EventKind| matches!(what, EventKind::Tampered(passage) if passage.to == Endpoint::Server(to));
+    let refused = |what: &EventKind| matches!(what, EventKind::Server(id, Fact::BlockRefused { .. }) if *id == to);
     let events: Vec<_> = simulation.trace().iter().collect();
     let first = events.iter().position(|event| altered(&event.what)).expect("it was altered");
     assert_eq!(events.iter().filter(|event| altered(&event.what)).count(), 1);

@@ -4,7 +4,7 @@ use super::{ActError, Action, Config, Disks, Flight, Simulation};
 use crate::base::{Endpoint, ServerId, Span, Time};
 use crate::channel::{DELAY_LONGEST, DELAY_SHORTEST};
 use crate::server::PacketKind;
-use crate::trace::{MessageId, RunDigest, What};
+use crate::trace::{EventKind, MessageId, RunDigest};
 
 /// A cluster of three that has run for two seconds, and its first heartbeat after that.
 fn heartbeat(seed: u64) -> (Simulation, MessageId) {
@@ -30,7 +30,7 @@ fn flight(simulation: &Simulation, message: MessageId) -> Flight {
 /// When a message arrived, each time that it did.
 fn arrivals(simulation: &Simulation, message: MessageId) -> Vec<Time> {
     let arrived = simulation.trace().iter().filter(
-        |event| matches!(&event.what, What::Arrived(passage) if passage.message == message),
+        |event| matches!(&event.what, EventKind::Arrived(passage) if passage.message == message),
     );
     arrived.map(|event| event.at).collect()
 }
@@ -74,7 +74,7 @@ fn a_copy_takes_as_long_as_the_original() {
     assert_eq!(arrivals(&simulation, message), []);
     assert_eq!(arrivals(&simulation, copy), [arrives_at]);
     counted(&simulation);
-    assert_eq!(simulation.judges().violations().next(), None);
+    assert_eq!(simulation.checkers().violations().next(), None);
 }
 
 #[test]
@@ -168,6 +168,6 @@ fn actions_on_messages_replay_to_the_same_events() {
         digest.finish()
     };
     assert_eq!(digest(&replay.into_simulation()), digest(&simulation));
-    assert_eq!(simulation.judges().violations().next(), None);
+    assert_eq!(simulation.checkers().violations().next(), None);
     counted(&simulation);
 }

@@ -7,7 +7,7 @@ use super::schedule::Due;
 use super::{ActError, World};
 use crate::base::{Endpoint, Span};
 use crate::channel::{DELAY_LONGEST, DELAY_SHORTEST, DropReason};
-use crate::trace::{EventId, MessageId, Passage, What};
+use crate::trace::{Envelope, EventId, EventKind, MessageId};
 
 impl World {
     /// Whether a message is on its way.
@@ -38,8 +38,8 @@ impl World {
         let flight = self.network.in_flight.remove(&message).expect("the message was checked");
         self.network.channel.discard(DropReason::Removed);
         let (from, to, packet) = (flight.from, flight.to, flight.packet);
-        let passage = Passage { message, from, to, packet };
-        self.record(Some(cause), What::Dropped(passage, DropReason::Removed));
+        let passage = Envelope { message, from, to, packet };
+        self.record(Some(cause), EventKind::Dropped(passage, DropReason::Removed));
     }
 
     /// Delays a message. Its old arrival in the schedule is void, because it is too early.
@@ -61,8 +61,8 @@ impl World {
         let (message, sent_at) = (self.network.next_message(), self.schedule.now);
         self.network.channel.duplicate();
         let passage =
-            Passage { message, from: flight.from, to: flight.to, packet: flight.packet.clone() };
-        let cause = self.record(Some(flight.cause), What::Duplicated(passage));
+            Envelope { message, from: flight.from, to: flight.to, packet: flight.packet.clone() };
+        let cause = self.record(Some(flight.cause), EventKind::Duplicated(passage));
         let arrives_at = sent_at + way;
         self.network.in_flight.insert(message, Flight { sent_at, arrives_at, cause, ..flight });
         self.schedule.push(arrives_at, Due::Arrival(message));

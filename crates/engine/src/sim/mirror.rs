@@ -9,7 +9,7 @@ use crate::base::{ClientId, ServerId, Time};
 use crate::client::Client;
 use crate::disk::layout::{KEY_LONGEST, Key, VALUE_LONGEST, server_prefix};
 use crate::disk::{Disk, DiskError, Partial};
-use crate::trace::{EventId, What};
+use crate::trace::{EventId, EventKind};
 
 #[derive(Debug)]
 pub struct Mirror<D> {
@@ -144,8 +144,8 @@ impl<D: Disk> Mirror<D> {
     fn copy_changed(&mut self, simulation: &Simulation, since: EventId) {
         for event in simulation.trace().after(since) {
             match &event.what {
-                What::Crashed { server, .. } => self.copy_server(simulation, *server),
-                What::Acted(action) => {
+                EventKind::Crashed { server, .. } => self.copy_server(simulation, *server),
+                EventKind::Acted(action) => {
                     if let ActionKind::Edit { server, .. }
                     | ActionKind::Repair { server }
                     | ActionKind::RepairStep { server, .. } = action.kind()

@@ -76,7 +76,7 @@ fn a_reused_number_is_never_answered_as_committed() {
         assert_eq!(verdict, Verdict::Stale { lowest_accepted: 5 }, "{first}");
         let (second, verdict) = pays(&mut simulation, 9);
         assert!(matches!(verdict, Verdict::Committed { .. }), "{second}: {verdict:?}");
-        let mut violations = simulation.judges().violations();
+        let mut violations = simulation.checkers().violations();
         assert_eq!(violations.next(), None);
         let leader = simulation.world().leader().expect("somebody leads");
         let leader = simulation.world().server(leader).expect("it is up");

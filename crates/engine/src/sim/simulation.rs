@@ -4,7 +4,7 @@ use super::metrics::Metrics;
 use super::{ActError, Action, Config, Disks, World, WorldError};
 use crate::base::Change;
 use crate::base::Time;
-use crate::check::Judges;
+use crate::check::Checkers;
 use crate::server::Setup;
 use crate::trace::Trace;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ pub const TRACE_CAPACITY: usize = 50_000;
 pub struct Simulation {
     world: World,
     trace: Trace,
-    judges: Judges,
+    checkers: Checkers,
     metrics: Metrics,
     /// The turn in which the newest event happened.
     event_turn: u64,
@@ -30,17 +30,17 @@ impl Simulation {
     pub fn new(config: Config, seed: u64, disks: Disks) -> Result<Self, WorldError> {
         let world = World::new(config, seed, disks.clone())?;
         let Setup { opening, genesis, membership, work, keys, .. } = world.setup();
-        let judges = Judges::new(opening, genesis, membership, work.difficulty);
-        let mut judges = judges.with_trial(keys.as_ref().map(|keys| keys.verifier.clone()));
+        let checkers = Checkers::new(opening, genesis, membership, work.difficulty);
+        let mut checkers = checkers.with_trial(keys.as_ref().map(|keys| keys.verifier.clone()));
         if world.config().rules.has(Change::RecordLogEnd) {
             let servers = world.nodes().filter_map(|(_, node)| node.server());
             let damaged = servers.filter(|it| it.raft().is_abstaining()).map(|it| it.id());
-            judges.allow_damage(damaged, world.repair_orders());
+            checkers.allow_damage(damaged, world.repair_orders());
         }
         let trace = Trace::new(TRACE_CAPACITY);
         let initial_disks = Arc::new(disks);
         let metrics = Metrics::default();
-        let mut simulation = Self { world, trace, judges, metrics, event_turn: 0, initial_disks };
+        let mut simulation = Self { world, trace, checkers, metrics, event_turn: 0, initial_disks };
         simulation.judge();
         Ok(simulation)
     }
@@ -49,14 +49,14 @@ impl Simulation {
     pub(super) fn resume(
         &self,
         world: World,
-        judges: Judges,
+        checkers: Checkers,
         metrics: Metrics,
         trace: Trace,
         event_turn: u64,
     ) -> Self {
         assert_eq!(trace.last_id(), world.last_event, "the trace ends where the world stands");
         let initial_disks = self.initial_disks.clone();
-        Self { world, trace, judges, metrics, event_turn, initial_disks }
+        Self { world, trace, checkers, metrics, event_turn, initial_disks }
     }
 
     /// Carries out an action.
@@ -109,8 +109,8 @@ impl Simulation {
     }
 
     /// What the judges say.
-    pub fn judges(&self) -> &Judges {
-        &self.judges
+    pub fn checkers(&self) -> &Checkers {
+        &self.checkers
     }
 
     /// Its figures over time.
@@ -130,7 +130,7 @@ impl Simulation {
     fn judge(&mut self) {
         for event in self.world.drain_events() {
             self.event_turn = self.world.turn();
-            self.judges.observe(&event);
+            self.checkers.observe(&event);
             self.metrics.observe(&event, &self.world);
             self.trace.push(event);
         }

@@ -5,13 +5,13 @@ use crate::base::Endpoint;
 use crate::chain;
 use crate::raft::Message;
 use crate::server::Packet;
-use crate::trace::{EventId, Passage, What};
+use crate::trace::{Envelope, EventId, EventKind};
 use std::sync::Arc;
 
 impl World {
     /// Alters an arriving message if an attacker waits for it on its link, and records that.
     /// Returns the event that led to the message in its present form.
-    pub(super) fn tamper(&mut self, passage: &mut Passage, cause: EventId) -> EventId {
+    pub(super) fn tamper(&mut self, passage: &mut Envelope, cause: EventId) -> EventId {
         let (Endpoint::Server(from), Endpoint::Server(to)) = (passage.from, passage.to) else {
             return cause;
         };
@@ -21,7 +21,7 @@ impl World {
         let Some(packet) = altered(&passage.packet) else { return cause };
         self.network.tampers.remove(&(from, to));
         passage.packet = Arc::new(packet);
-        self.record(Some(cause), What::Tampered(passage.clone()))
+        self.record(Some(cause), EventKind::Tampered(passage.clone()))
     }
 }
 

@@ -1,13 +1,13 @@
 //! Load and chaos in whole worlds: what they do, that they end, and that a run with them is a run
 //! like any other.
 
-use super::swarm::Play;
+use super::swarm::SwarmRun;
 use super::{Action, Chaos, Config, Disks, LoadRate, Run, Simulation, TRUE_RATE};
 use crate::bank::Verdict;
 use crate::base::random::stream;
 use crate::base::{Endpoint, MAX_CLIENTS, MAX_SERVERS, ServerId, Span, Time};
 use crate::client;
-use crate::trace::{RunDigest, What};
+use crate::trace::{EventKind, RunDigest};
 use rand::RngExt;
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ fn run(simulation: &mut Simulation, span: Span) {
 fn deeds(simulation: &Simulation) -> BTreeMap<String, usize> {
     let mut counted = BTreeMap::new();
     for event in simulation.trace().iter() {
-        if let What::Acted(action) = &event.what {
+        if let EventKind::Acted(action) = &event.what {
             let word = action.to_string().split(' ').next().unwrap_or_default().to_owned();
             *counted.entry(word).or_default() += 1;
         }
@@ -81,11 +81,11 @@ fn load_sends_requests_at_its_rate() {
     let (mut asked, mut committed, mut refused, mut read) = (0, 0, 0, 0);
     for event in simulation.trace().iter() {
         match &event.what {
-            What::Acted(action) if matches!(**action, Action::Submit { .. }) => {
+            EventKind::Acted(action) if matches!(**action, Action::Submit { .. }) => {
                 assert_eq!(event.cause, Some(on), "the switch is the cause");
             }
-            What::Client(_, client::Event::Submitted { .. }) => asked += 1,
-            What::Client(_, client::Event::Answered { verdict, .. }) => match verdict {
+            EventKind::Client(_, client::Event::Submitted { .. }) => asked += 1,
+            EventKind::Client(_, client::Event::Answered { verdict, .. }) => match verdict {
                 Verdict::Committed { .. } => committed += 1,
                 Verdict::Refused { .. } => refused += 1,
                 Verdict::Balance { .. } => read += 1,
@@ -103,7 +103,7 @@ fn load_sends_requests_at_its_rate() {
     let before = simulation.world().steps();
     run(&mut simulation, Span::secs(1));
     assert!(simulation.world().steps() - before < 700, "it is quiet again");
-    assert_eq!(simulation.judges().violations().next(), None);
+    assert_eq!(simulation.checkers().violations().next(), None);
 }
 
 #[test]
@@ -187,7 +187,7 @@ fn chaos_undoes_only_its_own_faults() {
 }
 
 /// A cluster of any size under any load and any chaos, switched now and then.
-fn restless(seed: u64) -> Play {
+fn restless(seed: u64) -> SwarmRun {
     let mut rng = stream(seed, "restless");
     let servers = rng.random_range(1..=MAX_SERVERS);
     let config = Config {
@@ -198,7 +198,7 @@ fn restless(seed: u64) -> Play {
         opening_balance: rng.random_range(0..=200),
         ..Config::default()
     };
-    let mut play = Play::new(begin(config, seed), false, None);
+    let mut play = SwarmRun::new(begin(config, seed), false, None);
     for _ in 0..6 {
         let rate = LoadRate(rng.random_range(100..=40_000));
         assert!(play.act(Action::Load { rate }), "seed {seed}: {rate}");
@@ -217,7 +217,7 @@ fn hostile_runs_are_safe_and_recover() {
         let mut play = restless(seed);
         assert!(play.act(chaos(Chaos::Off)));
         assert_calm(&play.simulation, &format!("seed {seed}"));
-        play.make_peace().unwrap_or_else(|wrong| panic!("seed {seed}: {wrong}"));
+        play.heal_and_check_liveness().unwrap_or_else(|wrong| panic!("seed {seed}: {wrong}"));
     }
 }
 
@@ -243,18 +243,18 @@ fn a_run_with_load_and_chaos_replays_exactly() {
 /// An hour in which everything happens, under load, and then rest.
 #[test]
 fn an_hour_of_chaos_under_load_is_safe() {
-    let mut play = Play::new(begin(Config { servers: 3, ..Config::default() }, 1), false, None);
+    let mut play = SwarmRun::new(begin(Config { servers: 3, ..Config::default() }, 1), false, None);
     assert!(play.act(load(2)) && play.act(chaos(Chaos::Hostile)));
     for minute in 1..=60 {
         let until = Time::ZERO + Span::secs(60 * minute);
         play.run_until(until).unwrap_or_else(|wrong| panic!("minute {minute}: {wrong}"));
     }
-    let committed = |play: &Play| {
+    let committed = |play: &SwarmRun| {
         let nodes = play.simulation.world().nodes();
         nodes.filter_map(|(_, node)| Some(node.server()?.applied().0)).max().unwrap_or(0)
     };
     assert!(committed(&play) > 1_000, "much was committed: {}", committed(&play));
     assert!(play.act(chaos(Chaos::Off)));
     assert_calm(&play.simulation, "after an hour");
-    play.make_peace().unwrap_or_else(|wrong| panic!("{wrong}"));
+    play.heal_and_check_liveness().unwrap_or_else(|wrong| panic!("{wrong}"));
 }

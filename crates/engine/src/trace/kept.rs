@@ -10,7 +10,7 @@ use serde::Deserialize;
 ///
 /// It is read from the bytes, not from what the server meant to write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kept {
+pub enum DiskRecord {
     /// The term, whom the server voted for in it, and how much is committed.
     State {
         term: Term,
@@ -66,7 +66,7 @@ struct Snapshot {
     block: Head,
 }
 
-impl Kept {
+impl DiskRecord {
     pub fn of(write: &Write) -> Self {
         let Ok(key) = write.key().parse::<ServerKey>() else { return Self::Other };
         let read = match write {
@@ -126,22 +126,22 @@ mod tests {
         let text = serde_json::to_string(&block).unwrap();
         let membership = Membership::of(s1);
         let checkpoint = record::write(&Checkpoint { block, ledger, membership, proof: None });
-        let state = |committed| Kept::State { term: Term(3), vote: s1, committed };
+        let state = |committed| DiskRecord::State { term: Term(3), vote: s1, committed };
         let former = serde_json::json!({"term": 3, "vote": "S1"});
         let last = serde_json::json!({"height": 7, "hash": hash});
         let present = serde_json::json!({"term": 3, "vote": "S1", "committed": last});
         for (write, expected) in [
             (Write::put("state", record::write(&former)), state(None)),
             (Write::put("state", record::write(&present)), state(Some((Index(7), hash)))),
-            (Write::put("block/7", text), Kept::Block { height: Index(7), term, hash }),
-            (Write::remove("block/7"), Kept::Removed(Index(7))),
-            (Write::put("snapshot", checkpoint), Kept::Snapshot { height, term, hash }),
-            (Write::put("block/7", "{}"), Kept::Other),
-            (Write::put("state", "rubbish"), Kept::Other),
-            (Write::remove("state"), Kept::Other),
-            (Write::remove("block/07"), Kept::Other),
+            (Write::put("block/7", text), DiskRecord::Block { height: Index(7), term, hash }),
+            (Write::remove("block/7"), DiskRecord::Removed(Index(7))),
+            (Write::put("snapshot", checkpoint), DiskRecord::Snapshot { height, term, hash }),
+            (Write::put("block/7", "{}"), DiskRecord::Other),
+            (Write::put("state", "rubbish"), DiskRecord::Other),
+            (Write::remove("state"), DiskRecord::Other),
+            (Write::remove("block/07"), DiskRecord::Other),
         ] {
-            assert_eq!(Kept::of(&write), expected, "{write:?}");
+            assert_eq!(DiskRecord::of(&write), expected, "{write:?}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Events as lines that any Raft can print, for tools that read those: `000412 VOTE S1 -> S2 term=4`.
 //!
-//! `docs/own_raft.md` describes them, and `foreign` reads them. Only what concerns Raft has one.
+//! `docs/own_raft.md` describes them, and `logs` reads them. Only what concerns Raft has one.
 
-use super::{Event, Passage, What};
+use super::{Envelope, Event, EventKind};
 use crate::base::Endpoint;
 use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message};
@@ -11,12 +11,14 @@ use crate::server::{Fact, Packet};
 /// The line of an event, if it has one.
 pub fn line(event: &Event) -> Option<String> {
     let text = match &event.what {
-        What::Sent(passage) => sent(passage)?,
-        What::Server(server, fact) => {
+        EventKind::Sent(passage) => sent(passage)?,
+        EventKind::Server(server, fact) => {
             let (kind, fields) = of_fact(fact)?;
             format!("{kind} {server} {fields}")
         }
-        What::Crashed { server, .. } | What::Stopped(server, _) => format!("CRASH {server}"),
+        EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => {
+            format!("CRASH {server}")
+        }
         _ => return None,
     };
     Some(format!("{:06} {text}", event.at.0 / 1000))
@@ -51,7 +53,7 @@ fn of_fact(fact: &Fact) -> Option<(&'static str, String)> {
     })
 }
 
-fn sent(passage: &Passage) -> Option<String> {
+fn sent(passage: &Envelope) -> Option<String> {
     let (Endpoint::Server(from), Endpoint::Server(to)) = (passage.from, passage.to) else {
         return None;
     };

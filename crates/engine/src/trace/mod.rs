@@ -20,11 +20,13 @@ mod ring;
 mod text;
 
 pub use digest::RunDigest;
-pub use kept::Kept;
+pub use kept::DiskRecord;
 pub use lines::line;
 pub use ring::Trace;
 
 pub use crate::base::MessageId;
+
+pub use crate::legacy::trace::*;
 
 use crate::action::Action;
 use crate::base::{ClientId, Endpoint, ServerId, Time};
@@ -47,26 +49,26 @@ pub struct Event {
     pub at: Time,
     /// The event that caused it; `None` for timers and for actions from outside.
     pub cause: Option<EventId>,
-    pub what: What,
+    pub what: EventKind,
 }
 
 /// The kinds of events.
 #[derive(Clone, Debug)]
-pub enum What {
+pub enum EventKind {
     /// An action was taken: by somebody outside, or by load or chaos. In the latter case, the
     /// action that switched them on is the cause.
     Acted(Arc<Action>),
     /// A message left its sender.
-    Sent(Passage),
+    Sent(Envelope),
     /// The channel duplicated a message. This is the copy, which arrives or is dropped
     /// independently.
-    Duplicated(Passage),
+    Duplicated(Envelope),
     /// A message reached its target.
-    Arrived(Passage),
+    Arrived(Envelope),
     /// An attacker altered a message on its way. This is the altered form.
-    Tampered(Passage),
+    Tampered(Envelope),
     /// A message was lost.
-    Dropped(Passage, DropReason),
+    Dropped(Envelope, DropReason),
     /// A timer ran out and had an effect.
     Timer(Endpoint),
     /// A server did something.
@@ -74,12 +76,12 @@ pub enum What {
     /// A client did something.
     Client(ClientId, client::Event),
     /// These writes of a server became durable, in this order.
-    Persisted(ServerId, Arc<[Kept]>),
+    Persisted(ServerId, Arc<[DiskRecord]>),
     /// A server crashed. Some of its writes that were not durable yet may have reached the disk.
     Crashed {
         server: ServerId,
         /// Writes that reached the disk nevertheless, in order.
-        kept: Arc<[Kept]>,
+        kept: Arc<[DiskRecord]>,
         /// How many writes were lost.
         lost: usize,
     },
@@ -89,7 +91,7 @@ pub enum What {
 
 /// A message on its way.
 #[derive(Clone, Debug)]
-pub struct Passage {
+pub struct Envelope {
     /// The message's number.
     pub message: MessageId,
     pub from: Endpoint,
@@ -118,7 +120,7 @@ impl fmt::Display for StopReason {
     }
 }
 
-impl What {
+impl EventKind {
     /// The server that it is about, if any.
     pub fn server(&self) -> Option<ServerId> {
         match self {
@@ -139,7 +141,7 @@ impl What {
     }
 
     /// The message that it is about, if any.
-    pub fn passage(&self) -> Option<&Passage> {
+    pub fn passage(&self) -> Option<&Envelope> {
         match self {
             Self::Sent(passage)
             | Self::Duplicated(passage)

@@ -77,12 +77,17 @@ impl Trace {
 
 #[cfg(test)]
 mod tests {
-    use super::super::What;
+    use super::super::EventKind;
     use super::*;
     use crate::action::Action;
 
     fn event(id: u64) -> Event {
-        Event { id: EventId(id), at: Time(id), cause: None, what: What::Acted(Action::Heal.into()) }
+        Event {
+            id: EventId(id),
+            at: Time(id),
+            cause: None,
+            what: EventKind::Acted(Action::Heal.into()),
+        }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Events as lines of text, for people to read and for digests.
 
-use super::{Event, Passage, What};
+use super::{Envelope, Event, EventKind};
 use crate::bank::{Operation, Outcome, Reply, Request, Verdict};
 use crate::chain::Block;
 use crate::client;
@@ -15,7 +15,7 @@ impl fmt::Display for Event {
     }
 }
 
-impl fmt::Display for What {
+impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Acted(action) => write!(f, "action: {action}"),
@@ -39,7 +39,7 @@ impl fmt::Display for What {
     }
 }
 
-impl fmt::Display for Passage {
+impl fmt::Display for Envelope {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "m{} {}→{} {}", self.message.0, self.from, self.to, self.packet)
     }

@@ -4,7 +4,7 @@ use super::facts::BlockFact;
 use super::leader::{self, hardly_leads, remedies};
 use super::letter::{Fate, between};
 use super::replication::missing;
-use super::scene::{Scene, is_quorum};
+use super::scene::{ExplainContext, is_quorum};
 use super::words::{count, leader_of, took};
 use super::{Answer, Claim, Reason, committed, fate};
 use crate::base::{Index, Membership, Rule, ServerId, Set, Term};
@@ -14,11 +14,11 @@ use crate::raft::Message;
 use crate::server::{Fact, Packet, Server};
 use crate::sim::World;
 use crate::sim::view::is_superseded;
-use crate::trace::What;
+use crate::trace::EventKind;
 use crate::view::Tally;
 
 /// Explains a server's block at a height, whether it is there or not.
-pub fn answer(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
+pub fn answer(scene: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
     let Some(node) = scene.world.node(id) else {
         return Answer::nothing(format!("There is no server {id} in this cluster."));
     };
@@ -40,7 +40,7 @@ pub fn answer(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
 }
 
 /// Explains the block at a height on the disk of a server that is down.
-fn while_down(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
+fn while_down(scene: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
     if let Some(block) = block_on_disk(scene, id, height) {
         return about(scene, id, &block);
     }
@@ -54,7 +54,7 @@ fn while_down(scene: &Scene<'_>, id: ServerId, height: Index) -> Answer {
 }
 
 /// Explains the block whose hash begins with this prefix.
-pub fn answer_hash(scene: &Scene<'_>, prefix: &str) -> Answer {
+pub fn answer_hash(scene: &ExplainContext<'_>, prefix: &str) -> Answer {
     let is_it = |block: &Block| block.hash().to_string().starts_with(prefix);
     let held = scene.up().find_map(|server| {
         let log = server.raft().log().iter().rev().map(|(_, block)| block);
@@ -66,7 +66,9 @@ pub fn answer_hash(scene: &Scene<'_>, prefix: &str) -> Answer {
         return about(scene, holder, &block);
     }
     let told = scene.back().find_map(|event| match &event.what {
-        What::Server(id, Fact::Appended(block) | Fact::Mined { block, .. }) if is_it(block) => {
+        EventKind::Server(id, Fact::Appended(block) | Fact::Mined { block, .. })
+            if is_it(block) =>
+        {
             Some((*id, block.clone()))
         }
         _ => None,
@@ -85,7 +87,9 @@ pub fn answer_hash(scene: &Scene<'_>, prefix: &str) -> Answer {
 }
 
 /// The blocks on the disks of the servers that are down.
-pub fn blocks_at_rest<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (ServerId, Block)> + use<'a> {
+pub fn blocks_at_rest<'a>(
+    scene: &ExplainContext<'a>,
+) -> impl Iterator<Item = (ServerId, Block)> + use<'a> {
     let down = scene.world.nodes().filter(|(_, node)| node.server().is_none());
     down.flat_map(|(id, node)| {
         let texts = node.disk().image().iter();
@@ -94,7 +98,7 @@ pub fn blocks_at_rest<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (ServerId, 
     })
 }
 
-fn block_on_disk(scene: &Scene<'_>, id: ServerId, height: Index) -> Option<Block> {
+fn block_on_disk(scene: &ExplainContext<'_>, id: ServerId, height: Index) -> Option<Block> {
     // Where servers sign, an unfinished change of the disk counts already.
     if scene.stored(id, ServerKey::Change).is_some()
         && let Ok(server) = scene.world.recover(id)
@@ -105,7 +109,7 @@ fn block_on_disk(scene: &Scene<'_>, id: ServerId, height: Index) -> Option<Block
 }
 
 /// Explains a block that a server's snapshot has replaced.
-fn compacted(scene: &Scene<'_>, id: ServerId, height: Index, base: Index) -> Answer {
+fn compacted(scene: &ExplainContext<'_>, id: ServerId, height: Index, base: Index) -> Answer {
     let taken = scene.newest_fact(id, |fact| {
         matches!(fact, Fact::SnapshotTaken(_) | Fact::SnapshotInstalled { .. })
     });
@@ -116,7 +120,7 @@ fn compacted(scene: &Scene<'_>, id: ServerId, height: Index, base: Index) -> Ans
 }
 
 /// Explains a block that a server has.
-pub fn about(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
+pub fn about(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
     if committed::is_committed(scene, block) {
         committed::answer(scene, holder, block)
     } else {
@@ -125,7 +129,7 @@ pub fn about(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
 }
 
 /// Explains a block that no server knows as committed.
-pub fn not_committed(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
+pub fn not_committed(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
     match scene.leader() {
         None => leaderless(scene, block),
         Some(leader) if leader.raft().term() < latest_block_term(scene, block) => {
@@ -139,20 +143,20 @@ pub fn not_committed(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answ
 }
 
 /// The voters whose disks hold a block.
-fn holders(scene: &Scene<'_>, block: &Block) -> Set<ServerId> {
+fn holders(scene: &ExplainContext<'_>, block: &Block) -> Set<ServerId> {
     let members = scene.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
     voters.filter(|id| scene.on_disk(*id, block.height()) == Some(block.hash())).collect()
 }
 
 /// Lists the voters that hold a block: `S1 has it on disk, 1 of 3 voters, and 2 are needed.`
-fn on_disks(scene: &Scene<'_>, members: &Membership, block: &Block) -> String {
+fn on_disks(scene: &ExplainContext<'_>, members: &Membership, block: &Block) -> String {
     let holders = Tally::of(members, |id| scene.on_disk(id, block.height()) == Some(block.hash()));
     scene.state(BlockFact::OnDisks { block, holders }).text
 }
 
 /// `is not committed`, or less than that if the evidence does not show it.
-pub fn is_uncommitted(scene: &Scene<'_>, block: &Block) -> String {
+pub fn is_uncommitted(scene: &ExplainContext<'_>, block: &Block) -> String {
     let is_certain = committed::is_surely_uncommitted(scene, block);
     scene.state(BlockFact::Uncommitted { block, is_certain }).text
 }
@@ -161,7 +165,7 @@ fn claim(block: &Block, have: Set<ServerId>) -> Claim {
     Claim::NotCommitted { height: block.height(), hash: block.hash(), have }
 }
 
-fn leaderless(scene: &Scene<'_>, block: &Block) -> Answer {
+fn leaderless(scene: &ExplainContext<'_>, block: &Block) -> Answer {
     let (height, have) = (block.height(), holders(scene, block));
     let status = is_uncommitted(scene, block);
     let headline = format!("Block {height} {status}: only a leader commits, and there is none.");
@@ -177,12 +181,12 @@ fn leaderless(scene: &Scene<'_>, block: &Block) -> Answer {
 }
 
 /// The latest term that had a leader, as this block and the logs of the servers that are up show.
-fn latest_block_term(scene: &Scene<'_>, block: &Block) -> Term {
+fn latest_block_term(scene: &ExplainContext<'_>, block: &Block) -> Term {
     scene.up().map(|server| server.raft().last_term()).fold(block.term(), Term::max)
 }
 
 /// The only servers that believe that they lead are of earlier terms than some block.
-fn leader_replaced(scene: &Scene<'_>, former: &Server, block: &Block) -> Answer {
+fn leader_replaced(scene: &ExplainContext<'_>, former: &Server, block: &Block) -> Answer {
     let newest = scene.up().max_by_key(|server| server.raft().log().last()).unwrap_or(former);
     let members = newest.raft().membership();
     let holds = |id| scene.on_disk(id, block.height()) == Some(block.hash());
@@ -201,7 +205,7 @@ fn leader_replaced(scene: &Scene<'_>, former: &Server, block: &Block) -> Answer 
 }
 
 /// The leader has it too, and has not committed it.
-fn in_leaders_log(scene: &Scene<'_>, leader: &Server, block: &Block) -> Answer {
+fn in_leaders_log(scene: &ExplainContext<'_>, leader: &Server, block: &Block) -> Answer {
     let (height, id) = (block.height(), leader.id());
     let members = leader.raft().membership();
     let voters: Vec<ServerId> = members.all().filter(|voter| members.is_voter(*voter)).collect();
@@ -262,7 +266,7 @@ fn in_leaders_log(scene: &Scene<'_>, leader: &Server, block: &Block) -> Answer {
 
 /// A block of an earlier term is committed together with the first block of the leader's own term.
 fn waits_for_own_term(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     leader: &Server,
     block: &Block,
     is_counted: bool,
@@ -303,7 +307,7 @@ fn waits_for_own_term(
 }
 
 /// What a server is mining, and for how long.
-pub fn being_mined(scene: &Scene<'_>, server: &Server) -> Reason {
+pub fn being_mined(scene: &ExplainContext<'_>, server: &Server) -> Reason {
     let Some(mining) = server.mining() else {
         return Reason::new(format!("{} is mining nothing.", server.id()));
     };
@@ -341,7 +345,7 @@ pub fn will_or_may(world: &World, block: &Block) -> &'static str {
 
 /// The leader has a different block there, or none.
 fn conflicts(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     leader: &Server,
     holder: ServerId,
     block: &Block,

@@ -3,7 +3,7 @@
 use super::facts::{BlockFact, CommitBasis, Decider};
 use super::past::Past;
 use super::reply::raft_message;
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::{Answer, Claim, Reason};
 use crate::base::{Hash, Index, Rule, ServerId};
 use crate::chain::Block;
@@ -11,23 +11,24 @@ use crate::raft::{Message, Role};
 use crate::server::Fact;
 use crate::sim::ActionKind;
 use crate::sim::view::is_superseded;
-use crate::trace::{Event, EventId, Kept, What};
+use crate::trace::{DiskRecord, Event, EventId, EventKind};
 
-pub fn is_committed(scene: &Scene<'_>, block: &Block) -> bool {
+pub fn is_committed(scene: &ExplainContext<'_>, block: &Block) -> bool {
     knows(scene, block).next().is_some() || first_applied(scene, block.hash()).is_some()
 }
 
 /// True if the evidence rules out that a block is committed, which no server that is up knows to be.
-pub fn is_surely_uncommitted(scene: &Scene<'_>, block: &Block) -> bool {
+pub fn is_surely_uncommitted(scene: &ExplainContext<'_>, block: &Block) -> bool {
     let height = block.height();
-    let is_rival = |what: &What| {
-        matches!(what, What::Server(_, Fact::Applied { block: other, .. })
+    let is_rival = |what: &EventKind| {
+        matches!(what, EventKind::Server(_, Fact::Applied { block: other, .. })
             if other.height() == height && other.hash() != block.hash())
     };
     let mined = mined(scene, block.hash()).map(|(event, ..)| event.id);
     let mut since = scene.trace.after(mined.unwrap_or_default());
-    let was_reached = since
-        .any(|event| matches!(event.what, What::Server(_, Fact::Committed(it)) if it >= height));
+    let was_reached = since.any(
+        |event| matches!(event.what, EventKind::Server(_, Fact::Committed(it)) if it >= height),
+    );
     let is_compacted = scene.up().any(|server| server.base() > height);
     ((mined.is_some() || scene.is_complete()) && !was_reached && !is_compacted)
         || is_superseded(scene.world, block)
@@ -35,7 +36,10 @@ pub fn is_surely_uncommitted(scene: &Scene<'_>, block: &Block) -> bool {
 }
 
 /// The servers that are up and know a block as committed.
-fn knows<'a>(scene: &Scene<'a>, block: &Block) -> impl Iterator<Item = ServerId> + use<'a> {
+fn knows<'a>(
+    scene: &ExplainContext<'a>,
+    block: &Block,
+) -> impl Iterator<Item = ServerId> + use<'a> {
     let (height, hash) = (block.height(), block.hash());
     scene
         .up()
@@ -47,14 +51,14 @@ fn knows<'a>(scene: &Scene<'a>, block: &Block) -> impl Iterator<Item = ServerId>
 }
 
 /// The event in which a block was first applied.
-pub fn first_applied<'a>(scene: &Scene<'a>, hash: Hash) -> Option<&'a Event> {
+pub fn first_applied<'a>(scene: &ExplainContext<'a>, hash: Hash) -> Option<&'a Event> {
     scene.trace.iter().find(|event| {
-        matches!(&event.what, What::Server(_, Fact::Applied { block, .. }) if block.hash() == hash)
+        matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.hash() == hash)
     })
 }
 
 /// Explains a committed block.
-pub fn answer(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
+pub fn answer(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
     let (height, hash) = (block.height(), block.hash());
     let claim = Claim::Committed { height, hash: Some(hash) };
     if height == Index::ZERO {
@@ -74,7 +78,7 @@ pub fn answer(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Answer {
 }
 
 /// Says that a server does not know of a commit, and whether it is about to learn of it.
-fn unaware(scene: &Scene<'_>, holder: ServerId) -> Reason {
+fn unaware(scene: &ExplainContext<'_>, holder: ServerId) -> Reason {
     let leader = scene.leader().filter(|leader| leader.raft().progress(holder).is_some());
     let apart = leader.and_then(|leader| scene.apart(holder, leader.id()));
     let soon = match leader.is_some() && apart.is_none() {
@@ -96,7 +100,7 @@ struct Commit<'a> {
 
 /// Finds the first commit of a block. Followers and restarted servers apply it too, so the oldest
 /// application in the trace is evidence only if the server led and nothing earlier is forgotten.
-fn first_commit<'a>(scene: &Scene<'a>, block: &Block) -> Option<Commit<'a>> {
+fn first_commit<'a>(scene: &ExplainContext<'a>, block: &Block) -> Option<Commit<'a>> {
     if !scene.is_complete() {
         mined(scene, block.hash())?;
     }
@@ -105,10 +109,10 @@ fn first_commit<'a>(scene: &Scene<'a>, block: &Block) -> Option<Commit<'a>> {
     let mut first = None;
     for event in scene.before(applied.id).filter(|event| event.what.server() == Some(leader)) {
         match event.what {
-            What::Server(_, Fact::Committed(index)) if index >= block.height() => {
+            EventKind::Server(_, Fact::Committed(index)) if index >= block.height() => {
                 first = Some((event, index));
             }
-            What::Server(_, Fact::Committed(_) | Fact::Recovered { .. }) => break,
+            EventKind::Server(_, Fact::Committed(_) | Fact::Recovered { .. }) => break,
             _ => {}
         }
     }
@@ -116,14 +120,14 @@ fn first_commit<'a>(scene: &Scene<'a>, block: &Block) -> Option<Commit<'a>> {
     let cause = scene.cause(rose)?;
     let past = Past::before(scene, leader, cause.id);
     let (decider, term) = match &cause.what {
-        What::Arrived(passage) => match raft_message(passage)? {
+        EventKind::Arrived(passage) => match raft_message(passage)? {
             reply @ (Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_)) => {
                 let (from, message) = (passage.from, passage.message);
                 (Decider::Acknowledgement { arrival: cause, from, message }, Some(reply.term()))
             }
             _ => return None,
         },
-        What::Persisted(..) => (Decider::OwnDisk(cause), past.term),
+        EventKind::Persisted(..) => (Decider::OwnDisk(cause), past.term),
         _ if past.role == Some(Role::Leader) => (Decider::Unknown, past.term),
         _ => return None,
     };
@@ -136,7 +140,7 @@ fn first_commit<'a>(scene: &Scene<'a>, block: &Block) -> Option<Commit<'a>> {
 }
 
 /// The reasons for the commit: the block was mined, durable, and counted.
-fn history(scene: &Scene<'_>, block: &Block, commit: &Commit<'_>) -> Vec<Reason> {
+fn history(scene: &ExplainContext<'_>, block: &Block, commit: &Commit<'_>) -> Vec<Reason> {
     let Commit { leader, rose, index, decider, .. } = *commit;
     let mined = mined(scene, block.hash()).map(|(mined, miner, attempts)| BlockFact::Mined {
         block,
@@ -151,9 +155,9 @@ fn history(scene: &Scene<'_>, block: &Block, commit: &Commit<'_>) -> Vec<Reason>
 }
 
 /// Who mined a block, and with how many nonces.
-pub fn mined<'a>(scene: &Scene<'a>, hash: Hash) -> Option<(&'a Event, ServerId, u64)> {
+pub fn mined<'a>(scene: &ExplainContext<'a>, hash: Hash) -> Option<(&'a Event, ServerId, u64)> {
     scene.back().find_map(|event| match &event.what {
-        What::Server(who, Fact::Mined { block, attempts }) if block.hash() == hash => {
+        EventKind::Server(who, Fact::Mined { block, attempts }) if block.hash() == hash => {
             Some((event, *who, *attempts))
         }
         _ => None,
@@ -161,7 +165,7 @@ pub fn mined<'a>(scene: &Scene<'a>, hash: Hash) -> Option<(&'a Event, ServerId, 
 }
 
 /// The servers whose disks ever got a block, each with the first event that shows it.
-pub fn ever_saved<'a>(scene: &Scene<'a>, block: &Block) -> Vec<(ServerId, &'a Event)> {
+pub fn ever_saved<'a>(scene: &ExplainContext<'a>, block: &Block) -> Vec<(ServerId, &'a Event)> {
     let mut disks: Vec<(ServerId, &Event)> = Vec::new();
     for event in scene.trace.iter() {
         if let Some((server, true)) = disk_change(event, block)
@@ -174,11 +178,15 @@ pub fn ever_saved<'a>(scene: &Scene<'a>, block: &Block) -> Vec<(ServerId, &'a Ev
 }
 
 /// The servers whose disks are known to have held a block at an event, each with the event of saving.
-fn saved_by<'a>(scene: &Scene<'a>, block: &Block, at: EventId) -> Vec<(ServerId, &'a Event)> {
+fn saved_by<'a>(
+    scene: &ExplainContext<'a>,
+    block: &Block,
+    at: EventId,
+) -> Vec<(ServerId, &'a Event)> {
     let mut disks: Vec<(ServerId, &Event)> = Vec::new();
     for event in scene.trace.iter().take_while(|event| event.id < at) {
         let edited = match &event.what {
-            What::Acted(action) => match action.kind() {
+            EventKind::Acted(action) => match action.kind() {
                 ActionKind::Edit { server, .. } => Some((server, false)),
                 ActionKind::RepairStep { server, order: Some(order) } if order.step.erases() => {
                     Some((server, false))
@@ -201,16 +209,16 @@ fn saved_by<'a>(scene: &Scene<'a>, block: &Block, at: EventId) -> Vec<(ServerId,
 /// Whether a server's disk holds a block after an event, if the server wrote or read its place then.
 pub fn disk_change(event: &Event, block: &Block) -> Option<(ServerId, bool)> {
     match &event.what {
-        What::Persisted(server, kept) | What::Crashed { server, kept, .. } => {
+        EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {
             kept.iter().rev().find_map(|kept| match *kept {
-                Kept::Block { height, hash, .. } if height == block.height() => {
+                DiskRecord::Block { height, hash, .. } if height == block.height() => {
                     Some((*server, hash == block.hash()))
                 }
-                Kept::Removed(height) if height == block.height() => Some((*server, false)),
+                DiskRecord::Removed(height) if height == block.height() => Some((*server, false)),
                 _ => None,
             })
         }
-        What::Server(server, Fact::Recovered { blocks, .. }) => {
+        EventKind::Server(server, Fact::Recovered { blocks, .. }) => {
             Some((*server, blocks.iter().any(|it| it.hash() == block.hash())))
         }
         _ => None,

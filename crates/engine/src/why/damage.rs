@@ -1,7 +1,7 @@
 //! Explains damaged disks: who abstains from elections, and what a repair waits for.
 
 use super::facts::DiskFact;
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::words::shares;
 use super::{Reason, Remedy};
 use crate::base::{Change, Map, ServerId};
@@ -13,7 +13,7 @@ use crate::trace::StopReason;
 use crate::view::Tally;
 
 /// The voters that could vote, if damaged disks keep the bank closed whatever is healed or repaired.
-fn closure(scene: &Scene<'_>) -> Option<Tally> {
+fn closure(scene: &ExplainContext<'_>) -> Option<Tally> {
     let members = scene.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
     let logs: Map<ServerId, Log> = voters.map(|id| (id, Log::of(scene, id))).collect();
@@ -37,7 +37,7 @@ enum Log {
 }
 
 impl Log {
-    fn of(scene: &Scene<'_>, id: ServerId) -> Self {
+    fn of(scene: &ExplainContext<'_>, id: ServerId) -> Self {
         let started = |server: &Server| match server.raft().is_abstaining() {
             true => server.raft().vote_threshold().map_or(Self::Useless, Self::Short),
             false => Self::Sound(server.raft().log().last()),
@@ -68,13 +68,13 @@ impl Log {
 }
 
 /// Describes a disk that is slower than the cluster's setting.
-pub fn slow_disk(scene: &Scene<'_>, server: ServerId) -> Option<Reason> {
+pub fn slow_disk(scene: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
     let (sync, usual) = (scene.world.disk_sync(server), scene.world.config().disk_sync);
     (sync > usual).then(|| scene.state(DiskFact::Slow { server, sync, usual }))
 }
 
 /// Finds the damage of a server's disk. A server that is down need not have noticed it yet.
-fn find(scene: &Scene<'_>, id: ServerId) -> Option<DiskFact<'static>> {
+fn find(scene: &ExplainContext<'_>, id: ServerId) -> Option<DiskFact<'static>> {
     match scene.world.node(id)?.server() {
         Some(server) if server.has_foreign_chain() => Some(DiskFact::ForeignChain { server: id }),
         Some(server) => {
@@ -90,7 +90,7 @@ fn find(scene: &Scene<'_>, id: ServerId) -> Option<DiskFact<'static>> {
 }
 
 /// Describes the damage of a server's disk, unless its failure to start has said the same.
-pub fn damage(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
+pub fn damage(scene: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     let fact = find(scene, id)?;
     let is_told = match (&fact, scene.world.node(id)?.down()) {
         (
@@ -103,18 +103,18 @@ pub fn damage(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
 }
 
 /// Describes the stage of a server's repair, if there is one.
-pub fn repair_stage(scene: &Scene<'_>, server: ServerId) -> Option<Reason> {
+pub fn repair_stage(scene: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
     Some(scene.state(DiskFact::Repairing { server, stage: scene.world.repair_stage(server)? }))
 }
 
 /// Asks for a repair, unless there is one or the run's engine has none.
-pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Option<Remedy> {
+pub fn remedy(scene: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
     let remedy = || Remedy::new(format!("Repair {id} from the others."), Action::repair(id));
     scene.world.can_repair(id).then(remedy)
 }
 
 /// Why damage prevents an election, as the end of a sentence with its reasons; `None` if it does not.
-pub fn no_election(scene: &Scene<'_>) -> Option<(String, Vec<Reason>)> {
+pub fn no_election(scene: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
     let (fact, counted) = match (closure(scene), scene.view.blocking_abstainers()) {
         (Some(sound), _) => {
             let text = format!(

@@ -7,14 +7,14 @@
 use super::denial::{self, Denial};
 use super::past::{self, Past};
 use super::reply::{self, Response, is_request, raft_message};
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use crate::base::{Endpoint, Index, ServerId, Term};
 use crate::chain::Block;
 use crate::channel::DropReason;
 use crate::raft::{AppendOutcome, Message, Position, RequestVote, Role};
 use crate::server::Fact;
 use crate::sim::{ActionKind, Stamped, World};
-use crate::trace::{Event, EventId, MessageId, Passage, Trace, What};
+use crate::trace::{Envelope, Event, EventId, EventKind, MessageId, Trace};
 use std::cmp::Ordering;
 
 /// How far a forecast looks ahead. It must take no longer than a few frames.
@@ -28,7 +28,7 @@ const FORECAST_LEAD_IN: u64 = 8_192;
 #[non_exhaustive]
 pub struct Delivery {
     /// The message as its receiver gets it: an attacker may have altered it.
-    pub passage: Passage,
+    pub passage: Envelope,
     /// True if it is in flight, and `outcome` is what will happen if nothing intervenes.
     pub is_forecast: bool,
     pub outcome: DeliveryOutcome,
@@ -104,7 +104,7 @@ pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Deli
         return Some(seen);
     };
     let passage =
-        Passage { message, from: flight.from, to: flight.to, packet: flight.packet.clone() };
+        Envelope { message, from: flight.from, to: flight.to, packet: flight.packet.clone() };
     if let Some(later) = forecast(world, trace, &passage) {
         return Some(Delivery { is_forecast: true, ..later });
     }
@@ -128,7 +128,7 @@ fn is_pending(delivery: &Delivery) -> bool {
 }
 
 /// Steps a copy of the world until the message is lost, or handled and answered.
-fn forecast(world: &World, trace: &Trace, passage: &Passage) -> Option<Delivery> {
+fn forecast(world: &World, trace: &Trace, passage: &Envelope) -> Option<Delivery> {
     if is_paused(world, passage.to) {
         return None;
     }
@@ -165,11 +165,11 @@ fn forecast(world: &World, trace: &Trace, passage: &Passage) -> Option<Delivery>
 /// Reads the end of a message that is no longer in flight.
 fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery> {
     let view = world.view();
-    let scene = Scene::new(world, trace, &view);
+    let scene = ExplainContext::new(world, trace, &view);
     let event = scene.newest(|what| what.passage().is_some_and(|it| it.message == message))?;
     let (passage, outcome) = match &event.what {
-        What::Dropped(passage, reason) => (passage, DeliveryOutcome::Lost(*reason)),
-        What::Arrived(passage) => {
+        EventKind::Dropped(passage, reason) => (passage, DeliveryOutcome::Lost(*reason)),
+        EventKind::Arrived(passage) => {
             (passage, DeliveryOutcome::Handled(handling(&scene, event, passage)))
         }
         _ => return None,
@@ -177,7 +177,7 @@ fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery>
     Some(Delivery { passage: passage.clone(), is_forecast: false, outcome })
 }
 
-fn handling(scene: &Scene<'_>, arrival: &Event, passage: &Passage) -> Handling {
+fn handling(scene: &ExplainContext<'_>, arrival: &Event, passage: &Envelope) -> Handling {
     let mut handling = Handling {
         decision: Decision::Accepted,
         facts: Vec::new(),
@@ -186,10 +186,10 @@ fn handling(scene: &Scene<'_>, arrival: &Event, passage: &Passage) -> Handling {
     };
     for event in scene.caused_by(arrival) {
         match &event.what {
-            What::Server(who, fact) if Endpoint::Server(*who) == passage.to => {
+            EventKind::Server(who, fact) if Endpoint::Server(*who) == passage.to => {
                 handling.facts.push(fact.clone())
             }
-            What::Sent(sent) if (sent.from, sent.to) == (passage.to, passage.from) => {
+            EventKind::Sent(sent) if (sent.from, sent.to) == (passage.to, passage.from) => {
                 if let Some(Message::AppendEntries(append)) = raft_message(sent)
                     && !append.is_heartbeat()
                 {
@@ -219,7 +219,7 @@ fn handling(scene: &Scene<'_>, arrival: &Event, passage: &Passage) -> Handling {
 
 /// A server at the arrival of a Raft message.
 struct Receiver<'a> {
-    scene: &'a Scene<'a>,
+    scene: &'a ExplainContext<'a>,
     id: ServerId,
     sender: ServerId,
     arrival: &'a Event,

@@ -4,11 +4,11 @@
 
 use super::letter::between;
 use super::past::{self, Past};
-use super::scene::{Scene, is_quorum};
+use super::scene::{ExplainContext, is_quorum};
 use crate::base::{Endpoint, Rule, ServerId, Set, Span, Term};
 use crate::raft::{Message, Position, RequestVote};
 use crate::server::{Fact, Packet};
-use crate::trace::{Event, EventId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind};
 
 /// The reasons, in the order in which a voter checks a request.
 #[derive(Clone, Copy, Debug)]
@@ -31,7 +31,7 @@ pub enum Denial {
 
 /// The reason for a refusal that is known to have been given; `None` if the trace cannot tell.
 pub fn find(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     (voter, candidate): (ServerId, ServerId),
     request: &RequestVote,
     arrival: &Event,
@@ -54,7 +54,7 @@ pub fn find(
     // A voter that stays with its leader ignores a later term, and any other voter enters it.
     let entered_term = scene
         .caused_by(arrival)
-        .any(|event| matches!(event.what, What::Server(_, Fact::EnteredTerm(_))));
+        .any(|event| matches!(event.what, EventKind::Server(_, Fact::EnteredTerm(_))));
     if entered_term || request.transfer || !scene.is_on(Rule::CheckQuorum) {
         return other;
     }
@@ -74,7 +74,7 @@ pub fn find(
         return if is_supported { Some(Denial::Leads(since)) } else { other };
     }
     let heard = scene.before(arrival.id).find(|event| match &event.what {
-        What::Arrived(passage) => {
+        EventKind::Arrived(passage) => {
             between(passage, leader, voter)
                 && is_from_leader(passage, term)
                 && !scene.was_refused(event)
@@ -92,13 +92,15 @@ pub fn find(
 /// Whether a majority answered the leader of a term in the events just before an arrival. `None` if its
 /// members changed in them, because new members count as having answered.
 fn was_answered<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     (leader, term): (ServerId, Term),
     arrival: &Event,
     recent: impl Iterator<Item = &'a Event>,
 ) -> Option<bool> {
     let new_members = |event: &'a Event| match &event.what {
-        What::Server(whose, Fact::MembershipChanged(members)) if *whose == leader => Some(members),
+        EventKind::Server(whose, Fact::MembershipChanged(members)) if *whose == leader => {
+            Some(members)
+        }
         _ => None,
     };
     let mut answered = Set::from([leader]);
@@ -106,7 +108,8 @@ fn was_answered<'a>(
         if new_members(event).is_some() {
             return None;
         }
-        if let What::Arrived(Passage { from: Endpoint::Server(from), to, packet, .. }) = &event.what
+        if let EventKind::Arrived(Envelope { from: Endpoint::Server(from), to, packet, .. }) =
+            &event.what
             && let Packet::Raft(
                 message @ (Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_)),
                 _,
@@ -126,7 +129,7 @@ fn was_answered<'a>(
     Some(is_quorum(members, &answered))
 }
 
-fn is_from_leader(passage: &Passage, term: Term) -> bool {
+fn is_from_leader(passage: &Envelope, term: Term) -> bool {
     match &*passage.packet {
         Packet::Raft(message @ (Message::AppendEntries(_) | Message::InstallSnapshot(_)), _) => {
             message.term() == term

@@ -3,17 +3,17 @@
 use super::facts::{BlockFact, BlockLoss};
 use super::replication::missing;
 use super::reply::raft_message;
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::words::{leader_of, moment};
 use super::{Answer, Claim, Reason, committed, damage, lag, loss, removal, vote};
 use crate::base::{Endpoint, Index, ServerId};
 use crate::chain::Block;
 use crate::raft::Message;
 use crate::server::{Fact, Server};
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// Explains why a server that is up has no block at a height.
-pub fn absent(scene: &Scene<'_>, server: &Server, height: Index) -> Answer {
+pub fn absent(scene: &ExplainContext<'_>, server: &Server, height: Index) -> Answer {
     let (id, last) = (server.id(), server.raft().last_index());
     let held = last_held(scene, id, height);
     let refusal = scene.newest_fact(
@@ -21,7 +21,7 @@ pub fn absent(scene: &Scene<'_>, server: &Server, height: Index) -> Answer {
         |fact| matches!(fact, Fact::BlockRefused { height: it, .. } if *it == height),
     );
     if let Some(event) = refusal.filter(|it| held.is_none_or(|(held, _)| held.id < it.id))
-        && let What::Server(_, Fact::BlockRefused { from, why, .. }) = &event.what
+        && let EventKind::Server(_, Fact::BlockRefused { from, why, .. }) = &event.what
     {
         return refused(scene, id, height, event, *from, why);
     }
@@ -35,14 +35,16 @@ pub fn absent(scene: &Scene<'_>, server: &Server, height: Index) -> Answer {
 
 /// The newest block that the trace shows in a server's log at a height, and the event that shows it.
 pub fn last_held<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     id: ServerId,
     height: Index,
 ) -> Option<(&'a Event, &'a Block)> {
     scene.back().find_map(|event| {
         let blocks = match &event.what {
-            What::Server(who, Fact::Appended(block)) if *who == id => std::slice::from_ref(block),
-            What::Server(who, Fact::Recovered { blocks, .. }) if *who == id => blocks,
+            EventKind::Server(who, Fact::Appended(block)) if *who == id => {
+                std::slice::from_ref(block)
+            }
+            EventKind::Server(who, Fact::Recovered { blocks, .. }) if *who == id => blocks,
             _ => return None,
         };
         Some((event, blocks.iter().find(|block| block.height() == height)?))
@@ -50,7 +52,7 @@ pub fn last_held<'a>(
 }
 
 /// Explains a height at which the trace shows no block of this server.
-fn not_there(scene: &Scene<'_>, server: &Server, height: Index, last: Index) -> Answer {
+fn not_there(scene: &ExplainContext<'_>, server: &Server, height: Index, last: Index) -> Answer {
     let id = server.id();
     let leader = scene.leader().filter(|leader| leader.id() != id);
     let theirs = leader.and_then(|leader| {
@@ -76,7 +78,7 @@ fn not_there(scene: &Scene<'_>, server: &Server, height: Index, last: Index) -> 
 }
 
 fn refused(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     id: ServerId,
     height: Index,
     event: &Event,
@@ -101,7 +103,7 @@ fn refused(
 }
 
 /// Explains why a server no longer has a block.
-pub fn gone(scene: &Scene<'_>, server: ServerId, block: &Block) -> Answer {
+pub fn gone(scene: &ExplainContext<'_>, server: ServerId, block: &Block) -> Answer {
     let claim = Claim::Dropped { server, height: block.height(), hash: block.hash() };
     let copy = loss::history(scene, server, block);
     let lost = scene.state(BlockFact::Lost { server, block, how: copy.loss });
@@ -140,8 +142,8 @@ pub fn gone(scene: &Scene<'_>, server: ServerId, block: &Block) -> Answer {
 }
 
 /// Describes the append that made a server truncate its log.
-fn overwritten(scene: &Scene<'_>, truncated: &Event) -> Option<Reason> {
-    let What::Server(_, Fact::Truncated(from)) = truncated.what else { return None };
+fn overwritten(scene: &ExplainContext<'_>, truncated: &Event) -> Option<Reason> {
+    let EventKind::Server(_, Fact::Truncated(from)) = truncated.what else { return None };
     let passage = scene.cause(truncated)?.what.passage()?;
     let (Endpoint::Server(leader), Message::AppendEntries(append)) =
         (passage.from, raft_message(passage)?)
@@ -154,7 +156,7 @@ fn overwritten(scene: &Scene<'_>, truncated: &Event) -> Option<Reason> {
 }
 
 /// Says that a block was never committed, if the trace has its whole history.
-fn never_committed(scene: &Scene<'_>, block: &Block) -> Option<Reason> {
+fn never_committed(scene: &ExplainContext<'_>, block: &Block) -> Option<Reason> {
     committed::mined(scene, block.hash())?;
     let is_so =
         !committed::is_committed(scene, block) && committed::is_surely_uncommitted(scene, block);

@@ -1,6 +1,6 @@
 //! Follows a request: the parts of its path, and how its block reached each server's disk.
 
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::trail::Trail;
 use super::{Leg, request};
 use crate::bank::RequestId;
@@ -10,7 +10,7 @@ use crate::channel::DropReason;
 use crate::raft::{AppendOutcome, Message};
 use crate::server::{Fact, Packet};
 use crate::sim::World;
-use crate::trace::{Event, EventId, Kept, Passage, Trace, What};
+use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, Trace};
 
 /// The path of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ pub type Moment = (EventId, Time);
 /// `trace` must belong to `world`.
 pub fn follow(world: &World, trace: &Trace, id: RequestId) -> Option<Followed> {
     let view = world.view();
-    let scene = Scene::new(world, trace, &view);
+    let scene = ExplainContext::new(world, trace, &view);
     let state = request::state(&scene, id)?;
     let trail = Trail::of(&scene, id);
     let legs = trail.legs(&state.request.operation);
@@ -67,7 +67,7 @@ pub fn follow(world: &World, trace: &Trace, id: RequestId) -> Option<Followed> {
 }
 
 /// Reads the trace once, from the mining on, until every server is done.
-fn copies(scene: &Scene<'_>, mined: &Event, miner: ServerId, block: &Block) -> Vec<Copy> {
+fn copies(scene: &ExplainContext<'_>, mined: &Event, miner: ServerId, block: &Block) -> Vec<Copy> {
     let mut copies: Vec<Copy> = scene.world.nodes().map(|(server, _)| Copy::of(server)).collect();
     let at = |server: ServerId| copies_place(scene, server);
     if let Some(own) = at(miner).map(|place| &mut copies[place]) {
@@ -85,7 +85,7 @@ fn copies(scene: &Scene<'_>, mined: &Event, miner: ServerId, block: &Block) -> V
 }
 
 /// Servers are numbered from 1 on without gaps.
-fn copies_place(scene: &Scene<'_>, server: ServerId) -> Option<usize> {
+fn copies_place(scene: &ExplainContext<'_>, server: ServerId) -> Option<usize> {
     scene.world.nodes().position(|(id, _)| id == server)
 }
 
@@ -138,17 +138,17 @@ impl Step {
 
     fn of(event: &Event, block: &Block) -> Option<Self> {
         match &event.what {
-            What::Sent(passage) => carries(passage, block).map(Self::Sent),
-            What::Dropped(passage, reason) => {
+            EventKind::Sent(passage) => carries(passage, block).map(Self::Sent),
+            EventKind::Dropped(passage, reason) => {
                 carries(passage, block).map(|to| Self::Dropped(to, *reason))
             }
-            What::Arrived(passage) => carries(passage, block)
+            EventKind::Arrived(passage) => carries(passage, block)
                 .map(Self::Arrived)
                 .or_else(|| acknowledges(passage, block).map(Self::Heard)),
-            What::Persisted(server, kept) | What::Crashed { server, kept, .. } => {
+            EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {
                 kept.iter().any(|one| stands_for(one, block)).then_some(Self::Durable(*server))
             }
-            What::Server(server, Fact::Recovered { blocks, .. }) => {
+            EventKind::Server(server, Fact::Recovered { blocks, .. }) => {
                 let has = blocks.iter().any(|one| one.hash() == block.hash());
                 has.then_some(Self::Durable(*server))
             }
@@ -158,14 +158,14 @@ impl Step {
 }
 
 /// The receiver of the block, if the message carries it.
-fn carries(passage: &Passage, block: &Block) -> Option<ServerId> {
+fn carries(passage: &Envelope, block: &Block) -> Option<ServerId> {
     let Endpoint::Server(to) = passage.to else { return None };
     let Packet::Raft(Message::AppendEntries(append), _) = &*passage.packet else { return None };
     append.entries.iter().any(|entry| entry.hash() == block.hash()).then_some(to)
 }
 
 /// The sender, if the message acknowledges the block.
-fn acknowledges(passage: &Passage, block: &Block) -> Option<ServerId> {
+fn acknowledges(passage: &Envelope, block: &Block) -> Option<ServerId> {
     let Endpoint::Server(from) = passage.from else { return None };
     let Packet::Raft(Message::AppendEntriesReply(reply), _) = &*passage.packet else { return None };
     match reply.outcome {
@@ -174,10 +174,10 @@ fn acknowledges(passage: &Passage, block: &Block) -> Option<ServerId> {
     }
 }
 
-fn stands_for(kept: &Kept, block: &Block) -> bool {
+fn stands_for(kept: &DiskRecord, block: &Block) -> bool {
     match kept {
-        Kept::Block { hash, .. } => *hash == block.hash(),
-        Kept::Snapshot { height, .. } => *height >= block.height(),
-        Kept::State { .. } | Kept::Removed(_) | Kept::Other => false,
+        DiskRecord::Block { hash, .. } => *hash == block.hash(),
+        DiskRecord::Snapshot { height, .. } => *height >= block.height(),
+        DiskRecord::State { .. } | DiskRecord::Removed(_) | DiskRecord::Other => false,
     }
 }

@@ -2,14 +2,14 @@
 
 use super::Reason;
 use super::facts::{ElectionFact, HandoverOutcome};
-use super::letter::{Fate, Letter};
+use super::letter::{Fate, TrackedMessage};
 use super::reply::raft_message;
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::words::took;
 use crate::base::{Endpoint, ServerId};
 use crate::raft::Message;
 use crate::server::{Fact, Server};
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 
 /// A leadership transfer, as the trace shows it.
 pub struct Transfer<'a> {
@@ -20,29 +20,33 @@ pub struct Transfer<'a> {
 }
 
 /// The newest transfer that a server began before an event.
-pub fn newest<'a>(scene: &Scene<'a>, leader: ServerId, before: EventId) -> Option<Transfer<'a>> {
+pub fn newest<'a>(
+    scene: &ExplainContext<'a>,
+    leader: ServerId,
+    before: EventId,
+) -> Option<Transfer<'a>> {
     let (began, to) = scene.before(before).find_map(|event| match event.what {
-        What::Server(who, Fact::TransferBegan(to)) if who == leader => Some((event, to)),
+        EventKind::Server(who, Fact::TransferBegan(to)) if who == leader => Some((event, to)),
         _ => None,
     })?;
     let ended = scene.trace.after(began.id).find(|event| match &event.what {
-        What::Server(who, Fact::TransferGivenUp(_) | Fact::BecameFollower(..))
-        | What::Crashed { server: who, .. }
-        | What::Stopped(who, _) => *who == leader,
+        EventKind::Server(who, Fact::TransferGivenUp(_) | Fact::BecameFollower(..))
+        | EventKind::Crashed { server: who, .. }
+        | EventKind::Stopped(who, _) => *who == leader,
         _ => false,
     });
     Some(Transfer { to, began, ended })
 }
 
 /// If a leader is handing over to a server that cannot answer it: that, as a clause.
-pub fn stalled(scene: &Scene<'_>, leader: &Server) -> Option<String> {
+pub fn stalled(scene: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let to = leader.raft().transferee()?;
     scene.apart(leader.id(), to)?;
     Some(format!("is handing its leadership over to {to}, which does not answer"))
 }
 
 /// What a leader that is handing over waits for.
-pub fn under_way(scene: &Scene<'_>, leader: &Server) -> Option<Reason> {
+pub fn under_way(scene: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
     let (id, raft) = (leader.id(), leader.raft());
     let Some(to) = raft.transferee() else {
         let text =
@@ -67,7 +71,7 @@ pub fn under_way(scene: &Scene<'_>, leader: &Server) -> Option<Reason> {
 }
 
 /// If the last leader is gone and its successor has not taken over: that as a clause, and why.
-pub fn failed(scene: &Scene<'_>) -> Option<(String, Reason)> {
+pub fn failed(scene: &ExplainContext<'_>) -> Option<(String, Reason)> {
     let (leader, Transfer { to, began, ended }) = last_leaders_transfer(scene)?;
     let stood = scene.newest_fact(to, |fact| matches!(fact, Fact::BecameCandidate(_)));
     let (outcome, cause) = if stood.is_some_and(|stood| stood.id > began.id) {
@@ -76,7 +80,7 @@ pub fn failed(scene: &Scene<'_>) -> Option<(String, Reason)> {
         let (ended, request) = (ended?, timeout_now(scene, leader, began));
         match obstacle(scene, (leader, to), request.as_ref(), ended) {
             Some(cause) => (HandoverOutcome::Unreachable, Some(cause)),
-            None if matches!(ended.what, What::Server(_, Fact::TransferGivenUp(_))) => {
+            None if matches!(ended.what, EventKind::Server(_, Fact::TransferGivenUp(_))) => {
                 (HandoverOutcome::TimedOut, None)
             }
             None => {
@@ -92,9 +96,9 @@ pub fn failed(scene: &Scene<'_>) -> Option<(String, Reason)> {
 /// Finds the fault that kept the request to take over from the successor. A fault that began after the
 /// request was dropped, or after the transfer ended without one, is no cause.
 fn obstacle<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     (leader, to): (ServerId, ServerId),
-    request: Option<&Letter<'a>>,
+    request: Option<&TrackedMessage<'a>>,
     ended: &Event,
 ) -> Option<Reason> {
     let halted_before = |event| scene.halted(to).filter(|it| it.precedes(event));
@@ -110,10 +114,10 @@ fn obstacle<'a>(
 }
 
 /// The server that led last, if none does now, and the transfer with which its leadership ended.
-fn last_leaders_transfer<'a>(scene: &Scene<'a>) -> Option<(ServerId, Transfer<'a>)> {
+fn last_leaders_transfer<'a>(scene: &ExplainContext<'a>) -> Option<(ServerId, Transfer<'a>)> {
     let (leader, won, lost) = super::leader::last_term_led(scene)?;
     // A leader that removes itself tells its successor as it steps down, and begins no transfer.
-    if let Some(Letter { sent, passage, .. }) = timeout_now(scene, leader, lost)
+    if let Some(TrackedMessage { sent, passage, .. }) = timeout_now(scene, leader, lost)
         && let Endpoint::Server(to) = passage.to
     {
         return Some((leader, Transfer { to, began: sent, ended: Some(lost) }));
@@ -125,10 +129,14 @@ fn last_leaders_transfer<'a>(scene: &Scene<'a>) -> Option<(ServerId, Transfer<'a
 }
 
 /// The newest message that tells a successor to stand, if it was not sent before an event.
-fn timeout_now<'a>(scene: &Scene<'a>, leader: ServerId, since: &Event) -> Option<Letter<'a>> {
+fn timeout_now<'a>(
+    scene: &ExplainContext<'a>,
+    leader: ServerId,
+    since: &Event,
+) -> Option<TrackedMessage<'a>> {
     let mut events = scene.back().take_while(|event| event.id >= since.id);
     scene.letter(events.find(|event| match &event.what {
-        What::Sent(passage) if passage.from == Endpoint::Server(leader) => {
+        EventKind::Sent(passage) if passage.from == Endpoint::Server(leader) => {
             matches!(raft_message(passage), Some(Message::TimeoutNow(_)))
         }
         _ => false,
@@ -136,7 +144,11 @@ fn timeout_now<'a>(scene: &Scene<'a>, leader: ServerId, since: &Event) -> Option
 }
 
 /// Where that message is, if it has not arrived.
-fn undelivered<'a>(scene: &Scene<'a>, letter: &Letter<'a>, to: ServerId) -> Option<Reason> {
+fn undelivered<'a>(
+    scene: &ExplainContext<'a>,
+    letter: &TrackedMessage<'a>,
+    to: ServerId,
+) -> Option<Reason> {
     let leader = letter.passage.from;
     scene.not_arrived(letter, &format!("{leader}'s request that {to} stand for election"))
 }

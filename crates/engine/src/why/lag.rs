@@ -4,13 +4,13 @@
 use super::Reason;
 use super::facts::{DiskFact, NetworkFact, ReplicationFact};
 use super::letter::between;
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use crate::base::{Change, Endpoint, Index, ServerId};
 use crate::channel::DropReason;
 use crate::raft::{Flow, MAX_RETAINED_ENTRIES};
 use crate::server::{Fact, Server};
 use crate::sim::{Action, ActionKind};
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// What keeps a follower behind.
 pub struct Lag {
@@ -20,7 +20,7 @@ pub struct Lag {
 }
 
 /// What keeps a follower behind its leader, other than the time that messages take.
-pub fn lag(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+pub fn lag(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
     refusal(scene, leader, follower).or_else(|| snapshot(scene, leader, scene.server(follower)?))
 }
 
@@ -35,7 +35,7 @@ struct Refusal<'a> {
 /// The follower's newest refusal of what the leader sent, and how many it has made in a row. `None`
 /// if it has taken something since.
 fn last_refusal<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     leader: &Server,
     follower: ServerId,
 ) -> Option<(Refusal<'a>, usize)> {
@@ -46,7 +46,7 @@ fn last_refusal<'a>(
     }
     let mut refusals = Vec::new();
     for event in scene.back() {
-        let What::Server(who, fact) = &event.what else { continue };
+        let EventKind::Server(who, fact) = &event.what else { continue };
         match fact {
             _ if *who != follower => {}
             Fact::BlockRefused { from, height, why } if *from == id => {
@@ -64,7 +64,7 @@ fn last_refusal<'a>(
 }
 
 /// The follower has refused what the leader sent, and has taken nothing since.
-pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+pub fn refusal(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
     let id = leader.id();
     let (Refusal { event, is_snapshot, height, why }, times) =
         last_refusal(scene, leader, follower)?;
@@ -83,20 +83,20 @@ pub fn refusal(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option
 
 /// True if the follower will refuse the leader's blocks however often they are sent. A block that was
 /// altered on its way is simply sent again.
-pub fn keeps_refusing(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> bool {
+pub fn keeps_refusing(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> bool {
     last_refusal(scene, leader, follower)
         .is_some_and(|(last, _)| altered(scene, last.event).is_none())
 }
 
 /// An attacker altered the message that was refused in this event.
-pub fn altered(scene: &Scene<'_>, refused: &Event) -> Option<Reason> {
+pub fn altered(scene: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
     let altered = scene.cause(scene.cause(refused)?)?;
-    let is_altered = matches!(altered.what, What::Tampered(_));
+    let is_altered = matches!(altered.what, EventKind::Tampered(_));
     is_altered.then(|| scene.state(ReplicationFact::Altered { refused, altered }))
 }
 
 /// Leader and follower have different blocks of one term at one height, which Raft cannot see.
-pub fn fork(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+pub fn fork(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
     let (id, server) = (leader.id(), scene.server(follower)?);
     let (own, theirs) = (server.base().0..=server.raft().last_index().0)
         .filter_map(|height| server.block_at(Index(height)).zip(leader.block_at(Index(height))))
@@ -121,7 +121,7 @@ pub fn fork(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Re
 }
 
 /// The leader no longer has the blocks that the follower needs next.
-fn snapshot(scene: &Scene<'_>, leader: &Server, server: &Server) -> Option<Lag> {
+fn snapshot(scene: &ExplainContext<'_>, leader: &Server, server: &Server) -> Option<Lag> {
     let (id, follower) = (leader.id(), server.id());
     let Flow::Snapshot { snapshot, offset, .. } = leader.raft().progress(follower)?.flow() else {
         return None;
@@ -156,20 +156,20 @@ fn snapshot(scene: &Scene<'_>, leader: &Server, server: &Server) -> Option<Lag> 
 }
 
 /// The snapshots that a follower has installed without catching up, although nothing interrupted it.
-fn repeated(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+fn repeated(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
     let id = leader.id();
     let uninterrupted = scene.back().take_while(|event| match &event.what {
-        What::Server(who, Fact::Recovered { .. } | Fact::SnapshotTaken(_)) => *who != follower,
-        What::Server(who, Fact::BecameLeader(_)) => *who != id,
-        What::Dropped(passage, DropReason::Cut | DropReason::Partition) => {
+        EventKind::Server(who, Fact::Recovered { .. } | Fact::SnapshotTaken(_)) => *who != follower,
+        EventKind::Server(who, Fact::BecameLeader(_)) => *who != id,
+        EventKind::Dropped(passage, DropReason::Cut | DropReason::Partition) => {
             !between(passage, id, follower) && !between(passage, follower, id)
         }
-        What::Acted(action) => {
+        EventKind::Acted(action) => {
             ![Action::Resume { server: follower }, Action::Snapshot { server: id }].contains(action)
         }
         _ => true,
     });
-    let is_install = |event: &&Event| matches!(event.what, What::Server(who, Fact::SnapshotInstalled { .. }) if who == follower);
+    let is_install = |event: &&Event| matches!(event.what, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if who == follower);
     let installs: Vec<&Event> = uninterrupted.filter(is_install).collect();
     let kept = match scene.world.config().rules.has(Change::RetainedLog) {
         true => format!(
@@ -190,7 +190,7 @@ fn repeated(scene: &Scene<'_>, leader: &Server, follower: ServerId) -> Option<Re
 }
 
 /// The link between two servers is slower or loses more than the network, in either direction.
-pub fn slow_link(scene: &Scene<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
+pub fn slow_link(scene: &ExplainContext<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
     let (channel, ends) = (scene.world.channel(), [one, other].map(Endpoint::Server));
     let (there, back) = (channel.link(ends[0], ends[1]), channel.link(ends[1], ends[0]));
     let (usual, loss) = (channel.settings(), there.loss.max(back.loss));

@@ -1,7 +1,7 @@
 //! Explains why there is no leader.
 
 use super::facts::{BallotState, ElectionFact, LeaderLoss, NetworkFact};
-use super::scene::{Scene, goes_down, is_quorum};
+use super::scene::{ExplainContext, goes_down, is_quorum};
 use super::vote::{self, Ballot};
 use super::words::{have, list, took};
 use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, server};
@@ -9,18 +9,18 @@ use crate::base::{Membership, ServerId, Set, Term};
 use crate::raft::{Position, Role};
 use crate::server::{Fact, Server};
 use crate::sim::Action;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 use crate::view::{Obstacle, Tally};
 
 /// Explains why no server leads, or names the leader.
-pub fn answer(scene: &Scene<'_>) -> Answer {
+pub fn answer(scene: &ExplainContext<'_>) -> Answer {
     match scene.leader() {
         Some(leader) => there_is_one(scene, leader),
         None => there_is_none(scene),
     }
 }
 
-fn there_is_one(scene: &Scene<'_>, leader: &Server) -> Answer {
+fn there_is_one(scene: &ExplainContext<'_>, leader: &Server) -> Answer {
     let (id, term) = (leader.id(), leader.raft().term());
     let claim = Claim::Leads { server: id, term };
     let hardly = hardly_leads(scene, leader).or_else(|| deposed(scene, leader));
@@ -39,7 +39,7 @@ fn there_is_one(scene: &Scene<'_>, leader: &Server) -> Answer {
 }
 
 /// The headline for a leader that reaches a majority and yet gets nothing done.
-pub fn held_up(scene: &Scene<'_>, leader: &Server) -> Option<String> {
+pub fn held_up(scene: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let (id, raft) = (leader.id(), leader.raft());
     let leads = format!("{id} leads term {}", raft.term());
     if let Some(clause) = handover::stalled(scene, leader) {
@@ -54,14 +54,14 @@ pub fn held_up(scene: &Scene<'_>, leader: &Server) -> Option<String> {
 }
 
 /// A leader's handover, and the followers that refuse its blocks.
-pub fn hindrances(scene: &Scene<'_>, leader: &Server) -> Vec<Reason> {
+pub fn hindrances(scene: &ExplainContext<'_>, leader: &Server) -> Vec<Reason> {
     let followers = leader.raft().membership().all();
     let refusals = followers.filter_map(|id| Some(lag::refusal(scene, leader, id)?.reason));
     handover::under_way(scene, leader).into_iter().chain(refusals).collect()
 }
 
 /// Why a server is paused or reaches no quorum; `None` if neither is so.
-pub fn hardly_leads(scene: &Scene<'_>, leader: &Server) -> Option<Reason> {
+pub fn hardly_leads(scene: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
     let id = leader.id();
     if let Some(paused) = scene.halted(id) {
         return Some(paused);
@@ -72,7 +72,7 @@ pub fn hardly_leads(scene: &Scene<'_>, leader: &Server) -> Option<Reason> {
 }
 
 /// A later term keeps this leader from committing, and it does not know yet.
-pub fn deposed(scene: &Scene<'_>, server: &Server) -> Option<Reason> {
+pub fn deposed(scene: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
     match scene.view.authority(server.id())?.obstacle? {
         Obstacle::Replaced(by, term) => Some(
             Reason::new(format!("{by} leads term {term}.")).because(scene.apart(server.id(), by)),
@@ -85,7 +85,7 @@ pub fn deposed(scene: &Scene<'_>, server: &Server) -> Option<Reason> {
     }
 }
 
-fn there_is_none(scene: &Scene<'_>) -> Answer {
+fn there_is_none(scene: &ExplainContext<'_>) -> Answer {
     let members = scene.members();
     let mut reasons: Vec<Reason> = last_leader(scene).into_iter().collect();
     let (headline, more) = now(scene, &members);
@@ -99,7 +99,7 @@ fn there_is_none(scene: &Scene<'_>) -> Answer {
 }
 
 /// What prevents an election, as the end of a sentence, with its reasons.
-pub fn now(scene: &Scene<'_>, members: &Membership) -> (String, Vec<Reason>) {
+pub fn now(scene: &ExplainContext<'_>, members: &Membership) -> (String, Vec<Reason>) {
     let running: Vec<&Server> = running_voters(scene, members).collect();
     if scene.view.connected_voters().is_empty() {
         let damage = damage::no_election(scene);
@@ -115,7 +115,7 @@ pub fn now(scene: &Scene<'_>, members: &Membership) -> (String, Vec<Reason>) {
 }
 
 /// How far voters that reach a majority are from electing a leader.
-fn next_election(scene: &Scene<'_>, running: &[&Server]) -> (String, Vec<Reason>) {
+fn next_election(scene: &ExplainContext<'_>, running: &[&Server]) -> (String, Vec<Reason>) {
     let term = scene.latest_term();
     let campaigns = |role: Role| {
         let of_role = move |server: &&&Server| {
@@ -165,10 +165,10 @@ fn next_election(scene: &Scene<'_>, running: &[&Server]) -> (String, Vec<Reason>
 }
 
 /// Says that nobody has campaigned since the last leadership ended, if the trace shows that.
-fn no_timeout_yet(scene: &Scene<'_>) -> Option<String> {
+fn no_timeout_yet(scene: &ExplainContext<'_>) -> Option<String> {
     let since = last_term_led(scene).map(|(_, _, ended)| ended);
     let campaign = scene.newest(|what| {
-        matches!(what, What::Server(_, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_)))
+        matches!(what, EventKind::Server(_, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_)))
     });
     let is_so = match since {
         Some(since) => campaign.is_none_or(|campaign| campaign.id < since.id),
@@ -177,13 +177,16 @@ fn no_timeout_yet(scene: &Scene<'_>) -> Option<String> {
     is_so.then(|| scene.state(ElectionFact::NoTimeoutYet { since }).text)
 }
 
-fn running_voters<'a>(scene: &Scene<'a>, members: &Membership) -> impl Iterator<Item = &'a Server> {
+fn running_voters<'a>(
+    scene: &ExplainContext<'a>,
+    members: &Membership,
+) -> impl Iterator<Item = &'a Server> {
     let (scene, members) = (*scene, members.clone());
     scene.up().filter(move |server| members.is_voter(server.id()) && scene.runs(server.id()))
 }
 
 fn no_majority(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     members: &Membership,
     running: &[&Server],
 ) -> (String, Vec<Reason>) {
@@ -202,11 +205,15 @@ fn no_majority(
     (text.to_owned(), reasons)
 }
 
-fn reaches(scene: &Scene<'_>, server: &Server) -> Reason {
+fn reaches(scene: &ExplainContext<'_>, server: &Server) -> Reason {
     scene.state(NetworkFact::Reaches { server: server.id(), voters: scene.reach(server) })
 }
 
-fn election(scene: &Scene<'_>, term: Term, candidates: &[&Server]) -> (String, Vec<Reason>) {
+fn election(
+    scene: &ExplainContext<'_>,
+    term: Term,
+    candidates: &[&Server],
+) -> (String, Vec<Reason>) {
     let mut hopeless = Vec::new();
     let mut reasons = Vec::new();
     for candidate in candidates {
@@ -238,7 +245,7 @@ fn stand(number: usize) -> &'static str {
 }
 
 /// The votes or pre-votes that a server has counted.
-fn counted(scene: &Scene<'_>, candidate: &Server) -> Reason {
+fn counted(scene: &ExplainContext<'_>, candidate: &Server) -> Reason {
     let raft = candidate.raft();
     scene.state(ElectionFact::Counted {
         candidate: candidate.id(),
@@ -249,7 +256,7 @@ fn counted(scene: &Scene<'_>, candidate: &Server) -> Reason {
 }
 
 /// The state of a candidate's election.
-pub fn stands(scene: &Scene<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Reason {
+pub fn stands(scene: &ExplainContext<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Reason {
     let (id, raft) = (candidate.id(), candidate.raft());
     let began = scene.newest_fact(
         id,
@@ -264,13 +271,13 @@ pub fn stands(scene: &Scene<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Re
 }
 
 /// The state of a server's pre-vote.
-pub fn asks(scene: &Scene<'_>, asker: &Server) -> Reason {
+pub fn asks(scene: &ExplainContext<'_>, asker: &Server) -> Reason {
     let others = vote::ballots(scene, asker).into_iter().filter(|it| it.voter != asker.id());
     counted(scene, asker).because(others.map(|ballot| ballot.reason))
 }
 
 /// Servers that cannot win because too many of the others have a more up-to-date log.
-fn behind(scene: &Scene<'_>, running: &[&Server]) -> Vec<Reason> {
+fn behind(scene: &ExplainContext<'_>, running: &[&Server]) -> Vec<Reason> {
     if !scene.is_on(crate::base::Rule::ElectionRestriction) {
         return Vec::new();
     }
@@ -304,27 +311,27 @@ fn place(position: Position) -> String {
 }
 
 /// The server that was elected last, if it leads no more, and the events that began and ended that.
-pub fn last_term_led<'a>(scene: &Scene<'a>) -> Option<(ServerId, &'a Event, &'a Event)> {
+pub fn last_term_led<'a>(scene: &ExplainContext<'a>) -> Option<(ServerId, &'a Event, &'a Event)> {
     if scene.leader().is_some() {
         return None;
     }
-    let won = scene.newest(|what| matches!(what, What::Server(_, Fact::BecameLeader(_))))?;
+    let won = scene.newest(|what| matches!(what, EventKind::Server(_, Fact::BecameLeader(_))))?;
     let id = won.what.server()?;
     Some((id, won, scene.trace.after(won.id).find(|event| ends(event, id))?))
 }
 
 /// The last leader, and how its leadership ended.
-fn last_leader(scene: &Scene<'_>) -> Option<Reason> {
+fn last_leader(scene: &ExplainContext<'_>) -> Option<Reason> {
     let (id, won, ended) = last_term_led(scene)?;
-    let What::Server(_, Fact::BecameLeader(term)) = won.what else { return None };
+    let EventKind::Server(_, Fact::BecameLeader(term)) = won.what else { return None };
     // A leader that checks its quorum steps down at a timer, one that is removed at an answer or a sync.
     let how = match (&ended.what, scene.cause(ended).map(|cause| &cause.what)) {
-        (What::Crashed { .. }, _) => LeaderLoss::Crashed,
-        (What::Stopped(_, reason), _) => LeaderLoss::Stopped(reason),
-        (What::Server(_, Fact::BecameFollower(later, _)), _) if *later > term => {
+        (EventKind::Crashed { .. }, _) => LeaderLoss::Crashed,
+        (EventKind::Stopped(_, reason), _) => LeaderLoss::Stopped(reason),
+        (EventKind::Server(_, Fact::BecameFollower(later, _)), _) if *later > term => {
             LeaderLoss::LaterTerm(*later)
         }
-        (_, Some(What::Timer(_))) => LeaderLoss::NoQuorum,
+        (_, Some(EventKind::Timer(_))) => LeaderLoss::NoQuorum,
         _ => LeaderLoss::Removed,
     };
     Some(scene.state(ElectionFact::Led { leader: id, term, won, ended, how }))
@@ -333,11 +340,15 @@ fn last_leader(scene: &Scene<'_>) -> Option<Reason> {
 /// True if an event ends the leadership of a server that leads.
 pub fn ends(event: &Event, leader: ServerId) -> bool {
     goes_down(&event.what, leader)
-        || matches!(event.what, What::Server(server, Fact::BecameFollower(..)) if server == leader)
+        || matches!(event.what, EventKind::Server(server, Fact::BecameFollower(..)) if server == leader)
 }
 
 /// What would reconnect a majority.
-pub fn remedies(scene: &Scene<'_>, members: &Membership, whose: &Set<ServerId>) -> Vec<Remedy> {
+pub fn remedies(
+    scene: &ExplainContext<'_>,
+    members: &Membership,
+    whose: &Set<ServerId>,
+) -> Vec<Remedy> {
     let mut remedies = Vec::new();
     let voters: Vec<ServerId> = members.all().filter(|id| members.is_voter(*id)).collect();
     let running: Vec<ServerId> = voters.iter().copied().filter(|id| scene.runs(*id)).collect();

@@ -2,16 +2,16 @@
 
 use super::Reason;
 use super::facts::{Label, NetworkFact, Whereabouts};
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use crate::base::{Endpoint, ServerId, Time};
 use crate::channel::DropReason;
 use crate::sim::{Action, ActionKind, Stamped};
-use crate::trace::{Event, EventId, MessageId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind, MessageId};
 
 /// A message and its fate. Duplicates count as the message itself.
 #[derive(Clone, Copy)]
-pub struct Letter<'a> {
-    pub passage: &'a Passage,
+pub struct TrackedMessage<'a> {
+    pub passage: &'a Envelope,
     /// The event in which it was sent.
     pub sent: &'a Event,
     pub fate: Fate<'a>,
@@ -27,34 +27,37 @@ pub enum Fate<'a> {
     Unknown,
 }
 
-impl<'a> Scene<'a> {
+impl<'a> ExplainContext<'a> {
     /// The newest message of a kind.
-    pub fn newest_letter(&self, is_it: impl Fn(&Passage) -> bool) -> Option<Letter<'a>> {
-        let sent = self.newest(|what| matches!(what, What::Sent(passage) if is_it(passage)))?;
+    pub fn newest_letter(&self, is_it: impl Fn(&Envelope) -> bool) -> Option<TrackedMessage<'a>> {
+        let sent =
+            self.newest(|what| matches!(what, EventKind::Sent(passage) if is_it(passage)))?;
         self.letter(sent)
     }
 
     /// Finds the fate of a message that was sent in this event.
-    pub fn letter(&self, sent: &'a Event) -> Option<Letter<'a>> {
-        let What::Sent(passage) = &sent.what else { return None };
-        Some(Letter { passage, sent, fate: self.fate(sent, passage) })
+    pub fn letter(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
+        let EventKind::Sent(passage) = &sent.what else { return None };
+        Some(TrackedMessage { passage, sent, fate: self.fate(sent, passage) })
     }
 
-    fn fate(&self, sent: &Event, passage: &Passage) -> Fate<'a> {
+    fn fate(&self, sent: &Event, passage: &Envelope) -> Fate<'a> {
         let mut copies: Vec<MessageId> = vec![passage.message];
         // Copies may be duplicated too.
         let mut sources: Vec<EventId> = vec![sent.id];
         let mut fate = Fate::Unknown;
         for event in self.trace.after(sent.id) {
             match &event.what {
-                What::Duplicated(copy)
+                EventKind::Duplicated(copy)
                     if event.cause.is_some_and(|cause| sources.contains(&cause)) =>
                 {
                     copies.push(copy.message);
                     sources.push(event.id);
                 }
-                What::Arrived(it) if copies.contains(&it.message) => return Fate::Arrived(event),
-                What::Dropped(it, reason) if copies.contains(&it.message) => {
+                EventKind::Arrived(it) if copies.contains(&it.message) => {
+                    return Fate::Arrived(event);
+                }
+                EventKind::Dropped(it, reason) if copies.contains(&it.message) => {
                     fate = Fate::Dropped(event, *reason);
                     copies.retain(|copy| *copy != it.message);
                     // If there is a second copy, its event follows at once.
@@ -80,8 +83,8 @@ impl<'a> Scene<'a> {
     /// The event in which a message was sent, from the event in which it arrived or was dropped.
     pub fn sending(&self, event: &Event) -> Option<&'a Event> {
         let mut at = self.cause(event)?;
-        while !matches!(at.what, What::Sent(_)) {
-            if !matches!(at.what, What::Duplicated(_) | What::Tampered(_)) {
+        while !matches!(at.what, EventKind::Sent(_)) {
+            if !matches!(at.what, EventKind::Duplicated(_) | EventKind::Tampered(_)) {
                 return None;
             }
             at = self.cause(at)?;
@@ -91,18 +94,18 @@ impl<'a> Scene<'a> {
 
     /// Explains where a message is that has not arrived. `what` names it: `S1's vote request to
     /// S2`.
-    pub fn not_arrived(&self, letter: &Letter<'a>, what: &str) -> Option<Reason> {
+    pub fn not_arrived(&self, letter: &TrackedMessage<'a>, what: &str) -> Option<Reason> {
         self.undelivered(letter, Label::Whole(what.to_owned()))
     }
 
     /// Does the same for one of several similar messages. `before` is the text before the
     /// receiver's name.
-    pub fn not_arrived_there(&self, letter: &Letter<'a>, before: String) -> Option<Reason> {
+    pub fn not_arrived_there(&self, letter: &TrackedMessage<'a>, before: String) -> Option<Reason> {
         self.undelivered(letter, Label::BeforeReceiver(before))
     }
 
-    fn undelivered(&self, letter: &Letter<'a>, label: Label) -> Option<Reason> {
-        let Letter { passage, sent, fate } = *letter;
+    fn undelivered(&self, letter: &TrackedMessage<'a>, label: Label) -> Option<Reason> {
+        let TrackedMessage { passage, sent, fate } = *letter;
         let link = (passage.from, passage.to);
         let whereabouts = match fate {
             Fate::Arrived(_) | Fate::Unknown => return None,
@@ -129,6 +132,6 @@ impl<'a> Scene<'a> {
 }
 
 /// True if a message goes from one server to another.
-pub fn between(passage: &Passage, from: ServerId, to: ServerId) -> bool {
+pub fn between(passage: &Envelope, from: ServerId, to: ServerId) -> bool {
     passage.from == Endpoint::Server(from) && passage.to == Endpoint::Server(to)
 }

@@ -4,13 +4,13 @@
 //! kind can undo the other, so both are read together.
 
 use super::past;
-use super::scene::{Scene, is_quorum};
+use super::scene::{ExplainContext, is_quorum};
 use super::words::moment;
 use crate::action::{Action, ActionKind};
 use crate::base::random::Ppm;
 use crate::base::{Endpoint, ServerId, Set, Time, shared_sort};
 use crate::channel::DropReason;
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 use std::fmt;
 
 /// An action that changed the network.
@@ -35,7 +35,7 @@ pub struct LinkHistory<'a> {
 /// A link in one direction: from, to.
 pub type Link = (Endpoint, Endpoint);
 
-impl<'a> Scene<'a> {
+impl<'a> ExplainContext<'a> {
     pub fn link_history(&self) -> LinkHistory<'a> {
         let actions = self.world.actions();
         let mut changes: Vec<LinkChange<'a>> = Vec::new();
@@ -58,7 +58,7 @@ impl<'a> Scene<'a> {
         }
         if actions.iter().any(|stamped| matches!(stamped.action.kind(), ActionKind::Chaos { .. })) {
             changes.extend(self.trace.iter().filter_map(|event| match &event.what {
-                What::Acted(action) if event.cause.is_some() && changes_network(action) => {
+                EventKind::Acted(action) if event.cause.is_some() && changes_network(action) => {
                     Some(LinkChange {
                         at: event.at,
                         event: Some(event.id),

@@ -4,14 +4,14 @@ use super::committed::disk_change;
 use super::facts::BlockLoss;
 use super::past::Past;
 use super::reply::raft_message;
-use super::scene::{Scene, goes_down};
+use super::scene::{ExplainContext, goes_down};
 use crate::base::{Endpoint, ServerId, Term};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::raft::{AppendOutcome, Message};
 use crate::server::Fact;
 use crate::sim::ActionKind;
-use crate::trace::{Event, EventId, Kept, What};
+use crate::trace::{DiskRecord, Event, EventId, EventKind};
 
 /// The history of a server's newest copy of a block.
 pub struct CopyHistory<'a> {
@@ -24,7 +24,7 @@ pub struct CopyHistory<'a> {
 }
 
 /// Finds out how a server lost a block that it does not have.
-pub fn history<'a>(scene: &Scene<'a>, id: ServerId, block: &Block) -> CopyHistory<'a> {
+pub fn history<'a>(scene: &ExplainContext<'a>, id: ServerId, block: &Block) -> CopyHistory<'a> {
     let is_it = |other: &Block| other.hash() == block.hash();
     let appended = scene.newest_fact(id, |fact| matches!(fact, Fact::Appended(it) if is_it(it)));
     let term = appended.and_then(|event| Past::before(scene, id, event.id).term);
@@ -35,7 +35,7 @@ pub fn history<'a>(scene: &Scene<'a>, id: ServerId, block: &Block) -> CopyHistor
     let mut is_at_rest = false;
     for event in scene.trace.after(appended.map_or(EventId(0), |event| event.id)) {
         let on_disk = disk_change(event, block).filter(|(server, _)| *server == id).map(|it| it.1);
-        if matches!(event.what, What::Server(server, Fact::Recovered { .. }) if server == id) {
+        if matches!(event.what, EventKind::Server(server, Fact::Recovered { .. }) if server == id) {
             (is_in_log, is_at_rest) = (on_disk == Some(true), false);
             if is_in_log {
                 copy.loss = BlockLoss::Unknown;
@@ -67,30 +67,30 @@ pub fn history<'a>(scene: &Scene<'a>, id: ServerId, block: &Block) -> CopyHistor
 
 /// The loss, if a running server removes a block from its log in this event.
 fn leaves_log<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     event: &'a Event,
     id: ServerId,
     block: &Block,
 ) -> Option<BlockLoss<'a>> {
     let installed = |event: &'a Event| match event.what {
-        What::Server(server, Fact::SnapshotInstalled { from, .. }) if server == id => {
+        EventKind::Server(server, Fact::SnapshotInstalled { from, .. }) if server == id => {
             Some(BlockLoss::Snapshot { event, from: Some(from) })
         }
         _ => None,
     };
     match &event.what {
-        What::Server(server, _) if *server != id => None,
+        EventKind::Server(server, _) if *server != id => None,
         // A snapshot that does not continue the log truncates it first.
-        What::Server(_, Fact::Truncated(from)) if *from <= block.height() => {
+        EventKind::Server(_, Fact::Truncated(from)) if *from <= block.height() => {
             let next = scene.event(EventId(event.id.0 + 1));
             Some(next.and_then(installed).unwrap_or(BlockLoss::Truncated(event)))
         }
-        What::Server(_, Fact::SnapshotInstalled { checkpoint, .. })
+        EventKind::Server(_, Fact::SnapshotInstalled { checkpoint, .. })
             if checkpoint.height() >= block.height() =>
         {
             installed(event)
         }
-        What::Server(_, Fact::SnapshotTaken(checkpoint))
+        EventKind::Server(_, Fact::SnapshotTaken(checkpoint))
             if checkpoint.height() >= block.height() =>
         {
             Some(BlockLoss::Snapshot { event, from: None })
@@ -106,15 +106,17 @@ fn after_edit<'a>(
     block: &Block,
     before: BlockLoss<'a>,
 ) -> BlockLoss<'a> {
-    let What::Acted(action) = &event.what else { return before };
+    let EventKind::Acted(action) = &event.what else { return before };
     let key = ServerKey::Block(block.height());
     match action.kind() {
         ActionKind::Edit { server, key: edited, value }
             if server == id && edited == key.to_string() =>
         {
-            match value.map(|text| Kept::read(key, text)) {
+            match value.map(|text| DiskRecord::read(key, text)) {
                 None => BlockLoss::Removed(event),
-                Some(Some(Kept::Block { hash, .. })) if hash == block.hash() => BlockLoss::Unknown,
+                Some(Some(DiskRecord::Block { hash, .. })) if hash == block.hash() => {
+                    BlockLoss::Unknown
+                }
                 Some(_) => BlockLoss::Edited(event),
             }
         }
@@ -134,7 +136,7 @@ fn after_edit<'a>(
 /// True if a server acknowledges a block in this event. Replies of earlier terms, which may have waited
 /// for the disk, are about another block at that height.
 fn acknowledges(event: &Event, id: ServerId, block: &Block, term: Term) -> bool {
-    let What::Sent(passage) = &event.what else { return false };
+    let EventKind::Sent(passage) = &event.what else { return false };
     let Some(Message::AppendEntriesReply(reply)) = raft_message(passage) else { return false };
     let covers = matches!(reply.outcome, AppendOutcome::Accepted { match_index } if match_index >= block.height());
     passage.from == Endpoint::Server(id) && reply.term >= term && covers

@@ -4,26 +4,26 @@ use super::facts::{Holding, RequestFact};
 use super::letter::Fate;
 use super::past::Past;
 use super::request::Place;
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::trail::Trail;
 use super::{Reason, fate};
 use crate::base::{Endpoint, ServerId};
 use crate::server::{Fact, Packet};
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// Explains where a transfer was last seen.
-pub fn transfer(scene: &Scene<'_>, trail: &Trail<'_>) -> Place {
+pub fn transfer(scene: &ExplainContext<'_>, trail: &Trail<'_>) -> Place {
     let last = trail.newest(None, |what| {
         matches!(
             what,
-            What::Server(
+            EventKind::Server(
                 _,
                 Fact::Queued(_) | Fact::Held(_) | Fact::Relayed(..) | Fact::Mined { .. }
             )
         )
     });
     let reason = match last.map(|last| (last, &last.what)) {
-        Some((_, What::Server(who, Fact::Relayed(_, to)))) => {
+        Some((_, EventKind::Server(who, Fact::Relayed(_, to)))) => {
             let relay = scene.newest_letter(|passage| {
                 passage.from == Endpoint::Server(*who)
                     && matches!(&*passage.packet, Packet::Relay { request, .. } if request.id == trail.id)
@@ -33,14 +33,14 @@ pub fn transfer(scene: &Scene<'_>, trail: &Trail<'_>) -> Place {
                 _ => scene.not_arrived(&relay, &format!("{who}'s relay to {to}")),
             })
         }
-        Some((mined, What::Server(who, Fact::Mined { block, .. }))) => {
+        Some((mined, EventKind::Server(who, Fact::Mined { block, .. }))) => {
             let inner = match scene.server(*who) {
                 None => super::block::answer(scene, *who, block.height()),
                 Some(_) => fate::gone(scene, *who, block),
             };
             Some(Reason::new(inner.headline).because(inner.reasons).citing([mined]))
         }
-        Some((got, &What::Server(server, _))) => {
+        Some((got, &EventKind::Server(server, _))) => {
             let holding = left_queue(scene, server, got);
             Some(scene.state(RequestFact::Forgotten { id: trail.id, server, got, holding }))
         }
@@ -50,7 +50,7 @@ pub fn transfer(scene: &Scene<'_>, trail: &Trail<'_>) -> Place {
 }
 
 /// Explains where a balance check was last seen. Servers report nothing when they give one up.
-pub fn balance_check(scene: &Scene<'_>, trail: &Trail<'_>) -> Place {
+pub fn balance_check(scene: &ExplainContext<'_>, trail: &Trail<'_>) -> Place {
     let reason = last_arrival(trail).and_then(|got| {
         let Endpoint::Server(server) = got.what.passage()?.to else { return None };
         let fact = RequestFact::Forgotten { id: trail.id, server, got, holding: Holding::Unknown };
@@ -59,7 +59,7 @@ pub fn balance_check(scene: &Scene<'_>, trail: &Trail<'_>) -> Place {
     nowhere(scene, trail).because(reason)
 }
 
-fn nowhere(scene: &Scene<'_>, trail: &Trail<'_>) -> Place {
+fn nowhere(scene: &ExplainContext<'_>, trail: &Trail<'_>) -> Place {
     let is_any_server_down = scene.world.nodes().any(|(_, node)| node.server().is_none());
     Place::new(scene.state(RequestFact::Nowhere { id: trail.id, is_any_server_down }).text)
 }
@@ -72,17 +72,17 @@ fn last_arrival<'a>(trail: &Trail<'a>) -> Option<&'a Event> {
 }
 
 /// Finds out how a transfer left a queue without being relayed or mined.
-fn left_queue<'a>(scene: &Scene<'a>, server: ServerId, queued: &Event) -> Holding<'a> {
+fn left_queue<'a>(scene: &ExplainContext<'a>, server: ServerId, queued: &Event) -> Holding<'a> {
     let Some(ended) = scene.went_down_after(server, queued) else { return Holding::Unknown };
     // Mining any block clears the queue of the requests that the log has already.
     let mut meanwhile = scene.trace.after(queued.id).take_while(|event| event.id < ended.id);
     let has_mined = meanwhile
-        .any(|it| matches!(it.what, What::Server(who, Fact::Mined { .. }) if who == server));
+        .any(|it| matches!(it.what, EventKind::Server(who, Fact::Mined { .. }) if who == server));
     if has_mined { Holding::Unknown } else { Holding::UntilDown(ended) }
 }
 
 /// Explains why a server did not keep a transfer that arrived.
-fn not_kept(scene: &Scene<'_>, trail: &Trail<'_>, got: &Event) -> Option<Reason> {
+fn not_kept(scene: &ExplainContext<'_>, trail: &Trail<'_>, got: &Event) -> Option<Reason> {
     let Endpoint::Server(server) = got.what.passage()?.to else { return None };
     let past = Past::before(scene, server, got.id);
     // A server also stays silent if the request is in its queue already.

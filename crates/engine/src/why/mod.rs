@@ -86,17 +86,17 @@ use crate::base::ServerId;
 use crate::client::Status;
 use crate::sim::World;
 use crate::trace::{EventId, Trace};
-use scene::Scene;
+use scene::ExplainContext;
 
 /// Answers a question about the present state of a world.
 ///
 /// `trace` must belong to `world`.
 pub fn answer(world: &World, trace: &Trace, question: &Question) -> Answer {
     let view = world.view();
-    explain(&Scene::new(world, trace, &view), question)
+    explain(&ExplainContext::new(world, trace, &view), question)
 }
 
-fn explain(scene: &Scene<'_>, question: &Question) -> Answer {
+fn explain(scene: &ExplainContext<'_>, question: &Question) -> Answer {
     let mut answer = match question {
         Question::NoLeader => leader::answer(scene),
         Question::Server(server) => server::answer(scene, *server),
@@ -126,6 +126,6 @@ pub fn stuck_request(world: &World, trace: &Trace) -> Option<RequestId> {
 /// `trace` must belong to `world`.
 pub fn cut_off(world: &World, trace: &Trace, server: ServerId) -> Option<EventId> {
     let view = world.view();
-    let scene = Scene::new(world, trace, &view);
+    let scene = ExplainContext::new(world, trace, &view);
     scene.cut_off_by(server, None)?.event
 }

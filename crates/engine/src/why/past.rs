@@ -1,12 +1,12 @@
 //! A server's state at an earlier event, read from the facts that it reported.
 
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use crate::base::{Index, Membership, ServerId, Term, Time};
 use crate::chain::Block;
 use crate::raft::{Position, Raft, Role};
 use crate::server::{Fact, Server};
 use crate::sim::{ActionKind, Clock};
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 
 /// What a server knew just before an event, as far as the trace says.
 #[derive(Default)]
@@ -23,13 +23,13 @@ pub struct Past {
 }
 
 impl Past {
-    pub fn before(scene: &Scene<'_>, server: ServerId, at: EventId) -> Self {
+    pub fn before(scene: &ExplainContext<'_>, server: ServerId, at: EventId) -> Self {
         let mut past = Self::default();
         let mut vote_known = false;
         // Blocks above this height were truncated later.
         let mut most = u64::MAX;
         for event in scene.before(at) {
-            let What::Server(whose, fact) = &event.what else { continue };
+            let EventKind::Server(whose, fact) = &event.what else { continue };
             if *whose != server {
                 continue;
             }
@@ -88,7 +88,7 @@ impl Past {
     }
 
     /// What is older than the trace is still in the server, unless it has changed since.
-    fn fill_from_present(&mut self, scene: &Scene<'_>, server: ServerId, at: EventId) {
+    fn fill_from_present(&mut self, scene: &ExplainContext<'_>, server: ServerId, at: EventId) {
         if self.term.is_none()
             && let Some(raft) = unchanged(scene, server, at, changes_role)
         {
@@ -109,7 +109,7 @@ impl Past {
 /// The term of the entry that a server had at an index just before an event: `Some(None)` if it had
 /// none, and `None` if the trace cannot tell.
 pub fn term_at(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     server: ServerId,
     at: EventId,
     index: Index,
@@ -133,7 +133,7 @@ pub fn term_at(
 }
 
 /// The membership in force at a server just before an event; `None` if the trace cannot tell.
-pub fn members(scene: &Scene<'_>, server: ServerId, at: EventId) -> Option<Membership> {
+pub fn members(scene: &ExplainContext<'_>, server: ServerId, at: EventId) -> Option<Membership> {
     let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
     let reported = facts_of(server, scene.before(at)).find_map(|fact| match fact {
         Fact::MembershipChanged(members) => Some(members),
@@ -148,7 +148,7 @@ pub fn members(scene: &Scene<'_>, server: ServerId, at: EventId) -> Option<Membe
 }
 
 /// What a server's clock showed at any earlier time, although its rate may have changed since.
-pub fn clock(scene: &Scene<'_>, server: ServerId) -> impl Fn(Time) -> Time + use<> {
+pub fn clock(scene: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> Time + use<> {
     let mut clock = Clock::default();
     let mut periods = vec![(Time::ZERO, clock)];
     for stamped in scene.world.actions() {
@@ -165,7 +165,7 @@ pub fn clock(scene: &Scene<'_>, server: ServerId) -> impl Fn(Time) -> Time + use
 /// Whether lost blocks kept a server from voting at an event, given the ends of its own log and the
 /// candidate's. `None` if the trace cannot tell, because its disk was edited and it has gone down since.
 pub fn abstained(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     id: ServerId,
     at: &Event,
     (own, theirs): (Position, Position),
@@ -181,7 +181,7 @@ pub fn abstained(
 
 /// A server's Raft as it is now, if it has reported no such change since an event.
 fn unchanged<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     server: ServerId,
     since: EventId,
     changes: fn(&Fact) -> bool,
@@ -196,7 +196,7 @@ fn facts_of<'a>(
     events: impl Iterator<Item = &'a Event>,
 ) -> impl Iterator<Item = &'a Fact> {
     events.filter_map(move |event| match &event.what {
-        What::Server(whose, fact) if *whose == server => Some(fact),
+        EventKind::Server(whose, fact) if *whose == server => Some(fact),
         _ => None,
     })
 }

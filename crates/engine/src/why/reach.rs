@@ -3,13 +3,13 @@
 use super::Reason;
 use super::facts::{DropCause, NetworkFact, ServerFact};
 use super::links::{Link, LinkChange};
-use super::scene::{Scene, goes_down};
+use super::scene::{ExplainContext, goes_down};
 use crate::action::Action;
 use crate::base::{Endpoint, ServerId, Time};
 use crate::channel::DropReason;
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 
-impl<'a> Scene<'a> {
+impl<'a> ExplainContext<'a> {
     /// Why a server cannot talk to another: the other is not running, or the link is broken in at
     /// least one direction.
     pub fn apart(&self, one: ServerId, other: ServerId) -> Option<Reason> {
@@ -58,7 +58,7 @@ impl<'a> Scene<'a> {
     /// Since when a server has been paused, by somebody or by chaos.
     fn paused_by(&self, id: ServerId) -> Option<(Time, Option<EventId>)> {
         let action = Action::Pause { server: id };
-        let event = self.newest(|what| matches!(what, What::Acted(it) if **it == action));
+        let event = self.newest(|what| matches!(what, EventKind::Acted(it) if **it == action));
         let acted = || {
             let reliable = &self.world.actions()[self.first_reliable_action()..];
             reliable.iter().rev().find(|stamped| stamped.action == action)

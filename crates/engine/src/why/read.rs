@@ -1,9 +1,9 @@
 //! Explains why a balance check waits at a server.
 
 use super::block::{self, being_mined};
-use super::letter::{Letter, between};
+use super::letter::{TrackedMessage, between};
 use super::request::Place;
-use super::scene::{Scene, is_leader};
+use super::scene::{ExplainContext, is_leader};
 use super::words::{list, shares};
 use super::{Reason, leader, removal};
 use crate::base::{Index, ServerId, Set};
@@ -11,7 +11,7 @@ use crate::raft::{Message, ReadId, ReadStage, Round};
 use crate::server::{Packet, Server};
 
 /// The state of a read that a server has accepted.
-pub fn place(scene: &Scene<'_>, server: &Server, read: ReadId) -> Place {
+pub fn place(scene: &ExplainContext<'_>, server: &Server, read: ReadId) -> Place {
     let id = server.id();
     if let Some(removal) = removal::removal(scene, id) {
         let text =
@@ -31,7 +31,7 @@ pub fn place(scene: &Scene<'_>, server: &Server, read: ReadId) -> Place {
 }
 
 /// A follower must ask the leader for a read index.
-fn passed_on(scene: &Scene<'_>, server: &Server, leader: ServerId, read: ReadId) -> Place {
+fn passed_on(scene: &ExplainContext<'_>, server: &Server, leader: ServerId, read: ReadId) -> Place {
     let id = server.id();
     let text = format!("{id} has asked {leader}, its leader, how far it must see.");
     let place = Place::new(text);
@@ -73,11 +73,11 @@ fn passed_on(scene: &Scene<'_>, server: &Server, leader: ServerId, read: ReadId)
 }
 
 fn newest<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     from: ServerId,
     to: ServerId,
     is_it: impl Fn(&Message<crate::chain::Block>) -> bool,
-) -> Option<Letter<'a>> {
+) -> Option<TrackedMessage<'a>> {
     scene.newest_letter(|passage| {
         between(passage, from, to)
             && matches!(&*passage.packet, Packet::Raft(message, _) if is_it(message))
@@ -94,7 +94,7 @@ fn confirmed(server: &Server, index: Index) -> Place {
     Place::new(text).because([behind])
 }
 
-fn at_leader(scene: &Scene<'_>, server: &Server, stage: ReadStage) -> Place {
+fn at_leader(scene: &ExplainContext<'_>, server: &Server, stage: ReadStage) -> Place {
     match stage {
         ReadStage::InRound(round) => in_round(scene, server, round),
         _ if !has_own_commit(server) => before_own_commit(scene, server),
@@ -115,7 +115,7 @@ fn has_own_commit(server: &Server) -> bool {
 }
 
 /// A new leader does not know yet which blocks are committed.
-fn before_own_commit(scene: &Scene<'_>, server: &Server) -> Place {
+fn before_own_commit(scene: &ExplainContext<'_>, server: &Server) -> Place {
     let (id, raft) = (server.id(), server.raft());
     let term = raft.term();
     let text =
@@ -134,7 +134,7 @@ fn before_own_commit(scene: &Scene<'_>, server: &Server) -> Place {
 }
 
 /// A round of heartbeats must show that no later leader exists.
-fn in_round(scene: &Scene<'_>, server: &Server, round: Round) -> Place {
+fn in_round(scene: &ExplainContext<'_>, server: &Server, round: Round) -> Place {
     let (id, raft) = (server.id(), server.raft());
     let members = raft.membership();
     let has_answered = |voter: &ServerId| {
@@ -158,7 +158,7 @@ fn in_round(scene: &Scene<'_>, server: &Server, round: Round) -> Place {
 }
 
 /// Where a heartbeat or its answer is.
-fn why_silent(scene: &Scene<'_>, id: ServerId, voter: ServerId, round: Round) -> Reason {
+fn why_silent(scene: &ExplainContext<'_>, id: ServerId, voter: ServerId, round: Round) -> Reason {
     let asked = newest(scene, id, voter, |message| match message {
         Message::AppendEntries(append) => append.round >= round,
         Message::InstallSnapshot(part) => part.round >= round,

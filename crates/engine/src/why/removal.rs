@@ -2,14 +2,14 @@
 
 use super::committed::first_applied;
 use super::facts::ServerFact;
-use super::scene::{Scene, is_leader};
+use super::scene::{ExplainContext, is_leader};
 use super::{Answer, Reason};
 use crate::base::{Index, ServerId};
 use crate::server::{Fact, Server};
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// How a server that was a member came to be none, if a committed change has removed it.
-pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
+pub fn removal(scene: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     let farthest = scene.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
     let (since, members) = farthest.membership_at(farthest.commit());
     // A server that is being added is not among the committed members either.
@@ -26,8 +26,8 @@ pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
         return None;
     }
     // The servers that know of a later change may all be down.
-    let is_later = |what: &What| {
-        matches!(what, What::Server(_, Fact::Applied { block, .. })
+    let is_later = |what: &EventKind| {
+        matches!(what, EventKind::Server(_, Fact::Applied { block, .. })
             if block.height() > farthest.commit() && block.body().membership.is_some())
     };
     if scene.newest(is_later).is_some() {
@@ -39,10 +39,10 @@ pub fn removal(scene: &Scene<'_>, id: ServerId) -> Option<Reason> {
 }
 
 /// The event in which the committed block that last removed a server was mined.
-fn removing_block<'a>(scene: &Scene<'a>, id: ServerId) -> Option<&'a Event> {
+fn removing_block<'a>(scene: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
     let mut removing = None;
     for event in scene.back() {
-        let What::Server(_, Fact::Mined { block, .. }) = &event.what else { continue };
+        let EventKind::Server(_, Fact::Mined { block, .. }) = &event.what else { continue };
         match &block.body().membership {
             Some(_) if first_applied(scene, block.hash()).is_none() => {}
             Some(members) if members.contains(id) => return removing,
@@ -57,7 +57,7 @@ fn removing_block<'a>(scene: &Scene<'a>, id: ServerId) -> Option<&'a Event> {
 }
 
 /// Corrects the answer about a server that is up, if it was removed.
-pub fn explain(scene: &Scene<'_>, server: &Server, answer: Answer) -> Answer {
+pub fn explain(scene: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
     let id = server.id();
     let Some(removal) = removal(scene, id) else { return answer };
     // A server can still be elected while it does not know that its removal is committed.

@@ -1,22 +1,22 @@
 //! Explains why a voter does not count for a block yet.
 
 use super::facts::{Hold, Rejection, ReplicationFact};
-use super::letter::{Fate, Letter, between};
+use super::letter::{Fate, TrackedMessage, between};
 use super::reply::{self, Response, raft_message};
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::{Reason, fate, lag};
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::raft::{AppendOutcome, Flow, Message};
 use crate::server::{Fact, Packet, Server};
-use crate::trace::{Event, Kept, Passage, What};
+use crate::trace::{DiskRecord, Envelope, Event, EventKind};
 
-impl<'a> Scene<'a> {
+impl<'a> ExplainContext<'a> {
     /// The hash of the block that a server's disk holds at a height.
     pub fn on_disk(&self, id: ServerId, height: Index) -> Option<Hash> {
         match self.kept(id, ServerKey::Block(height))? {
-            Kept::Block { height: at, hash, .. } if at == height => Some(hash),
+            DiskRecord::Block { height: at, hash, .. } if at == height => Some(hash),
             _ => None,
         }
     }
@@ -24,7 +24,7 @@ impl<'a> Scene<'a> {
     /// The height of the snapshot on a server's disk.
     pub fn snapshot_on_disk(&self, id: ServerId) -> Option<Index> {
         match self.kept(id, ServerKey::Snapshot)? {
-            Kept::Snapshot { height, .. } => Some(height),
+            DiskRecord::Snapshot { height, .. } => Some(height),
             _ => None,
         }
     }
@@ -39,14 +39,14 @@ impl<'a> Scene<'a> {
         Some(self.world.node(id)?.disk().image().get(key.to_string().as_str())?)
     }
 
-    fn kept(&self, id: ServerId, key: ServerKey) -> Option<Kept> {
-        Kept::read(key, self.stored(id, key)?)
+    fn kept(&self, id: ServerId, key: ServerKey) -> Option<DiskRecord> {
+        DiskRecord::read(key, self.stored(id, key)?)
     }
 }
 
 /// Why a leader cannot count this voter for a block of its log yet; `None` if it can.
 pub fn missing(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     block: &Block,
@@ -111,10 +111,10 @@ pub fn missing(
 }
 
 /// True if the sender of an append has sent its receiver other blocks or a snapshot since.
-fn has_sent_blocks_since(scene: &Scene<'_>, append: &Letter<'_>) -> bool {
+fn has_sent_blocks_since(scene: &ExplainContext<'_>, append: &TrackedMessage<'_>) -> bool {
     let link = (append.passage.from, append.passage.to);
     scene.trace.after(append.sent.id).any(|event| match &event.what {
-        What::Sent(passage) if (passage.from, passage.to) == link => match &*passage.packet {
+        EventKind::Sent(passage) if (passage.from, passage.to) == link => match &*passage.packet {
             Packet::Raft(Message::AppendEntries(append), _) => !append.is_heartbeat(),
             Packet::Raft(Message::InstallSnapshot(_), _) => true,
             _ => false,
@@ -128,7 +128,7 @@ fn appends(fact: &Fact, hash: Hash) -> bool {
 }
 
 /// True if a message of this leader's term carries the block.
-fn carries(passage: &Passage, leader: &Server, block: &Block) -> bool {
+fn carries(passage: &Envelope, leader: &Server, block: &Block) -> bool {
     match &*passage.packet {
         Packet::Raft(Message::AppendEntries(append), _) => {
             append.term == leader.raft().term()
@@ -139,7 +139,7 @@ fn carries(passage: &Passage, leader: &Server, block: &Block) -> bool {
 }
 
 /// The voter has the block, but the leader does not know that.
-fn unheard(scene: &Scene<'_>, leader: &Server, voter: ServerId, block: &Block) -> Reason {
+fn unheard(scene: &ExplainContext<'_>, leader: &Server, voter: ServerId, block: &Block) -> Reason {
     let (id, term, height) = (leader.id(), leader.raft().term(), block.height());
     let answer = scene.newest_letter(|passage| {
         between(passage, voter, id)
@@ -173,7 +173,7 @@ fn unheard(scene: &Scene<'_>, leader: &Server, voter: ServerId, block: &Block) -
 
 /// Explains why no append with the block is under way.
 fn unsent(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     block: &Block,
@@ -197,7 +197,7 @@ fn unsent(
 
 /// Explains why a voter's disk lacks a block although an append with it has arrived.
 fn received(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     block: &Block,
@@ -215,7 +215,7 @@ fn received(
         });
     }
     for refused in scene.caused_by(arrival) {
-        if let What::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.what {
+        if let EventKind::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.what {
             let (server, height) = (voter, *height);
             return scene.state(ReplicationFact::Refused {
                 server,
@@ -238,7 +238,7 @@ fn received(
 
 /// Reads from a voter's reply why it did not take an append.
 fn rejection(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     arrival: &Event,

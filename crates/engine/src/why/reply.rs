@@ -4,21 +4,21 @@
 //! names the sync instead. Those leave in the order in which their requests arrived, so they are paired by
 //! following the queue from a moment at which it was empty.
 
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use crate::base::{Endpoint, ServerId};
 use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message};
 use crate::server::{Fact, Packet};
-use crate::trace::{Event, EventId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind};
 use std::collections::VecDeque;
 
 /// What became of the reply to a request.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum Response {
-    Sent(Passage),
+    Sent(Envelope),
     /// It waits for the receiver's disk, and this is what will leave if nothing intervenes.
-    Due(Passage),
+    Due(Envelope),
     /// Nothing has left yet, and the receiver's disk is busy.
     Pending,
     /// The receiver went down before any reply left.
@@ -29,7 +29,7 @@ pub enum Response {
     Unknown,
 }
 
-pub fn raft_message(passage: &Passage) -> Option<&Message<Block>> {
+pub fn raft_message(passage: &Envelope) -> Option<&Message<Block>> {
     match &*passage.packet {
         Packet::Raft(message, _) => Some(message),
         _ => None,
@@ -44,8 +44,13 @@ pub fn is_request(message: &Message<Block>) -> bool {
 }
 
 /// The reply of `server` to the request that arrived in this event.
-pub fn find(scene: &Scene<'_>, server: ServerId, arrival: &Event, request: &Passage) -> Response {
-    let is_reply = |sent: &Passage| {
+pub fn find(
+    scene: &ExplainContext<'_>,
+    server: ServerId,
+    arrival: &Event,
+    request: &Envelope,
+) -> Response {
+    let is_reply = |sent: &Envelope| {
         let is_result = |it: &Message<Block>| {
             matches!(
                 it,
@@ -58,7 +63,7 @@ pub fn find(scene: &Scene<'_>, server: ServerId, arrival: &Event, request: &Pass
             && raft_message(sent).is_some_and(is_result)
     };
     let at_once = scene.caused_by(arrival).find_map(|event| match &event.what {
-        What::Sent(sent) if is_reply(sent) => Some(sent),
+        EventKind::Sent(sent) if is_reply(sent) => Some(sent),
         _ => None,
     });
     if let Some(sent) = at_once {
@@ -75,16 +80,18 @@ pub fn find(scene: &Scene<'_>, server: ServerId, arrival: &Event, request: &Pass
     let mut queue: VecDeque<(EventId, &Message<Block>)> = VecDeque::new();
     for event in scene.trace.after(start.id) {
         match &event.what {
-            What::Arrived(it) if (it.from, it.to) == (request.from, request.to) => {
+            EventKind::Arrived(it) if (it.from, it.to) == (request.from, request.to) => {
                 let asked =
                     raft_message(it).filter(|it| is_request(it) && !scene.was_refused(event));
                 queue.extend(asked.map(|asked| (event.id, asked)));
             }
-            What::Crashed { server: who, .. } | What::Stopped(who, _) if *who == server => {
+            EventKind::Crashed { server: who, .. } | EventKind::Stopped(who, _)
+                if *who == server =>
+            {
                 return Response::WentDown;
             }
             _ if shows_empty_queue(scene, server, event) => return Response::Nothing,
-            What::Sent(sent) if is_reply(sent) => {
+            EventKind::Sent(sent) if is_reply(sent) => {
                 // Requests that it does not fit were dropped without a reply.
                 while let Some((id, asked)) = queue.pop_front() {
                     match (raft_message(sent).is_some_and(|it| fits(asked, it)), id == arrival.id) {
@@ -103,13 +110,13 @@ pub fn find(scene: &Scene<'_>, server: ServerId, arrival: &Event, request: &Pass
 }
 
 /// True if no message of a server waited for its disk: it has just started, or sent without a sync.
-fn shows_empty_queue(scene: &Scene<'_>, server: ServerId, event: &Event) -> bool {
+fn shows_empty_queue(scene: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
     match &event.what {
-        What::Server(who, Fact::Recovered { .. }) => *who == server,
-        What::Sent(sent)
+        EventKind::Server(who, Fact::Recovered { .. }) => *who == server,
+        EventKind::Sent(sent)
             if sent.from == Endpoint::Server(server) && raft_message(sent).is_some() =>
         {
-            scene.cause(event).is_some_and(|cause| !matches!(cause.what, What::Persisted(..)))
+            scene.cause(event).is_some_and(|cause| !matches!(cause.what, EventKind::Persisted(..)))
         }
         _ => false,
     }

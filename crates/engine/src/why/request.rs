@@ -2,8 +2,8 @@
 
 use super::block::{self, being_mined};
 use super::facts::RequestFact;
-use super::letter::{Fate, Letter};
-use super::scene::{Scene, is_leader};
+use super::letter::{Fate, TrackedMessage};
+use super::scene::{ExplainContext, is_leader};
 use super::trail::{Trail, holds};
 use super::words::{count, took};
 use super::{
@@ -15,13 +15,13 @@ use crate::chain::Block;
 use crate::client::{self, RequestState, Status};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::Flight;
-use crate::trace::{MessageId, What};
+use crate::trace::{EventKind, MessageId};
 
 /// How many lost attempts are listed.
 const MISHAPS: usize = 3;
 
 /// Explains what a request waits for, or how it was answered.
-pub fn answer(scene: &Scene<'_>, id: RequestId) -> Answer {
+pub fn answer(scene: &ExplainContext<'_>, id: RequestId) -> Answer {
     let Some(client) = scene.world.client(id.client) else {
         return Answer::nothing(format!("There is no client {} in this bank.", id.client));
     };
@@ -51,7 +51,7 @@ pub fn answer(scene: &Scene<'_>, id: RequestId) -> Answer {
 }
 
 /// The state of a request, if its client still knows it.
-pub fn state<'a>(scene: &Scene<'a>, id: RequestId) -> Option<&'a RequestState> {
+pub fn state<'a>(scene: &ExplainContext<'a>, id: RequestId) -> Option<&'a RequestState> {
     scene.world.client(id.client)?.requests().into_iter().find(|state| state.request.id == id)
 }
 
@@ -96,7 +96,12 @@ impl Place {
     }
 }
 
-fn waits(scene: &Scene<'_>, trail: &Trail<'_>, state: &RequestState, place: Place) -> Answer {
+fn waits(
+    scene: &ExplainContext<'_>,
+    trail: &Trail<'_>,
+    state: &RequestState,
+    place: Place,
+) -> Answer {
     let id = state.request.id;
     let stuck = stuck(scene, trail, place.stage);
     let headline = match &stuck {
@@ -128,9 +133,9 @@ fn waits(scene: &Scene<'_>, trail: &Trail<'_>, state: &RequestState, place: Plac
         ))
     });
     let busy =
-        trail.newest(None, |what| matches!(what, What::Client(_, client::Event::Busy { .. })));
+        trail.newest(None, |what| matches!(what, EventKind::Client(_, client::Event::Busy { .. })));
     let busy = busy.and_then(|heard| match heard.what {
-        What::Client(_, client::Event::Busy { from: server, .. }) => {
+        EventKind::Client(_, client::Event::Busy { from: server, .. }) => {
             Some(scene.state(RequestFact::Busy { id, server, heard }))
         }
         _ => None,
@@ -147,7 +152,11 @@ fn waits(scene: &Scene<'_>, trail: &Trail<'_>, state: &RequestState, place: Plac
 }
 
 /// The server that has the request, or had it last, and reaches no majority; and why it does not.
-fn stuck(scene: &Scene<'_>, trail: &Trail<'_>, stage: Stage) -> Option<(ServerId, Reason)> {
+fn stuck(
+    scene: &ExplainContext<'_>,
+    trail: &Trail<'_>,
+    stage: Stage,
+) -> Option<(ServerId, Reason)> {
     let holders = match stage {
         Stage::Held(at)
         | Stage::InLine(at)
@@ -166,7 +175,7 @@ fn tells(reasons: &[Reason], text: &str) -> bool {
 }
 
 fn answered(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     trail: &Trail<'_>,
     state: &RequestState,
     verdict: &Verdict,
@@ -205,7 +214,7 @@ fn answered(
 }
 
 /// How the committed block at a height came about.
-fn committed_at(scene: &Scene<'_>, height: Index) -> Option<Reason> {
+fn committed_at(scene: &ExplainContext<'_>, height: Index) -> Option<Reason> {
     let knows = scene
         .up()
         .find(|server| server.raft().commit() >= height && server.block_at(height).is_some())?;
@@ -214,7 +223,7 @@ fn committed_at(scene: &Scene<'_>, height: Index) -> Option<Reason> {
 }
 
 /// Where a transfer waits: the farthest place that it has reached.
-fn transfer(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
+fn transfer(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     if let Some(height) = executed(scene, trail, id) {
         let place = missing_reply(scene, trail, Some(height))
             .unwrap_or_else(|| no_reply(scene, trail, height));
@@ -247,7 +256,7 @@ fn transfer(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
 }
 
 /// It stands in a block of a log that is not committed.
-fn in_block(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Place {
+fn in_block(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Place {
     let inner = block::about(scene, holder, block);
     let status = match inner.claim {
         Claim::Committed { .. } => "is not applied yet".to_owned(),
@@ -261,7 +270,7 @@ fn in_block(scene: &Scene<'_>, holder: ServerId, block: &Block) -> Place {
 }
 
 /// The height of the committed block with the request's outcome.
-fn executed(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Index> {
+fn executed(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Index> {
     let known = scene.up().find_map(|server| match server.committed_ledger().seen(id) {
         Seen::Recorded { height, .. } => Some(height),
         Seen::Fresh | Seen::Forgotten { .. } => None,
@@ -272,7 +281,7 @@ fn executed(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Index
 /// A block with the transfer that is not applied yet, preferably in the log of the newest leader or of
 /// the server that mined it.
 fn in_a_log<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     trail: &Trail<'_>,
     id: RequestId,
 ) -> Option<(ServerId, &'a Block)> {
@@ -286,7 +295,7 @@ fn in_a_log<'a>(
 }
 
 /// The request waits at a server.
-fn in_a_queue(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Place> {
+fn in_a_queue(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Place> {
     let position = |server: &Server| server.mempool().iter().position(|one| one.id == id);
     let leader = scene.leader();
     let (server, ahead) = leader
@@ -296,7 +305,7 @@ fn in_a_queue(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Pla
     let who = server.id();
     let taken = trail.newest(
         None,
-        |what| matches!(what, What::Server(it, Fact::Queued(_) | Fact::Held(_)) if *it == who),
+        |what| matches!(what, EventKind::Server(it, Fact::Queued(_) | Fact::Held(_)) if *it == who),
     );
     let queued = scene.state(RequestFact::Queued {
         id,
@@ -336,7 +345,7 @@ fn in_a_queue(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Pla
 }
 
 /// A message with the request is in flight.
-fn under_way(scene: &Scene<'_>, id: RequestId, what: &str) -> Option<Place> {
+fn under_way(scene: &ExplainContext<'_>, id: RequestId, what: &str) -> Option<Place> {
     let carries = |flight: &Flight| match &*flight.packet {
         Packet::Relay { request, .. } | Packet::Request(request) => request.id == id,
         Packet::Raft(..) | Packet::Reply(..) => false,
@@ -367,19 +376,19 @@ fn under_way(scene: &Scene<'_>, id: RequestId, what: &str) -> Option<Place> {
     Some(Place::new(text).at(stage).because(letter).because(halted))
 }
 
-fn sending<'a>(scene: &Scene<'a>, message: MessageId) -> Option<Letter<'a>> {
+fn sending<'a>(scene: &ExplainContext<'a>, message: MessageId) -> Option<TrackedMessage<'a>> {
     let event = scene.newest(|what| match what {
-        What::Sent(passage) | What::Duplicated(passage) => passage.message == message,
+        EventKind::Sent(passage) | EventKind::Duplicated(passage) => passage.message == message,
         _ => false,
     })?;
     match &event.what {
-        What::Sent(_) => scene.letter(event),
+        EventKind::Sent(_) => scene.letter(event),
         _ => scene.letter(scene.sending(event)?),
     }
 }
 
 /// Explains a committed transfer to which the trace holds no reply.
-fn no_reply(scene: &Scene<'_>, trail: &Trail<'_>, height: Index) -> Place {
+fn no_reply(scene: &ExplainContext<'_>, trail: &Trail<'_>, height: Index) -> Place {
     let is_certain = trail.submitted().is_some();
     let text = scene.state(RequestFact::NoReply { id: trail.id, height, is_certain }).text;
     let rule = "Only a server that leads when it applies the block answers by itself. A leader that gets \
@@ -388,7 +397,7 @@ fn no_reply(scene: &Scene<'_>, trail: &Trail<'_>, height: Index) -> Place {
 }
 
 /// The newest answer was that a server is busy.
-fn sent_away(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Place> {
+fn sent_away(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Place> {
     let reply = trail.replies().next().filter(is_busy)?;
     let (from, client) = (reply.passage.from, id.client);
     if trail.attempts().next().is_some_and(|again| again.sent.id > reply.sent.id) {
@@ -407,12 +416,12 @@ fn sent_away(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Plac
     Some(Place::new(text).at(stage).because(missing(scene, &reply)))
 }
 
-pub fn is_busy(reply: &Letter<'_>) -> bool {
+pub fn is_busy(reply: &TrackedMessage<'_>) -> bool {
     matches!(&*reply.passage.packet, Packet::Reply(reply, _) if reply.verdict == Verdict::Busy)
 }
 
 /// Where a balance check waits.
-fn balance(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
+fn balance(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     let reader = scene.up().find_map(|server| {
         let (read, _) = server.waiting_reads().find(|(_, request)| *request == id)?;
         Some((server, read))
@@ -429,13 +438,17 @@ fn balance(scene: &Scene<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
 }
 
 /// Finds a final reply that is still in flight.
-fn reply_in_flight<'a>(trail: &Trail<'a>) -> Option<Letter<'a>> {
+fn reply_in_flight<'a>(trail: &Trail<'a>) -> Option<TrackedMessage<'a>> {
     trail.replies().find(|reply| !is_busy(reply) && matches!(reply.fate, Fate::OnItsWay(..)))
 }
 
 /// Explains a request whose reply is in flight, or else was lost. A committed transfer has a `height`.
-fn missing_reply(scene: &Scene<'_>, trail: &Trail<'_>, height: Option<Index>) -> Option<Place> {
-    let is_dropped = |reply: &Letter<'_>| matches!(reply.fate, Fate::Dropped(..));
+fn missing_reply(
+    scene: &ExplainContext<'_>,
+    trail: &Trail<'_>,
+    height: Option<Index>,
+) -> Option<Place> {
+    let is_dropped = |reply: &TrackedMessage<'_>| matches!(reply.fate, Fate::Dropped(..));
     let lost = || trail.replies().find(|reply| !is_busy(reply) && is_dropped(reply));
     let reply = reply_in_flight(trail).or_else(lost)?;
     let fact = RequestFact::ReplyMissing {
@@ -447,12 +460,12 @@ fn missing_reply(scene: &Scene<'_>, trail: &Trail<'_>, height: Option<Index>) ->
     Some(Place::new(scene.state(fact).text).at(Stage::Decided).because(missing(scene, &reply)))
 }
 
-fn reply_under_way(scene: &Scene<'_>, trail: &Trail<'_>) -> Option<Place> {
+fn reply_under_way(scene: &ExplainContext<'_>, trail: &Trail<'_>) -> Option<Place> {
     reply_in_flight(trail).and_then(|_| missing_reply(scene, trail, None))
 }
 
 /// Where a missing reply is.
-fn missing(scene: &Scene<'_>, reply: &Letter<'_>) -> Option<Reason> {
+fn missing(scene: &ExplainContext<'_>, reply: &TrackedMessage<'_>) -> Option<Reason> {
     let (from, to) = (reply.passage.from, reply.passage.to);
     scene.not_arrived(reply, &format!("{from}'s reply to {to}"))
 }

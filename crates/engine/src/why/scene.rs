@@ -6,11 +6,11 @@ use crate::base::{Membership, Rule, ServerId, Set, Span, Term, Time};
 use crate::raft::{Role, Timer};
 use crate::server::{Fact, Server};
 use crate::sim::{Action, ActionKind, Chaos, Stamped, World};
-use crate::trace::{Event, EventId, Trace, What};
+use crate::trace::{Event, EventId, EventKind, Trace};
 use crate::view::{ClusterView, Tally};
 
 #[derive(Clone, Copy)]
-pub struct Scene<'a> {
+pub struct ExplainContext<'a> {
     pub world: &'a World,
     pub trace: &'a Trace,
     pub view: &'a ClusterView,
@@ -18,7 +18,7 @@ pub struct Scene<'a> {
     pub observer: &'a dyn Fn(&AnyFact<'_>),
 }
 
-impl<'a> Scene<'a> {
+impl<'a> ExplainContext<'a> {
     pub fn new(world: &'a World, trace: &'a Trace, view: &'a ClusterView) -> Self {
         Self { world, trace, view, observer: &|_| {} }
     }
@@ -94,7 +94,7 @@ impl<'a> Scene<'a> {
         self.caused_by(arrival).any(|event| {
             matches!(
                 event.what,
-                What::Server(_, Fact::BlockRefused { .. } | Fact::SnapshotRefused { .. })
+                EventKind::Server(_, Fact::BlockRefused { .. } | Fact::SnapshotRefused { .. })
             )
         })
     }
@@ -105,14 +105,14 @@ impl<'a> Scene<'a> {
     }
 
     /// The newest event of a kind.
-    pub fn newest(&self, is_it: impl Fn(&What) -> bool) -> Option<&'a Event> {
+    pub fn newest(&self, is_it: impl Fn(&EventKind) -> bool) -> Option<&'a Event> {
         self.back().find(|event| is_it(&event.what))
     }
 
     /// The newest fact of a kind about a server.
     pub fn newest_fact(&self, of: ServerId, is_it: impl Fn(&Fact) -> bool) -> Option<&'a Event> {
         self.newest(
-            |what| matches!(what, What::Server(server, fact) if *server == of && is_it(fact)),
+            |what| matches!(what, EventKind::Server(server, fact) if *server == of && is_it(fact)),
         )
     }
 
@@ -125,8 +125,8 @@ impl<'a> Scene<'a> {
     pub fn acted_after(&self, action: &Stamped, after: Option<EventId>) -> Option<&'a Event> {
         let events = self.from(action.at).take_while(|event| event.at == action.at);
         let events = events.filter(|event| Some(event.id) > after && event.cause.is_none());
-        let mut acts =
-            events.filter(|event| matches!(&event.what, What::Acted(it) if **it == action.action));
+        let mut acts = events
+            .filter(|event| matches!(&event.what, EventKind::Acted(it) if **it == action.action));
         acts.next()
     }
 
@@ -192,8 +192,8 @@ impl<'a> Scene<'a> {
 }
 
 /// True if an event is a crash or a stop of this server.
-pub fn goes_down(what: &What, id: ServerId) -> bool {
-    matches!(what, What::Crashed { server, .. } | What::Stopped(server, _) if *server == id)
+pub fn goes_down(what: &EventKind, id: ServerId) -> bool {
+    matches!(what, EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) if *server == id)
 }
 
 pub fn is_leader(server: &Server) -> bool {

@@ -4,17 +4,17 @@ use super::facts::{Contact, Culprit, ElectionFact, Seat, ServerFact, Trigger};
 use super::leader::{self, asks, deposed, hardly_leads, remedies, stands};
 use super::letter::{Fate, between};
 use super::reply::raft_message;
-use super::scene::{Scene, is_leader};
+use super::scene::{ExplainContext, is_leader};
 use super::words::took;
 use super::{Answer, Claim, Reason, Remedy, damage, handover, lag, removal, vote};
 use crate::base::{Endpoint, ServerId, Set, Term};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{ActionKind, Down, Node};
-use crate::trace::{Event, EventId, Passage, StopReason, What};
+use crate::trace::{Envelope, Event, EventId, EventKind, StopReason};
 
 /// Explains why a server leads, follows, campaigns, waits or is down.
-pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
+pub fn answer(scene: &ExplainContext<'_>, id: ServerId) -> Answer {
     let Some(node) = scene.world.node(id) else {
         return Answer::nothing(format!("There is no server {id} in this cluster."));
     };
@@ -46,7 +46,7 @@ pub fn answer(scene: &Scene<'_>, id: ServerId) -> Answer {
     }
 }
 
-fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {
+fn down(scene: &ExplainContext<'_>, id: ServerId, node: &Node) -> Answer {
     let headline = match node.down() {
         Some(Down::Stopped(StopReason::DiskFull { key })) => format!(
             "{id} is down: its disk had no room for '{key}', and it stops rather than promise what \
@@ -73,8 +73,8 @@ fn down(scene: &Scene<'_>, id: ServerId, node: &Node) -> Answer {
 }
 
 /// Finds who caused a crash or a stop.
-fn culprit<'a>(scene: &Scene<'a>, ended: &Event) -> Culprit<'a> {
-    let Some(event @ Event { what: What::Acted(action), .. }) = scene.cause(ended) else {
+fn culprit<'a>(scene: &ExplainContext<'a>, ended: &Event) -> Culprit<'a> {
+    let Some(event @ Event { what: EventKind::Acted(action), .. }) = scene.cause(ended) else {
         return Culprit::Unknown;
     };
     if !matches!(action.kind(), ActionKind::Crash { .. }) {
@@ -82,10 +82,10 @@ fn culprit<'a>(scene: &Scene<'a>, ended: &Event) -> Culprit<'a> {
     }
     match scene.cause(event).map(|origin| &origin.what) {
         None if event.cause.is_none() => Culprit::Somebody(event),
-        Some(What::Acted(origin)) if matches!(origin.kind(), ActionKind::Repair { .. }) => {
+        Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Repair { .. }) => {
             Culprit::Repair(event)
         }
-        Some(What::Acted(origin)) if matches!(origin.kind(), ActionKind::Chaos { .. }) => {
+        Some(EventKind::Acted(origin)) if matches!(origin.kind(), ActionKind::Chaos { .. }) => {
             Culprit::Chaos(event)
         }
         _ => Culprit::Unknown,
@@ -93,7 +93,7 @@ fn culprit<'a>(scene: &Scene<'a>, ended: &Event) -> Culprit<'a> {
 }
 
 /// What brings a server back that is down.
-pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Option<Remedy> {
+pub fn remedy(scene: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
     let down = scene.world.node(id).and_then(Node::down);
     match down {
         Some(_) if scene.world.recover(id).is_err() => damage::remedy(scene, id),
@@ -105,7 +105,7 @@ pub fn remedy(scene: &Scene<'_>, id: ServerId) -> Option<Remedy> {
     }
 }
 
-fn leads(scene: &Scene<'_>, server: &Server) -> Answer {
+fn leads(scene: &ExplainContext<'_>, server: &Server) -> Answer {
     let (id, term) = (server.id(), server.raft().term());
     let claim = Claim::Leads { server: id, term };
     let hardly = hardly_leads(scene, server).filter(|_| !scene.is_paused(id));
@@ -145,7 +145,7 @@ fn leads(scene: &Scene<'_>, server: &Server) -> Answer {
     answer.try_this(remedies(scene, server.raft().membership(), &Set::from([id])))
 }
 
-fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
+fn campaigns(scene: &ExplainContext<'_>, server: &Server) -> Answer {
     let (id, term) = (server.id(), server.raft().term());
     let claim = Claim::Campaigns { server: id, term };
     let began = scene.newest_fact(id, |fact| {
@@ -179,31 +179,37 @@ fn campaigns(scene: &Scene<'_>, server: &Server) -> Answer {
 
 fn trigger(cause: &Event) -> Option<Trigger> {
     match &cause.what {
-        What::Timer(_) => Some(Trigger::Timeout),
-        What::Acted(action) => match action.kind() {
+        EventKind::Timer(_) => Some(Trigger::Timeout),
+        EventKind::Acted(action) => match action.kind() {
             ActionKind::Nudge { server } => Some(Trigger::Nudge(server)),
             _ => None,
         },
-        What::Arrived(passage) => matches!(raft_message(passage), Some(Message::TimeoutNow(_)))
-            .then_some(Trigger::Transfer(passage.from)),
+        EventKind::Arrived(passage) => {
+            matches!(raft_message(passage), Some(Message::TimeoutNow(_)))
+                .then_some(Trigger::Transfer(passage.from))
+        }
         _ => None,
     }
 }
 
 /// The election timeout that began a candidacy, directly or by way of a pre-vote.
-fn timeout_behind<'a>(scene: &Scene<'a>, id: ServerId, stood: &Event) -> Option<&'a Event> {
+fn timeout_behind<'a>(
+    scene: &ExplainContext<'a>,
+    id: ServerId,
+    stood: &Event,
+) -> Option<&'a Event> {
     let mut cause = scene.cause(stood)?;
     if trigger(cause).is_none() {
         let asked = scene.newest_fact(id, |fact| matches!(fact, Fact::BecamePreCandidate(_)))?;
         cause = scene.cause(asked)?;
     }
-    matches!(cause.what, What::Timer(_)).then_some(cause)
+    matches!(cause.what, EventKind::Timer(_)).then_some(cause)
 }
 
 /// Why a server had stopped hearing from its leader when it began to campaign.
-fn lost_leader(scene: &Scene<'_>, id: ServerId, campaigned: &Event) -> Option<Reason> {
+fn lost_leader(scene: &ExplainContext<'_>, id: ServerId, campaigned: &Event) -> Option<Reason> {
     let began = scene.newest_fact(id, |fact| matches!(fact, Fact::BecameFollower(_, Some(_))))?;
-    let What::Server(_, Fact::BecameFollower(term, Some(leader))) = began.what else {
+    let EventKind::Server(_, Fact::BecameFollower(term, Some(leader))) = began.what else {
         return None;
     };
     let last = heard(scene, id, leader, term).map(|heard| {
@@ -221,7 +227,7 @@ fn lost_leader(scene: &Scene<'_>, id: ServerId, campaigned: &Event) -> Option<Re
 }
 
 /// Says that a server which is up no longer leads a term, and cites the end of its leadership.
-fn resigned(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
+fn resigned(scene: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
     let server = scene.server(leader)?;
     if is_leader(server) && server.raft().term() == term {
         return None;
@@ -234,9 +240,14 @@ fn resigned(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
 }
 
 /// The last append or snapshot of a term's leader that reached a server.
-fn heard<'a>(scene: &Scene<'a>, id: ServerId, leader: ServerId, term: Term) -> Option<&'a Event> {
+fn heard<'a>(
+    scene: &ExplainContext<'a>,
+    id: ServerId,
+    leader: ServerId,
+    term: Term,
+) -> Option<&'a Event> {
     scene.newest(|what| match what {
-        What::Arrived(passage) => {
+        EventKind::Arrived(passage) => {
             between(passage, leader, id)
                 && is_sign_of_life(passage)
                 && raft_message(passage).is_some_and(|message| message.term() == term)
@@ -247,7 +258,12 @@ fn heard<'a>(scene: &Scene<'a>, id: ServerId, leader: ServerId, term: Term) -> O
 
 /// Decides whether a follower still hears its leader. A learner or a paused server has no timer that
 /// would make it forget a silent one.
-fn contact<'a>(scene: &Scene<'a>, id: ServerId, leader: ServerId, term: Term) -> Contact<'a> {
+fn contact<'a>(
+    scene: &ExplainContext<'a>,
+    id: ServerId,
+    leader: ServerId,
+    term: Term,
+) -> Contact<'a> {
     let Some(heard) = heard(scene, id, leader, term) else { return Contact::Unknown };
     let sends = scene.server(leader).map(Server::raft).is_some_and(|raft| {
         raft.term() == term && raft.progress(id).is_some() && scene.runs(leader)
@@ -261,14 +277,14 @@ fn contact<'a>(scene: &Scene<'a>, id: ServerId, leader: ServerId, term: Term) ->
     }
 }
 
-fn is_sign_of_life(passage: &Passage) -> bool {
+fn is_sign_of_life(passage: &Envelope) -> bool {
     matches!(
         &*passage.packet,
         Packet::Raft(Message::AppendEntries(_) | Message::InstallSnapshot(_), _)
     )
 }
 
-fn follows(scene: &Scene<'_>, server: &Server) -> Answer {
+fn follows(scene: &ExplainContext<'_>, server: &Server) -> Answer {
     let (id, raft) = (server.id(), server.raft());
     let leader = raft.leader();
     let claim = Claim::Follows { server: id, leader };
@@ -280,7 +296,7 @@ fn follows(scene: &Scene<'_>, server: &Server) -> Answer {
 }
 
 fn follows_one(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     server: &Server,
     leader: ServerId,
     seat: Seat,
@@ -312,7 +328,7 @@ fn follows_one(
     answer.try_this(remedies(scene, server.raft().membership(), &Set::from([leader])))
 }
 
-fn follows_nobody(scene: &Scene<'_>, server: &Server, what: &str, claim: Claim) -> Answer {
+fn follows_nobody(scene: &ExplainContext<'_>, server: &Server, what: &str, claim: Claim) -> Answer {
     let (id, raft) = (server.id(), server.raft());
     let term = raft.term();
     let is_voter = raft.membership().is_voter(id);

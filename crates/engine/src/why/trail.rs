@@ -1,22 +1,22 @@
 //! Reconstructs the path of a request from the trace.
 
 use super::Leg;
-use super::letter::Letter;
-use super::scene::Scene;
+use super::letter::TrackedMessage;
+use super::scene::ExplainContext;
 use super::words::list;
 use crate::bank::{Operation, RequestId};
 use crate::base::{Endpoint, Index, ServerId};
 use crate::chain::Block;
 use crate::client;
 use crate::server::{Fact, Packet, Server};
-use crate::trace::{Event, EventId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind};
 
 /// The most hops that are followed back; no request is relayed more often.
 const MAX_HOPS: usize = 8;
 
 /// All events about one request that the trace still has, oldest first.
 pub struct Trail<'a> {
-    pub(super) scene: Scene<'a>,
+    pub(super) scene: ExplainContext<'a>,
     pub(super) id: RequestId,
     pub events: Vec<&'a Event>,
 }
@@ -34,7 +34,7 @@ struct Origin<'a> {
 }
 
 impl<'a> Trail<'a> {
-    pub fn of(scene: &Scene<'a>, id: RequestId) -> Self {
+    pub fn of(scene: &ExplainContext<'a>, id: RequestId) -> Self {
         let events = scene.trace.iter().filter(|event| is_about(event, id)).collect();
         Self { scene: *scene, id, events }
     }
@@ -42,25 +42,25 @@ impl<'a> Trail<'a> {
     pub fn newest(
         &self,
         before: Option<EventId>,
-        is_it: impl Fn(&What) -> bool,
+        is_it: impl Fn(&EventKind) -> bool,
     ) -> Option<&'a Event> {
         let limit = before.unwrap_or(EventId(u64::MAX));
         self.events.iter().rev().copied().find(|event| event.id < limit && is_it(&event.what))
     }
 
     /// The events in which the client sent it, newest first.
-    pub fn attempts(&self) -> impl Iterator<Item = Letter<'a>> {
+    pub fn attempts(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let from_client = |event: &&&Event| {
-            matches!(&event.what, What::Sent(Passage { from: Endpoint::Client(_), .. }))
+            matches!(&event.what, EventKind::Sent(Envelope { from: Endpoint::Client(_), .. }))
         };
         let scene = self.scene;
         self.events.iter().rev().filter(from_client).filter_map(move |event| scene.letter(event))
     }
 
     /// The events in which a reply to it was sent, newest first.
-    pub fn replies(&self) -> impl Iterator<Item = Letter<'a>> {
+    pub fn replies(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let is_reply = |event: &&&Event| match &event.what {
-            What::Sent(passage) => matches!(&*passage.packet, Packet::Reply(..)),
+            EventKind::Sent(passage) => matches!(&*passage.packet, Packet::Reply(..)),
             _ => false,
         };
         let scene = self.scene;
@@ -68,20 +68,21 @@ impl<'a> Trail<'a> {
     }
 
     pub fn submitted(&self) -> Option<&'a Event> {
-        self.events
-            .iter()
-            .copied()
-            .find(|event| matches!(&event.what, What::Client(_, client::Event::Submitted { .. })))
+        self.events.iter().copied().find(|event| {
+            matches!(&event.what, EventKind::Client(_, client::Event::Submitted { .. }))
+        })
     }
 
     pub fn answered(&self) -> Option<&'a Event> {
-        self.newest(None, |what| matches!(what, What::Client(_, client::Event::Answered { .. })))
+        self.newest(None, |what| {
+            matches!(what, EventKind::Client(_, client::Event::Answered { .. }))
+        })
     }
 
     /// The event in which a block with it was first applied.
     pub fn applied(&self) -> Option<(&'a Event, &'a Block)> {
         self.events.iter().find_map(|event| match &event.what {
-            What::Server(_, Fact::Applied { block, .. }) => Some((*event, block)),
+            EventKind::Server(_, Fact::Applied { block, .. }) => Some((*event, block)),
             _ => None,
         })
     }
@@ -90,7 +91,7 @@ impl<'a> Trail<'a> {
     pub fn mined(&self) -> Option<(&'a Event, ServerId, &'a Block)> {
         let applied = self.applied().map(|(_, block)| block.hash());
         self.events.iter().rev().find_map(|event| match &event.what {
-            What::Server(who, Fact::Mined { block, .. })
+            EventKind::Server(who, Fact::Mined { block, .. })
                 if applied.is_none_or(|hash| hash == block.hash()) =>
             {
                 Some((*event, *who, block))
@@ -161,11 +162,12 @@ impl<'a> Trail<'a> {
     /// A balance check needs no block; a majority confirms the leader instead.
     fn balance_legs(&self) -> Vec<Leg> {
         let mut legs = Vec::new();
-        let replied = self.newest(None, |what| matches!(what, What::Server(_, Fact::Replied(_))));
+        let replied =
+            self.newest(None, |what| matches!(what, EventKind::Server(_, Fact::Replied(_))));
         let reader = replied.and_then(|event| event.what.server());
         let before = replied.map(|event| event.id);
         let arrived = self.newest(before, |what| match what {
-            What::Arrived(passage) => match passage.to {
+            EventKind::Arrived(passage) => match passage.to {
                 Endpoint::Server(to) => reader.is_none_or(|reader| reader == to),
                 Endpoint::Client(_) => false,
             },
@@ -231,7 +233,7 @@ impl<'a> Trail<'a> {
         let Some(submitted) = self.submitted().filter(|submitted| submitted.at < sent.at) else {
             return;
         };
-        let before: Vec<Letter<'a>> =
+        let before: Vec<TrackedMessage<'a>> =
             self.attempts().filter(|letter| letter.sent.id < sent.id).collect();
         let why = before.first().map(|newest| self.failure(newest, sent));
         let why = why.map_or(String::new(), |failure| format!(": {}", failure.text));
@@ -267,7 +269,9 @@ impl<'a> Trail<'a> {
         let limit = until.map_or(EventId(u64::MAX), |event| event.id);
         let mut since_then = self.scene.before(limit).take_while(|event| event.id > taken.id);
         since_then.find(|event| match &event.what {
-            What::Server(it, Fact::MiningBegan { height: at, .. }) => (*it, *at) == (who, height),
+            EventKind::Server(it, Fact::MiningBegan { height: at, .. }) => {
+                (*it, *at) == (who, height)
+            }
             _ => false,
         })
     }
@@ -282,7 +286,7 @@ impl<'a> Trail<'a> {
             held_back: String::new(),
         };
         for _ in 0..MAX_HOPS {
-            if !matches!(arrival.what, What::Arrived(_)) || !is_about(arrival, self.id) {
+            if !matches!(arrival.what, EventKind::Arrived(_)) || !is_about(arrival, self.id) {
                 return None;
             }
             origin.sent = self.scene.sending(arrival)?;
@@ -293,12 +297,12 @@ impl<'a> Trail<'a> {
             };
             origin.through.push(relay);
             arrival = self.newest(Some(origin.sent.id), |what| match what {
-                What::Arrived(passage) => passage.to == Endpoint::Server(relay),
+                EventKind::Arrived(passage) => passage.to == Endpoint::Server(relay),
                 _ => false,
             })?;
             let held = self.newest(
                 Some(origin.sent.id),
-                |what| matches!(what, What::Server(who, Fact::Held(_)) if *who == relay),
+                |what| matches!(what, EventKind::Server(who, Fact::Held(_)) if *who == relay),
             );
             if let Some(held) = held.filter(|held| held.id > arrival.id) {
                 origin.held.push((relay, held, origin.sent));
@@ -324,9 +328,9 @@ impl<'a> Trail<'a> {
 }
 
 /// True if a server (or this one, if given) accepted it.
-fn takes(what: &What, who: Option<ServerId>) -> bool {
+fn takes(what: &EventKind, who: Option<ServerId>) -> bool {
     match what {
-        What::Server(server, Fact::Queued(_) | Fact::Held(_)) => {
+        EventKind::Server(server, Fact::Queued(_) | Fact::Held(_)) => {
             who.is_none_or(|who| who == *server)
         }
         _ => false,
@@ -336,14 +340,14 @@ fn takes(what: &What, who: Option<ServerId>) -> bool {
 /// True if an event is about a request, or about a block that was mined or applied with it.
 pub fn is_about(event: &Event, id: RequestId) -> bool {
     match &event.what {
-        What::Client(_, told) => match told {
+        EventKind::Client(_, told) => match told {
             client::Event::Submitted { request, .. } => request.id == id,
             client::Event::Resent { id: it, .. }
             | client::Event::Busy { id: it, .. }
             | client::Event::Answered { id: it, .. }
             | client::Event::Ignored { id: it, .. } => *it == id,
         },
-        What::Server(_, fact) => match fact {
+        EventKind::Server(_, fact) => match fact {
             Fact::Queued(request) => request.id == id,
             Fact::Relayed(it, _) | Fact::Held(it) => *it == id,
             Fact::Replied(reply) => reply.id == id,

@@ -1,13 +1,13 @@
 //! What kept a client's earlier tries from coming to anything.
 
 use super::facts::{AttemptFailure, RequestFact};
-use super::letter::{Fate, Letter};
+use super::letter::{Fate, TrackedMessage};
 use super::trail::Trail;
 use super::words::moment;
 use super::{Reason, handover, request};
 use crate::base::{Endpoint, ServerId};
 use crate::server::{Fact, Packet};
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 impl<'a> Trail<'a> {
     /// What became of the tries that failed, the newest first.
@@ -32,7 +32,7 @@ impl<'a> Trail<'a> {
         reasons
     }
 
-    fn told(&self, letter: &Letter<'a>, later: &'a Event) -> Reason {
+    fn told(&self, letter: &TrackedMessage<'a>, later: &'a Event) -> Reason {
         let Reason { text: why, moments, .. } = self.failure(letter, later);
         let (from, to) = (letter.passage.from, letter.passage.to);
         let at = moment(letter.sent.at);
@@ -40,7 +40,7 @@ impl<'a> Trail<'a> {
     }
 
     /// Says why nothing had come of a try when the next one was sent, as a clause.
-    pub fn failure(&self, letter: &Letter<'a>, retry: &'a Event) -> Reason {
+    pub fn failure(&self, letter: &TrackedMessage<'a>, retry: &'a Event) -> Reason {
         let why = self.reply_failure(letter.sent, retry).unwrap_or_else(|| {
             match self.last_holder(*letter, retry) {
                 Ok((holder, arrival)) => self.holder_failure(holder, arrival, retry),
@@ -71,7 +71,7 @@ impl<'a> Trail<'a> {
     /// Follows a try through its relays to the last server that received it before the retry.
     fn last_holder(
         &self,
-        mut letter: Letter<'a>,
+        mut letter: TrackedMessage<'a>,
         retry: &Event,
     ) -> Result<(ServerId, &'a Event), AttemptFailure<'a>> {
         loop {
@@ -87,7 +87,7 @@ impl<'a> Trail<'a> {
             };
             let relayed = self.events.iter().find(|event| {
                 (arrival.id..retry.id).contains(&event.id)
-                    && matches!(&event.what, What::Sent(it)
+                    && matches!(&event.what, EventKind::Sent(it)
                         if it.from == letter.passage.to && matches!(*it.packet, Packet::Relay { .. }))
             });
             match relayed.and_then(|sent| self.scene.letter(sent)) {
@@ -141,7 +141,7 @@ impl<'a> Trail<'a> {
         let mut holders = vec![first];
         for event in self.events.iter().filter(|event| event.id > sent.id) {
             match &event.what {
-                What::Server(who, Fact::Relayed(_, to)) if holders.last() == Some(who) => {
+                EventKind::Server(who, Fact::Relayed(_, to)) if holders.last() == Some(who) => {
                     holders.push(*to);
                 }
                 _ => {}

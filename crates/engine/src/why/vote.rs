@@ -2,15 +2,15 @@
 
 use super::denial::{self, Denial};
 use super::facts::{BallotState, ElectionFact, NoReply};
-use super::letter::{Fate, Letter, between};
+use super::letter::{Fate, TrackedMessage, between};
 use super::past::Past;
 use super::reply::{self, Response};
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::{Answer, Claim, Reason, removal};
 use crate::base::{Endpoint, Map, Rule, ServerId, Term, shared_sort};
 use crate::raft::{Message, RequestVote, RequestVoteReply, Role};
 use crate::server::{Fact, Packet, Server};
-use crate::trace::{Event, Passage, What};
+use crate::trace::{Envelope, Event, EventKind};
 use std::sync::Arc;
 
 /// The state of one vote.
@@ -21,7 +21,7 @@ pub struct Ballot {
 }
 
 /// Explains the voter's last answer to the candidate.
-pub fn answer(scene: &Scene<'_>, voter: ServerId, candidate: ServerId) -> Answer {
+pub fn answer(scene: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) -> Answer {
     for server in [voter, candidate] {
         if scene.world.node(server).is_none() {
             return Answer::nothing(format!("There is no server {server} in this cluster."));
@@ -48,7 +48,7 @@ pub fn answer(scene: &Scene<'_>, voter: ServerId, candidate: ServerId) -> Answer
 }
 
 /// The state of each vote for a candidate, its own first.
-pub fn ballots(scene: &Scene<'_>, candidate: &Server) -> Vec<Ballot> {
+pub fn ballots(scene: &ExplainContext<'_>, candidate: &Server) -> Vec<Ballot> {
     let members = candidate.raft().membership();
     let voters = members.all().filter(|voter| members.is_voter(*voter));
     let (own, others): (Vec<_>, Vec<_>) = voters.partition(|voter| *voter == candidate.id());
@@ -56,7 +56,7 @@ pub fn ballots(scene: &Scene<'_>, candidate: &Server) -> Vec<Ballot> {
     voters.map(|voter| ballot(scene, candidate, voter)).collect()
 }
 
-fn ballot(scene: &Scene<'_>, candidate: &Server, voter: ServerId) -> Ballot {
+fn ballot(scene: &ExplainContext<'_>, candidate: &Server, voter: ServerId) -> Ballot {
     let (id, raft) = (candidate.id(), candidate.raft());
     let pre_vote = raft.role() == Role::PreCandidate;
     if voter == id {
@@ -87,7 +87,7 @@ fn ballot(scene: &Scene<'_>, candidate: &Server, voter: ServerId) -> Ballot {
     Ballot { voter, state, reason: Reason::new(text) }
 }
 
-fn own_ballot(scene: &Scene<'_>, candidate: &Server, pre_vote: bool) -> Ballot {
+fn own_ballot(scene: &ExplainContext<'_>, candidate: &Server, pre_vote: bool) -> Ballot {
     let (id, raft) = (candidate.id(), candidate.raft());
     let voted = scene.newest_fact(id, |fact| is_vote(fact, raft.term(), id));
     let moments = voted.filter(|_| !pre_vote).map(|event| event.id);
@@ -109,11 +109,11 @@ fn is_vote(fact: &Fact, term: Term, candidate: ServerId) -> bool {
 
 /// How far a vote request has come, and its answer.
 fn after_request<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     voter: ServerId,
     candidate: ServerId,
     request: &'a RequestVote,
-    letter: &Letter<'a>,
+    letter: &TrackedMessage<'a>,
 ) -> Ballot {
     let kind = if request.pre_vote { "question" } else { "request" };
     if let Some(reason) = scene.not_arrived(letter, &format!("{candidate}'s {kind} to {voter}")) {
@@ -126,7 +126,7 @@ fn after_request<'a>(
         };
     }
     // A duplicated request is answered twice, and the first answer to arrive counts.
-    let is_copy = |event: &&Event| matches!(&event.what, What::Arrived(it) if Arc::ptr_eq(&it.packet, &letter.passage.packet));
+    let is_copy = |event: &&Event| matches!(&event.what, EventKind::Arrived(it) if Arc::ptr_eq(&it.packet, &letter.passage.packet));
     let arrivals = scene.trace.after(letter.sent.id).filter(is_copy);
     let replies =
         arrivals.map(|arrival| (arrival, reply_to(scene, voter, arrival, letter.passage)));
@@ -183,11 +183,11 @@ fn after_request<'a>(
 
 /// Finds the reply to the vote request that arrived in an event, and whether it grants the vote.
 fn reply_to<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     voter: ServerId,
     arrival: &Event,
-    request: &Passage,
-) -> Result<(Letter<'a>, bool), NoReply<'a>> {
+    request: &Envelope,
+) -> Result<(TrackedMessage<'a>, bool), NoReply<'a>> {
     let found = match reply::find(scene, voter, arrival, request) {
         Response::Sent(passage) => passage,
         Response::Pending => return Err(NoReply::WaitsForDisk),
@@ -199,13 +199,18 @@ fn reply_to<'a>(
         Response::Due(_) | Response::Nothing | Response::Unknown => return Err(NoReply::Unknown),
     };
     let is_it =
-        |event: &&Event| matches!(&event.what, What::Sent(it) if it.message == found.message);
+        |event: &&Event| matches!(&event.what, EventKind::Sent(it) if it.message == found.message);
     let letter = scene.trace.after(arrival.id).find(is_it).and_then(|sent| scene.letter(sent));
     letter.zip(reply(&found).map(|reply| reply.granted)).ok_or(NoReply::Unknown)
 }
 
 /// Explains a request that has arrived, and has no reply in the trace.
-fn unanswered(scene: &Scene<'_>, voter: ServerId, arrival: &Event, why: NoReply<'_>) -> Ballot {
+fn unanswered(
+    scene: &ExplainContext<'_>,
+    voter: ServerId,
+    arrival: &Event,
+    why: NoReply<'_>,
+) -> Ballot {
     let reason = scene.state(ElectionFact::Unanswered { voter, arrival, why });
     let (state, reason) = match why {
         NoReply::WentDown(_) => (BallotState::Lost, reason),
@@ -217,7 +222,7 @@ fn unanswered(scene: &Scene<'_>, voter: ServerId, arrival: &Event, why: NoReply<
 
 /// Puts the reason of a refusal into words.
 fn denial(
-    scene: &Scene<'_>,
+    scene: &ExplainContext<'_>,
     voter: ServerId,
     candidate: ServerId,
     request: &RequestVote,
@@ -245,25 +250,25 @@ fn denial(
 }
 
 fn newest_request<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     voter: ServerId,
     candidate: ServerId,
     is_it: impl Fn(&RequestVote) -> bool,
-) -> Option<(Letter<'a>, &'a RequestVote)> {
+) -> Option<(TrackedMessage<'a>, &'a RequestVote)> {
     let letter = scene.newest_letter(|passage| {
         between(passage, candidate, voter) && request(passage).is_some_and(&is_it)
     })?;
     Some((letter, request(letter.passage)?))
 }
 
-fn request(passage: &Passage) -> Option<&RequestVote> {
+fn request(passage: &Envelope) -> Option<&RequestVote> {
     match &*passage.packet {
         Packet::Raft(Message::RequestVote(request), _) => Some(request),
         _ => None,
     }
 }
 
-fn reply(passage: &Passage) -> Option<&RequestVoteReply> {
+fn reply(passage: &Envelope) -> Option<&RequestVoteReply> {
     match &*passage.packet {
         Packet::Raft(Message::RequestVoteReply(reply), _) => Some(reply),
         _ => None,
@@ -271,7 +276,7 @@ fn reply(passage: &Passage) -> Option<&RequestVoteReply> {
 }
 
 /// Describes how a server won the election of a term.
-pub fn won(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
+pub fn won(scene: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
     let won =
         scene.newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term))?;
     let votes = received_votes(scene, leader, term, won);
@@ -279,7 +284,7 @@ pub fn won(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
         let stood = counted.iter().map(|(_, event)| event.id).min();
         let campaign = scene.before(won.id).take_while(|event| Some(event.id) > stood);
         let cast = campaign.filter_map(|event| match &event.what {
-            What::Server(voter, fact) if is_vote(fact, term, leader) => Some((*voter, event)),
+            EventKind::Server(voter, fact) if is_vote(fact, term, leader) => Some((*voter, event)),
             _ => None,
         });
         let mut late: Vec<_> =
@@ -292,17 +297,17 @@ pub fn won(scene: &Scene<'_>, leader: ServerId, term: Term) -> Option<Reason> {
 
 /// The votes that had reached a candidate when it won; `None` if the trace cannot tell.
 fn received_votes<'a>(
-    scene: &Scene<'a>,
+    scene: &ExplainContext<'a>,
     candidate: ServerId,
     term: Term,
     won: &Event,
 ) -> Option<Vec<(ServerId, &'a Event)>> {
     let stood = scene.before(won.id).find(|event| {
-        matches!(event.what, What::Server(who, Fact::BecameCandidate(it)) if (who, it) == (candidate, term))
+        matches!(event.what, EventKind::Server(who, Fact::BecameCandidate(it)) if (who, it) == (candidate, term))
     })?;
     let mut answers = Map::from([(candidate, (true, stood))]);
     for event in scene.trace.after(stood.id).take_while(|event| event.id < won.id) {
-        if let What::Arrived(passage) = &event.what
+        if let EventKind::Arrived(passage) = &event.what
             && let Endpoint::Server(voter) = passage.from
             && between(passage, voter, candidate)
             && let Some(reply) = reply(passage).filter(|it| !it.pre_vote && it.term == term)

@@ -2,7 +2,7 @@
 
 use crate::context::Detail;
 use crate::duration::Span;
-use crate::event::{Content, Message, What};
+use crate::event::{Content, EventKind, Message};
 use crate::read::Records;
 use crate::read::time::{Clock, DAY_US, SECOND_US};
 use std::collections::BTreeMap;
@@ -123,9 +123,9 @@ fn bounds(lanes: &[Vec<u32>], records: &Records) -> BTreeMap<(usize, usize), Bou
         };
         match (event.what, context.detail) {
             _ if context.is_guess => continue,
-            (What::Timeout { term }, _) => cause(term, Step::Stands),
-            (What::Lead { term }, _) => cause(term, Step::Leads),
-            (What::Sent(Message { peer, content, .. }), _) => match content {
+            (EventKind::Timeout { term }, _) => cause(term, Step::Stands),
+            (EventKind::Lead { term }, _) => cause(term, Step::Leads),
+            (EventKind::Sent(Message { peer, content, .. }), _) => match content {
                 Content::Vote { term, .. } => cause(term, Step::Stands),
                 Content::Grant { term } => {
                     cause(term, Step::VotesFor(peer.place()));
@@ -134,7 +134,7 @@ fn bounds(lanes: &[Vec<u32>], records: &Records) -> BTreeMap<(usize, usize), Bou
                 Content::Ack { term, .. } => effect(term, peer.place(), Step::Leads),
                 _ => continue,
             },
-            (What::Received(Message { peer, content: Content::Grant { term }, .. }), _) => {
+            (EventKind::Received(Message { peer, content: Content::Grant { term }, .. }), _) => {
                 effect(term, peer.place(), Step::VotesFor(own));
             }
             (_, Some(Detail::LeaderIs { leader, term })) => {

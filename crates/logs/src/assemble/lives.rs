@@ -3,7 +3,7 @@
 
 use super::sections::Section;
 use crate::context::{Context, Detail, Format, Servers};
-use crate::event::{Content, Event, Message, Place, What};
+use crate::event::{Content, Event, EventKind, Message, Position};
 use crate::read::Records;
 use crate::read::names::MAX_SERVERS;
 use crate::read::time::SECOND_US;
@@ -27,36 +27,37 @@ pub(super) fn tidy(part: &[u32], records: &mut Records) {
         let (event, context) = (&mut records.events[position], &mut records.contexts[position]);
         let own = event.server.place();
         let is_production = context.format.is_production();
-        if context.follows_gap || matches!(event.what, What::Start { .. } | What::Crash) {
+        if context.follows_gap || matches!(event.what, EventKind::Start { .. } | EventKind::Crash) {
             terms[own] = None;
         }
-        if let (What::Lead { term: 0 }, Some(source)) = (event.what, terms[own]) {
+        if let (EventKind::Lead { term: 0 }, Some(source)) = (event.what, terms[own]) {
             let is_near = event.at_us - source.at_us < SHORTEST_ELECTION_US;
             let is_certain = is_production && context.time.is_some() && is_near;
-            context.is_guess |= !is_certain && !matches!(source.what, What::Lead { .. });
-            event.what = What::Lead { term: source.what.term() };
+            context.is_guess |= !is_certain && !matches!(source.what, EventKind::Lead { .. });
+            event.what = EventKind::Lead { term: source.what.term() };
         }
         match (event.what, context.own_term(event)) {
-            (What::Lead { .. }, 1..) if !context.is_guess => terms[own] = Some(*event),
+            (EventKind::Lead { .. }, 1..) if !context.is_guess => terms[own] = Some(*event),
             // It is in a later term by now, or soon will be.
-            (What::Follow { .. } | What::Timeout { .. }, 0) => terms[own] = None,
+            (EventKind::Follow { .. } | EventKind::Timeout { .. }, 0) => terms[own] = None,
             (_, 0) => {}
-            (What::Timeout { .. }, _) => terms[own] = Some(*event),
+            (EventKind::Timeout { .. }, _) => terms[own] = Some(*event),
             (_, term) if !is_production => {
-                terms[own] = Some(Event { what: What::Timeout { term }, ..*event })
+                terms[own] = Some(Event { what: EventKind::Timeout { term }, ..*event })
             }
             _ => {}
         }
-        if event.what == What::Note {
+        if event.what == EventKind::Note {
             continue;
         }
         // etcd's Raft prints its first role before the state that it starts with.
         let what = event.what;
-        if let (What::Start { term, .. }, Some(before)) = (what, previous[own].replace(position))
+        if let (EventKind::Start { term, .. }, Some(before)) =
+            (what, previous[own].replace(position))
             && is_production
-            && matches!(records.events[before].what, What::Follow { term: same } | What::Start { term: same, .. } if same == term)
+            && matches!(records.events[before].what, EventKind::Follow { term: same } | EventKind::Start { term: same, .. } if same == term)
         {
-            records.events[before].what = What::Note;
+            records.events[before].what = EventKind::Note;
         }
     }
 }
@@ -68,10 +69,10 @@ fn first_term(context: &Context) -> u32 {
 }
 
 fn starts_empty(event: &Event, context: &Context) -> bool {
-    if let What::Start { term: 1, last: Some(Place { term: 1, .. }) } = event.what {
+    if let EventKind::Start { term: 1, last: Some(Position { term: 1, .. }) } = event.what {
         return first_term(context) == 1;
     }
-    let What::Start { term: 0, last } = event.what else { return false };
+    let EventKind::Start { term: 0, last } = event.what else { return false };
     last.map_or(matches!(context.format, Format::Own | Format::Pattern | Format::Prose), |it| {
         it.index == 0
     })
@@ -90,7 +91,7 @@ pub(super) fn split(
     let mut last_named = [None; MAX_SERVERS];
     for place in 0..part.len() {
         let (event, context) = at(place);
-        if !matches!(event.what, What::Note | What::Crash) {
+        if !matches!(event.what, EventKind::Note | EventKind::Crash) {
             lanes[event.server.place()].push(place as u32);
             context.named(event).iter().for_each(|it| last_named[it.place()] = Some(place));
         }
@@ -139,7 +140,7 @@ struct Restarts {
 impl Restarts {
     fn observe(&mut self, event: &Event, context: &Context) {
         let server = event.server;
-        self.has_crashes |= event.what == What::Crash;
+        self.has_crashes |= event.what == EventKind::Crash;
         if starts_empty(event, context) && self.with_term.contains(server) {
             self.emptied.insert(server);
         }
@@ -151,8 +152,10 @@ impl Restarts {
         }
         self.with_term.insert(server);
         let before = std::mem::replace(&mut self.terms[server.place()], term);
-        let is_role =
-            matches!(event.what, What::Timeout { .. } | What::Lead { .. } | What::Follow { .. });
+        let is_role = matches!(
+            event.what,
+            EventKind::Timeout { .. } | EventKind::Lead { .. } | EventKind::Follow { .. }
+        );
         if context.format == Format::Prose && is_role && term < before {
             self.gone_back.insert(server);
         }
@@ -190,7 +193,8 @@ impl Stragglers {
         let is_fresh = terms.filter(|term| *term > 0).min().is_some_and(|term| term <= TERM_MARGIN);
         let (mut terms, mut led) = ([0; MAX_SERVERS], [0; MAX_SERVERS]);
         let (mut latest, mut has_election) = (0_u32, false);
-        let has_leaders = part.iter().any(|it| matches!(records.at(*it).0.what, What::Lead { .. }));
+        let has_leaders =
+            part.iter().any(|it| matches!(records.at(*it).0.what, EventKind::Lead { .. }));
         for position in part.iter().map(|position| *position as usize) {
             let (event, context) = (&mut records.events[position], &mut records.contexts[position]);
             let (own, term) = (event.server.place(), context.own_term(event));
@@ -198,34 +202,34 @@ impl Stragglers {
             let is_straggler = old_term > 0
                 && is_fresh
                 && match event.what {
-                    What::Start { .. } | What::Crash => false,
-                    What::Sent(Message { content: Content::Append { .. }, .. })
+                    EventKind::Start { .. } | EventKind::Crash => false,
+                    EventKind::Sent(Message { content: Content::Append { .. }, .. })
                         if term == self.led[own] =>
                     {
                         led[own] != term
                     }
                     _ if term >= old_term && term > latest.saturating_add(TERM_MARGIN) => true,
                     _ if term > 0 && position < section.title_at => true,
-                    What::Store { .. } | What::Commit { .. } | What::Apply { .. } => {
-                        has_leaders && !has_election
-                    }
-                    What::Sent(Message { content: Content::Ack { .. }, .. }) => {
+                    EventKind::Store { .. }
+                    | EventKind::Commit { .. }
+                    | EventKind::Apply { .. } => has_leaders && !has_election,
+                    EventKind::Sent(Message { content: Content::Ack { .. }, .. }) => {
                         has_leaders && !has_election
                     }
                     _ => false,
                 };
             if is_straggler {
                 self.terms[own] = old_term.max(term);
-                (event.what, context.detail) = (What::Note, Some(Detail::Straggler));
+                (event.what, context.detail) = (EventKind::Note, Some(Detail::Straggler));
                 self.count += 1;
                 continue;
             }
             latest = latest.max(term);
             terms[own] = terms[own].max(term);
-            if matches!(event.what, What::Lead { .. }) {
+            if matches!(event.what, EventKind::Lead { .. }) {
                 (led[own], has_election) = (term, true);
             }
-            if let What::Sent(Message { content: Content::Append { .. }, .. }) = event.what {
+            if let EventKind::Sent(Message { content: Content::Append { .. }, .. }) = event.what {
                 led[own] = term;
             }
         }

@@ -12,7 +12,7 @@ mod sections;
 mod speakers;
 
 use crate::context::{Detail, Servers};
-use crate::event::What;
+use crate::event::EventKind;
 use crate::log::{Log, Run};
 use crate::read::Records;
 use crate::read::time::SECOND_US;
@@ -128,7 +128,8 @@ fn describe(part: &[u32], records: &Records, start: usize) -> Run {
         }
         is_zero_based |= matches!(
             event.what,
-            What::Store { index: 0, term: 1.., .. } | What::Apply { index: 0, value: Some(_) }
+            EventKind::Store { index: 0, term: 1.., .. }
+                | EventKind::Apply { index: 0, value: Some(_) }
         );
     }
     let events = start..start + part.len();

@@ -1,7 +1,7 @@
 //! Splits a log where the tester begins another test, and between files that each hold a cluster.
 
 use crate::context::Servers;
-use crate::event::What;
+use crate::event::EventKind;
 use crate::log::{Log, Test};
 use crate::read::Records;
 use crate::read::tester::Mark;
@@ -161,7 +161,7 @@ impl<'a> Splitter<'a> {
         let Some(start) = self.verdict_at else { return };
         let events = &self.records.events[start.max(self.searched)..until];
         self.searched = until;
-        if events.iter().any(|event| matches!(event.what, What::Lead { .. })) {
+        if events.iter().any(|event| matches!(event.what, EventKind::Lead { .. })) {
             self.begin(start, start, UNTITLED);
         }
     }
@@ -176,10 +176,12 @@ impl<'a> Splitter<'a> {
         let before = &self.records.events[current_start.max(self.title_at)..part.start];
         self.title_at = part.start;
         // The servers start before the title is printed.
-        let starts =
-            before.iter().rev().take_while(|it| matches!(it.what, What::Start { .. } | What::Note));
+        let starts = before
+            .iter()
+            .rev()
+            .take_while(|it| matches!(it.what, EventKind::Start { .. } | EventKind::Note));
         self.led_term = before.iter().fold(self.led_term, |last, event| match event.what {
-            What::Lead { term } => Some(term),
+            EventKind::Lead { term } => Some(term),
             _ => last,
         });
         let start = match self.verdict_at {
@@ -201,10 +203,10 @@ impl<'a> Splitter<'a> {
     fn goes_on(&self, section_start: usize, after: Range<usize>) -> bool {
         let (events, last_term) = (&self.records.events, self.led_term);
         let prints_starts =
-            events.get(section_start).is_some_and(|it| matches!(it.what, What::Start { .. }));
+            events.get(section_start).is_some_and(|it| matches!(it.what, EventKind::Start { .. }));
         let begins_anew = events[after].iter().any(|event| match event.what {
-            What::Start { term, .. } => term == 0,
-            What::Timeout { term } | What::Lead { term } => Some(term) <= last_term,
+            EventKind::Start { term, .. } => term == 0,
+            EventKind::Timeout { term } | EventKind::Lead { term } => Some(term) <= last_term,
             _ => false,
         });
         (self.has_runs || prints_starts) && last_term.is_some() && !begins_anew

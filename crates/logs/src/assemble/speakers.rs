@@ -1,7 +1,7 @@
 //! Finds out who printed the lines that do not say it, and gives the servers their final numbers.
 
 use crate::context::{Detail, Format, Servers};
-use crate::event::{Server, What};
+use crate::event::{EventKind, Server};
 use crate::log::SourceFile;
 use crate::read::Records;
 use crate::read::names::{MAX_SERVERS, Names, compare, is_name_character};
@@ -34,7 +34,7 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
             stream.waiting.drain(..).for_each(|waiting| events[waiting].server = speaker);
             continue;
         }
-        let begins_life = matches!(events[position].what, What::Start { .. });
+        let begins_life = matches!(events[position].what, EventKind::Start { .. });
         match stream.current {
             Some(speaker) if !begins_life && stream.waiting.is_empty() => {
                 events[position].server = speaker
@@ -78,7 +78,9 @@ fn match_addresses(records: &Records, names: &mut Names) {
         let own = peers.entry(event.server).or_default();
         match (event.what, context.detail) {
             // A candidate counts its own vote.
-            (What::Received(_), _) | (_, Some(Detail::PreVoteAnswerReceived { .. })) => continue,
+            (EventKind::Received(_), _) | (_, Some(Detail::PreVoteAnswerReceived { .. })) => {
+                continue;
+            }
             (_, Some(Detail::Members(members))) => voters = voters.max(members.len()),
             _ => own.extend(named.iter().filter(|it| *it != event.server)),
         }
@@ -184,7 +186,7 @@ pub(super) fn renumber(records: &mut Records, groups: &Groups) -> Naming {
     for ((event, context), origin) in events.iter_mut().zip(contexts).zip(origins) {
         let new = |server: Server| numbers[usize::from(origin.group)][server.place()];
         event.server = new(event.server);
-        if let What::Sent(message) | What::Received(message) = &mut event.what {
+        if let EventKind::Sent(message) | EventKind::Received(message) = &mut event.what {
             message.peer = new(message.peer);
         }
         match &mut context.detail {

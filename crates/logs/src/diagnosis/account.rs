@@ -3,7 +3,7 @@
 use super::Statement;
 use super::case::{Case, capitalized, list, repeatedly, statement, times};
 use super::history::{EndKind, Leadership, Round, WarningKind};
-use super::timeline::Era;
+use super::timeline::LeaderPeriod;
 use crate::{Server, Servers};
 use std::collections::BTreeMap;
 
@@ -69,7 +69,7 @@ pub(super) fn account(case: &Case) -> Vec<Statement> {
     items.into_iter().map(|(_, item)| item.statement).collect()
 }
 
-fn beginning(case: &Case, leadership: &Leadership, before: &Era) -> Statement {
+fn beginning(case: &Case, leadership: &Leadership, before: &LeaderPeriod) -> Statement {
     let Leadership { leader, term, begin, .. } = *leadership;
     let (name, term) = (case.name(leader), case.term(term));
     let mut text = match (leadership.has_victory, case.log.events[begin].server == leader) {
@@ -93,7 +93,7 @@ fn beginning(case: &Case, leadership: &Leadership, before: &Era) -> Statement {
     statement(text + ".", [begin])
 }
 
-fn summary(case: &Case, eras: &[Era]) -> Statement {
+fn summary(case: &Case, eras: &[LeaderPeriod]) -> Statement {
     let mut terms: BTreeMap<Server, Vec<u32>> = BTreeMap::new();
     let leaderships = eras.iter().filter_map(|era| era.leadership);
     leaderships.clone().for_each(|it| terms.entry(it.leader).or_default().push(it.term));
@@ -110,7 +110,7 @@ fn summary(case: &Case, eras: &[Era]) -> Statement {
     statement(text, begins.into_iter().take(3))
 }
 
-fn ending(case: &Case, era: &Era) -> Option<Statement> {
+fn ending(case: &Case, era: &LeaderPeriod) -> Option<Statement> {
     let leadership = era.leadership?;
     let name = case.name(leadership.leader);
     if let Some(transfer) = leadership.transfer {
@@ -149,7 +149,7 @@ fn ending(case: &Case, era: &Era) -> Option<Statement> {
 }
 
 /// The terms without a winner, and the pre-votes that led to nothing.
-fn elections(case: &Case, era: &Era) -> Vec<Statement> {
+fn elections(case: &Case, era: &LeaderPeriod) -> Vec<Statement> {
     let won = era.next.map_or(0, |next| next.term);
     let is_lost = |round: &&Round| round.term == 0 || round.term != won;
     let (pre_votes, votes): (Vec<&Round>, Vec<_>) =
@@ -173,7 +173,7 @@ fn elections(case: &Case, era: &Era) -> Vec<Statement> {
     statements
 }
 
-fn lost_votes(case: &Case, era: &Era, rounds: &[&Round]) -> String {
+fn lost_votes(case: &Case, era: &LeaderPeriod, rounds: &[&Round]) -> String {
     let candidates: Servers = rounds.iter().map(|round| round.candidate).collect();
     let (names, count) = (case.names(candidates), rounds.len());
     let all_terms = || rounds.iter().map(|round| round.term);

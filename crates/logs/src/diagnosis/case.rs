@@ -2,7 +2,7 @@
 
 use super::Statement;
 use super::history::{History, Leadership};
-use super::timeline::Era;
+use super::timeline::LeaderPeriod;
 use crate::read::time::SECOND_US;
 use crate::{Detail, Format, Log, Run, Server, Servers, Span};
 
@@ -19,7 +19,7 @@ pub(super) struct Case<'a> {
     pub log: &'a Log,
     pub run: &'a Run,
     pub history: &'a History,
-    pub eras: &'a [Era<'a>],
+    pub eras: &'a [LeaderPeriod<'a>],
     /// True if elections may have been won in lines that were not understood.
     pub may_miss_victories: bool,
     /// The only speaker, if no line gives its name.
@@ -32,7 +32,7 @@ impl<'a> Case<'a> {
         log: &'a Log,
         run: &'a Run,
         history: &'a History,
-        eras: &'a [Era<'a>],
+        eras: &'a [LeaderPeriod<'a>],
         has_victories: bool,
     ) -> Self {
         let mut case = Self { log, run, history, eras, may_miss_victories: false, anonymous: None };
@@ -65,7 +65,7 @@ impl<'a> Case<'a> {
         self.log.tests()[self.run.test?].passed
     }
 
-    pub fn last_era(&self) -> &'a Era<'a> {
+    pub fn last_era(&self) -> &'a LeaderPeriod<'a> {
         self.eras.last().expect("there is the era before the first leader")
     }
 

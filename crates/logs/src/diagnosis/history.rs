@@ -1,6 +1,6 @@
 //! What one pass over a run collects: leaderships, rounds of votes, restarts and warnings.
 
-use crate::{Format, Place, Refusal, Server, Servers};
+use crate::{Format, Position, Refusal, Server, Servers};
 use std::collections::VecDeque;
 
 /// Fields of type `usize` that name an event are positions in [`Log::events`](crate::Log::events).
@@ -117,7 +117,7 @@ pub(super) struct Round {
     pub is_over: bool,
     pub size: Option<Size>,
     pub request: Option<usize>,
-    pub log_end: Option<Place>,
+    pub log_end: Option<Position>,
     pub asked: Servers,
     pub unreachable: Servers,
     pub failed_send: Option<usize>,
@@ -140,7 +140,7 @@ pub(super) struct Answer {
     /// `None` for a vote that is given.
     pub refusal: Option<Refusal>,
     /// Where the voter's log ended, if it had its vote to give and the log tells.
-    pub free_with: Option<Place>,
+    pub free_with: Option<Position>,
     /// True if the candidate printed it.
     pub is_received: bool,
 }

@@ -19,7 +19,7 @@ mod summary;
 mod tests;
 mod timeline;
 
-use crate::{Log, Report, Run, Server, What};
+use crate::{EventKind, Log, Report, Run, Server};
 use case::Case;
 use serde::{Deserialize, Serialize};
 
@@ -147,7 +147,7 @@ impl CauseKind {
 
 pub(crate) fn of_runs(report: &Report) -> Vec<Diagnosis> {
     let log = &report.log;
-    let has_victories = log.events.iter().any(|event| matches!(event.what, What::Lead { .. }));
+    let has_victories = log.events.iter().any(|event| matches!(event.what, EventKind::Lead { .. }));
     log.run_details().iter().map(|run| diagnose(log, run, has_victories)).collect()
 }
 

@@ -1,7 +1,7 @@
 //! Decides how a run ends, and says so in a headline.
 
 use super::case::{Case, times};
-use super::causes::{Downfall, Explanation, attempts};
+use super::causes::{Explanation, LeaderLoss, attempts};
 use super::{CauseKind, Health};
 use crate::read::time::SECOND_US;
 use crate::{Server, Servers};
@@ -18,7 +18,7 @@ const NO_VICTORY: &str = "No line was read as a victory; a LEAD pattern can name
 
 pub(super) fn summarize(
     case: &Case,
-    downfalls: &[Option<Downfall>],
+    downfalls: &[Option<LeaderLoss>],
     causes: &[Explanation],
 ) -> (Health, String) {
     let health = health(case, downfalls, causes);
@@ -48,7 +48,7 @@ pub(super) fn summarize(
     }
 }
 
-fn health(case: &Case, downfalls: &[Option<Downfall>], causes: &[Explanation]) -> Health {
+fn health(case: &Case, downfalls: &[Option<LeaderLoss>], causes: &[Explanation]) -> Health {
     let is_cleared = case.is_free_text() && case.has_passed() == Some(true);
     if !is_cleared && is_stuck(case, causes) {
         return Health::Stuck;
@@ -60,7 +60,7 @@ fn health(case: &Case, downfalls: &[Option<Downfall>], causes: &[Explanation]) -
     if case.incumbent().is_none() && !has_led_to_the_end {
         return Health::Unknown;
     }
-    let is_planned = downfalls.iter().flatten().all(|it| *it == Downfall::Transfer)
+    let is_planned = downfalls.iter().flatten().all(|it| *it == LeaderLoss::Transfer)
         && causes.iter().all(|it| it.cause.kind == CauseKind::PlannedTransfer);
     if is_planned { Health::Steady } else { Health::Recovered }
 }
@@ -85,12 +85,12 @@ fn is_stuck(case: &Case, causes: &[Explanation]) -> bool {
     attempts(rounds) >= needed || has(CauseKind::Unanswered)
 }
 
-fn is_unstable(case: &Case, downfalls: &[Option<Downfall>]) -> bool {
+fn is_unstable(case: &Case, downfalls: &[Option<LeaderLoss>]) -> bool {
     // Free text seldom shows that the test stopped or disconnected a leader.
     let may_be_tested = case.is_free_text() && case.has_passed() != Some(false);
     let tenures = case.eras.iter().zip(downfalls).filter_map(|(era, downfall)| {
-        let is_intended = matches!(downfall, Some(Downfall::Transfer | Downfall::Stopped))
-            || may_be_tested && *downfall == Some(Downfall::Unexplained);
+        let is_intended = matches!(downfall, Some(LeaderLoss::Transfer | LeaderLoss::Stopped))
+            || may_be_tested && *downfall == Some(LeaderLoss::Unexplained);
         Some(case.elapsed_us(era.leadership?.begin, era.next?.begin)).filter(|_| !is_intended)
     });
     let mut tenures: Vec<_> = tenures.filter(|us| *us < SHORT_TENURE_US).collect();

@@ -5,7 +5,7 @@ use super::history::{EndKind, History, Leadership, Round};
 use crate::{Log, Run, Server, Servers};
 
 /// A leadership, or the time before the first, and the rounds up to the next one.
-pub(super) struct Era<'a> {
+pub(super) struct LeaderPeriod<'a> {
     pub leadership: Option<&'a Leadership>,
     /// The event from which nobody leads. `None` if the leader stays until its successor or the end.
     pub vacant_from: Option<usize>,
@@ -19,7 +19,7 @@ pub(super) struct Era<'a> {
 }
 
 /// There is always the era before the first leader.
-pub(super) fn eras<'a>(history: &'a History, run: &Run) -> Vec<Era<'a>> {
+pub(super) fn eras<'a>(history: &'a History, run: &Run) -> Vec<LeaderPeriod<'a>> {
     let all = &history.leaderships;
     // Terms order leaderships whatever the clocks say, unless servers forgot theirs.
     let by_term = all.iter().all(|it| it.term > 0)
@@ -67,7 +67,7 @@ fn era<'a>(
     position: Option<usize>,
     mut rounds: Vec<&'a Round>,
     next: Option<&'a Leadership>,
-) -> Era<'a> {
+) -> LeaderPeriod<'a> {
     let leadership = position.map(|it| &history.leaderships[it]);
     let is_lasting = |round: &&Round| position.is_none() || round.joined != position;
     let lasting: Vec<_> = rounds.iter().copied().filter(is_lasting).collect();
@@ -88,7 +88,7 @@ fn era<'a>(
             rounds.remove(won);
         }
     }
-    Era {
+    LeaderPeriod {
         leadership,
         vacant_from: vacant_from.filter(|from| *from < until),
         failed: rounds,
@@ -138,7 +138,7 @@ fn has_supporter(history: &History, leadership: &Leadership, rounds: &[&Round]) 
     is_in_term && outlives || is_hearsay
 }
 
-impl<'a> Era<'a> {
+impl<'a> LeaderPeriod<'a> {
     pub fn first_round_of(&self, server: Server) -> Option<&'a Round> {
         let is_own = |round: &&Round| round.candidate == server;
         self.challenge.filter(is_own).or_else(|| self.failed.iter().copied().find(is_own))
@@ -153,7 +153,7 @@ impl<'a> Era<'a> {
     }
 }
 
-pub(super) fn periods(log: &Log, run: &Run, eras: &[Era]) -> Vec<Period> {
+pub(super) fn periods(log: &Log, run: &Run, eras: &[LeaderPeriod]) -> Vec<Period> {
     let mut periods: Vec<Period> = Vec::new();
     let mut is_open = false;
     let end_us = log.events[run.events.end - 1].at_us;

@@ -4,7 +4,7 @@
 //! say what is in the entries, nor anything about pre-votes.
 
 use crate::context::{Detail, Servers};
-use crate::event::{Content, Message, Place, What};
+use crate::event::{Content, EventKind, Message, Position};
 use crate::read::line::Line;
 use crate::read::output::Output;
 use serde::Deserialize;
@@ -77,14 +77,16 @@ impl Event<'_> {
         let State { term, commit, .. } = self.state;
         let what = match self.name {
             // The log is loaded by now, but the term is not.
-            "InitState" => What::Start { term, last: (self.log == Some(0)).then(Place::default) },
-            "BecomeFollower" => What::Follow { term },
-            "BecomeCandidate" => What::Timeout { term },
-            "BecomeLeader" => What::Lead { term },
-            _ => self.message(out).unwrap_or(What::Note),
+            "InitState" => {
+                EventKind::Start { term, last: (self.log == Some(0)).then(Position::default) }
+            }
+            "BecomeFollower" => EventKind::Follow { term },
+            "BecomeCandidate" => EventKind::Timeout { term },
+            "BecomeLeader" => EventKind::Lead { term },
+            _ => self.message(out).unwrap_or(EventKind::Note),
         };
         match self.log.filter(|_| what.peer().is_none()) {
-            Some(index) => out.event_with(what, Detail::LogEnd(Place { term: 0, index })),
+            Some(index) => out.event_with(what, Detail::LogEnd(Position { term: 0, index })),
             // A vote cannot be compared with a log whose last term is unknown.
             None => out.event(what),
         }
@@ -92,7 +94,7 @@ impl Event<'_> {
         // Other events repeat the commit index of one of these.
         let may_advance = matches!(self.name, "Commit" | "Ready" | "SendAppendEntriesResponse");
         if (is_role || may_advance) && term > 0 && commit > 0 {
-            out.event_with(What::Commit { index: commit, value: None }, Detail::Term(term));
+            out.event_with(EventKind::Commit { index: commit, value: None }, Detail::Term(term));
         }
         // The vote that a server restored from its disk has no message in this life.
         if let Some(vote) = self.state.vote.filter(|it| is_role && !["0", self.nid].contains(it)) {
@@ -111,7 +113,7 @@ impl Event<'_> {
         Some(())
     }
 
-    fn message(&self, out: &mut Output) -> Option<What> {
+    fn message(&self, out: &mut Output) -> Option<EventKind> {
         let message: TracedMessage = serde_json::from_str(self.msg?.get()).ok()?;
         // A server's messages to itself never leave it.
         if message.from == message.to {
@@ -119,9 +121,9 @@ impl Event<'_> {
         }
         let content = message.content();
         if self.name.starts_with("Send") {
-            Some(What::Sent(Message { peer: out.server(message.to)?, id: 0, content }))
+            Some(EventKind::Sent(Message { peer: out.server(message.to)?, id: 0, content }))
         } else if self.name.starts_with("Receive") {
-            Some(What::Received(Message { peer: out.server(message.from)?, id: 0, content }))
+            Some(EventKind::Received(Message { peer: out.server(message.from)?, id: 0, content }))
         } else {
             None
         }
@@ -132,7 +134,9 @@ impl TracedMessage<'_> {
     fn content(&self) -> Content {
         let Self { term, index, .. } = *self;
         match self.kind {
-            "MsgVote" => Content::Vote { term, last: Some(Place { term: self.log_term, index }) },
+            "MsgVote" => {
+                Content::Vote { term, last: Some(Position { term: self.log_term, index }) }
+            }
             "MsgVoteResp" if self.reject => Content::Deny { term },
             "MsgVoteResp" => Content::Grant { term },
             "MsgApp" => Content::Append {

@@ -1,7 +1,7 @@
 //! The lines that `raftbank test` adds about faults and clients: `000412ms CUT n0 -> n1`.
 
 use crate::context::Detail;
-use crate::event::What;
+use crate::event::EventKind;
 use crate::read::line::Line;
 use crate::read::output::Output;
 use crate::read::time;
@@ -30,7 +30,7 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> Option<()> {
     };
     match detail {
         Some(detail) => out.detail(detail),
-        None => out.event(What::Note),
+        None => out.event(EventKind::Note),
     }
     Some(())
 }

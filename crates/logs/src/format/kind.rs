@@ -1,6 +1,6 @@
 //! The kinds of lines that users print or map, and the fields that each needs to become an event.
 
-use crate::event::{Content, Message, Place, Server, Value, What};
+use crate::event::{Content, EventKind, Message, Position, Server, Value};
 
 /// The kinds of lines, each with an example, which says what it needs.
 pub const KINDS: [(&str, &str); 17] = [
@@ -97,30 +97,32 @@ impl Kind {
     }
 
     /// The event, or `None` for one about index -1, which comes before the first entry.
-    pub fn event(self, peer: Option<Peer>, fields: &Fields) -> Result<Option<What>, Missing> {
+    pub fn event(self, peer: Option<Peer>, fields: &Fields) -> Result<Option<EventKind>, Missing> {
         if let Some(content) = self.content(fields)? {
             return Ok(Some(match peer.ok_or(Missing::Peer)? {
-                Peer::To(peer) => What::Sent(Message { peer, id: fields.packet, content }),
-                Peer::From(peer) => What::Received(Message { peer, id: fields.packet, content }),
+                Peer::To(peer) => EventKind::Sent(Message { peer, id: fields.packet, content }),
+                Peer::From(peer) => {
+                    EventKind::Received(Message { peer, id: fields.packet, content })
+                }
             }));
         }
         let (term, value) = (fields.term.unwrap_or_default(), fields.value);
         let index = fields.index.ok_or(Missing::Index).map(Index::entry);
         Ok(match self {
-            Self::Lead => Some(What::Lead { term: fields.term.ok_or(Missing::Term)? }),
-            Self::Follow => Some(What::Follow { term }),
-            Self::Timeout => Some(What::Timeout { term }),
+            Self::Lead => Some(EventKind::Lead { term: fields.term.ok_or(Missing::Term)? }),
+            Self::Follow => Some(EventKind::Follow { term }),
+            Self::Timeout => Some(EventKind::Timeout { term }),
             Self::Store => {
                 let (index, term) = (index?, fields.term.ok_or(Missing::Term)?);
-                index.map(|index| What::Store { index, term, value })
+                index.map(|index| EventKind::Store { index, term, value })
             }
-            Self::Truncate => index?.map(|from| What::Truncate { from }),
-            Self::Snapshot => index?.map(|index| What::Snapshot { index, term }),
-            Self::Commit => index?.map(|index| What::Commit { index, value }),
-            Self::Apply => index?.map(|index| What::Apply { index, value }),
-            Self::Crash => Some(What::Crash),
-            Self::Start => Some(What::Start { term, last: fields.last() }),
-            _ => Some(What::Note),
+            Self::Truncate => index?.map(|from| EventKind::Truncate { from }),
+            Self::Snapshot => index?.map(|index| EventKind::Snapshot { index, term }),
+            Self::Commit => index?.map(|index| EventKind::Commit { index, value }),
+            Self::Apply => index?.map(|index| EventKind::Apply { index, value }),
+            Self::Crash => Some(EventKind::Crash),
+            Self::Start => Some(EventKind::Start { term, last: fields.last() }),
+            _ => Some(EventKind::Note),
         })
     }
 
@@ -241,10 +243,10 @@ impl Fields {
     }
 
     /// Where a log ends, if it is empty or both halves are there.
-    fn last(&self) -> Option<Place> {
+    fn last(&self) -> Option<Position> {
         match self.last? {
-            Index::BeforeFirst => Some(Place::default()),
-            Index::At(index) => Some(Place { term: self.last_term?, index }),
+            Index::BeforeFirst => Some(Position::default()),
+            Index::At(index) => Some(Position { term: self.last_term?, index }),
         }
     }
 }

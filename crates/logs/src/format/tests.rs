@@ -1,6 +1,6 @@
 //! The own format, patterns and shapes, and the helpers that the tests of prose share.
 
-use crate::{Content, Event, FileSet, KINDS, Log, Options, Pattern, Place, Value, What};
+use crate::{Content, Event, EventKind, FileSet, KINDS, Log, Options, Pattern, Position, Value};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -24,9 +24,11 @@ pub(super) fn seeded() -> ProptestConfig {
 /// The events in short, with `?` behind a guess.
 pub(super) fn summary(log: &Log) -> String {
     let describe = |event: &Event| match event.what {
-        What::Sent(it) => format!("-> {} {:?}", log.name(it.peer), it.content),
-        What::Received(it) => format!("<- {} {:?}", log.name(it.peer), it.content),
-        What::Apply { index, value } => format!("Apply {index}{}", value.map_or("", |_| " value")),
+        EventKind::Sent(it) => format!("-> {} {:?}", log.name(it.peer), it.content),
+        EventKind::Received(it) => format!("<- {} {:?}", log.name(it.peer), it.content),
+        EventKind::Apply { index, value } => {
+            format!("Apply {index}{}", value.map_or("", |_| " value"))
+        }
         what => format!("{what:?}"),
     };
     let events = log.events.iter().zip(log.contexts()).map(|(event, context)| {
@@ -48,7 +50,7 @@ pub(super) fn summary(log: &Log) -> String {
     text
 }
 
-fn only_event(line: &str) -> What {
+fn only_event(line: &str) -> EventKind {
     let log = read(line);
     let [event] = log.events[..] else { panic!("{line}: {}", summary(&log)) };
     event.what
@@ -112,8 +114,10 @@ fn fields_may_be_written_in_several_ways() {
     ] {
         assert_eq!(summary(&read(line)), expected, "{line}");
     }
-    let empty = Some(Place::default());
-    let What::Sent(vote) = only_event("7 VOTE a -> b term=2 last=-1 lastterm=-1") else { panic!() };
+    let empty = Some(Position::default());
+    let EventKind::Sent(vote) = only_event("7 VOTE a -> b term=2 last=-1 lastterm=-1") else {
+        panic!()
+    };
     assert_eq!(vote.content, Content::Vote { term: 2, last: empty });
 }
 
@@ -129,7 +133,7 @@ fn a_value_may_have_blanks() {
         ("value={x index=1", "{x"),
         ("value= index=1", ""),
     ] {
-        let expected = What::Apply { index: 1, value: Some(Value::of(value)) };
+        let expected = EventKind::Apply { index: 1, value: Some(Value::of(value)) };
         assert_eq!(only_event(&format!("7 APPLY S1 {fields}")), expected, "{fields}");
     }
 }
@@ -146,7 +150,7 @@ fn a_pattern_gives_a_line_its_meaning() {
         assert_eq!(summary(&read_with(&[pattern], line)), expected, "{pattern}");
     }
     let log = read_with(&["APPLY={time}: {server} #{index} {value}"], "25ms: a #2 Set k 1");
-    let what = What::Apply { index: 2, value: Some(Value::of("Set k 1")) };
+    let what = EventKind::Apply { index: 2, value: Some(Value::of("Set k 1")) };
     assert_eq!((log.events[0].at_us, log.events[0].what), (25_000, what));
 }
 

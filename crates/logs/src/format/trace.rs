@@ -1,6 +1,6 @@
 //! Our own trace.
 
-use crate::event::{Content, Message, Place, Value, What};
+use crate::event::{Content, EventKind, Message, Position, Value};
 use crate::read::line::Line;
 use crate::read::output::Output;
 use crate::read::time::Timestamp;
@@ -76,28 +76,28 @@ impl Record<'_> {
         let term = state.term;
         let block = self.block.as_ref();
         let what = match &*self.kind {
-            "sent" => What::Sent(self.message.as_ref()?.read(out, true)?),
-            "arrived" => What::Received(self.message.as_ref()?.read(out, false)?),
+            "sent" => EventKind::Sent(self.message.as_ref()?.read(out, true)?),
+            "arrived" => EventKind::Received(self.message.as_ref()?.read(out, false)?),
             "recovered" => {
-                let last = Place { term: state.last_term, index: state.log_length };
-                What::Start { term, last: Some(last) }
+                let last = Position { term: state.last_term, index: state.log_length };
+                EventKind::Start { term, last: Some(last) }
             }
-            "crashed" | "stopped" => What::Crash,
-            "became_follower" | "entered_term" => What::Follow { term },
-            "became_candidate" => What::Timeout { term },
-            "became_leader" => What::Lead { term },
+            "crashed" | "stopped" => EventKind::Crash,
+            "became_follower" | "entered_term" => EventKind::Follow { term },
+            "became_candidate" => EventKind::Timeout { term },
+            "became_leader" => EventKind::Lead { term },
             "appended" => {
                 let Block { height, term, hash } = block?;
-                What::Store { index: *height, term: *term, value: Some(Value::of(hash)) }
+                EventKind::Store { index: *height, term: *term, value: Some(Value::of(hash)) }
             }
-            "truncated" => What::Truncate { from: self.height? },
-            "snapshot_installed" => What::Snapshot { index: self.height?, term: 0 },
-            "committed" => What::Commit { index: self.height?, value: None },
+            "truncated" => EventKind::Truncate { from: self.height? },
+            "snapshot_installed" => EventKind::Snapshot { index: self.height?, term: 0 },
+            "committed" => EventKind::Commit { index: self.height?, value: None },
             "applied" => {
                 let Block { height, hash, .. } = block?;
-                What::Apply { index: *height, value: Some(Value::of(hash)) }
+                EventKind::Apply { index: *height, value: Some(Value::of(hash)) }
             }
-            _ => What::Note,
+            _ => EventKind::Note,
         };
         out.time(Timestamp::elapsed(self.at_us));
         out.event(what);
@@ -109,7 +109,9 @@ impl Letter<'_> {
     fn read(&self, out: &mut Output, is_sent: bool) -> Option<Message> {
         let Self { term, index, log_term, .. } = *self;
         let content = match &*self.kind {
-            "vote request" => Content::Vote { term, last: Some(Place { term: log_term, index }) },
+            "vote request" => {
+                Content::Vote { term, last: Some(Position { term: log_term, index }) }
+            }
             "vote reply" if self.reject => Content::Deny { term },
             "vote reply" => Content::Grant { term },
             "append" | "heartbeat" => Content::Append {

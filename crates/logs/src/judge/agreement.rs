@@ -2,10 +2,10 @@
 
 use super::replica::Role;
 use super::survey::NextTerm;
-use super::{Basis, Judges, Run, finding};
+use super::{Basis, Checkers, Run, finding};
 use crate::context::{Context, Detail};
-use crate::event::{Event, Place, Server, Value};
-use crate::promise::Promise;
+use crate::event::{Event, Position, Server, Value};
+use crate::property::Property;
 use std::collections::BTreeMap;
 
 /// How many earlier terms' commit indexes are compared with a new leader's log.
@@ -88,7 +88,7 @@ impl Entry {
     }
 }
 
-impl Judges {
+impl Checkers {
     /// A server takes the log for committed up to an index, or applies the entry there.
     pub(super) fn committed(
         &mut self,
@@ -179,7 +179,7 @@ impl Judges {
             first.learn(&own);
         }
         if known.server != server {
-            self.check(Promise::CommittedAgree);
+            self.check(Property::CommittedAgree);
         }
         if let Some(basis) = differs
             && self.run.committed.accused.replace((server, index)) != Some((server, index))
@@ -195,7 +195,7 @@ impl Judges {
             };
             text.push_str(&self.minority_of(index, &known).unwrap_or_default());
             let proof = [known.line, known.stored, stored];
-            self.accuse(finding(&claim.event, Promise::CommittedAgree, text, &proof), basis);
+            self.accuse(finding(&claim.event, Property::CommittedAgree, text, &proof), basis);
         }
     }
 
@@ -241,7 +241,7 @@ impl Judges {
         else {
             return;
         };
-        self.check(Promise::LeaderHasCommitted);
+        self.check(Property::LeaderHasCommitted);
         if index <= last {
             return;
         }
@@ -255,20 +255,20 @@ impl Judges {
             "{leader} led term {term} with {end}, after {other} had committed entry {index}."
         );
         self.accuse(
-            finding(event, Promise::LeaderHasCommitted, text, &[commit.line, line]),
+            finding(event, Property::LeaderHasCommitted, text, &[commit.line, line]),
             Basis::WholeLog,
         );
     }
 
     /// Compares a leader's entries with the committed ones. True if one is missing.
-    fn compare_entries(&mut self, event: &Event, term: u32, stated_end: Option<Place>) -> bool {
+    fn compare_entries(&mut self, event: &Event, term: u32, stated_end: Option<Position>) -> bool {
         let followers_store = self.run.survey.followers_store;
         let Run { replicas, committed, .. } = &mut self.run;
         let replica = &mut replicas[event.server.place()];
         if replica.log.has_leaps || !(followers_store || replica.log.has_entries()) {
             return false;
         }
-        let is_known = |last: Place| {
+        let is_known = |last: Position| {
             last.index == 0 || replica.log.get(last.index).is_some_and(|it| it.term == last.term)
         };
         if !stated_end.is_none_or(is_known) {
@@ -290,7 +290,7 @@ impl Judges {
         }
         let (lost, dropped) = (replica.lost, replica.dropped);
         if !committed.entries.is_empty() {
-            self.check(Promise::LeaderHasCommitted);
+            self.check(Property::LeaderHasCommitted);
         }
         // In the leader's own term, an older entry can only have been committed by itself.
         let is_earlier = |entry: &Entry| {
@@ -326,7 +326,7 @@ impl Judges {
         } else if let Some(minority) = self.minority_of(index, &entry) {
             text.push_str(&minority);
         }
-        self.accuse(finding(event, Promise::LeaderHasCommitted, text, &proof), Basis::WholeLog);
+        self.accuse(finding(event, Property::LeaderHasCommitted, text, &proof), Basis::WholeLog);
         true
     }
 }

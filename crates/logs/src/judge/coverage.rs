@@ -1,8 +1,8 @@
 //! Which kinds of lines a log has, to say what could be checked.
 
 use crate::context::{Context, Detail};
-use crate::event::{Content, Event, Message, What};
-use crate::promise::{Need, Promise};
+use crate::event::{Content, Event, EventKind, Message};
+use crate::property::{Need, Property};
 
 /// What a log has shown so far.
 #[derive(Clone, Copy, Debug, Default)]
@@ -23,33 +23,34 @@ impl Coverage {
     /// Notes what an event shows.
     pub fn observe(&mut self, event: &Event, context: &Context) {
         if let Some(Detail::LogEnd(_)) = context.detail {
-            self.has_voters_end |= matches!(event.what, What::Sent(_));
-            self.has_leaders_end |= matches!(event.what, What::Lead { .. });
+            self.has_voters_end |= matches!(event.what, EventKind::Sent(_));
+            self.has_leaders_end |= matches!(event.what, EventKind::Lead { .. });
         }
         let need = match event.what {
-            What::Lead { term: 1.. } => Need::Lead,
-            What::Note if matches!(context.detail, Some(Detail::LeaderIs { term: 1.., .. })) => {
+            EventKind::Lead { term: 1.. } => Need::Lead,
+            EventKind::Note
+                if matches!(context.detail, Some(Detail::LeaderIs { term: 1.., .. })) =>
+            {
                 Need::Lead
             }
-            What::Follow { term } if term > 0 => Need::Term,
-            What::Start { .. } => Need::Start,
-            What::Commit { value: None, .. } => Need::Commit,
-            What::Commit { value: Some(_), .. } => {
+            EventKind::Follow { term } if term > 0 => Need::Term,
+            EventKind::Start { .. } => Need::Start,
+            EventKind::Commit { value: None, .. } => Need::Commit,
+            EventKind::Commit { value: Some(_), .. } => {
                 self.add(Need::Commit);
                 Need::Committed
             }
-            What::Apply { value: Some(_), .. } => Need::Committed,
-            What::Store { .. } => {
+            EventKind::Apply { value: Some(_), .. } => Need::Committed,
+            EventKind::Store { .. } => {
                 self.storers |= 1 << event.server.0;
                 return;
             }
-            What::Sent(Message { content, .. }) | What::Received(Message { content, .. }) => {
-                match content {
-                    Content::Grant { term: 1.. } => Need::Grant,
-                    Content::Vote { last: Some(_), .. } => Need::LastOfCandidate,
-                    _ => return,
-                }
-            }
+            EventKind::Sent(Message { content, .. })
+            | EventKind::Received(Message { content, .. }) => match content {
+                Content::Grant { term: 1.. } => Need::Grant,
+                Content::Vote { last: Some(_), .. } => Need::LastOfCandidate,
+                _ => return,
+            },
             _ => return,
         };
         self.add(need);
@@ -60,13 +61,13 @@ impl Coverage {
     }
 
     /// What is missing to check a promise.
-    pub fn missing(self, promise: Promise) -> Vec<Need> {
+    pub fn missing(self, promise: Property) -> Vec<Need> {
         let stores = self.storers.count_ones() as usize >= self.servers.clamp(1, 2);
         let has = |need: Need| self.needs & 1 << need as u16 != 0;
         let is_missing = |need: &Need| match need {
-            Need::Store if promise == Promise::CompleteLogWins => !stores && !self.has_voters_end,
+            Need::Store if promise == Property::CompleteLogWins => !stores && !self.has_voters_end,
             Need::Store | Need::Committed
-                if promise == Promise::LeaderHasCommitted
+                if promise == Property::LeaderHasCommitted
                     && self.has_leaders_end
                     && has(Need::Commit) =>
             {

@@ -1,9 +1,9 @@
 //! Who voted for whom, and who led.
 
-use super::{Basis, Judges, Run, finding};
+use super::{Basis, Checkers, Run, finding};
 use crate::context::{Context, Detail, Format, Servers};
-use crate::event::{Event, Place, Server, What};
-use crate::promise::Promise;
+use crate::event::{Event, EventKind, Position, Server};
+use crate::property::Property;
 use crate::read::time::{SECOND_US, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -88,7 +88,7 @@ impl Elections {
     }
 }
 
-impl Judges {
+impl Checkers {
     /// A server votes for a candidate. It has one vote a term (paper §5.2).
     pub(super) fn voted(
         &mut self,
@@ -104,7 +104,7 @@ impl Judges {
         let life = self.replica(voter).lives;
         let vote = Vote { candidate, line: event.line, life };
         let first = *self.run.elections.votes.entry((term, voter)).or_insert(vote);
-        self.check(Promise::OneVote);
+        self.check(Property::OneVote);
         if first.candidate == candidate {
             return;
         }
@@ -138,7 +138,7 @@ impl Judges {
         if double.is_forgotten() {
             text.push_str(" It forgot its first vote when it restarted.");
         }
-        self.accuse(finding(event, Promise::OneVote, text, &[first.line]), basis);
+        self.accuse(finding(event, Property::OneVote, text, &[first.line]), basis);
     }
 
     /// A server leads, by its own word or another's. No other may lead the same term (paper §5.2).
@@ -146,7 +146,7 @@ impl Judges {
         if term == 0 {
             return;
         }
-        self.check(Promise::OneLeader);
+        self.check(Property::OneLeader);
         let is_alone = self.replica(server).is_alone;
         let time = context
             .time
@@ -170,7 +170,7 @@ impl Judges {
         let names = (self.name(first.server), self.name(server));
         if !first.is_elected {
             let text = format!("{} sent entries in term {term}, which {} led.", names.0, names.1);
-            self.accuse(finding(event, Promise::OneLeader, text, &[first.line]), Basis::Stated);
+            self.accuse(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
             return;
         }
         let mut text = format!("{} and {} both led term {term}.", names.0, names.1);
@@ -194,7 +194,7 @@ impl Judges {
             (_, true) => STRANGERS,
             _ => Basis::Stated,
         };
-        if self.accuse(finding(event, Promise::OneLeader, text, &proof), basis) || basis == COPY {
+        if self.accuse(finding(event, Property::OneLeader, text, &proof), basis) || basis == COPY {
             self.run.elections.accused.insert((term, pair));
         }
     }
@@ -235,7 +235,7 @@ impl Judges {
         if let Some(led) = led {
             text.push_str(&format!(" {sender} had led term {led}, and did not stop."));
         }
-        self.accuse(finding(event, Promise::OneLeader, text, &[first.line]), Basis::Stated);
+        self.accuse(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
     }
 
     fn describe(&self, double: &Double) -> String {
@@ -278,7 +278,7 @@ impl Judges {
     }
 
     /// Where a candidate's log ended when it asked for votes, and the line that says so.
-    pub(super) fn candidates_end(&self, candidate: Server, term: u32) -> Option<(Place, u32)> {
+    pub(super) fn candidates_end(&self, candidate: Server, term: u32) -> Option<(Position, u32)> {
         let (mut last, line) = *self.run.survey.asked.get(&(term, candidate))?;
         last.index += if last.term > 0 { self.run.index_shift } else { 0 };
         Some((last, line))
@@ -314,14 +314,14 @@ impl Judges {
                 (own, voter.log.get(own.index).map_or(0, |entry| entry.line), basis)
             }
         };
-        self.check(Promise::CompleteLogWins);
+        self.check(Property::CompleteLogWins);
         if own <= asked {
             return;
         }
         let careless = &mut self.run.elections.careless;
         careless.entry((term, candidate)).or_insert((event.server, event.line));
         let (voter, candidate) = (self.name(event.server), self.name(candidate));
-        let end = |place: Place| match place.index {
+        let end = |place: Position| match place.index {
             0 => "empty".to_owned(),
             index => format!("at entry {} of term {}", self.printed(index), place.term),
         };
@@ -342,13 +342,14 @@ impl Judges {
                 end(own)
             )
         };
-        self.accuse(finding(event, Promise::CompleteLogWins, text, &[stored]), basis);
+        self.accuse(finding(event, Property::CompleteLogWins, text, &[stored]), basis);
     }
 }
 
 /// `raftbank test` numbers the messages from which it infers a log. It sees no server's disk.
 fn is_inferred(event: &Event, context: &Context) -> bool {
-    context.format == Format::Own && matches!(event.what, What::Sent(message) if message.id > 0)
+    context.format == Format::Own
+        && matches!(event.what, EventKind::Sent(message) if message.id > 0)
 }
 
 impl Double {

@@ -1,10 +1,10 @@
 //! What servers put into their logs, and drop from them.
 
 use super::replica::{Role, Stored};
-use super::{Basis, Judges, finding};
+use super::{Basis, Checkers, finding};
 use crate::context::Servers;
-use crate::event::{Event, Server, Value, What};
-use crate::promise::Promise;
+use crate::event::{Event, EventKind, Server, Value};
+use crate::property::Property;
 use std::collections::BTreeMap;
 
 /// Every entry of one run, by index and term: as the first server had it.
@@ -28,7 +28,7 @@ impl Entries {
     }
 }
 
-impl Judges {
+impl Checkers {
     /// A server has an entry.
     pub(super) fn stored(&mut self, event: &Event, index: u64, term: u32, value: Option<Value>) {
         let Event { server, line, .. } = *event;
@@ -46,7 +46,7 @@ impl Judges {
             replica.log.put(index, entry);
         }
         if leads {
-            self.check(Promise::LeaderKeeps);
+            self.check(Property::LeaderKeeps);
         }
         if let Some(before) = before.filter(|_| differs) {
             self.replaced(event, index, term, before);
@@ -74,10 +74,11 @@ impl Judges {
             return;
         }
         let name = self.name(event.server);
-        let did = if matches!(event.what, What::Truncate { .. }) { "dropped" } else { "replaced" };
+        let did =
+            if matches!(event.what, EventKind::Truncate { .. }) { "dropped" } else { "replaced" };
         let index = self.printed(index);
         let text = format!("{name} led term {}, and {did} entry {index} of its log.", reign.what);
-        let finding = finding(event, Promise::LeaderKeeps, text, &[reign.line, before.line]);
+        let finding = finding(event, Property::LeaderKeeps, text, &[reign.line, before.line]);
         if term == reign.what {
             // An entry of its own term can come from nobody else.
             self.accuse(finding, Basis::WholeLog);
@@ -90,7 +91,7 @@ impl Judges {
     /// followed already, without a word.
     pub(super) fn settle_suspicion(&mut self, event: &Event) {
         let replica = self.replica(event.server);
-        let says_term = !matches!(event.what, What::Store { .. }) && event.what.term() > 0;
+        let says_term = !matches!(event.what, EventKind::Store { .. }) && event.what.term() > 0;
         if says_term
             && let Some(finding) = replica.suspicion.take()
             && event.what.term() <= replica.term.what
@@ -121,7 +122,7 @@ impl Judges {
         if known.server == own.server && known.line == own.line {
             return;
         }
-        self.check(Promise::LogMatching);
+        self.check(Property::LogMatching);
         let (one, other) = (self.name(known.server), self.name(own.server));
         let differ = |a: Option<Value>, b| a.zip(b).is_some_and(|(a, b): (_, Value)| a != b);
         let index = self.printed(index);
@@ -138,7 +139,7 @@ impl Judges {
             return;
         };
         let basis = if values_differ { Basis::Stated } else { Basis::WholeLog };
-        self.accuse(finding(event, Promise::LogMatching, text, &[known.line]), basis);
+        self.accuse(finding(event, Property::LogMatching, text, &[known.line]), basis);
     }
 }
 

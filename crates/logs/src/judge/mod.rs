@@ -34,9 +34,9 @@ mod survey;
 
 use crate::analysis::Suspicion;
 use crate::context::{Context, Detail, Format};
-use crate::event::{Content, Event, Message, Place, Server, What};
+use crate::event::{Content, Event, EventKind, Message, Position, Server};
 use crate::log::{self, Log};
-use crate::promise::{Finding, Promise, Verdict};
+use crate::property::{Finding, Property, Verdict};
 use agreement::{Committed, Source};
 use coverage::Coverage;
 use elections::Elections;
@@ -53,11 +53,11 @@ pub const FINDINGS_KEPT: usize = 100;
 
 /// Judges that look at one event after the other.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Judges {
+pub(super) struct Checkers {
     findings: Vec<Finding>,
     suspicions: Vec<Suspicion>,
     /// How often each promise was checked, and how often it was broken.
-    counts: [(u64, u64); Promise::ALL.len()],
+    counts: [(u64, u64); Property::ALL.len()],
     coverage: Coverage,
     run: Run,
 }
@@ -94,7 +94,7 @@ enum Basis {
     Doubtful(&'static str),
 }
 
-impl Judges {
+impl Checkers {
     /// What follows has nothing to do with what was.
     pub fn begin_run(&mut self, log: &Log, run: &log::Run) {
         self.end_run();
@@ -136,9 +136,9 @@ impl Judges {
             self.settle_setback(server);
         }
         let explained = self.run.elections.explained_votes();
-        let has_leaders = self.findings.iter().any(|it| it.promise == Promise::OneLeader);
+        let has_leaders = self.findings.iter().any(|it| it.promise == Property::OneLeader);
         self.findings.retain(|it| {
-            !has_leaders || it.promise != Promise::OneVote || !explained.contains(&it.line)
+            !has_leaders || it.promise != Property::OneVote || !explained.contains(&it.line)
         });
     }
 
@@ -147,38 +147,40 @@ impl Judges {
         let event = &shifted(log.events[self.run.start + position], self.run.index_shift);
         let server = event.server;
         // A server may say that something is committed before it says that it has it.
-        if !matches!(event.what, What::Store { .. } | What::Truncate { .. } | What::Snapshot { .. })
-        {
+        if !matches!(
+            event.what,
+            EventKind::Store { .. } | EventKind::Truncate { .. } | EventKind::Snapshot { .. }
+        ) {
             self.settle_claim(server);
         }
         self.settle_suspicion(event);
         self.coverage.observe(event, context);
         let is_back = self.replica(server).role == Role::Down && event.what.term() > 0;
-        if (context.follows_gap || is_back) && !matches!(event.what, What::Start { .. }) {
+        if (context.follows_gap || is_back) && !matches!(event.what, EventKind::Start { .. }) {
             self.started(event, 0, None);
         }
         let next_term = self.run.survey.next_terms[position];
         match event.what {
-            What::Sent(message) => self.sent(event, context, message),
-            What::Received(message) => self.received(event, context, message),
-            What::Start { term, last } => self.started(event, term, last),
-            What::Crash => self.replica(server).role = Role::Down,
-            What::Follow { term } => self.became(event, context, Role::Follower, term),
-            What::Timeout { term } => self.became(event, context, Role::Candidate, term),
-            What::Lead { term } => {
+            EventKind::Sent(message) => self.sent(event, context, message),
+            EventKind::Received(message) => self.received(event, context, message),
+            EventKind::Start { term, last } => self.started(event, term, last),
+            EventKind::Crash => self.replica(server).role = Role::Down,
+            EventKind::Follow { term } => self.became(event, context, Role::Follower, term),
+            EventKind::Timeout { term } => self.became(event, context, Role::Candidate, term),
+            EventKind::Lead { term } => {
                 self.became(event, context, Role::Leader, term);
                 self.elected(event, context, server, term);
                 self.look_for_committed(event, context, term);
             }
-            What::Store { index, term, value } => self.stored(event, index, term, value),
-            What::Truncate { from } => self.truncated(event, from),
-            What::Snapshot { index, term } => {
+            EventKind::Store { index, term, value } => self.stored(event, index, term, value),
+            EventKind::Truncate { from } => self.truncated(event, from),
+            EventKind::Snapshot { index, term } => {
                 let replica = self.replica(server);
                 if replica.log.install(index, term) {
                     replica.changed(index + 1);
                 }
             }
-            What::Commit { index, value } => {
+            EventKind::Commit { index, value } => {
                 self.advanced(event, context, index, Source::Commit);
                 self.committed(
                     event,
@@ -188,7 +190,7 @@ impl Judges {
                     value.map(|it| (Source::Commit, it)),
                 );
             }
-            What::Apply { index, value } => {
+            EventKind::Apply { index, value } => {
                 self.advanced(event, context, index, Source::Apply);
                 self.committed(
                     event,
@@ -198,7 +200,7 @@ impl Judges {
                     value.map(|it| (Source::Apply, it)),
                 );
             }
-            What::Note => match context.detail {
+            EventKind::Note => match context.detail {
                 Some(Detail::LeaderIs { leader, term }) => {
                     self.elected(event, context, leader, term)
                 }
@@ -217,11 +219,11 @@ impl Judges {
     }
 
     /// What was found and what is suspected, in the order of events, and what became of each promise.
-    pub fn finish(mut self) -> (Vec<Finding>, Vec<Suspicion>, [Verdict; Promise::ALL.len()]) {
+    pub fn finish(mut self) -> (Vec<Finding>, Vec<Suspicion>, [Verdict; Property::ALL.len()]) {
         self.end_run();
         self.findings.sort_by_key(|finding| (finding.at_us, finding.line));
         self.suspicions.sort_by_key(|it| (it.finding.at_us, it.finding.line));
-        let verdicts = Promise::ALL.map(|promise| {
+        let verdicts = Property::ALL.map(|promise| {
             let (checks, broken) = self.counts[promise as usize];
             let missing = if broken > 0 { Vec::new() } else { self.coverage.missing(promise) };
             Verdict { promise, checks, broken, missing }
@@ -268,7 +270,7 @@ impl Judges {
     }
 
     /// Counts that a promise was looked at.
-    fn check(&mut self, promise: Promise) {
+    fn check(&mut self, promise: Property) {
         self.counts[promise as usize].0 += 1;
     }
 
@@ -306,14 +308,14 @@ impl Judges {
 /// The event with indexes from 1 on. In messages, 0 also stands for no index, and stays.
 fn shifted(mut event: Event, shift: u64) -> Event {
     match &mut event.what {
-        What::Store { index, .. }
-        | What::Truncate { from: index }
-        | What::Snapshot { index, .. }
-        | What::Commit { index, .. }
-        | What::Apply { index, .. }
-        | What::Start { last: Some(Place { index, term: 1.. }), .. } => *index += shift,
-        What::Sent(Message { content, .. }) => match content {
-            Content::Vote { last: Some(Place { index, term: 1.. }), .. } => *index += shift,
+        EventKind::Store { index, .. }
+        | EventKind::Truncate { from: index }
+        | EventKind::Snapshot { index, .. }
+        | EventKind::Commit { index, .. }
+        | EventKind::Apply { index, .. }
+        | EventKind::Start { last: Some(Position { index, term: 1.. }), .. } => *index += shift,
+        EventKind::Sent(Message { content, .. }) => match content {
+            Content::Vote { last: Some(Position { index, term: 1.. }), .. } => *index += shift,
             Content::Append { index, .. } | Content::Ack { index, .. } if *index > 0 => {
                 *index += shift
             }
@@ -325,7 +327,7 @@ fn shifted(mut event: Event, shift: u64) -> Event {
 }
 
 /// A promise that is broken at an event; the other lines prove it too, but for 0.
-fn finding(event: &Event, promise: Promise, text: String, others: &[u32]) -> Finding {
+fn finding(event: &Event, promise: Property, text: String, others: &[u32]) -> Finding {
     let Event { line, at_us, .. } = *event;
     let mut proof: Vec<u32> = others.iter().copied().filter(|line| *line > 0).collect();
     proof.push(line);

@@ -2,10 +2,10 @@
 
 use super::agreement::Source;
 use super::replica::{Role, Said};
-use super::{Basis, Judges, finding};
+use super::{Basis, Checkers, finding};
 use crate::context::{Context, Format};
-use crate::event::{Event, Place, Server};
-use crate::promise::Promise;
+use crate::event::{Event, Position, Server};
+use crate::property::Property;
 use crate::read::time::SECOND_US;
 
 /// So long after a restart, by the server's own clock, its former life may still print.
@@ -17,8 +17,8 @@ const FIRST_TERMS: u32 = 2;
 const RESTARTED: Basis =
     Basis::Doubtful("the server may have restarted without a line that says so");
 
-impl Judges {
-    pub(super) fn started(&mut self, event: &Event, term: u32, last: Option<Place>) {
+impl Checkers {
+    pub(super) fn started(&mut self, event: &Event, term: u32, last: Option<Position>) {
         self.settle_setback(event.server);
         let replica = self.replica(event.server);
         let has_lived = replica.lives > 0 || replica.role != Role::Unknown;
@@ -45,7 +45,7 @@ impl Judges {
         if term >= before.what || context.format.is_production() {
             replica.term = Said { what: term, line: event.line };
         }
-        self.check(Promise::NothingGoesBack);
+        self.check(Property::NothingGoesBack);
         if term >= before.what || is_former_life {
             return;
         }
@@ -58,7 +58,7 @@ impl Judges {
         };
         let text =
             format!("{}'s term went back from {} to {term}.", self.name(event.server), before.what);
-        self.accuse(finding(event, Promise::NothingGoesBack, text, &[before.line]), basis);
+        self.accuse(finding(event, Property::NothingGoesBack, text, &[before.line]), basis);
     }
 
     /// A server gives its commit index, or the index that it applies.
@@ -87,7 +87,7 @@ impl Judges {
         if is_apply {
             self.settle_setback(event.server);
         }
-        self.check(Promise::NothingGoesBack);
+        self.check(Property::NothingGoesBack);
         if index >= before.what {
             return;
         }
@@ -97,7 +97,7 @@ impl Judges {
             true => format!("{name} applied entry {to} after entry {from}."),
             false => format!("{name}'s commit index went back from {from} to {to}."),
         };
-        let finding = finding(event, Promise::NothingGoesBack, text, &[before.line]);
+        let finding = finding(event, Property::NothingGoesBack, text, &[before.line]);
         let is_inexact = matches!(context.format, Format::Prose | Format::EtcdTrace)
             || context.format.is_production();
         let basis = if looks_restarted || is_inexact { RESTARTED } else { Basis::WholeLog };

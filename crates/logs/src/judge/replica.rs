@@ -2,8 +2,8 @@
 
 use super::Basis;
 use super::agreement::Claim;
-use crate::event::{Event, Place, Value};
-use crate::promise::Finding;
+use crate::event::{Event, Position, Value};
+use crate::property::Finding;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeSet, VecDeque};
 
@@ -129,9 +129,9 @@ impl KnownLog {
     }
 
     /// The last entry that it has sent, acknowledged or committed.
-    pub fn last_used(&self) -> Place {
+    pub fn last_used(&self) -> Position {
         self.get(self.hinted)
-            .map(|it| Place { term: it.term, index: self.hinted })
+            .map(|it| Position { term: it.term, index: self.hinted })
             .unwrap_or_default()
     }
 
@@ -141,10 +141,10 @@ impl KnownLog {
     }
 
     /// The last entry of a term before `term`, unless more than `steps` others come after it.
-    pub fn last_before(&self, term: u32, steps: usize) -> Option<Place> {
+    pub fn last_before(&self, term: u32, steps: usize) -> Option<Position> {
         let place = self.entries.iter().rev().take(steps).position(|entry| entry.term < term)?;
         let index = self.last_index() - place as u64;
-        self.get(index).map(|entry| Place { term: entry.term, index })
+        self.get(index).map(|entry| Position { term: entry.term, index })
     }
 
     /// Puts an entry at an index; what was there and after it is void.
@@ -217,10 +217,10 @@ impl Replica {
     /// It comes back from a crash with a log that ends at `last`. If it does not say where, or if
     /// that is not in the log that it was known to have, then what it had promised to have is there,
     /// and perhaps more.
-    pub fn restore(&mut self, last: Option<Place>, line: u32) {
+    pub fn restore(&mut self, last: Option<Position>, line: u32) {
         self.log.has_known_end |= last.is_some();
         let before = self.log.last_index();
-        let continues = |last: Place| {
+        let continues = |last: Position| {
             last.index == 0 || self.log.get(last.index).is_some_and(|it| it.term == last.term)
         };
         let end = match last {

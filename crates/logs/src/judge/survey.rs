@@ -1,7 +1,7 @@
 //! What the judges need to know of a whole run before they begin.
 
 use crate::context::{Context, Detail, Servers};
-use crate::event::{Content, Event, Message, Place, Server, What};
+use crate::event::{Content, Event, EventKind, Message, Position, Server};
 use crate::read::names::MAX_SERVERS;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ pub(super) struct Survey {
     pub next_terms: Vec<NextTerm>,
     pub latest_term: u32,
     /// Where a candidate's log ended when it asked for votes, and the line that says so.
-    pub asked: BTreeMap<(u32, Server), (Place, u32)>,
+    pub asked: BTreeMap<(u32, Server), (Position, u32)>,
     /// Who voted for each candidate in each term, apart from itself.
     pub voters: BTreeMap<(Server, u32), Servers>,
     /// The votes that their candidates say they received, by term, voter and candidate.
@@ -58,19 +58,21 @@ impl Survey {
             survey.contacts[server.place()].extend(context.named(event).iter());
             holes.observe(event, context);
             match event.what {
-                What::Follow { term: 1.. } => survey.prints_followers = true,
-                What::Lead { term } => _ = led.insert((server, term)),
-                What::Store { term: term @ 1.., .. } => _ = stored.insert((server, term)),
+                EventKind::Follow { term: 1.. } => survey.prints_followers = true,
+                EventKind::Lead { term } => _ = led.insert((server, term)),
+                EventKind::Store { term: term @ 1.., .. } => _ = stored.insert((server, term)),
                 _ => {}
             }
-            if let What::Received(Message { peer, content: Content::Grant { term }, .. }) =
+            if let EventKind::Received(Message { peer, content: Content::Grant { term }, .. }) =
                 event.what
             {
                 survey.received.insert((term, peer, server));
             }
             match event.what {
-                What::Sent(message) => survey.message(server, message.peer, message, event.line),
-                What::Received(message) => {
+                EventKind::Sent(message) => {
+                    survey.message(server, message.peer, message, event.line)
+                }
+                EventKind::Received(message) => {
                     survey.message(message.peer, server, message, event.line)
                 }
                 _ => {}
@@ -113,9 +115,9 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
         match (event.what, context.own_term(event)) {
             // An entry's term may be older than its server's, and so may a vote that waited for the disk.
             (
-                What::Store { term, .. }
-                | What::Snapshot { term, .. }
-                | What::Sent(Message {
+                EventKind::Store { term, .. }
+                | EventKind::Snapshot { term, .. }
+                | EventKind::Sent(Message {
                     content: Content::Grant { term } | Content::Deny { term },
                     ..
                 }),
@@ -129,7 +131,10 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
             (what, term) => {
                 *next = NextTerm {
                     term,
-                    is_entered: matches!(what, What::Follow { .. } | What::Timeout { .. }),
+                    is_entered: matches!(
+                        what,
+                        EventKind::Follow { .. } | EventKind::Timeout { .. }
+                    ),
                 };
             }
         }
@@ -173,30 +178,30 @@ impl Holes {
             *own = Progress::default();
         }
         match event.what {
-            What::Start { last, .. } => {
+            EventKind::Start { last, .. } => {
                 self.has_unstored |= own.has_unstored();
                 *own = Progress { stored: last.map(|last| last.index), ..Progress::default() };
             }
-            What::Sent(Message {
+            EventKind::Sent(Message {
                 content: Content::Ack { index, .. } | Content::Append { index, .. },
                 ..
             }) => {
                 own.used = own.used.max(index);
             }
-            What::Lead { .. } => self.has_unstored |= own.has_unstored(),
-            What::Truncate { from } => {
+            EventKind::Lead { .. } => self.has_unstored |= own.has_unstored(),
+            EventKind::Truncate { from } => {
                 self.has_unstored |= own.has_unstored();
                 (own.stored, own.used) =
                     (own.stored.map(|last| last.min(from.saturating_sub(1))), 0);
             }
-            What::Snapshot { .. } => (own.stored, own.applied) = (None, None),
-            What::Crash => own.is_down = context.detail != Some(Detail::Shutdown),
-            What::Timeout { .. } | What::Follow { .. } => self.is_found |= own.is_down,
-            What::Store { index, .. } => {
+            EventKind::Snapshot { .. } => (own.stored, own.applied) = (None, None),
+            EventKind::Crash => own.is_down = context.detail != Some(Detail::Shutdown),
+            EventKind::Timeout { .. } | EventKind::Follow { .. } => self.is_found |= own.is_down,
+            EventKind::Store { index, .. } => {
                 own.used = 0;
                 self.is_found |= own.stored.replace(index).is_some_and(|last| index > last + 1);
             }
-            What::Apply { index, .. } => {
+            EventKind::Apply { index, .. } => {
                 own.used = own.used.max(index);
                 self.applied.entry(index).or_default().insert(server);
                 if own.applied.replace(index).is_some_and(|last| index > last + 1) {

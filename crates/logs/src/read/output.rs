@@ -3,7 +3,7 @@
 use super::names::{NameError, Names};
 use super::time::Timestamp;
 use crate::context::Detail;
-use crate::event::{Content, Message, Server, What};
+use crate::event::{Content, EventKind, Message, Server};
 use std::collections::BTreeMap;
 
 /// The most Raft groups in one log.
@@ -34,7 +34,7 @@ pub(crate) struct Output {
     pub(super) speaker: Option<Server>,
     pub(super) time: Option<Timestamp>,
     pub(super) is_guess: bool,
-    pub(super) events: Vec<(What, Option<Detail>)>,
+    pub(super) events: Vec<(EventKind, Option<Detail>)>,
     pub(super) fault: Option<String>,
 }
 
@@ -96,24 +96,24 @@ impl Output {
 
     /// A `Lead` of term 0 gets the term of the server's earlier lines. A `Start` of term 0 means an
     /// empty disk only if its log is known to be empty.
-    pub fn event(&mut self, what: What) {
+    pub fn event(&mut self, what: EventKind) {
         self.events.push((what, None));
     }
 
-    pub fn event_with(&mut self, what: What, detail: Detail) {
+    pub fn event_with(&mut self, what: EventKind, detail: Detail) {
         self.events.push((what, Some(detail)));
     }
 
     pub fn detail(&mut self, detail: Detail) {
-        self.event_with(What::Note, detail);
+        self.event_with(EventKind::Note, detail);
     }
 
     pub fn sent(&mut self, peer: Server, content: Content) {
-        self.event(What::Sent(Message { peer, id: 0, content }));
+        self.event(EventKind::Sent(Message { peer, id: 0, content }));
     }
 
     pub fn received(&mut self, peer: Server, content: Content) {
-        self.event(What::Received(Message { peer, id: 0, content }));
+        self.event(EventKind::Received(Message { peer, id: 0, content }));
     }
 
     /// The line almost says something. The first reason is kept, and shown if no format reads it.

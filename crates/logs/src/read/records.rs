@@ -9,7 +9,7 @@ use super::tester::{self, Mark};
 use super::time::{Finder, Timestamp};
 use super::unread::Unread;
 use crate::context::{Context, Format};
-use crate::event::{Event, Server, What};
+use crate::event::{Event, EventKind, Server};
 use crate::format::{self, Mappings};
 use crate::log::Fault;
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,8 +79,10 @@ impl Records {
                 continue;
             };
             let position = self.events.partition_point(|event| event.line < line);
-            self.events
-                .insert(position, Event { at_us: 0, line, server: Server(0), what: What::Note });
+            self.events.insert(
+                position,
+                Event { at_us: 0, line, server: Server(0), what: EventKind::Note },
+            );
             let (detail, is_guess, follows_gap, message) = Default::default();
             let context =
                 Context { format, detail, time: Some(time), is_guess, follows_gap, message };
@@ -106,7 +108,7 @@ impl Records {
         for position in positions {
             let event = &mut self.events[*position];
             (event.server, event.what, self.contexts[*position].detail) =
-                (Server(0), What::Note, None);
+                (Server(0), EventKind::Note, None);
             let why = format!("it names another server, but {MAX_SERVERS} servers are the most");
             self.fault(self.events[*position].line, why);
         }
@@ -148,7 +150,9 @@ impl Records {
             self.output.discard();
             return self.fault(number, "no log has so many entries".to_owned());
         }
-        if format == Format::Prose && self.output.events.iter().all(|(it, _)| *it == What::Note) {
+        if format == Format::Prose
+            && self.output.events.iter().all(|(it, _)| *it == EventKind::Note)
+        {
             self.unread.add(number, line);
         }
         let stream = self.stream(envelope.source);

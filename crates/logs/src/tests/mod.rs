@@ -34,7 +34,7 @@ fn a_forgotten_vote_is_told_with_the_leaders_that_it_made() {
         "S1 and S3 both led term 4. S2 forgot its vote when it restarted, and voted twice."
     );
     assert_eq!((finding.line, finding.proof.as_slice()), (7, [2, 3, 6, 7].as_slice()));
-    assert_eq!(report.verdicts[Promise::OneVote as usize].broken, 1);
+    assert_eq!(report.verdicts[Property::OneVote as usize].broken, 1);
 }
 
 /// Mistakes that people make who write a Raft, with the sentence that names each.
@@ -142,8 +142,8 @@ fn a_log_says_what_it_lacks() {
     let report = report("1 LEAD S1 term=1\n2 GRANT S2 -> S1 term=1\n");
     let checked = |verdict: &&Verdict| verdict.is_checked();
     let checked: Vec<_> = report.verdicts.iter().filter(checked).map(|it| it.promise).collect();
-    assert_eq!(checked, [Promise::OneLeader, Promise::OneVote]);
-    let missing = &report.verdicts[Promise::LeaderHasCommitted as usize].missing;
+    assert_eq!(checked, [Property::OneLeader, Property::OneVote]);
+    let missing = &report.verdicts[Property::LeaderHasCommitted as usize].missing;
     assert_eq!(missing, &[Need::Store, Need::Committed]);
 }
 

@@ -4,7 +4,7 @@
 //! before that, or whose receiver never does, is shown for a short while.
 
 use super::Replay;
-use crate::{Content, Detail, Log, Server, What};
+use crate::{Content, Detail, EventKind, Log, Server};
 use raftbank_raft::base::{Index, Term};
 use raftbank_view::{MessageKind, MessageView, Party};
 
@@ -48,7 +48,7 @@ pub(super) fn at(replay: &Replay, log: &Log, end: usize, at_us: u64) -> Vec<Mess
 fn sent(log: &Log, position: usize) -> Option<(Server, MessageKind)> {
     let message = match (log.events[position].what, log.contexts()[position].detail) {
         (_, Some(Detail::Straggler)) => return None,
-        (What::Sent(message), _) => message,
+        (EventKind::Sent(message), _) => message,
         (_, Some(Detail::PreVoteRequest { to })) => return Some((to, MessageKind::VoteRequest)),
         (_, Some(Detail::PreVoteAnswer { to, .. })) => return Some((to?, MessageKind::VoteReply)),
         _ => return None,
@@ -69,7 +69,7 @@ fn speaks_of(log: &Log, position: usize, receiver: Server, sender: Server) -> bo
     let event = &log.events[position];
     let peer = match (event.what, log.contexts()[position].detail) {
         _ if event.server != receiver => None,
-        (What::Lead { .. }, _) => Some(sender),
+        (EventKind::Lead { .. }, _) => Some(sender),
         (_, Some(Detail::Unreachable { .. } | Detail::PreVoteRequest { .. })) => None,
         (
             _,

@@ -8,7 +8,7 @@ mod state;
 #[cfg(test)]
 mod tests;
 
-use crate::{Log, Place, Report, Server, Servers};
+use crate::{Log, Position, Report, Server, Servers};
 use raftbank_raft::base::{MAX_MEMBERS, ServerId, shared_sort};
 use raftbank_view::ClusterView;
 use state::{Cluster, State};
@@ -71,7 +71,7 @@ pub struct ServerFacts {
     /// Its latest request from a client, or answer to one.
     pub client_event: Option<usize>,
     /// Where its log ends, if it said so. The term is 0 if it did not give one.
-    pub log_end: Option<Place>,
+    pub log_end: Option<Position>,
 }
 
 impl Replay {

@@ -1,7 +1,7 @@
 //! What each server has said of itself so far.
 
 use super::{Replay, ServerFacts};
-use crate::{Content, Detail, Log, Place, Said, Server, Servers, Value, What};
+use crate::{Content, Detail, EventKind, Log, Position, Said, Server, Servers, Value};
 use raftbank_raft::Role;
 use raftbank_raft::base::{Index, Membership, ServerId, Term};
 use raftbank_view::{Entry, ServerView, Slot, Status};
@@ -42,11 +42,11 @@ pub(super) struct State {
     degraded: Servers,
     client_event: Option<usize>,
     commit: Option<u64>,
-    log_end: Option<Place>,
+    log_end: Option<Position>,
     /// It prints the entries that it stores. If not, its log grows unseen while it has a leader.
     prints_entries: bool,
     /// Its newest entries, by rising index.
-    entries: VecDeque<(Place, Option<Value>)>,
+    entries: VecDeque<(Position, Option<Value>)>,
 }
 
 impl Cluster {
@@ -76,8 +76,8 @@ impl Cluster {
         (state.latest, state.is_missed) = (Some(position), false);
         state.apply_harness(position, context.detail);
         match event.what {
-            What::Start { term, last } => state.start(term, last),
-            What::Crash => state.stop(position),
+            EventKind::Start { term, last } => state.start(term, last),
+            EventKind::Crash => state.stop(position),
             // A process may still print while it shuts down.
             _ if state.stopped.is_some() && !is_sign_of_life(event.what) => return,
             _ => state.stopped = None,
@@ -90,10 +90,10 @@ impl Cluster {
 
         match (event.what, context.detail) {
             // Most logs do not say when a vote arrives.
-            (What::Sent(Said { peer, content: Content::Grant { term }, .. }), _) => {
+            (EventKind::Sent(Said { peer, content: Content::Grant { term }, .. }), _) => {
                 self.state_mut(peer).count_vote(event.server, term);
             }
-            (What::Sent(Said { peer, content: Content::Deny { .. }, .. }), _)
+            (EventKind::Sent(Said { peer, content: Content::Deny { .. }, .. }), _)
             | (_, Some(Detail::Refused { candidate: Some(peer), .. }))
             | (_, Some(Detail::PreVoteAnswer { to: Some(peer), .. })) => {
                 self.state_mut(peer).answered();
@@ -107,12 +107,12 @@ impl Cluster {
     }
 }
 
-fn is_sign_of_life(what: What) -> bool {
-    matches!(what, What::Follow { .. } | What::Timeout { .. } | What::Lead { .. })
+fn is_sign_of_life(what: EventKind) -> bool {
+    matches!(what, EventKind::Follow { .. } | EventKind::Timeout { .. } | EventKind::Lead { .. })
 }
 
 impl State {
-    fn start(&mut self, term: u32, last: Option<Place>) {
+    fn start(&mut self, term: u32, last: Option<Position>) {
         let before = std::mem::take(self);
         (self.latest, self.role, self.term) = (before.latest, Some(Role::Follower), term);
         (self.members, self.quorum) = (before.members, before.quorum);
@@ -159,32 +159,32 @@ impl State {
         self.term = term;
     }
 
-    fn apply(&mut self, own: Server, what: What) {
+    fn apply(&mut self, own: Server, what: EventKind) {
         match what {
             _ if what.highest_index() > INDEX_MAX => {}
-            What::Sent(message) => self.send(own, message),
-            What::Received(Said { peer, content, .. }) => self.receive(peer, content),
-            What::Follow { term } => {
+            EventKind::Sent(message) => self.send(own, message),
+            EventKind::Received(Said { peer, content, .. }) => self.receive(peer, content),
+            EventKind::Follow { term } => {
                 self.take_role(Role::Follower, term);
                 self.answered();
             }
-            What::Timeout { term } => self.campaign(own, term),
-            What::Lead { term } => self.lead(own, term),
-            What::Store { index, term, value } => {
+            EventKind::Timeout { term } => self.campaign(own, term),
+            EventKind::Lead { term } => self.lead(own, term),
+            EventKind::Store { index, term, value } => {
                 self.prints_entries = true;
-                self.store(Place { term, index }, value);
+                self.store(Position { term, index }, value);
             }
-            What::Truncate { from } => self.truncate(from),
-            What::Snapshot { index, term } => {
+            EventKind::Truncate { from } => self.truncate(from),
+            EventKind::Snapshot { index, term } => {
                 self.commit = self.commit.max(Some(index));
                 if self.log_end.is_none_or(|end| end.index < index) {
                     self.entries.clear();
-                    self.log_end = Some(Place { term, index });
+                    self.log_end = Some(Position { term, index });
                 }
             }
-            What::Commit { index, .. } => self.commit = Some(index),
-            What::Apply { index, .. } => self.commit = self.commit.max(Some(index)),
-            What::Start { .. } | What::Crash | What::Note => {}
+            EventKind::Commit { index, .. } => self.commit = Some(index),
+            EventKind::Apply { index, .. } => self.commit = self.commit.max(Some(index)),
+            EventKind::Start { .. } | EventKind::Crash | EventKind::Note => {}
         }
     }
 
@@ -331,7 +331,7 @@ impl State {
         self.entries.binary_search_by_key(&index, |(place, _)| place.index).ok()
     }
 
-    fn store(&mut self, place: Place, value: Option<Value>) {
+    fn store(&mut self, place: Position, value: Option<Value>) {
         let stored = self.known(place.index).map(|at| self.entries[at]);
         if stored.is_some_and(|it| it.0 == place && (it.1 == value || value.is_none())) {
             return;
@@ -349,15 +349,15 @@ impl State {
         if self.log_end.is_some_and(|end| end.index >= from) {
             let index = from.saturating_sub(1);
             let term = self.known(index).map_or(0, |at| self.entries[at].0.term);
-            self.log_end = Some(Place { term, index });
+            self.log_end = Some(Position { term, index });
         }
     }
 
-    fn end_log_at(&mut self, last: Place) {
+    fn end_log_at(&mut self, last: Position) {
         if last.index > INDEX_MAX {
             return;
         }
-        self.truncate(if last == Place::default() { 0 } else { last.index + 1 });
+        self.truncate(if last == Position::default() { 0 } else { last.index + 1 });
         if last.term > 0 {
             self.store(last, None);
         }

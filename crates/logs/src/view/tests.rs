@@ -65,7 +65,7 @@ fn details_fill_in_members_pre_votes_and_links() {
     let mut log = read(&[&format!("1 FOLLOW S2 term=3\n1 FOLLOW S3 term=3\n{notes}")]);
     let details = [
         Detail::Members((0..3).map(Server).collect()),
-        Detail::LogEnd(Place { term: 3, index: 77 }),
+        Detail::LogEnd(Position { term: 3, index: 77 }),
         Detail::PreCandidate { term: 3 },
         Detail::PreCandidate { term: 3 },
         Detail::PreVoteRequest { to: Server(1) },

@@ -7,7 +7,7 @@ use crate::plan::Plan;
 use crate::trace::{LineId, Source, Trace};
 use crate::world::{NodeFailure, Request};
 use history::{Linearizability, TIME_BOUND};
-use raftbank_logs::{Promise, Span};
+use raftbank_logs::{self as logs, Span};
 use std::collections::BTreeSet;
 
 /// How many of the last requests are shown of a cluster that makes no progress.
@@ -88,7 +88,7 @@ pub struct Failure {
 #[non_exhaustive]
 pub enum Property {
     Linearizable,
-    Raft(Promise),
+    Raft(logs::Property),
     /// A leader had a majority's votes.
     MajorityElects,
     /// A follower accepts an append only if it has the entry before it.
@@ -203,8 +203,9 @@ impl Record {
         let report = raftbank_logs::examine(log.text.as_bytes()).ok()?;
         let verdicts = report.verdicts.iter().filter(|it| it.checks > 0 && it.is_checked());
         // Inferred terms and commit indexes rise by construction.
-        let is_observed =
-            |it: &Promise| source == Source::Printed || *it != Promise::NothingGoesBack;
+        let is_observed = |it: &logs::Property| {
+            source == Source::Printed || *it != logs::Property::NothingGoesBack
+        };
         checked.extend(verdicts.map(|it| it.promise).filter(is_observed).map(Property::Raft));
         let first = report.findings.into_iter().min_by_key(|it| it.proof.last().copied())?;
         let proof = first.proof.iter().filter_map(|number| log.id(*number)).collect();

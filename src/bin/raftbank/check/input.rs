@@ -1,7 +1,7 @@
 //! Finds and reads the files that `check` is given.
 
 use crate::source::{self, SourceError};
-use raftbank::foreign::{FileSet, Log, MAX_BYTES, Options, Pattern, PatternError, Unusable};
+use raftbank::logs::{FileSet, Log, MAX_BYTES, Options, Pattern, PatternError, Unusable};
 use serde_json::json;
 use std::fs::File;
 use std::io::{self, Read};

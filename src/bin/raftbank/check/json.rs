@@ -1,6 +1,6 @@
 //! An analysis as one line of JSON. Line numbers are those of each line's own file.
 
-use raftbank::foreign::{Analysis, Diagnosis, Finding, Log, Outcome, Run, Statement};
+use raftbank::logs::{Analysis, Diagnosis, Finding, Log, Outcome, Run, Statement};
 use serde_json::{Value, json};
 
 pub fn render(analysis: &Analysis) -> String {

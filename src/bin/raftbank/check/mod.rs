@@ -8,7 +8,7 @@ use crate::serve;
 use crate::terminal::{self, errln};
 use clap::Args;
 use input::{Error, Inputs};
-use raftbank::foreign::{Examination, KINDS, Options, Outcome, Pattern};
+use raftbank::logs::{Examination, KINDS, Options, Outcome, Pattern};
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -2,8 +2,8 @@
 //! much of the log was understood.
 
 use crate::terminal::count;
-use raftbank::foreign::{
-    Analysis, Diagnosis, FINDINGS_KEPT, Finding, Format, Log, Outcome, Promise, Statement,
+use raftbank::logs::{
+    Analysis, Diagnosis, FINDINGS_KEPT, Finding, Format, Log, Outcome, Property, Statement,
 };
 
 /// How many failed tests, suspicions, faults and unread shapes are shown.
@@ -161,8 +161,8 @@ fn coverage(analysis: &Analysis) -> String {
         return text;
     }
     let unchecked: Vec<_> = verdicts.iter().filter(|it| !it.is_checked()).collect();
-    let checked = Promise::ALL.len() - unchecked.len();
-    text += &format!("They suffice to check {checked} of {} promises.\n", Promise::ALL.len());
+    let checked = Property::ALL.len() - unchecked.len();
+    text += &format!("They suffice to check {checked} of {} promises.\n", Property::ALL.len());
     let can_print =
         formats.iter().any(|it| matches!(it, Format::Own | Format::Prose | Format::Pattern));
     for verdict in unchecked {

@@ -3,7 +3,7 @@
 use super::search::{Found, Summary};
 use super::{Error, Files};
 use crate::terminal::count;
-use raftbank::foreign::Outcome;
+use raftbank::logs::Outcome;
 use serde_json::{Value, json};
 use std::ffi::OsString;
 use std::path::Path;

@@ -4,7 +4,7 @@ use raftbank::bank::{Outcome, Transaction};
 use raftbank::base::Hash;
 use raftbank::chain;
 use raftbank::server::Fact;
-use raftbank::trace::What;
+use raftbank::trace::EventKind;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -26,8 +26,8 @@ struct Executed {
 }
 
 /// The block that an event is about.
-pub fn of_event(what: &What) -> Option<Block> {
-    let What::Server(_, fact) = what else { return None };
+pub fn of_event(what: &EventKind) -> Option<Block> {
+    let EventKind::Server(_, fact) = what else { return None };
     match fact {
         Fact::Mined { block, .. } | Fact::Appended(block) | Fact::Applied { block, .. } => {
             Some(of_chain(block))
@@ -50,8 +50,8 @@ fn of_chain(block: &chain::Block) -> Block {
 }
 
 /// The height that an event names without a block.
-pub fn height_of(what: &What) -> Option<u64> {
-    let What::Server(_, fact) = what else { return None };
+pub fn height_of(what: &EventKind) -> Option<u64> {
+    let EventKind::Server(_, fact) = what else { return None };
     match fact {
         Fact::MiningBegan { height, .. }
         | Fact::MiningDropped { height, .. }

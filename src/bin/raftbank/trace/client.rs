@@ -3,7 +3,7 @@
 use raftbank::bank::{Operation, RequestId, Verdict};
 use raftbank::base::ServerId;
 use raftbank::client::Event;
-use raftbank::trace::What;
+use raftbank::trace::EventKind;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -22,8 +22,8 @@ pub struct Client {
 }
 
 /// What happened to a client, if an event is about that.
-pub fn of_event(what: &What) -> Option<Client> {
-    let What::Client(_, event) = what else { return None };
+pub fn of_event(what: &EventKind) -> Option<Client> {
+    let EventKind::Client(_, event) = what else { return None };
     let plain =
         |event, request, server| Client { event, request, server, operation: None, verdict: None };
     Some(match event {

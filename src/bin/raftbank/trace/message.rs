@@ -5,7 +5,7 @@ use raftbank::base::Hash;
 use raftbank::chain::Block;
 use raftbank::raft::{self, AppendOutcome};
 use raftbank::server::Packet;
-use raftbank::trace::Passage;
+use raftbank::trace::Envelope;
 use serde::Serialize;
 
 /// A message. Of Raft's fields, those that it has.
@@ -44,7 +44,7 @@ pub struct Message {
     reply: Option<Reply>,
 }
 
-pub fn message(passage: &Passage) -> Message {
+pub fn message(passage: &Envelope) -> Message {
     let content = match &*passage.packet {
         Packet::Raft(message, _) => of_raft(message),
         Packet::Request(request) | Packet::Relay { request, .. } => {

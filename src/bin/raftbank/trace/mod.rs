@@ -13,7 +13,7 @@ use crate::terminal::outln;
 use raftbank::base::{Endpoint, ServerId};
 use raftbank::server::Fact;
 use raftbank::sim::Simulation;
-use raftbank::trace::{Event, EventId, What};
+use raftbank::trace::{Event, EventId, EventKind};
 use serde::Serialize;
 
 /// One line. What does not concern an event is left out, but for the cause.
@@ -60,7 +60,7 @@ fn line(event: &Event, simulation: &Simulation) -> Line {
         cause: event.cause.map(|cause| cause.0),
         kind: kind(&event.what),
         action: match &event.what {
-            What::Acted(action) => Some(action.to_string()),
+            EventKind::Acted(action) => Some(action.to_string()),
             _ => None,
         },
         server: server_of(&event.what).map(|server| server::state(server, simulation)),
@@ -72,20 +72,20 @@ fn line(event: &Event, simulation: &Simulation) -> Line {
     }
 }
 
-fn kind(what: &What) -> &'static str {
+fn kind(what: &EventKind) -> &'static str {
     match what {
-        What::Acted(_) => "action",
-        What::Sent(_) => "sent",
-        What::Duplicated(_) => "duplicated",
-        What::Arrived(_) => "arrived",
-        What::Tampered(_) => "tampered",
-        What::Dropped(..) => "dropped",
-        What::Timer(_) => "timer",
-        What::Server(_, fact) => fact_kind(fact),
-        What::Client(..) => "client",
-        What::Persisted(..) => "persisted",
-        What::Crashed { .. } => "crashed",
-        What::Stopped(..) => "stopped",
+        EventKind::Acted(_) => "action",
+        EventKind::Sent(_) => "sent",
+        EventKind::Duplicated(_) => "duplicated",
+        EventKind::Arrived(_) => "arrived",
+        EventKind::Tampered(_) => "tampered",
+        EventKind::Dropped(..) => "dropped",
+        EventKind::Timer(_) => "timer",
+        EventKind::Server(_, fact) => fact_kind(fact),
+        EventKind::Client(..) => "client",
+        EventKind::Persisted(..) => "persisted",
+        EventKind::Crashed { .. } => "crashed",
+        EventKind::Stopped(..) => "stopped",
     }
 }
 
@@ -121,10 +121,10 @@ fn fact_kind(fact: &Fact) -> &'static str {
 
 /// The server that an event is about: of a message that is sent its sender, of one that arrives
 /// its receiver.
-fn server_of(what: &What) -> Option<ServerId> {
+fn server_of(what: &EventKind) -> Option<ServerId> {
     let end = match what {
-        What::Sent(passage) => passage.from,
-        What::Arrived(passage) => passage.to,
+        EventKind::Sent(passage) => passage.from,
+        EventKind::Arrived(passage) => passage.to,
         _ => return what.server(),
     };
     match end {

@@ -6,7 +6,7 @@ use raftbank::disk::layout::ServerKey;
 use raftbank::raft::Role;
 use raftbank::server::Server;
 use raftbank::sim::Simulation;
-use raftbank::trace::Kept;
+use raftbank::trace::DiskRecord;
 use serde::Serialize;
 
 /// A server after the step.
@@ -61,8 +61,8 @@ pub fn state(id: ServerId, simulation: &Simulation) -> State {
 fn on_disk(id: ServerId, simulation: &Simulation) -> (u64, Option<ServerId>) {
     let node = simulation.world().node(id).expect("a server has a machine");
     let text = node.disk().read(&ServerKey::State.to_string()).ok().flatten();
-    match text.and_then(|text| Kept::read(ServerKey::State, &text)) {
-        Some(Kept::State { term, vote, .. }) => (term.0, vote),
+    match text.and_then(|text| DiskRecord::read(ServerKey::State, &text)) {
+        Some(DiskRecord::State { term, vote, .. }) => (term.0, vote),
         _ => (0, None),
     }
 }

@@ -1,6 +1,6 @@
 //! The film: drawn in the pixels that it has, below a slider that nobody sees but everybody can use.
 
-use crate::ui::clock::{Film, Label, Pin, Reign, Seek, Sign};
+use crate::ui::clock::{Film, Label, LeaderSpan, Pin, Seek, Sign};
 use crate::ui::kit::decimal::tenths;
 use crate::ui::kit::size::use_size;
 use crate::ui::reading::term_tint;
@@ -93,7 +93,7 @@ pub fn FilmView(props: &Props) -> Html {
     }
 }
 
-fn view_reign(reign: &Reign, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html {
+fn view_reign(reign: &LeaderSpan, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html {
     let (from, until) = (at(reign.from), at(reign.until));
     let wide = (until - from).max(1.0);
     let high = HEIGHT / reign.rows as f64 - if reign.rows > 1 { 0.5 } else { 0.0 };

@@ -3,7 +3,7 @@
 use crate::ui::command::Command;
 use crate::ui::dock::Ask;
 use crate::ui::dock::axis::component::sign;
-use crate::ui::dock::faults::{FaultKind, Faults, Reign};
+use crate::ui::dock::faults::{FaultKind, Faults, LeaderSpan};
 use crate::ui::dock::history::Verdict;
 use crate::ui::dock::spacetime::Kind;
 use crate::ui::look::Selection;
@@ -72,7 +72,7 @@ const REIGNS_MAX: usize = 4;
 pub fn faults(faults: &Faults) -> Html {
     let wrong: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
     let older = faults.reigns.len().saturating_sub(REIGNS_MAX);
-    let reign = |Reign { leader, spell }: &Reign| {
+    let reign = |LeaderSpan { leader, spell }: &LeaderSpan| {
         let class = classes!("reign", term_tint(spell.term));
         let words = format!("{leader} leads term {}", spell.term);
         html! { <em key={words.clone()}>{ sign(class, "M0 5h14v4h-14z", words) }</em> }

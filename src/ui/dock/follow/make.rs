@@ -8,7 +8,7 @@ use crate::channel::DropReason;
 use crate::client::{Event as Asked, RequestState, Status};
 use crate::server::Fact;
 use crate::sim::{Simulation, World};
-use crate::trace::{EventId, Trace, What};
+use crate::trace::{EventId, EventKind, Trace};
 use crate::ui::dock::axis::{Window, round_step};
 use crate::ui::kit::prose::{number, share};
 use crate::ui::kit::words::thousands;
@@ -159,7 +159,7 @@ impl Maker<'_> {
     }
 
     /// What happened at a moment of a part.
-    fn what(&self, leg: &Leg, place: usize) -> Option<&What> {
+    fn what(&self, leg: &Leg, place: usize) -> Option<&EventKind> {
         self.trace.get(*leg.moments.get(place)?).map(|event| &event.what)
     }
 
@@ -170,7 +170,7 @@ impl Maker<'_> {
     /// The term of its block, and how many tries it took to mine it.
     fn mined(&self) -> Option<(&Block, u64)> {
         match self.what(self.copying?, 0)? {
-            What::Server(_, Fact::Mined { block, attempts }) => Some((block, *attempts)),
+            EventKind::Server(_, Fact::Mined { block, attempts }) => Some((block, *attempts)),
             _ => None,
         }
     }
@@ -179,11 +179,11 @@ impl Maker<'_> {
         let client = self.id.client;
         let (first, last) = (self.what(leg, 0), self.what(leg, 1));
         let asked = match first {
-            Some(What::Client(_, Asked::Submitted { to, .. })) => Some(*to),
+            Some(EventKind::Client(_, Asked::Submitted { to, .. })) => Some(*to),
             _ => None,
         };
-        let at = |what: Option<&What>| {
-            let server = what.and_then(What::server).or(asked);
+        let at = |what: Option<&EventKind>| {
+            let server = what.and_then(EventKind::server).or(asked);
             server.map_or("a server".to_owned(), |id| id.to_string())
         };
         let (kind, name, note) = match (leg.part, first) {
@@ -194,7 +194,7 @@ impl Maker<'_> {
             ("mempool", _) => ("waiting", format!("waits in line at {}", at(first)), None),
             ("mining", _) => {
                 let height = match first {
-                    Some(What::Server(_, Fact::MiningBegan { height, .. })) => {
+                    Some(EventKind::Server(_, Fact::MiningBegan { height, .. })) => {
                         format!(" block {height}")
                     }
                     _ => String::new(),

@@ -6,7 +6,7 @@ use crate::chain::Block;
 use crate::client::{Event as Told, Status};
 use crate::server::Fact;
 use crate::sim::Simulation;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 use crate::ui::dock::axis::Window;
 
 /// How many events before a window are searched for operations that reach into it.
@@ -106,13 +106,13 @@ impl Search {
 
     fn hear(&mut self, event: &Event) {
         match &event.what {
-            What::Client(_, Told::Submitted { request, .. }) => {
+            EventKind::Client(_, Told::Submitted { request, .. }) => {
                 self.asked(request.id, request.operation, event.at);
             }
-            What::Client(_, Told::Answered { id, verdict, .. }) => {
+            EventKind::Client(_, Told::Answered { id, verdict, .. }) => {
                 self.of(*id).answered = Some((event.at, *verdict));
             }
-            What::Server(_, Fact::Applied { block, .. }) => self.applied(block, event.at),
+            EventKind::Server(_, Fact::Applied { block, .. }) => self.applied(block, event.at),
             _ => {}
         }
     }

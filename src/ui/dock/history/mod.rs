@@ -127,7 +127,7 @@ fn operations(
 }
 
 fn verdict(simulation: &Simulation) -> Verdict {
-    let mut rulings = simulation.judges().verdicts();
+    let mut rulings = simulation.checkers().verdicts();
     let ruling = rulings.find(|one| one.property == Property::Linearizability);
     if let Some(first) = ruling.and_then(|ruling| ruling.violation) {
         let (what, event) = (sentence(&first.what), first.event.0);

@@ -14,7 +14,7 @@ use crate::client;
 use crate::raft::Message;
 use crate::server::{Fact, Packet};
 use crate::sim::{ActionKind, Simulation};
-use crate::trace::{Event, Trace, What};
+use crate::trace::{Event, EventKind, Trace};
 use crate::ui::kit::find::Wanted;
 use crate::ui::kit::time::bare;
 use crate::ui::look::{Selection, Watch};
@@ -105,7 +105,7 @@ pub fn log(simulation: &Simulation, watch: &Watch) -> Log {
 fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool {
     let what = &event.what;
     let block = match what {
-        What::Server(
+        EventKind::Server(
             _,
             Fact::Mined { block, .. } | Fact::Appended(block) | Fact::Applied { block, .. },
         ) => Some(block),
@@ -125,9 +125,9 @@ fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool
 }
 
 /// True if somebody does, sends or gets this.
-fn concerns(what: &What, end: Endpoint) -> bool {
+fn concerns(what: &EventKind, end: Endpoint) -> bool {
     match what {
-        What::Client(client, _) => Endpoint::Client(*client) == end,
+        EventKind::Client(client, _) => Endpoint::Client(*client) == end,
         what => {
             let own = what.server().is_some_and(|server| Endpoint::Server(server) == end);
             own || what.passage().is_some_and(|way| way.from == end || way.to == end)
@@ -138,13 +138,13 @@ fn concerns(what: &What, end: Endpoint) -> bool {
 fn matters(trace: &Trace, event: &Event) -> bool {
     match &event.what {
         // The client tells of it.
-        What::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
-        What::Tampered(_) | What::Crashed { .. } | What::Stopped(..) => true,
-        What::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),
+        EventKind::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
+        EventKind::Tampered(_) | EventKind::Crashed { .. } | EventKind::Stopped(..) => true,
+        EventKind::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),
         // Who asks for votes has its own.
-        What::Server(id, Fact::Voted(_, candidate)) => id != candidate,
-        What::Server(_, Fact::Committed(_)) => !is_from_leader(trace, event),
-        What::Server(_, fact) => !matches!(
+        EventKind::Server(id, Fact::Voted(_, candidate)) => id != candidate,
+        EventKind::Server(_, Fact::Committed(_)) => !is_from_leader(trace, event),
+        EventKind::Server(_, fact) => !matches!(
             fact,
             Fact::EnteredTerm(_)
                 | Fact::BecameFollower(..)
@@ -156,7 +156,7 @@ fn matters(trace: &Trace, event: &Event) -> bool {
                 | Fact::Relayed(..)
                 | Fact::Replied(_)
         ),
-        What::Client(_, told) => !matches!(told, client::Event::Ignored { .. }),
+        EventKind::Client(_, told) => !matches!(told, client::Event::Ignored { .. }),
         _ => false,
     }
 }
@@ -168,10 +168,10 @@ fn is_from_leader(trace: &Trace, event: &Event) -> bool {
     way.is_some_and(|way| matches!(&*way.packet, Packet::Raft(Message::AppendEntries(_), _)))
 }
 
-fn is_open(what: &What) -> bool {
+fn is_open(what: &EventKind) -> bool {
     match what {
-        What::Acted(action) => action.changes_network(),
-        What::Server(_, fact) => {
+        EventKind::Acted(action) => action.changes_network(),
+        EventKind::Server(_, fact) => {
             matches!(fact, Fact::BecamePreCandidate(_) | Fact::BecameCandidate(_) | Fact::Voted(..))
         }
         _ => false,

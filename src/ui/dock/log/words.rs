@@ -7,7 +7,7 @@ use crate::base::Term;
 use crate::client;
 use crate::server::{Checkpoint, Fact};
 use crate::sim::{Action, ActionKind};
-use crate::trace::{Event, Passage, StopReason, What};
+use crate::trace::{Envelope, Event, EventKind, StopReason};
 use crate::ui::kit::time::exact;
 use crate::ui::kit::words::{count, list, thousands};
 use crate::ui::reading::messages::{lost, name, with_article};
@@ -16,33 +16,33 @@ use std::fmt::Display;
 /// Who did something, and what: `S1`, `leads term 1`.
 pub fn told(event: &Event) -> (String, String) {
     let (who, what): (&dyn Display, String) = match &event.what {
-        What::Acted(action) if event.cause.is_some() => (&"By itself", deed(action)),
-        What::Acted(action) => (&"You", deed(action)),
-        What::Sent(way) => {
+        EventKind::Acted(action) if event.cause.is_some() => (&"By itself", deed(action)),
+        EventKind::Acted(action) => (&"You", deed(action)),
+        EventKind::Sent(way) => {
             (&way.from, format!("sent {} {}", way.to, with_article(&name(&way.packet))))
         }
-        What::Duplicated(way) => {
+        EventKind::Duplicated(way) => {
             (&way.from, format!("{} to {} was doubled", name(&way.packet), way.to))
         }
-        What::Arrived(way) => (&way.to, format!("got {}’s {}", way.from, name(&way.packet))),
-        What::Tampered(Passage { from, to, packet, .. }) => {
+        EventKind::Arrived(way) => (&way.to, format!("got {}’s {}", way.from, name(&way.packet))),
+        EventKind::Tampered(Envelope { from, to, packet, .. }) => {
             (&"Somebody", format!("changed {from}’s {} on its way to {to}", name(packet)))
         }
-        What::Dropped(Passage { from, to, packet, .. }, reason) => {
+        EventKind::Dropped(Envelope { from, to, packet, .. }, reason) => {
             (from, format!("{} to {to} was lost: {}", name(packet), lost(to, *reason)))
         }
-        What::Timer(owner) => (owner, "timer ran out".to_owned()),
-        What::Server(server, fact) => (server, of_server(fact)),
-        What::Client(client, told) => (client, of_client(told)),
-        What::Persisted(server, writes) => {
+        EventKind::Timer(owner) => (owner, "timer ran out".to_owned()),
+        EventKind::Server(server, fact) => (server, of_server(fact)),
+        EventKind::Client(client, told) => (client, of_client(told)),
+        EventKind::Persisted(server, writes) => {
             (server, format!("saved {} to disk", count(writes.len(), "change")))
         }
-        What::Crashed { server, kept, lost } if kept.len() + lost > 0 => {
+        EventKind::Crashed { server, kept, lost } if kept.len() + lost > 0 => {
             let all = count(kept.len() + lost, "unsaved change");
             (server, format!("crashed. Of {all}, {} survived", kept.len()))
         }
-        What::Crashed { server, .. } => (server, "crashed".to_owned()),
-        What::Stopped(server, reason) => (server, stopped(reason)),
+        EventKind::Crashed { server, .. } => (server, "crashed".to_owned()),
+        EventKind::Stopped(server, reason) => (server, stopped(reason)),
     };
     (who.to_string(), what)
 }

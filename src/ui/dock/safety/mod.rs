@@ -62,7 +62,7 @@ pub struct Promise {
 
 impl Safety {
     pub fn of(simulation: &Simulation, selection: Option<Selection>) -> Self {
-        let rulings: Vec<_> = simulation.judges().verdicts().collect();
+        let rulings: Vec<_> = simulation.checkers().verdicts().collect();
         let promise = |property: &Property| {
             let ruling = rulings.iter().find(|ruling| ruling.property == *property)?;
             let state = match (ruling.violation, ruling.checked) {

@@ -7,7 +7,7 @@ use crate::raft::Message as RaftMessage;
 use crate::server::{Packet, PacketKind};
 use crate::sim::Simulation;
 use crate::sim::history::Branches;
-use crate::trace::{Event, EventId, MessageId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind, MessageId};
 use crate::ui::dock::axis::drawing::Target;
 use crate::ui::dock::axis::source;
 use crate::ui::dock::axis::{Axis, Horizon, Window};
@@ -58,10 +58,10 @@ pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
 pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
     let event = simulation.trace().get(EventId(event))?;
     match &event.what {
-        What::Client(_, client::Event::Submitted { request, .. }) => {
+        EventKind::Client(_, client::Event::Submitted { request, .. }) => {
             Some(Selection::Request(request.id))
         }
-        What::Client(client, _) => Some(Selection::Client(*client)),
+        EventKind::Client(client, _) => Some(Selection::Client(*client)),
         what => match (what.passage(), what.server()) {
             (Some(passage), _) => Some(carried(passage)),
             (None, server) => server.map(Selection::Server),
@@ -70,7 +70,7 @@ pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
 }
 
 /// What a message carries: a request, a block, or nothing but itself.
-fn carried(passage: &Passage) -> Selection {
+fn carried(passage: &Envelope) -> Selection {
     let block = match (&*passage.packet, passage.from) {
         (Packet::Request(request) | Packet::Relay { request, .. }, _) => {
             return Selection::Request(request.id);
@@ -142,7 +142,7 @@ fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>)
             });
         }
     }
-    for violation in simulation.judges().violations() {
+    for violation in simulation.checkers().violations() {
         marks.push(Mark {
             lane: 0,
             from: violation.at,
@@ -170,7 +170,7 @@ impl Search<'_> {
         let begin = Time(window.from.0.saturating_sub(LEAD.0));
         let mut earlier = Vec::new();
         for event in trace.since(begin).take_while(|event| event.at <= window.to) {
-            if let What::Sent(passage) | What::Duplicated(passage) = &event.what {
+            if let EventKind::Sent(passage) | EventKind::Duplicated(passage) = &event.what {
                 let message = self.message(event, passage);
                 self.numbers.push(passage.message);
                 self.found.push(message);
@@ -193,10 +193,12 @@ impl Search<'_> {
 
     /// Takes note of a message's end. False if it ends one that was not found.
     fn end(&mut self, event: &Event) -> bool {
-        let (What::Arrived(passage) | What::Dropped(passage, _)) = &event.what else { return true };
+        let (EventKind::Arrived(passage) | EventKind::Dropped(passage, _)) = &event.what else {
+            return true;
+        };
         let Ok(place) = self.numbers.binary_search(&passage.message) else { return false };
         let message = &mut self.found[place];
-        (message.ends, message.is_lost) = (event.at, matches!(event.what, What::Dropped(..)));
+        (message.ends, message.is_lost) = (event.at, matches!(event.what, EventKind::Dropped(..)));
         true
     }
 
@@ -204,14 +206,18 @@ impl Search<'_> {
     fn sent_before(&self, end: &Event) -> Option<Message> {
         let sent = self.simulation.trace().get(end.cause?)?;
         let message = self.message(sent, sent.what.passage()?);
-        Some(Message { ends: end.at, is_lost: matches!(end.what, What::Dropped(..)), ..message })
+        Some(Message {
+            ends: end.at,
+            is_lost: matches!(end.what, EventKind::Dropped(..)),
+            ..message
+        })
     }
 
-    fn message(&self, event: &Event, passage: &Passage) -> Message {
+    fn message(&self, event: &Event, passage: &Envelope) -> Message {
         let is_reply = passage.packet.kind().is_reply();
         let question = if is_reply { self.question(event) } else { None };
         let answered = question.map(|it| it.packet.kind());
-        let is_selected = |it: &Passage| self.is_selected(it);
+        let is_selected = |it: &Envelope| self.is_selected(it);
         Message {
             id: event.id.0,
             from: lane(self.simulation, passage.from),
@@ -234,7 +240,7 @@ impl Search<'_> {
     }
 
     /// The message that an answer answers. It may have had to wait for the disk.
-    fn question(&self, answer: &Event) -> Option<&Passage> {
+    fn question(&self, answer: &Event) -> Option<&Envelope> {
         let mut cause = answer.cause;
         for _ in 0..3 {
             let event = self.simulation.trace().get(cause?)?;
@@ -246,7 +252,7 @@ impl Search<'_> {
         None
     }
 
-    fn is_selected(&self, passage: &Passage) -> bool {
+    fn is_selected(&self, passage: &Envelope) -> bool {
         let carries = |holds: &dyn Fn(&crate::chain::Block) -> bool| match &*passage.packet {
             Packet::Raft(RaftMessage::AppendEntries(append), _) => append.entries.iter().any(holds),
             _ => false,

@@ -15,7 +15,7 @@ pub use crate::sim::history::Role;
 pub use crate::ui::workspace::MessageKind as Kind;
 
 use crate::base::{Span, Time};
-use crate::foreign::Analysis;
+use crate::logs::Analysis;
 use crate::ui::dock::axis::Axis;
 use crate::ui::dock::axis::drawing::Target;
 use crate::ui::dock::faults::Faults;

@@ -8,7 +8,7 @@ use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message};
 use crate::server::Packet;
 use crate::sim::{Action, Flight, Simulation, World};
-use crate::trace::{Event, MessageId, Passage, What};
+use crate::trace::{Envelope, Event, EventKind, MessageId};
 use crate::ui::inspect::{Deed, Fact, Inspector};
 use crate::ui::reading::messages::{blocks, hold_back, lost, name, request_name};
 use crate::why::{delivery, took};
@@ -36,7 +36,7 @@ fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
         return Inspector::only("Message", format!("m{}", id.0), say);
     };
     let Some(passage) = end.what.passage() else { return Inspector::default() };
-    let sent = events.last().filter(|event| matches!(event.what, What::Sent(_)));
+    let sent = events.last().filter(|event| matches!(event.what, EventKind::Sent(_)));
     let sent = sent.map(|event| since("Sent", event, ""));
     let (say, how) = ended(passage, &end.what);
     let facts = sent.into_iter().chain([since(how, end, "")]);
@@ -154,14 +154,14 @@ fn raft_says(from: Endpoint, to: Endpoint, message: &Message<Block>) -> String {
 }
 
 /// How a message ended: a sentence, and the name of its last moment.
-fn ended(passage: &Passage, how: &What) -> (String, &'static str) {
+fn ended(passage: &Envelope, how: &EventKind) -> (String, &'static str) {
     let (from, to, what) = (passage.from, passage.to, name(&passage.packet));
     match how {
-        What::Dropped(_, reason) => {
+        EventKind::Dropped(_, reason) => {
             let why = lost(to, *reason);
             (format!("{from}'s {what} never reached {to}: {why}."), "Lost")
         }
-        What::Arrived(_) => (format!("{to} got {from}'s {what}."), "Arrived"),
+        EventKind::Arrived(_) => (format!("{to} got {from}'s {what}."), "Arrived"),
         _ => (format!("{from}'s {what} to {to} is over."), "Last seen"),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{cause, fact};
 use crate::base::Rule;
-use crate::check::{Defence, Property};
+use crate::check::{Property, RuleEffect};
 use crate::sim::Simulation;
 use crate::ui::command::Command;
 use crate::ui::inspect::{Deed, Inspector};
@@ -12,12 +12,12 @@ use crate::ui::reading::rules::{label, see_it_break};
 use crate::ui::story::promise::says;
 
 pub fn of(simulation: &Simulation, property: Property) -> Inspector {
-    let Some(ruling) = simulation.judges().verdicts().find(|it| it.property == property) else {
+    let Some(ruling) = simulation.checkers().verdicts().find(|it| it.property == property) else {
         return Inspector::default();
     };
     let broken = ruling.violation;
     let moment = broken.and_then(|found| simulation.trace().get(found.event));
-    let keeps = |rule: &Rule| Defence::of(*rule) == Defence::Safety(property);
+    let keeps = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
     let rules: Vec<Rule> = Rule::ALL.into_iter().filter(keeps).collect();
     let tested = match ruling.checked {
         0 => "not yet".to_owned(),

@@ -9,7 +9,7 @@ use crate::disk::layout::{ServerKey, server_prefix};
 use crate::raft::Role;
 use crate::server::Server;
 use crate::sim::{Action, Simulation, World};
-use crate::trace::{Event, Trace, What};
+use crate::trace::{Event, EventKind, Trace};
 use crate::ui::command::Command;
 use crate::ui::inspect::{Cell, CellState, Chain, Fact, File, Inspector, TrickChoice};
 use crate::ui::kit::link::ms;
@@ -64,7 +64,7 @@ fn disk_speed(world: &World, id: ServerId) -> Option<Fact> {
 
 fn down_since(trace: &Trace, id: ServerId) -> Option<Fact> {
     let ended = trace.iter().rev().find(|event| match &event.what {
-        What::Crashed { server, .. } | What::Stopped(server, _) => *server == id,
+        EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => *server == id,
         _ => false,
     })?;
     Some(since("Down since", ended, ""))
@@ -100,7 +100,7 @@ fn heard<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a Event)>
     let leader = server.raft().leader()?;
     let (from, to) = (Endpoint::Server(leader), Endpoint::Server(server.id()));
     let event = trace.iter().rev().find(|event| match &event.what {
-        What::Arrived(passage) if (passage.from, passage.to) == (from, to) => {
+        EventKind::Arrived(passage) if (passage.from, passage.to) == (from, to) => {
             matches!(&*passage.packet, Raft(AppendEntries(_) | InstallSnapshot(_), _))
         }
         _ => false,
@@ -115,7 +115,7 @@ fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
     let block = server.block_at(next)?;
     let is_leader = leader(world).is_some_and(|leader| leader.id() == server.id());
     let missing = block_copies(simulation, block).missing();
-    let is_final = simulation.judges().committed().block(next) == Some(block);
+    let is_final = simulation.checkers().committed().block(next) == Some(block);
     let needs = match missing {
         _ if is_final => format!("to hear that block {next} is final"),
         _ if !is_leader => format!("block {next} is not final yet"),
@@ -147,7 +147,7 @@ pub fn chain(
     newest: Option<u64>,
     selected: Option<Index>,
 ) -> Option<Chain> {
-    let (world, judges) = (simulation.world(), simulation.judges());
+    let (world, checkers) = (simulation.world(), simulation.checkers());
     let server = world.server(id)?;
     let own = server.raft().last_index().0;
     let ahead = leader(world).map_or(own, |leader| leader.raft().last_index().0);
@@ -160,7 +160,7 @@ pub fn chain(
     let cell = |height: u64| {
         let block = server.block_at(Index(height));
         // As in the picture: a block may be final before this server hears of it.
-        let agreed = judges.committed().block(Index(height));
+        let agreed = checkers.committed().block(Index(height));
         Cell {
             height,
             term: block.map_or(0, |block| block.term().0),

@@ -4,7 +4,7 @@ use crate::base::{Endpoint, ServerId, shared_sort};
 use crate::raft::{Message, Role};
 use crate::server::{Fact, Packet, Server};
 use crate::sim::{Down, Node, World};
-use crate::trace::{Event, StopReason, Trace, What};
+use crate::trace::{Event, EventKind, StopReason, Trace};
 use crate::ui::kit::prose::needed;
 use crate::ui::kit::prose::{number, share};
 use crate::ui::kit::words::list;
@@ -33,18 +33,22 @@ impl<'a> Elected<'a> {
         let mut same_members = true;
         for event in trace.iter().rev() {
             match &event.what {
-                What::Server(who, Fact::BecameLeader(it)) if (*who, *it) == (id, term) => {
+                EventKind::Server(who, Fact::BecameLeader(it)) if (*who, *it) == (id, term) => {
                     won = Some(event);
                 }
-                What::Server(who, Fact::MembershipChanged(_)) if *who == id && won.is_none() => {
+                EventKind::Server(who, Fact::MembershipChanged(_))
+                    if *who == id && won.is_none() =>
+                {
                     same_members = false;
                 }
-                What::Server(voter, Fact::Voted(it, candidate))
+                EventKind::Server(voter, Fact::Voted(it, candidate))
                     if won.is_some() && (*it, *candidate) == (term, id) && *voter != id =>
                 {
                     voters.push(*voter);
                 }
-                What::Server(who, Fact::BecameCandidate(it)) if (*who, *it) == (id, term) => break,
+                EventKind::Server(who, Fact::BecameCandidate(it)) if (*who, *it) == (id, term) => {
+                    break;
+                }
                 _ => {}
             }
         }
@@ -187,10 +191,10 @@ fn campaigns(world: &World, trace: &Trace, server: &Server) -> String {
 /// The leader that told a candidate to stand, if one did.
 fn told_to(trace: &Trace, id: ServerId) -> Option<Endpoint> {
     let began = trace.iter().rev().find(
-        |event| matches!(&event.what, What::Server(who, Fact::BecameCandidate(_)) if *who == id),
+        |event| matches!(&event.what, EventKind::Server(who, Fact::BecameCandidate(_)) if *who == id),
     )?;
     match &trace.get(began.cause?)?.what {
-        What::Arrived(passage) => match &*passage.packet {
+        EventKind::Arrived(passage) => match &*passage.packet {
             Packet::Raft(Message::TimeoutNow(_), _) => Some(passage.from),
             _ => None,
         },

@@ -6,7 +6,7 @@ use crate::base::{Hash, ServerId, Set, shared_sort};
 use crate::chain::Block;
 use crate::server::Fact;
 use crate::sim::Simulation;
-use crate::trace::{Event, Kept, What};
+use crate::trace::{DiskRecord, Event, EventKind};
 use crate::ui::inspect::Cause;
 use crate::ui::kit::prose::{needed, number};
 use crate::ui::kit::words::list;
@@ -38,9 +38,9 @@ impl Story {
         };
         for event in simulation.trace().iter() {
             let text = match &event.what {
-                What::Client(_, told) => story.client(told),
-                What::Server(who, fact) => story.server(*who, fact),
-                What::Persisted(who, kept) => story.stored(*who, kept),
+                EventKind::Client(_, told) => story.client(told),
+                EventKind::Server(who, fact) => story.server(*who, fact),
+                EventKind::Persisted(who, kept) => story.stored(*who, kept),
                 _ => None,
             };
             story.told.extend(text.map(|text| cause(event, text)));
@@ -94,9 +94,10 @@ impl Story {
     }
 
     /// Another server has the block on its disk.
-    fn stored(&mut self, who: ServerId, kept: &[Kept]) -> Option<String> {
+    fn stored(&mut self, who: ServerId, kept: &[DiskRecord]) -> Option<String> {
         let block: Hash = self.block.as_ref()?.hash();
-        let is_it = |kept: &Kept| matches!(kept, Kept::Block { hash, .. } if *hash == block);
+        let is_it =
+            |kept: &DiskRecord| matches!(kept, DiskRecord::Block { hash, .. } if *hash == block);
         if self.is_final || !kept.iter().any(is_it) || !self.stored_by.insert(who) {
             return None;
         }
@@ -120,6 +121,6 @@ pub fn cut_off(simulation: &Simulation, server: ServerId) -> Option<Cause> {
 
 pub fn mined<'a>(events: impl Iterator<Item = &'a Event>, hash: Hash) -> Option<&'a Event> {
     events.into_iter().find(
-        |event| matches!(&event.what, What::Server(_, Fact::Mined { block, .. }) if block.hash() == hash),
+        |event| matches!(&event.what, EventKind::Server(_, Fact::Mined { block, .. }) if block.hash() == hash),
     )
 }

@@ -5,7 +5,7 @@ use super::cause;
 use crate::chain::{Block, forge};
 use crate::server::Fact;
 use crate::sim::{Action, Down, Simulation};
-use crate::trace::{StopReason, What};
+use crate::trace::{EventKind, StopReason};
 use crate::ui::command::Command;
 use crate::ui::inspect::{Cause, Deed, Edit, EditedPayment, Inspector};
 use crate::ui::kit::prose::{by, number};
@@ -192,7 +192,7 @@ fn written(simulation: &Simulation, logs: &Logs, edit: &Tampering, shown: Inspec
 /// The last refusal of a block that the server was part of.
 fn refusal(simulation: &Simulation, edit: &Tampering) -> Option<Cause> {
     simulation.trace().iter().rev().take(EVENTS_MAX).find_map(|event| match &event.what {
-        What::Server(server, Fact::BlockRefused { from, height, .. })
+        EventKind::Server(server, Fact::BlockRefused { from, height, .. })
             if [*server, *from].contains(&edit.server) =>
         {
             Some(cause(event, format!("{server} refused block {height} from {from}.")))

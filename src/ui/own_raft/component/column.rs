@@ -1,7 +1,7 @@
 //! The column beside a log. It is drawn again only when the run or the broken promise changes.
 
 use super::Message;
-use crate::foreign::Outcome;
+use crate::logs::Outcome;
 use crate::ui::kit::press::value_of;
 use crate::ui::kit::{Icon, icon_button};
 use crate::ui::own_raft::OwnLog;

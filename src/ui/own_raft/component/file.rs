@@ -1,6 +1,6 @@
 //! The files of a log: kept by the browser, and read by a worker. See `www/js/own_log.js`.
 
-use crate::foreign::Analysis;
+use crate::logs::Analysis;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use raftbank_log_worker::{Failure, Wording, decode};
 use wasm_bindgen::prelude::*;

@@ -2,7 +2,7 @@
 
 use super::player::Player;
 use super::{Message, OwnRaft};
-use crate::foreign::{Format, Outcome};
+use crate::logs::{Format, Outcome};
 use crate::ui::browser;
 use crate::ui::clock::Seek;
 use crate::ui::clock::component::{FilmView, speeds};

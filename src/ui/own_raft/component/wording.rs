@@ -1,6 +1,6 @@
 //! The lines that were not understood, and the words and patterns that give them a meaning.
 
-use crate::foreign::{KINDS, Log};
+use crate::logs::{KINDS, Log};
 use crate::ui::kit::press::value_of;
 use crate::ui::kit::words::count;
 use crate::ui::own_raft::cite;

@@ -4,7 +4,9 @@
 //! out as one batch; while that is under way the next one gathers.
 
 use super::fence::is_writer;
-use crate::disk::journal::{Batch, Gathering, Journal, Mark, Next, Standing, missing, recover};
+use crate::disk::journal::{
+    Batch, Gathering, Journal, JournalStatus, Mark, Next, missing, recover,
+};
 use crate::disk::layout::Key;
 use crate::disk::{LocalStorageDisk, Write};
 use crate::ui::browser;
@@ -82,9 +84,9 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
     let mark: Option<Mark> = browser::kept(MARK).and_then(|text| text.parse().ok());
     let journal = Journal { newest, age_ms: at - since };
     let said = match journal.compare(mark, browser::kept_keys(), !is_there()) {
-        Standing::Level => None,
-        Standing::Behind { batch } => catch_up(batch).await?,
-        Standing::Fewer => name_missing().await,
+        JournalStatus::Level => None,
+        JournalStatus::Behind { batch } => catch_up(batch).await?,
+        JournalStatus::Fewer => name_missing().await,
     };
     let since = match is_there() {
         true => since,

@@ -295,7 +295,7 @@ fn a_broken_promise_is_marked_where_it_broke() {
     step_until(&mut simulation, |simulation| {
         simulation.world().server(missing).is_some_and(|it| it.applied().0 >= 2)
     });
-    assert!(!simulation.judges().is_clean());
+    assert!(!simulation.checkers().is_clean());
     let picture = picture(&simulation);
     let broken = |id: ServerId| {
         let mark = &picture.servers[usize::from(id.number()) - 1];

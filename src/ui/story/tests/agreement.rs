@@ -124,7 +124,7 @@ fn check_leadership(simulation: &Simulation, picture: &Picture, context: &str) -
 }
 
 fn check_blocks(bank: &Branches, picture: &Picture, context: &str) {
-    let (world, committed) = (bank.shown().world(), bank.shown().judges().committed());
+    let (world, committed) = (bank.shown().world(), bank.shown().checkers().committed());
     let has_leader = world.leaders().next().is_some();
     assert!(has_leader || !ledger_text(bank).contains("not the leader"), "{context}");
     for block in &chain(bank, &Watch::default()).rows[0].blocks {
@@ -175,7 +175,7 @@ fn all_parts_agree_at_random_moments() {
 #[test]
 fn a_parsed_log_is_drawn_without_inventing_what_it_omits() {
     let log = b"10 VOTE S1 -> S2 term=4\n20 LEAD S1 term=4\n30 STORE S1 index=1 term=4\n";
-    let report = crate::foreign::examine(log).unwrap();
+    let report = crate::logs::examine(log).unwrap();
     assert_eq!(report.view_at(15_000).leadership(), crate::view::Leadership::Unknown);
     let mut view = report.view_at(30_000);
     view.servers[0].name = "<b>".to_owned();

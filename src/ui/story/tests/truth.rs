@@ -10,7 +10,7 @@ use crate::disk::Disk;
 use crate::raft::{Raft, Role};
 use crate::server::{Fact, PacketKind, Server};
 use crate::sim::{Down, Simulation, World};
-use crate::trace::{StopReason, What};
+use crate::trace::{EventKind, StopReason};
 use crate::ui::testing::{at, fresh, watch};
 
 /// The speeds at which a run is looked at: still, at a fiftieth, at a fifth, ten times as quick.
@@ -105,7 +105,7 @@ impl Truth<'_> {
             }
             Claim::SplitVote { candidates } => {
                 let term = self.stand(candidates)?;
-                let won = |what: &What| matches!(what, What::Server(_, Fact::BecameLeader(of)) if *of == term);
+                let won = |what: &EventKind| matches!(what, EventKind::Server(_, Fact::BecameLeader(of)) if *of == term);
                 let winner = self.next(Span::secs(2), |what| won(what) || is_action(what));
                 so(!winner.is_some_and(|what| won(&what)), "one of them wins")
             }
@@ -306,7 +306,7 @@ impl Truth<'_> {
     }
 
     /// The next event of a kind, in a copy of the run in which nobody acts.
-    fn next(&self, within: Span, mut is_it: impl FnMut(&What) -> bool) -> Option<What> {
+    fn next(&self, within: Span, mut is_it: impl FnMut(&EventKind) -> bool) -> Option<EventKind> {
         let mut copy = self.simulation.clone();
         let (end, mut seen) = (self.world.now() + within, copy.trace().last_id());
         while copy.step_by(end) {
@@ -320,8 +320,8 @@ impl Truth<'_> {
 
     /// Whichever of them asks the voter first gets its vote.
     fn first_come_first_served(&self, voter: ServerId, of: &[ServerId], term: Term) -> Checked {
-        let is_asked = |what: &What| match what {
-            What::Arrived(passage) if passage.packet.kind() == PacketKind::VoteRequest => {
+        let is_asked = |what: &EventKind| match what {
+            EventKind::Arrived(passage) if passage.packet.kind() == PacketKind::VoteRequest => {
                 let Endpoint::Server(from) = passage.from else { return None };
                 (passage.to == Endpoint::Server(voter) && of.contains(&from)).then_some(from)
             }
@@ -332,12 +332,12 @@ impl Truth<'_> {
             first = first.or(is_asked(what));
             // A change of term, of a timer or by chance makes it another story.
             is_action(what)
-                || matches!(what, What::Timer(_) | What::Crashed { .. } | What::Stopped(..))
-                || matches!(what, What::Server(id, Fact::EnteredTerm(to)) if *id == voter && *to > term)
-                || matches!(what, What::Server(id, Fact::Voted(..)) if *id == voter)
+                || matches!(what, EventKind::Timer(_) | EventKind::Crashed { .. } | EventKind::Stopped(..))
+                || matches!(what, EventKind::Server(id, Fact::EnteredTerm(to)) if *id == voter && *to > term)
+                || matches!(what, EventKind::Server(id, Fact::Voted(..)) if *id == voter)
         });
         match (vote, first) {
-            (Some(What::Server(_, Fact::Voted(in_term, candidate))), Some(first))
+            (Some(EventKind::Server(_, Fact::Voted(in_term, candidate))), Some(first))
                 if in_term == term =>
             {
                 so(candidate == first, "it votes for another one")
@@ -349,8 +349,10 @@ impl Truth<'_> {
     /// Nobody wants to lead before this one does.
     fn first_timer(&self, first: ServerId, gone: Gone) -> Checked {
         self.nobody_leads()?;
-        let wants = |what: &What| match what {
-            What::Server(id, Fact::BecamePreCandidate(_) | Fact::BecameCandidate(_)) => Some(*id),
+        let wants = |what: &EventKind| match what {
+            EventKind::Server(id, Fact::BecamePreCandidate(_) | Fact::BecameCandidate(_)) => {
+                Some(*id)
+            }
             _ => None,
         };
         let next = self.next(Span::secs(5), |what| wants(what).is_some() || is_action(what));
@@ -368,7 +370,7 @@ impl Truth<'_> {
 
     /// What the chain that the judges know says of a request at a height.
     fn receipt(&self, id: RequestId, height: Index) -> Result<Option<bool>, String> {
-        let Some(block) = self.simulation.judges().committed().block(height) else {
+        let Some(block) = self.simulation.checkers().committed().block(height) else {
             return Ok(None);
         };
         let mut receipts = block.receipts();
@@ -437,8 +439,8 @@ impl Truth<'_> {
 }
 
 /// True if somebody does something, or what was switched on does.
-fn is_action(what: &What) -> bool {
-    matches!(what, What::Acted(_))
+fn is_action(what: &EventKind) -> bool {
+    matches!(what, EventKind::Acted(_))
 }
 
 #[test]

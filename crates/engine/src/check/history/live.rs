@@ -36,8 +36,8 @@ use crate::bank::{Transaction, Verdict};
 use crate::base::{AccountId, Index, Map};
 use crate::chain::Block;
 use crate::check::Property::Linearizability;
-use crate::check::docket::Docket;
 use crate::check::money::remembered;
+use crate::check::violations::Violations;
 use std::collections::VecDeque;
 
 /// How many changes of one account are kept for a balance check that stays open.
@@ -138,11 +138,11 @@ impl Live {
     }
 
     /// The next block of the chain is committed.
-    pub fn committed(&mut self, docket: &mut Docket, block: &Block) {
+    pub fn committed(&mut self, violations: &mut Violations, block: &Block) {
         for transaction in &block.body().transactions {
             self.position += 1;
-            let outcome = self.judge_write(docket, block.height(), transaction);
-            docket.check_request(Linearizability, transaction.id, outcome.is_ok(), || {
+            let outcome = self.judge_write(violations, block.height(), transaction);
+            violations.check_request(Linearizability, transaction.id, outcome.is_ok(), || {
                 let why = outcome.err().unwrap_or_default();
                 format!("{}, in {block}, {why}", transaction.id)
             });
@@ -153,7 +153,7 @@ impl Live {
     /// Carries a transfer out where it stands, if it may stand there.
     fn judge_write(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         height: Index,
         transaction: &Transaction,
     ) -> Result<(), String> {
@@ -176,7 +176,7 @@ impl Live {
             return Err("takes effect a second time".to_owned());
         }
         let floor_height = asked.map_or(Index::ZERO, |open| open.floor_height);
-        docket.check_request(Linearizability, id, height > floor_height, || {
+        violations.check_request(Linearizability, id, height > floor_height, || {
             format!(
                 "{id} takes effect at height {height}, but was asked when height {floor_height} \
                  was known"
@@ -197,25 +197,25 @@ impl Live {
     }
 
     /// A client has its answer.
-    pub fn answered(&mut self, docket: &mut Docket, id: RequestId, verdict: Verdict) {
+    pub fn answered(&mut self, violations: &mut Violations, id: RequestId, verdict: Verdict) {
         if !self.open.contains_key(&id) {
             self.begin(id, None);
         }
         let Some(open) = self.open.remove(&id) else { return };
         match verdict {
             Verdict::Committed { height } => {
-                self.answered_write(docket, id, &open, Outcome::Applied, height);
+                self.answered_write(violations, id, &open, Outcome::Applied, height);
             }
             Verdict::Refused { height, refusal } => {
-                self.answered_write(docket, id, &open, Outcome::Refused(refusal), height);
+                self.answered_write(violations, id, &open, Outcome::Refused(refusal), height);
             }
             Verdict::Balance { committed, height, .. } => {
-                self.answered_read(docket, id, &open, committed, height);
+                self.answered_read(violations, id, &open, committed, height);
             }
             Verdict::Invalid { reason } => {
                 let took_effect = open.place.is_some();
                 let is_right = !took_effect && open.asked.is_none_or(|it| !self.is_possible(&it));
-                docket.check_request(Linearizability, id, is_right, || {
+                violations.check_request(Linearizability, id, is_right, || {
                     let truth = if took_effect { "took effect" } else { "it is not so" };
                     format!("{id} was answered as never valid ({reason}), but {truth}")
                 });
@@ -227,7 +227,7 @@ impl Live {
 
     fn answered_write(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         id: RequestId,
         open: &Open,
         answered: Outcome,
@@ -235,7 +235,7 @@ impl Live {
     ) {
         let place = open.place;
         let holds = place.is_some_and(|place| place.outcome == answered);
-        docket.check_request(Linearizability, id, holds, || match place {
+        violations.check_request(Linearizability, id, holds, || match place {
             Some(Place { position, outcome }) => format!(
                 "{id} was answered as {answered}, but at its place {position} among the transfers \
                  it is {outcome}"
@@ -252,14 +252,14 @@ impl Live {
 
     fn answered_read(
         &mut self,
-        docket: &mut Docket,
+        violations: &mut Violations,
         id: RequestId,
         open: &Open,
         balance: u64,
         height: Index,
     ) {
         let (account, floor, floor_height) = (id.client.account(), open.floor, open.floor_height);
-        docket.check_request(Linearizability, id, height >= floor_height, || {
+        violations.check_request(Linearizability, id, height >= floor_height, || {
             format!(
                 "{id} was answered from height {height}, but was asked when height {floor_height} \
                  was known"
@@ -270,7 +270,7 @@ impl Live {
             return;
         }
         let position = history.first(balance, floor);
-        docket.check_request(Linearizability, id, position.is_some(), || {
+        violations.check_request(Linearizability, id, position.is_some(), || {
             format!(
                 "{id} was answered with a balance of {balance}, which {account} did not hold at \
                  any time after it was asked"

@@ -188,7 +188,7 @@ fn a_transfer_below_what_was_answered_breaks_linearizability() {
         story.asks_balance(3, 1).answered(3, 1, verdict).asked(&later);
         story.appends(1, &[&second]).persists(1, &[&second]).persists(2, &[&second]);
         story.commits(1, 2).breaks(expected);
-        let mut found = story.judges.violations();
+        let mut found = story.checkers.violations();
         let found = found.find(|found| found.property == Linearizability);
         assert!(found.is_none_or(|found| {
             found.what.ends_with("takes effect at height 2, but was asked when height 2 was known")

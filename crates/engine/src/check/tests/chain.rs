@@ -108,7 +108,7 @@ fn the_chain_is_kept_within_a_window() {
         story.appends(2, &[block]).commits(2, block.height().0);
     }
     story.is_clean();
-    let committed = story.judges.committed();
+    let committed = story.checkers.committed();
     assert_eq!(
         (committed.base(), committed.height()),
         (Index(10), blocks.last().unwrap().height())

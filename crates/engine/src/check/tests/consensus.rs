@@ -10,7 +10,7 @@ fn two_leaders_of_one_term_break_election_safety() {
     story.leads(1, 1).leads(2, 2).leads(1, 3).leads(2, 3);
     let what = story.breaks(&[ElectionSafety]);
     assert_eq!(what, "S2 was elected in term 3, which S1 had won already");
-    let violation = story.judges.violations().next().expect("it was just seen");
+    let violation = story.checkers.violations().next().expect("it was just seen");
     assert_eq!((violation.event.0, violation.at.0), (20, 20_000));
 }
 
@@ -224,7 +224,7 @@ fn an_applied_block_is_in_the_log_and_agreed_on() {
         story.appends(2, &[&other]).is_clean();
         let applied = if applied_own { &other } else { &first };
         story.applies(2, applied, OPENING).breaks(&[StateMachineSafety]);
-        let mut rulings = story.judges.verdicts();
+        let mut rulings = story.checkers.verdicts();
         let ruling = rulings.find(|ruling| ruling.property == StateMachineSafety);
         assert_eq!(ruling.map(|ruling| ruling.violations), Some(2));
     }

@@ -5,7 +5,7 @@ use crate::chain::Block;
 use crate::check::Property::*;
 use crate::check::testing::{OPENING, Story, block, changing, checkpoint, paid, server};
 use crate::server::{Checkpoint, Fact};
-use crate::trace::Kept;
+use crate::trace::DiskRecord;
 use std::sync::Arc;
 
 #[test]
@@ -72,7 +72,7 @@ fn a_change_of_the_members_outlives_its_block() {
 #[test]
 fn a_quorum_without_what_is_committed_breaks_durability() {
     let (mut story, first) = Story::told(&[], OPENING);
-    story.writes(2, &[Kept::Removed(Index(1))]);
+    story.writes(2, &[DiskRecord::Removed(Index(1))]);
     let what = story.breaks(&[Durability]);
     assert_eq!(
         what,
@@ -98,8 +98,12 @@ fn a_committed_block_that_is_overwritten_on_the_disks_is_missed() {
 fn a_snapshot_keeps_what_is_committed() {
     let (mut story, first) = Story::told(&[], OPENING);
     let (height, term, hash) = (first.height(), first.term(), first.hash());
-    let taken = [Kept::Snapshot { height, term, hash }, Kept::Removed(height)];
-    story.writes(2, &taken).writes(3, &taken[..1]).writes(1, &[Kept::Removed(height)]).is_clean();
+    let taken = [DiskRecord::Snapshot { height, term, hash }, DiskRecord::Removed(height)];
+    story
+        .writes(2, &taken)
+        .writes(3, &taken[..1])
+        .writes(1, &[DiskRecord::Removed(height)])
+        .is_clean();
 }
 
 #[test]
@@ -107,9 +111,9 @@ fn a_snapshot_of_another_block_keeps_nothing() {
     let (mut story, first) = Story::told(&[], OPENING);
     let other = block(&story.genesis, 2, &[]);
     let (height, term) = (first.height(), first.term());
-    let taken = Kept::Snapshot { height, term, hash: first.hash() };
-    story.writes(2, &[taken, Kept::Removed(height)]).is_clean();
-    story.writes(2, &[Kept::Snapshot { height, term, hash: other.hash() }]);
+    let taken = DiskRecord::Snapshot { height, term, hash: first.hash() };
+    story.writes(2, &[taken, DiskRecord::Removed(height)]).is_clean();
+    story.writes(2, &[DiskRecord::Snapshot { height, term, hash: other.hash() }]);
     story.breaks(&[Durability]);
 }
 
@@ -123,7 +127,9 @@ fn a_disk_that_says_that_more_is_committed_breaks_durability() {
     {
         let (mut story, _) = Story::told(&[], OPENING);
         let committed = Some((Index(last.1), last.0.hash()));
-        story.writes(1, &[Kept::State { term: Term(1), vote: None, committed }]).breaks(expected);
+        story
+            .writes(1, &[DiskRecord::State { term: Term(1), vote: None, committed }])
+            .breaks(expected);
     }
 }
 
@@ -132,8 +138,8 @@ fn a_commit_record_must_not_reach_the_disk_before_its_block() {
     for is_first in [true, false] {
         let (mut story, first) = Story::told(&[], OPENING);
         let (height, term, hash) = (first.height(), first.term(), first.hash());
-        let state = |committed| Kept::State { term, vote: None, committed };
-        let mut writes = [Kept::Block { height, term, hash }, state(Some((height, hash)))];
+        let state = |committed| DiskRecord::State { term, vote: None, committed };
+        let mut writes = [DiskRecord::Block { height, term, hash }, state(Some((height, hash)))];
         if is_first {
             writes.reverse();
         }
@@ -153,7 +159,7 @@ fn a_snapshot_may_be_lost_until_it_is_on_the_disk() {
         story.applies(1, &first, OPENING).fact(1, Fact::SnapshotTaken(of_first.clone()));
         if durable {
             let (height, hash) = (first.height(), first.hash());
-            story.writes(1, &[Kept::Snapshot { height, term: Term(1), hash }]);
+            story.writes(1, &[DiskRecord::Snapshot { height, term: Term(1), hash }]);
         }
         story.crashes(1).recovers(1, 1, &[&first]);
         story.breaks(if durable { &[NothingGoesBack] } else { &[] });
@@ -168,14 +174,14 @@ fn a_disk_that_a_crash_would_leave_without_a_chain_is_not_sound() {
     let second = block(&first, 1, &[]);
     let third = block(&second, 1, &[]);
     let other = block(&genesis, 1, &[paid(1, 1, 2, 10)]);
-    let removed = |heights: [u64; 2]| heights.map(|height| Kept::Removed(Index(height)));
+    let removed = |heights: [u64; 2]| heights.map(|height| DiskRecord::Removed(Index(height)));
     let kept = |block: &Block, term| {
         let (height, hash) = (block.height(), block.hash());
-        Kept::Block { height, term: Term(term), hash }
+        DiskRecord::Block { height, term: Term(term), hash }
     };
     let snapshot = |block: &Block| {
         let (height, term, hash) = (block.height(), block.term(), block.hash());
-        Kept::Snapshot { height, term, hash }
+        DiskRecord::Snapshot { height, term, hash }
     };
     for (writes, why) in [
         (&removed([2, 1])[..], None),
@@ -183,8 +189,8 @@ fn a_disk_that_a_crash_would_leave_without_a_chain_is_not_sound() {
         (&[kept(&third, 1)], None),
         (&[kept(&third, 2)], Some("S1 writes block 3 of term 2 while its disk is in term 1")),
         (&[kept(&other, 1)], Some("S1 writes block 1 where its blocks end with 2")),
-        (&[Kept::Removed(Index(2)), kept(&third, 1)], Some("where its blocks end with 1")),
-        (&[snapshot(&first), Kept::Removed(Index(1))], None),
+        (&[DiskRecord::Removed(Index(2)), kept(&third, 1)], Some("where its blocks end with 1")),
+        (&[snapshot(&first), DiskRecord::Removed(Index(1))], None),
         (&[snapshot(&other)], Some("behind a snapshot of height 1 that they do not follow")),
     ] {
         let mut story = Story::new();
@@ -203,7 +209,7 @@ fn a_block_that_outlives_its_snapshot_is_noticed() {
     let second = block(&first, 1, &[]);
     let third = block(&second, 1, &[]);
     let (height, term, hash) = (second.height(), second.term(), second.hash());
-    let taken = [Kept::Snapshot { height, term, hash }, Kept::Removed(Index(1))];
+    let taken = [DiskRecord::Snapshot { height, term, hash }, DiskRecord::Removed(Index(1))];
     story.recovers(1, 0, &[]).persists(1, &[&first, &second]).writes(1, &taken).is_clean();
     let what = story.persists(1, &[&third]).breaks(&[SoundDisk]);
     assert_eq!(what, "S1 keeps its block 2, which its snapshot of height 2 replaced");

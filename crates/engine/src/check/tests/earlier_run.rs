@@ -100,7 +100,7 @@ fn a_snapshot_with_money_from_nowhere_breaks_conservation() {
     story.recovers_from(1, 1, &forged, &[&second]).commits(1, 2);
     // Its block names the accounts as they were, so that is noticed too.
     story.breaks(&[ValidChain, Conservation, TrueSnapshot]);
-    let found = story.judges.violations().find(|found| found.property == Conservation);
+    let found = story.checkers.violations().find(|found| found.property == Conservation);
     let what = found.map(|found| found.what.as_str());
     assert_eq!(what, Some("the chain leads to 301 at height 2, not 300"));
 }

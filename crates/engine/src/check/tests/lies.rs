@@ -9,15 +9,15 @@ use crate::check::testing::{OPENING, Story, block, changing, server};
 use crate::raft::{AppendEntriesReply, AppendOutcome, Message, Round};
 use crate::server::{MessageProof, Packet};
 use crate::sign::{Answer, ElectionCertificate, Signature, Signer, Text};
-use crate::trace::{MessageId, Passage, What};
+use crate::trace::{Envelope, EventKind, MessageId};
 use std::sync::Arc;
 
 fn lie(story: &mut Story, liar: u8, trick: Option<Trick>) {
-    story.event(What::Acted(Action::Lie { server: server(liar), trick }.into()));
+    story.event(EventKind::Acted(Action::Lie { server: server(liar), trick }.into()));
 }
 
 fn unexcused(story: &Story) -> Vec<Property> {
-    story.judges.unexcused().map(|violation| violation.property).collect()
+    story.checkers.unexcused().map(|violation| violation.property).collect()
 }
 
 fn sign(story: &Story, signer: u8, text: &Text) -> Signature {
@@ -45,7 +45,7 @@ fn answers(story: &mut Story, block: &Block) {
     let proof = MessageProof::Answer(Answer { height, hash, signature });
     let packet = Packet::Raft(Message::AppendEntriesReply(reply), proof).into();
     let [from, to] = [1, 2].map(|id| Endpoint::Server(server(id)));
-    story.event(What::Sent(Passage { message: MessageId(1), from, to, packet }));
+    story.event(EventKind::Sent(Envelope { message: MessageId(1), from, to, packet }));
 }
 
 fn started() -> Story {

@@ -29,11 +29,11 @@ fn an_honest_story_is_clean_and_counts() {
     story.crashes(2).recovers(2, 1, &[&first]).commits(2, 1).applies(2, &first, [70, 130, 100]);
     story.is_clean();
     let told = [OneVote, TrueSnapshot, NoPhantoms];
-    for ruling in story.judges.verdicts().filter(|ruling| !told.contains(&ruling.property)) {
+    for ruling in story.checkers.verdicts().filter(|ruling| !told.contains(&ruling.property)) {
         assert!(ruling.checked > 0, "{}", ruling.property);
         assert_eq!((ruling.violations, ruling.violation), (0, None));
     }
-    let committed = story.judges.committed();
+    let committed = story.checkers.committed();
     assert_eq!(committed.height(), Index(1));
     assert_eq!(committed.block(Index(1)), Some(&first));
     assert_eq!(committed.block(Index(0)), Some(&story.genesis));
@@ -48,11 +48,11 @@ fn the_first_violation_is_kept_and_the_rest_counted() {
     let mut story = Story::new();
     story.leads(1, 1).leads(2, 1).leads(3, 1);
     story.breaks(&[ElectionSafety]);
-    let ruling = story.judges.verdicts().next().expect("the first property");
+    let ruling = story.checkers.verdicts().next().expect("the first property");
     assert_eq!((ruling.checked, ruling.violations), (3, 2));
     assert_eq!(ruling.violation.map(|violation| violation.event.0), Some(10));
-    assert!(!story.judges.is_clean());
+    assert!(!story.checkers.is_clean());
     story.fact(1, Fact::EnteredTerm(Term(9)));
-    let shown = story.judges.violations().next().expect("it stays").to_string();
+    let shown = story.checkers.violations().next().expect("it stays").to_string();
     assert!(shown.starts_with("Election Safety, at 10.000ms (event 10): S2 was"), "{shown}");
 }

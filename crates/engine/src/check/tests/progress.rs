@@ -5,7 +5,7 @@ use crate::check::Property::*;
 use crate::check::testing::{Story, block, server};
 use crate::raft::{Message, Position, RequestVote};
 use crate::server::{Fact, MessageProof, Packet};
-use crate::trace::{Kept, MessageId, Passage, What};
+use crate::trace::{DiskRecord, Envelope, EventKind, MessageId};
 
 /// S1 asks S2 for its vote, and so tells that it votes for itself.
 fn stands(story: &mut Story, term: u64) -> &mut Story {
@@ -13,7 +13,7 @@ fn stands(story: &mut Story, term: u64) -> &mut Story {
     let request = RequestVote { term, last_log, pre_vote: false, transfer: false };
     let packet = Packet::Raft(Message::RequestVote(request), MessageProof::None).into();
     let [from, to] = [1, 2].map(|id| Endpoint::Server(server(id)));
-    story.event(What::Sent(Passage { message: MessageId(1), from, to, packet }))
+    story.event(EventKind::Sent(Envelope { message: MessageId(1), from, to, packet }))
 }
 
 #[test]
@@ -48,8 +48,11 @@ fn a_commit_index_that_falls_goes_back() {
 #[test]
 fn a_disk_that_changes_its_mind_is_noticed() {
     let (term, earlier) = (Term(2), Term(1));
-    let state =
-        |term, vote: Option<u8>| Kept::State { term, vote: vote.map(server), committed: None };
+    let state = |term, vote: Option<u8>| DiskRecord::State {
+        term,
+        vote: vote.map(server),
+        committed: None,
+    };
     for (second, expected) in [
         (state(term, Some(2)), &[][..]),
         (state(Term(3), Some(3)), &[]),
@@ -75,7 +78,10 @@ fn a_life_begins_with_what_the_last_one_wrote() {
         let mut story = Story::new();
         story.recovers(1, 0, &[]);
         story
-            .writes(1, &[Kept::State { term: Term(2), vote: Some(server(3)), committed: None }])
+            .writes(
+                1,
+                &[DiskRecord::State { term: Term(2), vote: Some(server(3)), committed: None }],
+            )
             .crashes(1);
         let (term, vote, blocks) = (Term(term), vote.map(server), [].into());
         story.fact(1, Fact::Recovered { term, vote, snapshot: None, blocks }).breaks(expected);

@@ -4,19 +4,19 @@ use crate::check::testing::{Story, block, paid, server};
 use crate::raft::{Message, RequestVoteReply};
 use crate::server::{MessageProof, Packet};
 use crate::sign::{Keyring, Signer, Text, Verifier};
-use crate::trace::{MessageId, Passage, What};
+use crate::trace::{Envelope, EventKind, MessageId};
 
 /// Three servers that sign.
 pub(super) fn signed() -> Story {
     let mut story = Story::new();
     let verifier = Verifier::new(Keyring::new(1), story.genesis.hash());
-    story.judges = story.judges.clone().with_trial(Some(verifier));
+    story.checkers = story.checkers.clone().with_trial(Some(verifier));
     story
 }
 
 fn lets_lie(story: &mut Story, liar: u8) {
     let action = Action::Lie { server: server(liar), trick: Some(Trick::VoteForAll) };
-    story.event(What::Acted(action.into()));
+    story.event(EventKind::Acted(action.into()));
 }
 
 /// A server votes for another in term 1, and signs that.
@@ -27,12 +27,12 @@ pub(super) fn votes(story: &mut Story, voter: u8, candidate: u8) {
     let proof = MessageProof::Vote(last, Signer::new(1, from, genesis).sign(&text));
     let reply = RequestVoteReply { term, granted: true, pre_vote: false };
     let packet = Packet::Raft(Message::RequestVoteReply(reply), proof).into();
-    story.event(What::Sent(Passage { message: MessageId(1), from, to, packet }));
+    story.event(EventKind::Sent(Envelope { message: MessageId(1), from, to, packet }));
 }
 
 /// What is wrong, and how many lies are proved.
 pub(super) fn verdict(story: &Story) -> (Option<&str>, usize) {
-    let trial = story.judges.trial().expect("servers sign");
+    let trial = story.checkers.trial().expect("servers sign");
     (trial.broken(), trial.lies().count())
 }
 

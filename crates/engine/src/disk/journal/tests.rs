@@ -32,20 +32,36 @@ fn marks_are_read_back() {
 fn a_late_disk_is_told_from_an_edited_one() {
     const LONG_MS: f64 = 1e6;
     let mark = |batch, keys| Some(Mark { batch, keys });
-    let behind = |batch| Standing::Behind { batch };
+    let behind = |batch| JournalStatus::Behind { batch };
     for (what, newest, age_ms, mark, keys, is_empty, expected) in [
-        ("a first visit", 0, 0.0, None, 0, true, Standing::Level),
-        ("closed as it should be", 9, LONG_MS, mark(9, Some(40)), 40, false, Standing::Level),
+        ("a first visit", 0, 0.0, None, 0, true, JournalStatus::Level),
+        ("closed as it should be", 9, LONG_MS, mark(9, Some(40)), 40, false, JournalStatus::Level),
         ("killed", 9, LONG_MS, mark(5, Some(40)), 40, false, behind(5)),
         ("killed amid changes", 9, LONG_MS, mark(5, None), 40, false, behind(5)),
         ("killed before it had written anything", 9, 2000.0, None, 0, true, behind(0)),
-        ("killed as the journal was late", 9, LONG_MS, mark(10, None), 40, false, Standing::Level),
-        ("a key was removed", 9, LONG_MS, mark(9, Some(40)), 39, false, Standing::Fewer),
-        ("amid changes keys come and go", 9, LONG_MS, mark(9, None), 39, false, Standing::Level),
-        ("everything was deleted", 9, LONG_MS, None, 0, true, Standing::Level),
-        ("deleted while it was open", 9, 2000.0, mark(9, None), 1, true, Standing::Level),
-        ("kept by a version without a journal", 0, 0.0, None, 40, false, Standing::Level),
-        ("kept for a while without the journal", 9, 2000.0, None, 40, false, Standing::Level),
+        (
+            "killed as the journal was late",
+            9,
+            LONG_MS,
+            mark(10, None),
+            40,
+            false,
+            JournalStatus::Level,
+        ),
+        ("a key was removed", 9, LONG_MS, mark(9, Some(40)), 39, false, JournalStatus::Fewer),
+        (
+            "amid changes keys come and go",
+            9,
+            LONG_MS,
+            mark(9, None),
+            39,
+            false,
+            JournalStatus::Level,
+        ),
+        ("everything was deleted", 9, LONG_MS, None, 0, true, JournalStatus::Level),
+        ("deleted while it was open", 9, 2000.0, mark(9, None), 1, true, JournalStatus::Level),
+        ("kept by a version without a journal", 0, 0.0, None, 40, false, JournalStatus::Level),
+        ("kept for a while without the journal", 9, 2000.0, None, 40, false, JournalStatus::Level),
     ] {
         let journal = Journal { newest, age_ms };
         assert_eq!(journal.compare(mark, keys, is_empty), expected, "{what}");

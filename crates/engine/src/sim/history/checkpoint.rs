@@ -2,7 +2,7 @@
 
 use super::Moment;
 use crate::base::{Span, Time};
-use crate::check::Judges;
+use crate::check::Checkers;
 use crate::sim::metrics::Metrics;
 use crate::sim::{Simulation, TRACE_CAPACITY, World};
 use crate::trace::{EventId, Trace};
@@ -40,7 +40,7 @@ impl Pace {
 pub struct Checkpoint {
     /// Without its actions.
     world: World,
-    judges: Judges,
+    checkers: Checkers,
     metrics: Metrics,
     /// Empty, except at the beginning of a run: no replay repeats the events before the first turn.
     trace: Trace,
@@ -58,7 +58,7 @@ impl Checkpoint {
                 false => Trace::going_on(TRACE_CAPACITY, last),
             },
             world: simulation.world().without_actions(),
-            judges: simulation.judges().clone(),
+            checkers: simulation.checkers().clone(),
             metrics: simulation.metrics().clone(),
             actions: simulation.world().actions().len(),
             event_turn: simulation.event_turn(),
@@ -69,8 +69,8 @@ impl Checkpoint {
     pub fn resume(&self, tip: &Simulation) -> Simulation {
         let mut world = self.world.clone();
         world.actions = Arc::new(tip.world().actions()[..self.actions].to_vec());
-        let (judges, metrics) = (self.judges.clone(), self.metrics.clone());
-        tip.resume(world, judges, metrics, self.trace.clone(), self.event_turn)
+        let (checkers, metrics) = (self.checkers.clone(), self.metrics.clone());
+        tip.resume(world, checkers, metrics, self.trace.clone(), self.event_turn)
     }
 
     /// How many turns the run had made.

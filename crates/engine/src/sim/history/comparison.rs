@@ -7,7 +7,7 @@ use crate::sim::{Node, Simulation};
 
 /// Where a run stands at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct BranchSummary {
     /// When.
     pub at: Time,
     /// Who leads, in which term: of several that believe so, the one of the latest term.
@@ -39,18 +39,18 @@ pub struct ServerStanding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     /// The one.
-    pub left: Standing,
+    pub left: BranchSummary,
     /// The other.
-    pub right: Standing,
+    pub right: BranchSummary,
     /// The height up to which the chains that they agree on are the same; nothing if they part
     /// before what is kept of them.
     pub common: Option<Index>,
 }
 
-impl Standing {
+impl BranchSummary {
     /// Where this run stands.
     pub fn of(simulation: &Simulation) -> Self {
-        let (world, committed) = (simulation.world(), simulation.judges().committed());
+        let (world, committed) = (simulation.world(), simulation.checkers().committed());
         let servers: Vec<ServerStanding> =
             world.nodes().map(|(id, node)| server(id, node)).collect();
         let leader = world.view().leader().and_then(|it| Some((it.id, it.term?)));
@@ -78,8 +78,8 @@ fn server(id: ServerId, node: &Node) -> ServerStanding {
 impl Comparison {
     /// Two runs, each as it stands.
     pub fn of(left: &Simulation, right: &Simulation) -> Self {
-        let common = common(left.judges().committed(), right.judges().committed());
-        Self { left: Standing::of(left), right: Standing::of(right), common }
+        let common = common(left.checkers().committed(), right.checkers().committed());
+        Self { left: BranchSummary::of(left), right: BranchSummary::of(right), common }
     }
 }
 

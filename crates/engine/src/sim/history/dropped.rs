@@ -17,7 +17,7 @@ use crate::disk::Disk;
 use crate::disk::layout::ServerKey;
 use crate::server::Fact;
 use crate::sim::World;
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 use std::collections::VecDeque;
 
 pub const DROPPED_MAX: usize = 256;
@@ -72,7 +72,7 @@ struct Tail {
 impl DroppedBlocks {
     /// Records an event of this turn. `world` is as the turn left it.
     pub fn hear(&mut self, turn: u64, event: &Event, world: &World) {
-        if let What::Server(server, Fact::Applied { block, .. }) = &event.what {
+        if let EventKind::Server(server, Fact::Applied { block, .. }) = &event.what {
             // A server may report a commit before it reports the blocks that it removed for it.
             let applied = block.height();
             tail(&mut self.tails, *server).blocks.retain(|it| it.height() > applied);
@@ -81,7 +81,7 @@ impl DroppedBlocks {
         let committed = &self.committed;
         let mut drop = Drop { kept: &mut self.kept, committed, turn, event: event.id };
         match &event.what {
-            What::Server(server, fact) => {
+            EventKind::Server(server, fact) => {
                 let tail = tail(&mut self.tails, *server);
                 match fact {
                     Fact::Recovered { blocks, .. } => {
@@ -102,7 +102,7 @@ impl DroppedBlocks {
                     _ => {}
                 }
             }
-            What::Crashed { server, .. } | What::Stopped(server, _) => {
+            EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => {
                 let tail = tail(&mut self.tails, *server);
                 let disk = world.node(*server).map(|node| node.disk());
                 let is_kept = |block: &Block| {

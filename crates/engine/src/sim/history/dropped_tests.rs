@@ -13,7 +13,7 @@ fn history_of(run: &Run) -> History {
 
 fn facts(history: &History) -> impl Iterator<Item = &Fact> {
     history.tip().trace().iter().filter_map(|event| match &event.what {
-        What::Server(_, fact) => Some(fact),
+        EventKind::Server(_, fact) => Some(fact),
         _ => None,
     })
 }

@@ -3,9 +3,9 @@
 use crate::action::Action;
 use crate::audit::Lie;
 use crate::base::{Index, ServerId, Term, Time};
-use crate::check::{Judges, Property, Trial};
+use crate::check::{Accountability, Checkers, Property};
 use crate::server::Fact;
-use crate::trace::{Event, EventId, What};
+use crate::trace::{Event, EventId, EventKind};
 use std::sync::Arc;
 
 /// The most marks that are kept of a run, not counting what judges found, which is little.
@@ -83,12 +83,12 @@ impl Marks {
     }
 
     /// Adds a mark for each new finding of the judges by the end of this turn, which was `now`.
-    pub fn judge(&mut self, turn: u64, now: Time, judges: &Judges) {
-        let lies = || judges.trial().into_iter().flat_map(Trial::lies);
-        if judges.violations().count() + lies().count() == self.findings {
+    pub fn judge(&mut self, turn: u64, now: Time, checkers: &Checkers) {
+        let lies = || checkers.trial().into_iter().flat_map(Accountability::lies);
+        if checkers.violations().count() + lies().count() == self.findings {
             return;
         }
-        for found in judges.violations() {
+        for found in checkers.violations() {
             let words = format!("{} is violated", found.property);
             self.find(turn, found.event, found.at, MarkKind::Violated(found.property), words);
         }
@@ -156,14 +156,20 @@ impl Marks {
 /// The kind of mark for an event, if it is worth one.
 fn kind(event: &Event) -> Option<MarkKind> {
     match &event.what {
-        What::Server(server, Fact::BecameLeader(term)) => Some(MarkKind::Elected(*server, *term)),
-        What::Server(_, Fact::Committed(height)) => Some(MarkKind::Committed(*height)),
+        EventKind::Server(server, Fact::BecameLeader(term)) => {
+            Some(MarkKind::Elected(*server, *term))
+        }
+        EventKind::Server(_, Fact::Committed(height)) => Some(MarkKind::Committed(*height)),
         // At the beginning of a run, servers recover without having been down.
-        What::Server(server, Fact::Recovered { .. }) if event.cause.is_some() => {
+        EventKind::Server(server, Fact::Recovered { .. }) if event.cause.is_some() => {
             Some(MarkKind::Recovered(*server))
         }
-        What::Crashed { server, .. } | What::Stopped(server, _) => Some(MarkKind::Crashed(*server)),
-        What::Acted(action) if action.changes_network() => Some(MarkKind::Network(action.clone())),
+        EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => {
+            Some(MarkKind::Crashed(*server))
+        }
+        EventKind::Acted(action) if action.changes_network() => {
+            Some(MarkKind::Network(action.clone()))
+        }
         _ => None,
     }
 }
@@ -172,12 +178,12 @@ fn kind(event: &Event) -> Option<MarkKind> {
 mod tests {
     use super::*;
 
-    fn event(id: u64, what: What) -> Event {
+    fn event(id: u64, what: EventKind) -> Event {
         Event { id: EventId(id), at: Time(id), cause: None, what }
     }
 
-    fn server(number: u8, fact: Fact) -> What {
-        What::Server(ServerId::new(number).unwrap(), fact)
+    fn server(number: u8, fact: Fact) -> EventKind {
+        EventKind::Server(ServerId::new(number).unwrap(), fact)
     }
 
     #[test]

@@ -40,8 +40,8 @@ mod branches;
 mod checkpoint;
 mod comparison;
 mod dropped;
+mod leader_spans;
 mod mark;
-mod reigns;
 mod roles;
 mod seek;
 #[cfg(test)]
@@ -54,12 +54,14 @@ pub use branches::{
 pub use checkpoint::{
     CHECKPOINTS_MAX, Checkpoint, Checkpoints, LEAD_IN, Pace, RECENT, TURNS_BETWEEN,
 };
-pub use comparison::{Comparison, ServerStanding, Standing};
+pub use comparison::{BranchSummary, Comparison, ServerStanding};
 pub use dropped::{DROPPED_MAX, Dropped, DroppedBlocks, Loss};
+pub use leader_spans::{LeaderSpan, LeaderSpans, STRETCHES_MAX, Stretch};
 pub use mark::{MARKS_MAX, Mark, MarkKind, Marks};
-pub use reigns::{Reign, Reigns, STRETCHES_MAX, Stretch};
 pub use roles::{Role, RoleChange, Roles};
 pub use seek::{Moment, Seek};
+
+pub use crate::legacy::sim::history::*;
 
 use super::run::{Course, Turned};
 use super::{ActError, Action, Run, RunError, Simulation};
@@ -72,7 +74,7 @@ pub struct History {
     tip: Simulation,
     checkpoints: Checkpoints,
     marks: Marks,
-    reigns: Reigns,
+    reigns: LeaderSpans,
     roles: Roles,
     dropped: DroppedBlocks,
     /// The last event that was considered for marks.
@@ -98,7 +100,7 @@ impl History {
             tip,
             checkpoints,
             marks: Marks::default(),
-            reigns: Reigns::default(),
+            reigns: LeaderSpans::default(),
             roles: Roles::default(),
             dropped: DroppedBlocks::default(),
             heard: EventId(0),
@@ -130,7 +132,7 @@ impl History {
     }
 
     /// Who led when, and when the network was cut.
-    pub fn reigns(&self) -> &Reigns {
+    pub fn reigns(&self) -> &LeaderSpans {
         &self.reigns
     }
 
@@ -228,7 +230,7 @@ impl History {
                 dropped.hear(turn, event, tip.world());
             }
             *heard = tip.trace().last_id();
-            marks.judge(turn, tip.world().now(), tip.judges());
+            marks.judge(turn, tip.world().now(), tip.checkers());
         }
         checkpoints.offer(tip);
     }

@@ -3,7 +3,7 @@
 use crate::action::ActionKind;
 use crate::base::{MAX_SERVERS, ServerId, Term, Time};
 use crate::server::Fact;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// The most changes that are kept of one server. If there are more, the older half is dropped.
 pub const CHANGES_MAX: usize = 2_048;
@@ -38,7 +38,7 @@ impl Roles {
     /// Records an event.
     pub fn hear(&mut self, event: &Event) {
         match &event.what {
-            What::Server(server, fact) => {
+            EventKind::Server(server, fact) => {
                 let (role, term) = match fact {
                     Fact::Recovered { term, .. }
                     | Fact::EnteredTerm(term)
@@ -50,10 +50,10 @@ impl Roles {
                 };
                 self.change(*server, RoleChange { at: event.at, role, term: *term });
             }
-            What::Crashed { server, .. } | What::Stopped(server, _) => {
+            EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => {
                 self.interrupt(*server, Role::Down, event.at);
             }
-            What::Acted(action) => match action.kind() {
+            EventKind::Acted(action) => match action.kind() {
                 ActionKind::Pause { server } => self.interrupt(server, Role::Paused, event.at),
                 ActionKind::Resume { server } => self.resume(server, event.at),
                 // Other actions change a role only through the events that they cause.
@@ -140,7 +140,7 @@ mod tests {
         let mut roles = Roles::default();
         let server = ServerId::new(1).expect("it is a number");
         for term in 1..10_000 {
-            let what = What::Server(server, Fact::EnteredTerm(Term(term)));
+            let what = EventKind::Server(server, Fact::EnteredTerm(Term(term)));
             roles.hear(&Event { id: Default::default(), at: Time(term), cause: None, what });
         }
         let own = roles.of(server);

@@ -25,7 +25,7 @@ fn assert_same(sought: &Simulation, expected: &Simulation, what: &str) {
     assert_eq!(sought.world().now(), expected.world().now(), "{what}");
     assert_eq!(sought.event_turn(), expected.event_turn(), "{what}");
     assert!(all_of(sought) == all_of(expected), "{what}: the worlds differ");
-    assert!(sought.judges() == expected.judges(), "{what}: the judges differ");
+    assert!(sought.checkers() == expected.checkers(), "{what}: the judges differ");
     assert!(sought.metrics() == expected.metrics(), "{what}: the figures differ");
     assert_eq!(sought.trace().last_id(), expected.trace().last_id(), "{what}");
     let from = EventId(sought.trace().forgotten());
@@ -101,7 +101,7 @@ fn every_moment_is_found_as_it_was() {
             while seek::repeat(&mut end, tip, Time(u64::MAX)) != Turned::End {}
             end.set_clock(tip.world().now());
             assert!(all_of(&end) == all_of(tip), "{what}: it goes on as it did");
-            assert!(end.judges() == tip.judges(), "{what}: and so do the judges");
+            assert!(end.checkers() == tip.checkers(), "{what}: and so do the judges");
             assert!(end.metrics() == tip.metrics(), "{what}: and the figures");
         }
     }

@@ -40,16 +40,16 @@ pub struct Bucket {
     /// What each server's disk held at the end, in UTF-16 units.
     pub disk: [u32; MAX_SERVERS as usize],
     /// Everything that was wrong at some time.
-    pub trouble: Trouble,
+    pub trouble: FaultFlags,
     /// Everything that was wrong at the end.
-    pub(super) lasting: Trouble,
+    pub(super) lasting: FaultFlags,
 }
 
 /// A set of things that can be wrong with the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Trouble(pub u8);
+pub struct FaultFlags(pub u8);
 
-impl Trouble {
+impl FaultFlags {
     /// A server is down.
     pub const DOWN: Self = Self(1);
     /// A server is paused.

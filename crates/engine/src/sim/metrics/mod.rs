@@ -21,15 +21,17 @@ mod histogram;
 #[cfg(test)]
 mod tests;
 
-pub use bucket::{Bucket, Sort, Trouble};
+pub use bucket::{Bucket, FaultFlags, Sort};
 pub use histogram::Histogram;
+
+pub use crate::legacy::sim::metrics::*;
 
 use super::World;
 use crate::bank::{RequestId, Verdict};
 use crate::base::{MAX_SERVERS, ServerId, Span, Term, Time};
 use crate::client;
 use crate::server::Fact;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 use std::sync::Arc;
 
 /// The most buckets of a run.
@@ -78,18 +80,21 @@ impl Metrics {
     pub fn observe(&mut self, event: &Event, world: &World) {
         self.go_on_to(event.at);
         match &event.what {
-            What::Sent(passage) => self.current.send(passage.packet.kind()),
-            What::Dropped(..) => self.current.dropped += 1,
-            What::Server(server, fact) => self.hear_server(*server, fact, event.at, world),
-            What::Client(_, happened) => self.hear_client(happened, event.at),
-            What::Persisted(server, _) => self.weigh(*server, world),
-            What::Crashed { server, .. } => {
+            EventKind::Sent(passage) => self.current.send(passage.packet.kind()),
+            EventKind::Dropped(..) => self.current.dropped += 1,
+            EventKind::Server(server, fact) => self.hear_server(*server, fact, event.at, world),
+            EventKind::Client(_, happened) => self.hear_client(happened, event.at),
+            EventKind::Persisted(server, _) => self.weigh(*server, world),
+            EventKind::Crashed { server, .. } => {
                 self.end(*server);
                 self.weigh(*server, world);
             }
-            What::Stopped(server, _) => self.end(*server),
-            What::Acted(_) => self.look_at(world),
-            What::Arrived(_) | What::Duplicated(_) | What::Tampered(_) | What::Timer(_) => {}
+            EventKind::Stopped(server, _) => self.end(*server),
+            EventKind::Acted(_) => self.look_at(world),
+            EventKind::Arrived(_)
+            | EventKind::Duplicated(_)
+            | EventKind::Tampered(_)
+            | EventKind::Timer(_) => {}
         }
     }
 
@@ -103,7 +108,7 @@ impl Metrics {
             }
             Fact::Recovered { .. } => {
                 *self.seen(server) = Seen::default();
-                self.see_trouble(Trouble::DOWN, self.servers.iter().any(|it| it.is_down));
+                self.see_trouble(FaultFlags::DOWN, self.servers.iter().any(|it| it.is_down));
                 self.weigh(server, world);
                 self.see_leader();
             }
@@ -189,7 +194,7 @@ impl Metrics {
 
     fn end(&mut self, server: ServerId) {
         *self.seen(server) = Seen { is_down: true, ..Seen::default() };
-        self.see_trouble(Trouble::DOWN, true);
+        self.see_trouble(FaultFlags::DOWN, true);
         self.see_leader();
     }
 
@@ -206,13 +211,13 @@ impl Metrics {
         let (channel, nodes) = (world.channel(), || world.nodes());
         let is_cut = channel.groups().is_some() || channel.cuts().next().is_some();
         let is_worse = *channel.settings() != world.config().network || channel.has_own_links();
-        self.see_trouble(Trouble::CUT, is_cut);
-        self.see_trouble(Trouble::SLOW, is_worse);
-        self.see_trouble(Trouble::PAUSED, nodes().any(|(_, node)| node.is_paused()));
+        self.see_trouble(FaultFlags::CUT, is_cut);
+        self.see_trouble(FaultFlags::SLOW, is_worse);
+        self.see_trouble(FaultFlags::PAUSED, nodes().any(|(_, node)| node.is_paused()));
         nodes().for_each(|(id, _)| self.weigh(id, world));
     }
 
-    fn see_trouble(&mut self, what: Trouble, is_there: bool) {
+    fn see_trouble(&mut self, what: FaultFlags, is_there: bool) {
         self.current.trouble.0 |= if is_there { what.0 } else { 0 };
         self.current.lasting.0 &= !what.0;
         self.current.lasting.0 |= if is_there { what.0 } else { 0 };

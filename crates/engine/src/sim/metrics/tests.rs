@@ -48,20 +48,20 @@ fn recount(observed: &[Observed], from: Time, to: Time) -> Bucket {
         let inside = event.at >= from;
         let counts = u32::from(inside);
         match &event.what {
-            What::Sent(passage) => {
+            EventKind::Sent(passage) => {
                 let sort =
                     Sort::ALL.iter().position(|it| *it == Sort::from_packet(passage.packet.kind()));
                 bucket.sent[sort.expect("every kind has a sort")] += counts;
             }
-            What::Dropped(..) => bucket.dropped += counts,
-            What::Client(_, client::Event::Submitted { request, .. }) => {
+            EventKind::Dropped(..) => bucket.dropped += counts,
+            EventKind::Client(_, client::Event::Submitted { request, .. }) => {
                 bucket.asked += counts;
                 waiting.insert(request.id, Some(event.at));
             }
-            What::Client(_, client::Event::Resent { id, .. }) => {
+            EventKind::Client(_, client::Event::Resent { id, .. }) => {
                 waiting.entry(*id).or_insert(None);
             }
-            What::Client(_, client::Event::Answered { id, verdict, .. }) => {
+            EventKind::Client(_, client::Event::Answered { id, verdict, .. }) => {
                 let since = waiting.remove(id).flatten();
                 let mut took = || {
                     if let (Some(since), true) = (since, inside) {
@@ -81,7 +81,7 @@ fn recount(observed: &[Observed], from: Time, to: Time) -> Bucket {
                     _ => bucket.refused += counts,
                 }
             }
-            What::Server(id, fact) => match fact {
+            EventKind::Server(id, fact) => match fact {
                 Fact::BecameLeader(term) => {
                     leads.insert(*id, *term);
                     bucket.term = bucket.term.max(*term);
@@ -103,7 +103,9 @@ fn recount(observed: &[Observed], from: Time, to: Time) -> Bucket {
                 }
                 _ => {}
             },
-            What::Crashed { server, .. } | What::Stopped(server, _) => _ = leads.remove(server),
+            EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => {
+                _ = leads.remove(server)
+            }
             _ => {}
         }
         // Earlier events only determine how the stretch begins.
@@ -154,7 +156,7 @@ fn the_size_of_the_metrics_is_bounded() {
         if now > Time::ZERO + Span::secs(24 * 3600) {
             break;
         }
-        let what = What::Acted(Action::Heal.into());
+        let what = EventKind::Acted(Action::Heal.into());
         let event = Event { id: crate::trace::EventId(id), at: now, cause: None, what };
         metrics.observe(&event, world.world());
         assert!(metrics.buckets().len() <= BUCKETS_MAX);
@@ -185,6 +187,6 @@ fn metrics_show_faults_while_they_last() {
     simulation.run_until(Time::ZERO + Span::secs(2));
     let told: Vec<u8> =
         simulation.metrics().buckets().skip(9).take(7).map(|bucket| bucket.trouble.0).collect();
-    let (down, cut) = (Trouble::DOWN.0, Trouble::CUT.0);
+    let (down, cut) = (FaultFlags::DOWN.0, FaultFlags::CUT.0);
     assert_eq!(told, [0, down, down, down | cut, down | cut, cut, 0]);
 }

@@ -64,7 +64,7 @@ use crate::disk::Write;
 use crate::disk::order::{ORDER_KEY, Order, Seat, Step};
 use crate::server::Server;
 use crate::server::repair::{Damage, awaits_first_log, order_on, writes_for};
-use crate::trace::{EventId, What};
+use crate::trace::{EventId, EventKind};
 
 /// A repair that is not complete.
 #[derive(Clone, Debug)]
@@ -165,7 +165,7 @@ impl World {
     /// Records a step and carries it out, also while the server is up.
     fn take_step(&mut self, id: ServerId, order: Option<Order>, cause: Option<EventId>) {
         let order = order.or(self.has_only_order(id).then_some(Order::ENDED));
-        let event = self.record(cause, What::Acted(Action::set_order(id, order).into()));
+        let event = self.record(cause, EventKind::Acted(Action::set_order(id, order).into()));
         self.write_order(id, order, event);
     }
 

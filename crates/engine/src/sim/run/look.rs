@@ -10,7 +10,7 @@ pub const MAX_CAPTION: usize = 400;
 /// What to show first. It does not affect what happens.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Look {
+pub struct InitialView {
     /// Where to begin: the rest of the run is then replayed before the reader's eyes. `None` stands
     /// for the end.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -40,7 +40,7 @@ impl Stamp {
     pub const BEGINNING: Self = Self { at: Time::ZERO, after_steps: 0 };
 }
 
-impl Look {
+impl InitialView {
     /// True if nothing is set.
     pub fn is_plain(&self) -> bool {
         *self == Self::default()

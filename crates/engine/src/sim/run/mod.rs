@@ -2,12 +2,12 @@
 //!
 //! A [`Run`] holds everything that determines what happens: the settings (including the rules that
 //! are off), the seed, what the disks held, and the actions with their times. It also says how far
-//! the run had come, and may have a name and a [`Look`] for its readers. It is written as JSON,
+//! the run had come, and may have a name and a [`InitialView`] for its readers. It is written as JSON,
 //! either as a file or compressed into a [`link`]. A [`Replay`] repeats it.
 //!
 //! # What vouches for it
 //!
-//! A run may carry a [`Seal`], a digest of all its events. It is not computed while a run is under
+//! A run may carry a [`ReplayChecksum`], a digest of all its events. It is not computed while a run is under
 //! way, because formatting the events would cost about as much as the events themselves. It comes
 //! from one more replay when somebody shares or exports the run, and whoever opens the run computes
 //! it again while replaying. If the two differ, the run was altered or comes from another version
@@ -37,9 +37,11 @@ mod seal;
 #[cfg(test)]
 mod tests;
 
-pub use look::{Look, MAX_CAPTION, Stamp};
+pub use look::{InitialView, MAX_CAPTION, Stamp};
 pub use replay::Replay;
-pub use seal::{Finding, Seal, Sealer};
+pub use seal::{Finding, ReplayChecksum, Sealer};
+
+pub use crate::legacy::sim::run::*;
 
 pub(super) use course::{Course, Turned};
 
@@ -94,10 +96,10 @@ pub struct Run {
     pub steps: u64,
     /// What to look at.
     #[serde(default, skip_serializing_if = "Look::is_plain")]
-    pub look: Look,
+    pub look: InitialView,
     /// The digest of its events.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub seal: Option<Seal>,
+    pub seal: Option<ReplayChecksum>,
 }
 
 /// Why a text is no run, or a run cannot be replayed.
@@ -270,7 +272,7 @@ impl Simulation {
             actions: world.actions().to_vec(),
             until: world.now(),
             steps: world.steps(),
-            look: Look::default(),
+            look: InitialView::default(),
             seal: None,
         }
     }

@@ -1,7 +1,9 @@
 //! Replays a run.
 
 use super::budget::Budget;
-use super::{Course, Finding, Look, OPEN_END, Run, RunError, Seal, Sealer, Turned};
+use super::{
+    Course, Finding, InitialView, OPEN_END, ReplayChecksum, Run, RunError, Sealer, Turned,
+};
 use crate::base::verdict::Verdict;
 use crate::base::{Revision, Rules, Time};
 use crate::sim::Simulation;
@@ -162,7 +164,7 @@ impl Replay {
     }
 
     /// The digest of the events so far; `None` if it is not computed.
-    pub fn seal(&self) -> Option<Seal> {
+    pub fn seal(&self) -> Option<ReplayChecksum> {
         self.sealer.as_ref().map(Sealer::seal)
     }
 
@@ -199,7 +201,7 @@ impl Replay {
         Some(format!("An older engine wrote this run. {how}"))
     }
 
-    pub fn look_at(&self) -> &Look {
+    pub fn look_at(&self) -> &InitialView {
         &self.run.look
     }
 

@@ -9,7 +9,7 @@ use std::fmt;
 /// The digest of all events of a run. Engines that agree compute the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Seal {
+pub struct ReplayChecksum {
     /// How many events there were.
     pub events: u64,
     /// The hash of their text.
@@ -17,7 +17,7 @@ pub struct Seal {
 }
 
 /// `812 events, digest 1f3a5c7e`
-impl fmt::Display for Seal {
+impl fmt::Display for ReplayChecksum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { events, hash } = self;
         write!(f, "{events} events, digest {}", hash.short())
@@ -30,13 +30,13 @@ pub enum Finding {
     /// The run has no seal.
     Unsealed,
     /// Every event is as it was.
-    Same(Seal),
+    Same(ReplayChecksum),
     /// The events are others.
     Differs {
         /// What the run says.
-        said: Option<Seal>,
+        said: Option<ReplayChecksum>,
         /// What this replay computed.
-        seen: Seal,
+        seen: ReplayChecksum,
         /// How many of its actions were not possible in this replay.
         skipped: u64,
     },
@@ -45,7 +45,7 @@ pub enum Finding {
 impl Finding {
     /// Compares a run's seal with the one that a replay computed. `skipped` counts the actions that
     /// were not possible, if only the times were followed.
-    pub fn of(said: Option<Seal>, seen: Seal, skipped: Option<u64>) -> Self {
+    pub fn of(said: Option<ReplayChecksum>, seen: ReplayChecksum, skipped: Option<u64>) -> Self {
         match (said, skipped) {
             (None, None) => Self::Unsealed,
             (Some(said), None) if said == seen => Self::Same(seen),
@@ -70,7 +70,7 @@ impl Sealer {
     }
 
     /// The digest of the events so far.
-    pub fn seal(&self) -> Seal {
-        Seal { events: self.seen.0, hash: self.digest.finish() }
+    pub fn seal(&self) -> ReplayChecksum {
+        ReplayChecksum { events: self.seen.0, hash: self.digest.finish() }
     }
 }

@@ -34,7 +34,7 @@ fn random_runs_survive_files_and_links() {
         let (simulation, hash) = swarm::draw(seed);
         let run = sealed(&simulation.to_run());
         let events = simulation.trace().last_id().0;
-        assert_eq!(run.seal, Some(Seal { events, hash }), "seed {seed}");
+        assert_eq!(run.seal, Some(ReplayChecksum { events, hash }), "seed {seed}");
 
         let from_file = Run::from_json(&run.to_json()).expect("what is written can be read");
         assert_eq!(from_file, run, "seed {seed}");
@@ -75,7 +75,7 @@ fn a_seed_that_javascript_cannot_count_to_is_written_as_text() {
 
 #[test]
 fn the_look_of_a_run_is_saved_and_bounded() {
-    let look = Look {
+    let look = InitialView {
         from: Some(Stamp::BEGINNING),
         chosen: ServerId::new(3),
         speed: Some(20),
@@ -88,7 +88,7 @@ fn the_look_of_a_run_is_saved_and_bounded() {
     let named = Run { name: Some("é".repeat(MAX_NAME + 1)), ..run.clone() };
     assert_eq!(Run::from_json(&named.to_json()), Err(RunError::Text("name", MAX_NAME)));
     let caption = Some("x".repeat(look::MAX_CAPTION + 1));
-    let told = Run { look: Look { caption, ..Look::default() }, ..run };
+    let told = Run { look: InitialView { caption, ..InitialView::default() }, ..run };
     assert!(matches!(Run::from_json(&told.to_json()), Err(RunError::Text("caption", _))));
 }
 
@@ -97,9 +97,10 @@ fn a_run_of_another_engine_is_reported_and_shown() {
     let run = sealed(&small());
     let said = run.seal.unwrap();
     let hash = Hash::of(b"another engine");
-    let other = Run { seal: Some(Seal { hash, ..said }), ..run.clone() };
+    let other = Run { seal: Some(ReplayChecksum { hash, ..said }), ..run.clone() };
     let replay = replayed(other).unwrap();
-    let differs = Finding::Differs { said: Some(Seal { hash, ..said }), seen: said, skipped: 0 };
+    let differs =
+        Finding::Differs { said: Some(ReplayChecksum { hash, ..said }), seen: said, skipped: 0 };
     assert_eq!(replay.finding(), differs);
 
     // Its steps are not ours: exactly it cannot be repeated, by its times it can.

@@ -35,7 +35,7 @@ mod ddmin;
 
 pub use ddmin::ddmin;
 
-use super::swarm::{Failure, Play, Wrong, guarded};
+use super::swarm::{Failure, FailureReason, SwarmRun, guarded};
 use super::{Action, ActionKind, Config, Disks, Run, Simulation};
 use crate::base::{Span, Time};
 use crate::channel::Settings;
@@ -66,7 +66,7 @@ struct Case {
 pub struct Shrunk {
     pub run: Run,
     /// What is wrong in it.
-    pub wrong: Wrong,
+    pub wrong: FailureReason,
     pub events: u64,
     /// How many candidates were played.
     pub executions: u32,
@@ -75,7 +75,8 @@ pub struct Shrunk {
 /// Makes a failing run as short as `executions` tries allow.
 pub fn shrink(failure: &Failure, executions: u32) -> Shrunk {
     let limits = Limits { executions, steps: u64::MAX, steps_per_run: u64::MAX };
-    let heal = failure.wrong.kind.needs_peace().then_some(Play::make_peace as Check);
+    let heal =
+        failure.wrong.kind.needs_peace().then_some(SwarmRun::heal_and_check_liveness as Check);
     shrink_with(failure, limits, &SIMPLER, |play| play.audit(), heal, &mut |_, _| {})
 }
 
@@ -101,7 +102,7 @@ pub(super) struct Limits {
 
 /// A check at the end of a candidate: the audit, or healing and liveness. They are parameters so that
 /// the page, which needs neither, is built without them.
-type Check = fn(&mut Play) -> Result<(), Wrong>;
+type Check = fn(&mut SwarmRun) -> Result<(), FailureReason>;
 
 fn shrink_with(
     failure: &Failure,
@@ -335,7 +336,7 @@ impl Shrinker<'_> {
             return None;
         }
         let simulation = Simulation::new(config, seed, disks.clone()).ok()?;
-        let mut play = Play::new(simulation, false, *sought).with_witness(witness);
+        let mut play = SwarmRun::new(simulation, false, *sought).with_witness(witness);
         play.steps_max = self.limits.steps_per_run;
         let outcome = guarded(|| {
             carry_out(&mut play, &actions, until).and_then(|()| (self.audit)(&mut play))
@@ -367,7 +368,11 @@ fn is_of_one_bank(one: (&Config, u64), other: (&Config, u64)) -> bool {
 }
 
 /// Plays actions by their times, up to the first objection.
-fn carry_out(play: &mut Play, actions: &[(Time, Action)], until: Time) -> Result<(), Wrong> {
+fn carry_out(
+    play: &mut SwarmRun,
+    actions: &[(Time, Action)],
+    until: Time,
+) -> Result<(), FailureReason> {
     for (at, action) in actions {
         play.run_until(*at)?;
         play.act(action.clone());

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::base::{Rule, Rules};
-use crate::sim::swarm::{Kind, Options, run_with};
+use crate::sim::swarm::{FailureKind, Options, run_with};
 
 /// Executions that do not take long in a test.
 const FEW: u32 = 400;
@@ -27,16 +27,19 @@ fn a_shrunk_run_breaks_the_same_promise_and_replays() {
 
     let mut replay = shrunk.run.clone().replay().expect("it can begin");
     while !replay.advance(u64::MAX).expect("it is exact") {}
-    let Kind::Broken(property) = failure.wrong.kind else { panic!("a judge objects") };
+    let FailureKind::Broken(property) = failure.wrong.kind else { panic!("a judge objects") };
     let simulation = replay.into_simulation();
-    assert!(simulation.judges().violations().any(|violation| violation.property == property));
+    assert!(simulation.checkers().violations().any(|violation| violation.property == property));
 }
 
 /// The engine keeps its assertions, so one is broken here in its stead.
 #[test]
 fn a_panic_counts_as_a_failure() {
     let wrong = guarded(|| panic!("{} must not be", "this")).unwrap_err();
-    assert_eq!(wrong, Wrong { kind: Kind::Assertion, why: "this must not be".to_owned() });
+    assert_eq!(
+        wrong,
+        FailureReason { kind: FailureKind::Assertion, why: "this must not be".to_owned() }
+    );
     assert_eq!(guarded(|| Ok(())), Ok(()));
 }
 
@@ -47,5 +50,5 @@ fn a_run_that_does_not_fail_is_not_shrunk() {
     failure.wrong = guarded(|| panic!("once only")).unwrap_err();
     let shrunk = shrink(&failure, FEW);
     assert_eq!((shrunk.run, shrunk.executions), (*failure.run, 1));
-    assert_eq!(shrunk.wrong.kind, Kind::Assertion);
+    assert_eq!(shrunk.wrong.kind, FailureKind::Assertion);
 }

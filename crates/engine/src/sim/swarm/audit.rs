@@ -1,17 +1,17 @@
 //! What an auditor finds at the end of a run in which servers signed, with the receipts of all clients and
 //! the chains of all honest servers that are up.
 
-use super::{Kind, Play, Wrong};
+use super::{FailureKind, FailureReason, SwarmRun};
 use crate::audit::{ELECTIONS_KEPT, Excerpt, audit};
-use crate::check::Trial;
+use crate::check::Accountability;
 
 /// How many contradictions are looked at one by one: each takes an audit of its own.
 const CONFLICTS_MAX: usize = 16;
 
-impl Play {
+impl SwarmRun {
     /// Audits the run, and checks what the audit promises: honest chains are proved, nobody honest is
     /// convicted, and if two papers contradict each other, somebody is.
-    pub(in crate::sim) fn audit(&self) -> Result<(), Wrong> {
+    pub(in crate::sim) fn audit(&self) -> Result<(), FailureReason> {
         let Some(trial) = self.trial() else { return Ok(()) };
         let world = self.simulation.world();
         let honest = world.nodes().filter(|(id, _)| !trial.liars().contains(id));
@@ -21,13 +21,13 @@ impl Play {
         let receipts = world.clients().flat_map(|client| world.receipts(client.id()));
         let papers: Vec<_> = chains.into_iter().chain(receipts.map(|it| it.1.clone())).collect();
         match objection(&papers, honest_chains, trial) {
-            Some(why) => Err(Wrong { kind: Kind::Unjust, why }),
+            Some(why) => Err(FailureReason { kind: FailureKind::Unjust, why }),
             None => Ok(()),
         }
     }
 }
 
-fn objection(papers: &[Excerpt], honest_chains: usize, trial: &Trial) -> Option<String> {
+fn objection(papers: &[Excerpt], honest_chains: usize, trial: &Accountability) -> Option<String> {
     let findings = audit(papers);
     let mut chains = findings.committed.iter().take(honest_chains);
     if let Some(Err(why)) = chains.find(|chain| chain.is_err()) {
@@ -63,11 +63,11 @@ mod tests {
     use crate::sim::{Action, Config, Disks, Simulation, Trick};
 
     /// A bank in which whoever leads makes two chains, and what is left of them.
-    fn two_chains() -> (Play, Vec<Excerpt>) {
+    fn two_chains() -> (SwarmRun, Vec<Excerpt>) {
         let rules = Rules::ALL_ON.with(Rule::Signatures);
         let config = Config { servers: 3, difficulty: 0, rules, ..Config::default() };
         let simulation = Simulation::new(config, 1, Disks::default()).expect("a valid world");
-        let mut play = Play::new(simulation, false, None);
+        let mut play = SwarmRun::new(simulation, false, None);
         for server in ServerId::first(3) {
             assert!(play.act(Action::Lie { server, trick: Some(Trick::TwoChains) }));
         }
@@ -90,7 +90,7 @@ mod tests {
         let (play, receipts) = two_chains();
         assert_eq!(play.audit(), Ok(()));
         let verifier = receipts[0].bank.verifier().expect("genesis names the keys");
-        let nobody_lies = Trial::new(verifier);
+        let nobody_lies = Accountability::new(verifier);
         let why = objection(&receipts, 0, &nobody_lies).expect("the leader is convicted");
         assert!(why.contains("is honest, yet the audit says that"), "{why}");
     }

@@ -4,7 +4,7 @@
 //! numbers of its own, so that a seed draws the same faults with and without it.
 
 use super::super::{Action, Config, Down, World};
-use super::{Play, Swarm, Wrong};
+use super::{FailureReason, Swarm, SwarmRun};
 use crate::base::random::{CERTAIN, Rng, happens, stream};
 use crate::base::{Change, Index, Membership, Rule, ServerId, Set, reached_by_quorum};
 use crate::disk::layout::ServerKey;
@@ -60,7 +60,7 @@ impl Damage {
 
 impl Swarm {
     /// Now and then damages a disk, or asks for a repair or cancels one.
-    pub(super) fn damage(&mut self) -> Result<(), Wrong> {
+    pub(super) fn damage(&mut self) -> Result<(), FailureReason> {
         if self.damage.at_once == 0 || !happens(&mut self.damage.rng, CERTAIN / 6) {
             return Ok(());
         }
@@ -78,7 +78,7 @@ impl Swarm {
 
     /// The leader is paused while the others go on, perhaps with other members. It resumes, still
     /// believing that it leads, just after disks were damaged.
-    fn damage_behind_a_former_leader(&mut self) -> Result<(), Wrong> {
+    fn damage_behind_a_former_leader(&mut self) -> Result<(), FailureReason> {
         let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
         let patience = self.plan.config.election_timeout_max.times(4);
         let known = self.play.simulation.world().up_ref(former).raft().last_index();
@@ -175,7 +175,7 @@ impl Swarm {
     }
 }
 
-impl Play {
+impl SwarmRun {
     /// Asks for the repair of every server that could not start. False if the sound servers may be
     /// too few for that, so that the bank is right to stay closed.
     pub(super) fn repair_all(&mut self) -> bool {

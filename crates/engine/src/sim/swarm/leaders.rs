@@ -8,7 +8,7 @@
 //! A leader may also be overtaken while its process stands still, and not know it when it goes on.
 
 use super::super::{Action, World};
-use super::{Swarm, Wrong};
+use super::{FailureReason, Swarm};
 use crate::base::random::{CERTAIN, happens};
 use crate::base::{ServerId, Span};
 use crate::raft::Role;
@@ -20,7 +20,7 @@ const TIMEOUTS_MAX: u64 = 4;
 
 impl Swarm {
     /// Lets a few leaders fall in a row. Each new one finds the last but one up again.
-    pub(super) fn succession(&mut self) -> Result<(), Wrong> {
+    pub(super) fn succession(&mut self) -> Result<(), FailureReason> {
         let mut fallen: Option<ServerId> = None;
         for _ in 0..self.rng.random_range(3..=5u32) {
             let patience = self.plan.config.election_timeout_max.times(TIMEOUTS_MAX);
@@ -41,7 +41,7 @@ impl Swarm {
 
     /// The leader stands still, or hears nobody, until another one has answered a client. Then the
     /// first is asked.
-    pub(super) fn overtake(&mut self) -> Result<(), Wrong> {
+    pub(super) fn overtake(&mut self) -> Result<(), FailureReason> {
         let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
         let stands_still = happens(&mut self.rng, CERTAIN / 2);
         let (begin, end) = match stands_still {
@@ -61,7 +61,7 @@ impl Swarm {
 
     /// Lets a server win an election, if it can, as soon as nobody sticks to the leader before it;
     /// and a client have it pay somebody.
-    pub(super) fn let_lead(&mut self, next: ServerId) -> Result<(), Wrong> {
+    pub(super) fn let_lead(&mut self, next: ServerId) -> Result<(), FailureReason> {
         let timeout = self.plan.config.election_timeout_min;
         self.play.run_until(self.play.now() + timeout)?;
         let client = self.any_client();
@@ -74,7 +74,7 @@ impl Swarm {
 
     /// The leader is cut off and makes blocks that nobody else has. The others go on, and forget
     /// the blocks that would put that right: what it gets is a snapshot, over a log of its own.
-    pub(super) fn bury(&mut self) -> Result<(), Wrong> {
+    pub(super) fn bury(&mut self) -> Result<(), FailureReason> {
         let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
         self.act(Action::Isolate { server: former });
         for _ in 0..self.rng.random_range(1..=4u32) {

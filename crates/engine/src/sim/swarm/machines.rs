@@ -1,7 +1,7 @@
 //! Deeds against machines: crashes at chosen moments, restarts, pauses, clocks.
 
 use super::super::{Action, Flight, Node, RATE_FASTEST, RATE_SLOWEST, World};
-use super::{Swarm, Wrong};
+use super::{FailureReason, Swarm};
 use crate::base::random::{CERTAIN, happens, span_between};
 use crate::base::{Endpoint, ServerId, Span};
 use crate::disk::layout::ServerKey;
@@ -82,7 +82,7 @@ impl Swarm {
     }
 
     /// Crashes a server and restarts it at once: it comes back within the term.
-    pub(super) fn bounce(&mut self) -> Result<(), Wrong> {
+    pub(super) fn bounce(&mut self) -> Result<(), FailureReason> {
         let any = self.any_server();
         let server = self.aim().unwrap_or(any);
         self.act(Action::Crash { server });
@@ -93,7 +93,7 @@ impl Swarm {
     }
 
     /// Crashes all servers at once, or most of them, and restarts them.
-    pub(super) fn power_cut(&mut self) -> Result<(), Wrong> {
+    pub(super) fn power_cut(&mut self) -> Result<(), FailureReason> {
         _ = self.aim();
         let servers: Vec<ServerId> = self.plan.config.server_ids().collect();
         let spared = happens(&mut self.rng, CERTAIN / 2).then(|| self.any_server());

@@ -1,7 +1,7 @@
 //! Deeds of an administrator: other members, another leader, planned stops, snapshots.
 
 use super::super::Action;
-use super::{Swarm, Wrong};
+use super::{FailureReason, Swarm};
 use crate::base::random::{CERTAIN, happens};
 use crate::base::{Endpoint, Membership, ServerId, Set};
 use crate::channel::Groups;
@@ -17,7 +17,7 @@ impl Swarm {
 
     /// Asks for other members, and parts those who hear of it from those whose votes counted
     /// until now. Were there no joint membership, either side might decide without the other.
-    pub(super) fn reform_apart(&mut self) -> Result<(), Wrong> {
+    pub(super) fn reform_apart(&mut self) -> Result<(), FailureReason> {
         let Some((leader, membership)) = self.draw_members() else { return Ok(()) };
         let asked = Action::Members { membership: membership.clone() };
         if !self.act(asked) {

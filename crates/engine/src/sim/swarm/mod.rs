@@ -45,15 +45,17 @@ mod votes;
 
 pub use plan::Plan;
 pub(super) use play::guarded;
-pub use play::{Kind, Play, Wrong};
+pub use play::{FailureKind, FailureReason, SwarmRun};
+
+pub use crate::legacy::sim::swarm::*;
 
 use super::{Action, Disks, Run, Simulation};
 use crate::base::random::{Rng, span_between, stream};
 use crate::base::{ClientId, Hash, Index, Rule, Rules, ServerId, Span, Time};
-use crate::check::{Judges, Property};
+use crate::check::{Checkers, Property};
 use damage::Damage;
 use liars::Liars;
-use plan::Deed;
+use plan::FaultKind;
 use rand::RngExt;
 
 /// A generous timeout for a healed cluster to answer everything. The swarm itself derives a tighter
@@ -93,7 +95,7 @@ pub struct Report {
 #[derive(Clone, Debug)]
 pub struct Failure {
     pub seed: u64,
-    pub wrong: Wrong,
+    pub wrong: FailureReason,
     /// The run up to there.
     pub run: Box<Run>,
     /// When everything was mended, if that had come.
@@ -103,7 +105,7 @@ pub struct Failure {
     /// The only promise that was looked at, if not all of them were.
     pub sought: Option<Property>,
     /// The judges of the world whose disks the run begins with, if it begins with any.
-    pub before: Option<Box<Judges>>,
+    pub before: Option<Box<Checkers>>,
 }
 
 /// Runs one seed with all rules on, and hashes its events.
@@ -123,7 +125,7 @@ pub fn run_with(seed: u64, options: &Options) -> Result<Report, Failure> {
             return Ok(());
         }
         swarm.race()?;
-        swarm.play.make_peace()
+        swarm.play.heal_and_check_liveness()
     });
     let Swarm { play, plan, requests, before, .. } = swarm;
     match outcome {
@@ -147,11 +149,11 @@ pub fn run_with(seed: u64, options: &Options) -> Result<Report, Failure> {
 /// of it.
 pub fn sample(seed: u64, rules: Rules) -> Run {
     let mut swarm = Swarm::new(seed, &Options { rules, digest: false, sought: None });
-    let _ = swarm.hostile().and_then(|()| swarm.play.make_peace());
+    let _ = swarm.hostile().and_then(|()| swarm.play.heal_and_check_liveness());
     swarm.play.simulation.to_run()
 }
 
-fn report(play: &Play, plan: &Plan, requests: u64) -> Report {
+fn report(play: &SwarmRun, plan: &Plan, requests: u64) -> Report {
     let world = play.simulation.world();
     let (events, time) = play.in_all();
     let heights = world.nodes().filter_map(|(_, node)| Some(node.server()?.applied()));
@@ -177,7 +179,7 @@ pub(in crate::sim) fn hostile_run(seed: u64) -> Run {
 
 /// A run under way.
 struct Swarm {
-    play: Play,
+    play: SwarmRun,
     rng: Rng,
     plan: Plan,
     requests: u64,
@@ -185,7 +187,7 @@ struct Swarm {
     damage: Damage,
     slow_disks: Option<Rng>,
     /// The judges when all power went, if it did.
-    before: Option<Box<Judges>>,
+    before: Option<Box<Checkers>>,
 }
 
 impl Swarm {
@@ -199,7 +201,7 @@ impl Swarm {
         plan.config.rules = options.rules;
         let simulation = Simulation::new(plan.config.clone(), seed, Disks::default());
         let simulation = simulation.expect("a plan draws valid settings");
-        let play = Play::new(simulation, options.digest, options.sought);
+        let play = SwarmRun::new(simulation, options.digest, options.sought);
         let liars = Liars::draw(seed, &plan.config);
         let damage = Damage::draw(seed, &plan.config);
         let slow_disks = slow_disks::draw(seed, &plan.config);
@@ -207,7 +209,7 @@ impl Swarm {
     }
 
     /// Does one deed after the other until peace comes.
-    fn hostile(&mut self) -> Result<(), Wrong> {
+    fn hostile(&mut self) -> Result<(), FailureReason> {
         self.play_deeds(|swarm| {
             swarm.lie();
             swarm.change_disk_speed();
@@ -216,7 +218,10 @@ impl Swarm {
         self.play.audit()
     }
 
-    fn play_deeds(&mut self, before_each: fn(&mut Self) -> Result<(), Wrong>) -> Result<(), Wrong> {
+    fn play_deeds(
+        &mut self,
+        before_each: fn(&mut Self) -> Result<(), FailureReason>,
+    ) -> Result<(), FailureReason> {
         while self.play.now() < self.plan.hostile_until {
             let pause = span_between(&mut self.rng, Span::us(1), self.plan.pause_max);
             self.play.run_until(self.play.now() + pause)?;
@@ -226,44 +231,44 @@ impl Swarm {
         Ok(())
     }
 
-    fn deed(&mut self) -> Result<(), Wrong> {
+    fn deed(&mut self) -> Result<(), FailureReason> {
         match self.plan.deed(&mut self.rng) {
-            Deed::Submit => self.submit_something(),
-            Deed::Crash => self.crash(),
-            Deed::Bounce => return self.bounce(),
-            Deed::PowerCut => return self.power_cut(),
-            Deed::Restart => self.restart(),
-            Deed::Pause => self.pause_or_resume(),
-            Deed::Clock => self.drift(),
-            Deed::Nudge => self.nudge(),
-            Deed::Partition => self.partition(),
-            Deed::Bridge => self.bridge(),
-            Deed::OneWay => self.one_way(),
-            Deed::Isolate => self.isolate(),
-            Deed::Flap => return self.flap(),
-            Deed::Cut => self.cut(),
-            Deed::Heal => _ = self.act(Action::Heal),
-            Deed::Clog => self.clog(),
-            Deed::Drop => self.drop_message(),
-            Deed::Tamper => self.tamper(),
-            Deed::Network => self.other_network(),
-            Deed::Reform => self.reform(),
-            Deed::ReformApart => return self.reform_apart(),
-            Deed::HandOver => self.hand_over(),
-            Deed::Stop => self.stop(),
-            Deed::Snapshot => self.snapshot(),
-            Deed::Succession => return self.succession(),
-            Deed::Overtake => return self.overtake(),
-            Deed::Mend => self.mend(),
-            Deed::Unite => _ = self.act(Action::Unite),
-            Deed::Delay => self.delay_message(),
-            Deed::Duplicate => self.duplicate_message(),
-            Deed::FillDisk => self.fill_disk(),
-            Deed::Load => self.load(),
-            Deed::Chaos => self.chaos(),
-            Deed::Inquire => self.inquire(),
-            Deed::Relive => return self.relive(),
-            Deed::Bury => return self.bury(),
+            FaultKind::Submit => self.submit_something(),
+            FaultKind::Crash => self.crash(),
+            FaultKind::Bounce => return self.bounce(),
+            FaultKind::PowerCut => return self.power_cut(),
+            FaultKind::Restart => self.restart(),
+            FaultKind::Pause => self.pause_or_resume(),
+            FaultKind::Clock => self.drift(),
+            FaultKind::Nudge => self.nudge(),
+            FaultKind::Partition => self.partition(),
+            FaultKind::Bridge => self.bridge(),
+            FaultKind::OneWay => self.one_way(),
+            FaultKind::Isolate => self.isolate(),
+            FaultKind::Flap => return self.flap(),
+            FaultKind::Cut => self.cut(),
+            FaultKind::Heal => _ = self.act(Action::Heal),
+            FaultKind::Clog => self.clog(),
+            FaultKind::Drop => self.drop_message(),
+            FaultKind::Tamper => self.tamper(),
+            FaultKind::Network => self.other_network(),
+            FaultKind::Reform => self.reform(),
+            FaultKind::ReformApart => return self.reform_apart(),
+            FaultKind::HandOver => self.hand_over(),
+            FaultKind::Stop => self.stop(),
+            FaultKind::Snapshot => self.snapshot(),
+            FaultKind::Succession => return self.succession(),
+            FaultKind::Overtake => return self.overtake(),
+            FaultKind::Mend => self.mend(),
+            FaultKind::Unite => _ = self.act(Action::Unite),
+            FaultKind::Delay => self.delay_message(),
+            FaultKind::Duplicate => self.duplicate_message(),
+            FaultKind::FillDisk => self.fill_disk(),
+            FaultKind::Load => self.load(),
+            FaultKind::Chaos => self.chaos(),
+            FaultKind::Inquire => self.inquire(),
+            FaultKind::Relive => return self.relive(),
+            FaultKind::Bury => return self.bury(),
         }
         Ok(())
     }
@@ -288,7 +293,7 @@ impl Swarm {
 pub(in crate::sim) fn draw(seed: u64) -> (Simulation, Hash) {
     let options = Options { rules: Rules::ALL_ON, digest: true, sought: None };
     let mut swarm = Swarm::new(seed, &options);
-    let played = swarm.hostile().and_then(|()| swarm.play.make_peace());
+    let played = swarm.hostile().and_then(|()| swarm.play.heal_and_check_liveness());
     played.expect("the engine keeps its promises");
     let digest = swarm.play.digest().expect("it was asked for");
     (swarm.play.simulation, digest)

@@ -2,7 +2,7 @@
 
 use super::super::{Action, fault};
 use super::plan::draw_network;
-use super::{Swarm, Wrong};
+use super::{FailureReason, Swarm};
 use crate::base::random::{CERTAIN, happens, span_between};
 use crate::base::{Endpoint, ServerId, Span};
 use crate::channel::Groups;
@@ -52,7 +52,7 @@ impl Swarm {
     }
 
     /// A server that comes and goes, a few times.
-    pub(super) fn flap(&mut self) -> Result<(), Wrong> {
+    pub(super) fn flap(&mut self) -> Result<(), FailureReason> {
         let server = self.any_server();
         for _ in 0..self.rng.random_range(2..=4u32) {
             self.act(Action::Isolate { server });
@@ -63,7 +63,7 @@ impl Swarm {
         Ok(())
     }
 
-    pub(super) fn linger(&mut self) -> Result<(), Wrong> {
+    pub(super) fn linger(&mut self) -> Result<(), FailureReason> {
         let longest = self.plan.config.election_timeout_max;
         let pause = span_between(&mut self.rng, Span::ms(1), longest);
         self.play.run_until(self.play.now() + pause)

@@ -16,14 +16,14 @@
 
 use super::super::{Action, Chaos, Config, Down, LoadRate, Node, TRUE_RATE};
 use super::bounds::Bounds;
-use super::{Kind, Play, Wrong};
+use super::{FailureKind, FailureReason, SwarmRun};
 use crate::bank::Operation;
 use crate::base::{AccountId, Change, ClientId, Index, Membership, ServerId, Set, Span, Term};
 use crate::channel::Settings;
 use crate::disk::layout::ServerKey;
 use crate::disk::record;
 use crate::server::Server;
-use crate::trace::{Kept, StopReason};
+use crate::trace::{DiskRecord, StopReason};
 
 /// How long a healed cluster may take to come to itself.
 const PATIENCE: Span = Span::secs(120);
@@ -31,9 +31,9 @@ const PATIENCE: Span = Span::secs(120);
 /// How finely that is looked at.
 const GLANCE: Span = Span::ms(50);
 
-impl Play {
+impl SwarmRun {
     /// Mends everything, and shows that the cluster then does all that it promised.
-    pub fn make_peace(&mut self) -> Result<(), Wrong> {
+    pub fn heal_and_check_liveness(&mut self) -> Result<(), FailureReason> {
         self.peace_at = Some(self.now());
         self.mend();
         if !self.repair_all() {
@@ -52,7 +52,8 @@ impl Play {
         }
         self.wait("the disks say how much is committed", Self::are_commits_recorded)?;
         self.run_until(self.now() + self.bounds().clearance())?;
-        self.left_over().map_or(Ok(()), |why| Err(Wrong { kind: Kind::LeftOver, why }))
+        self.left_over()
+            .map_or(Ok(()), |why| Err(FailureReason { kind: FailureKind::LeftOver, why }))
     }
 
     pub(super) fn mend(&mut self) {
@@ -102,7 +103,7 @@ impl Play {
 
     /// Every client asks for its balance and pays the next one, each by way of another member, the
     /// followers first. No more pay at once than a server has room for.
-    fn ask_everybody(&mut self) -> Result<(), Wrong> {
+    fn ask_everybody(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let members: Vec<ServerId> = leader.raft().membership().all().collect();
         let first = members.iter().position(|member| *member > leader.id()).unwrap_or(0);
@@ -123,7 +124,7 @@ impl Play {
     }
 
     /// Asks the leader to hand over to the next voter.
-    fn hand_over(&mut self) -> Result<(), Wrong> {
+    fn hand_over(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let voters = leader.raft().membership().voters();
         let mut others = voters.iter().filter(|voter| **voter != leader.id());
@@ -136,7 +137,7 @@ impl Play {
     }
 
     /// Makes all servers voters; or, if they are, takes the leader out.
-    fn change_members(&mut self) -> Result<(), Wrong> {
+    fn change_members(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let (all, id) = (Membership::of(self.config().server_ids()), leader.id());
         let (height, term) = (leader.raft().last_index(), leader.raft().term());
@@ -159,7 +160,7 @@ impl Play {
     }
 
     /// Crashes the leader, if the others can do without it.
-    fn lose_the_leader(&mut self) -> Result<(), Wrong> {
+    fn lose_the_leader(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let server = leader.id();
         if leader.raft().membership().voters().len() > 2 {
@@ -172,17 +173,17 @@ impl Play {
     }
 
     /// Does what must be possible while all is well.
-    fn must(&mut self, action: Action) -> Result<(), Wrong> {
+    fn must(&mut self, action: Action) -> Result<(), FailureReason> {
         let text = action.to_string();
-        self.simulation.act(action).map_err(|why| Wrong {
-            kind: Kind::Stuck,
+        self.simulation.act(action).map_err(|why| FailureReason {
+            kind: FailureKind::Stuck,
             why: format!("all is well, yet '{text}' is refused: {why}"),
         })?;
         self.note_events();
         Ok(())
     }
 
-    fn settle(&mut self) -> Result<(), Wrong> {
+    fn settle(&mut self) -> Result<(), FailureReason> {
         let bound = self.bounds().answers(1);
         self.within(bound, "all members' logs agree and are committed", Self::is_settled)
     }
@@ -193,7 +194,7 @@ impl Play {
         bound: Span,
         what: &str,
         done: impl Fn(&Self) -> bool,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), FailureReason> {
         // Healing does not disarm a `tamper`. Each costs one append, which has to be sent again.
         let armed = self.simulation.world().network.tampers.iter().count() as u64;
         let bound = bound + self.bounds().clearance().times(armed);
@@ -202,18 +203,18 @@ impl Play {
             if !self.step(limit) {
                 self.verdict()?;
                 let why = format!("all is well, yet after {bound} it is still not so that {what}");
-                return Err(Wrong { kind: Kind::Late, why });
+                return Err(FailureReason { kind: FailureKind::Late, why });
             }
         }
         self.verdict()
     }
 
-    fn wait(&mut self, what: &str, done: fn(&Self) -> bool) -> Result<(), Wrong> {
+    fn wait(&mut self, what: &str, done: fn(&Self) -> bool) -> Result<(), FailureReason> {
         let deadline = self.now() + PATIENCE;
         while !done(self) {
             if self.now() >= deadline {
                 let why = format!("{PATIENCE} after healing it is still not so that {what}");
-                return Err(Wrong { kind: Kind::Stuck, why });
+                return Err(FailureReason { kind: FailureKind::Stuck, why });
             }
             self.run_until(self.now() + GLANCE)?;
             self.restart_stopped();
@@ -313,11 +314,12 @@ fn kept_by(server: &Server) -> Option<String> {
 
 /// Whether the commit record or the snapshot on a disk says that this height is committed.
 fn records_commit(node: &Node, height: Index) -> bool {
-    let read = |key: ServerKey| Kept::read(key, node.disk().image().get(&*key.to_string())?);
+    let read = |key: ServerKey| DiskRecord::read(key, node.disk().image().get(&*key.to_string())?);
     let recorded = |key| match read(key) {
-        Some(Kept::State { committed: Some((height, _)), .. } | Kept::Snapshot { height, .. }) => {
-            height
-        }
+        Some(
+            DiskRecord::State { committed: Some((height, _)), .. }
+            | DiskRecord::Snapshot { height, .. },
+        ) => height,
         _ => Index::ZERO,
     };
     recorded(ServerKey::State) >= height || recorded(ServerKey::Snapshot) >= height

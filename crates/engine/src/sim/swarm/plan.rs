@@ -18,12 +18,12 @@ pub struct Plan {
     /// How many of the requests are balance checks.
     pub(super) reads: Ppm,
     /// How much of each kind of deed there is, relative to the others. 0: none.
-    weights: [u32; Deed::ALL.len()],
+    weights: [u32; FaultKind::ALL.len()],
 }
 
 /// Something that may happen in the hostile phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Deed {
+pub(super) enum FaultKind {
     Submit,
     Crash,
     Bounce,
@@ -62,7 +62,7 @@ pub(super) enum Deed {
     Bury,
 }
 
-impl Deed {
+impl FaultKind {
     const ALL: [Self; 36] = [
         Self::Submit,
         Self::Crash,
@@ -150,13 +150,13 @@ impl Plan {
             hostile_until: Time::ZERO + span_between(rng, Span::secs(2), Span::secs(12)),
             pause_max: span_between(rng, Span::ms(20), Span::ms(400)),
             reads: rng.random_range(CERTAIN / 10..=CERTAIN / 10 * 7),
-            weights: Deed::ALL.map(|deed| deed.draw_weight(rng)),
+            weights: FaultKind::ALL.map(|deed| deed.draw_weight(rng)),
         }
     }
 
     /// The same plan without these deeds.
-    pub(super) fn without(mut self, deeds: &[Deed]) -> Self {
-        for (deed, weight) in Deed::ALL.iter().zip(&mut self.weights) {
+    pub(super) fn without(mut self, deeds: &[FaultKind]) -> Self {
+        for (deed, weight) in FaultKind::ALL.iter().zip(&mut self.weights) {
             if deeds.contains(deed) {
                 *weight = 0;
             }
@@ -165,10 +165,10 @@ impl Plan {
     }
 
     /// Draws the next deed.
-    pub(super) fn deed(&self, rng: &mut Rng) -> Deed {
+    pub(super) fn deed(&self, rng: &mut Rng) -> FaultKind {
         let total: u32 = self.weights.iter().sum();
         let mut drawn = rng.random_range(0..total);
-        for (deed, weight) in Deed::ALL.into_iter().zip(self.weights) {
+        for (deed, weight) in FaultKind::ALL.into_iter().zip(self.weights) {
             match drawn.checked_sub(weight) {
                 None => return deed,
                 Some(rest) => drawn = rest,

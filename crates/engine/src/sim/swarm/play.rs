@@ -2,7 +2,7 @@
 
 use super::super::{Action, Simulation};
 use crate::base::{Span, Time};
-use crate::check::{Judges, Property, Trial};
+use crate::check::{Accountability, Checkers, Property};
 use crate::trace::{EventId, RunDigest};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -13,16 +13,16 @@ const STEPS_AT_ONCE_MAX: u32 = 20_000;
 
 /// What went wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wrong {
+pub struct FailureReason {
     /// Which promise was broken.
-    pub kind: Kind,
+    pub kind: FailureKind,
     /// How, in one sentence.
     pub why: String,
 }
 
 /// The promises of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum FailureKind {
     /// A judge objected.
     Broken(Property),
     /// What signatures promise did not hold.
@@ -37,7 +37,7 @@ pub enum Kind {
     Assertion,
 }
 
-impl Kind {
+impl FailureKind {
     /// True if it can be told only of a run that was healed.
     pub fn needs_peace(self) -> bool {
         matches!(self, Self::Stuck | Self::Late | Self::LeftOver)
@@ -56,7 +56,7 @@ impl Kind {
     }
 }
 
-impl fmt::Display for Wrong {
+impl fmt::Display for FailureReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.kind.name(), self.why)
     }
@@ -65,18 +65,20 @@ impl fmt::Display for Wrong {
 /// Does something with a run, and takes a broken assertion of the engine for what is wrong in it:
 /// the actions that led there are in the run by then. Where the program is built so that a panic
 /// ends it, it does.
-pub(in crate::sim) fn guarded(what: impl FnOnce() -> Result<(), Wrong>) -> Result<(), Wrong> {
+pub(in crate::sim) fn guarded(
+    what: impl FnOnce() -> Result<(), FailureReason>,
+) -> Result<(), FailureReason> {
     // Of a world that broke down, nothing is looked at but what was done to it.
     catch_unwind(AssertUnwindSafe(what)).unwrap_or_else(|panic| {
         let text = panic.downcast_ref::<String>().map(String::as_str);
         let text = text.or_else(|| panic.downcast_ref::<&str>().copied());
         let why = text.unwrap_or("no message").to_owned();
-        Err(Wrong { kind: Kind::Assertion, why })
+        Err(FailureReason { kind: FailureKind::Assertion, why })
     })
 }
 
 /// A simulation under way.
-pub struct Play {
+pub struct SwarmRun {
     pub(in crate::sim) simulation: Simulation,
     /// The events' hash, if anybody wants it: it costs as much as the run itself.
     digest: Option<RunDigest>,
@@ -86,16 +88,16 @@ pub struct Play {
     /// Events and time of the world before, whose disks this one began with.
     former: (u64, Span),
     /// The judges of that world, who judge on: they know what it had promised.
-    witness: Option<Box<Judges>>,
+    witness: Option<Box<Checkers>>,
     /// The only promise that is looked at, if not all of them are.
     sought: Option<Property>,
     /// When everything was mended, if it was.
     pub(in crate::sim) peace_at: Option<Time>,
-    /// After so many steps the run is given up as [`Kind::Stuck`].
+    /// After so many steps the run is given up as [`FailureKind::Stuck`].
     pub(in crate::sim) steps_max: u64,
 }
 
-impl Play {
+impl SwarmRun {
     /// Begins with a simulation that has run nothing yet.
     pub fn new(simulation: Simulation, with_digest: bool, sought: Option<Property>) -> Self {
         let digest = with_digest.then(RunDigest::new);
@@ -113,7 +115,7 @@ impl Play {
     }
 
     /// The same, where judges of a world before have something to say.
-    pub fn with_witness(self, witness: Option<Box<Judges>>) -> Self {
+    pub fn with_witness(self, witness: Option<Box<Checkers>>) -> Self {
         let mut play = Self { witness, ..self };
         play.note_events();
         play
@@ -122,7 +124,7 @@ impl Play {
     /// Goes on in another world, which knows of this one what the disks hold.
     pub(super) fn go_on_in(&mut self, simulation: Simulation) {
         self.former = self.in_all();
-        self.witness = Some(Box::new(self.simulation.judges().clone()));
+        self.witness = Some(Box::new(self.simulation.checkers().clone()));
         self.simulation = simulation;
         self.seen = EventId(0);
         self.note_events();
@@ -138,11 +140,11 @@ impl Play {
     }
 
     /// Goes on to a time, with every event judged.
-    pub fn run_until(&mut self, time: Time) -> Result<(), Wrong> {
+    pub fn run_until(&mut self, time: Time) -> Result<(), FailureReason> {
         while self.step(time) {}
         if self.is_out_of_steps() {
             let why = format!("the run takes more than {} steps", self.steps_max);
-            return self.verdict().and(Err(Wrong { kind: Kind::Stuck, why }));
+            return self.verdict().and(Err(FailureReason { kind: FailureKind::Stuck, why }));
         }
         if !self.is_livelocked() {
             self.simulation.set_clock(time);
@@ -171,31 +173,34 @@ impl Play {
 
     /// What signatures proved. Whoever heard the world before knows why there are contradictions in
     /// this one.
-    pub(super) fn trial(&self) -> Option<&Trial> {
-        self.witness.as_deref().unwrap_or(self.simulation.judges()).trial()
+    pub(super) fn trial(&self) -> Option<&Accountability> {
+        self.witness.as_deref().unwrap_or(self.simulation.checkers()).trial()
     }
 
     /// The first objection of the judges, by the order of events, that no lie excuses.
-    pub fn verdict(&self) -> Result<(), Wrong> {
+    pub fn verdict(&self) -> Result<(), FailureReason> {
         if self.is_livelocked() {
             let why = format!("time stands still at {} for {STEPS_AT_ONCE_MAX} steps", self.now());
-            return Err(Wrong { kind: Kind::Assertion, why });
+            return Err(FailureReason { kind: FailureKind::Assertion, why });
         }
-        if let Some(why) = self.trial().and_then(Trial::broken) {
-            return Err(Wrong { kind: Kind::Unjust, why: why.to_owned() });
+        if let Some(why) = self.trial().and_then(Accountability::broken) {
+            return Err(FailureReason { kind: FailureKind::Unjust, why: why.to_owned() });
         }
         // The judges of this world know nothing of lies in the one before.
         let witness = self.witness.as_deref();
-        let own =
-            Some(self.simulation.judges()).filter(|_| !witness.is_some_and(Judges::has_heard_lie));
+        let own = Some(self.simulation.checkers())
+            .filter(|_| !witness.is_some_and(Checkers::has_heard_lie));
         let first = own
             .into_iter()
             .chain(witness)
-            .flat_map(Judges::unexcused)
+            .flat_map(Checkers::unexcused)
             .filter(|violation| self.seeks(violation.property))
             .min_by_key(|violation| violation.event);
         first.map_or(Ok(()), |violation| {
-            Err(Wrong { kind: Kind::Broken(violation.property), why: violation.to_string() })
+            Err(FailureReason {
+                kind: FailureKind::Broken(violation.property),
+                why: violation.to_string(),
+            })
         })
     }
 
@@ -212,8 +217,8 @@ impl Play {
             if let Some(digest) = digest {
                 digest.add(event);
             }
-            if let Some(judges) = witness {
-                judges.observe(event);
+            if let Some(checkers) = witness {
+                checkers.observe(event);
             }
         }
         *seen = simulation.trace().last_id();

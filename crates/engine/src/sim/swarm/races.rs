@@ -5,7 +5,7 @@
 
 use super::super::{Action, RATE_SLOWEST, World};
 use super::machines::in_flight;
-use super::{Swarm, Wrong};
+use super::{FailureReason, Swarm};
 use crate::bank::Operation;
 use crate::base::random::{CERTAIN, happens};
 use crate::base::{Endpoint, Membership, ServerId, Span, Time};
@@ -18,7 +18,7 @@ const TIMEOUTS_MAX: u64 = 4;
 
 impl Swarm {
     /// In a third of the runs with sound disks: heals the cluster, and sets up one race around its leader.
-    pub(super) fn race(&mut self) -> Result<(), Wrong> {
+    pub(super) fn race(&mut self) -> Result<(), FailureReason> {
         if self.damage.is_on() || !happens(&mut self.rng, CERTAIN / 3) {
             return Ok(());
         }
@@ -34,7 +34,7 @@ impl Swarm {
 
     /// The answers to a round of heartbeats are delayed until another leader has committed a transfer.
     /// A read that reaches the former leader just before them must not be confirmed by them.
-    fn read_during_round(&mut self, former: ServerId) -> Result<(), Wrong> {
+    fn read_during_round(&mut self, former: ServerId) -> Result<(), FailureReason> {
         let Some(next) = self.other_voter(former) else { return Ok(()) };
         let config = &self.plan.config;
         let delay = self.play.simulation.world().channel().settings().delay_max;
@@ -72,7 +72,7 @@ impl Swarm {
 
     /// A leader makes blocks that nobody else gets. The append that replaces them arrives while it
     /// writes a snapshot. In half of the cases it then crashes while it removes them.
-    fn truncate_during_write(&mut self, server: ServerId) -> Result<(), Wrong> {
+    fn truncate_during_write(&mut self, server: ServerId) -> Result<(), FailureReason> {
         self.act(Action::Isolate { server });
         for ahead in 1..=self.rng.random_range(1..=4u64) {
             let client = self.any_client();
@@ -105,7 +105,7 @@ impl Swarm {
 
     /// A leader is cut off when it alone has the block that removes it, and loses its office. If it
     /// was one of two voters, nobody else can be elected (dissertation, figure 4.6).
-    fn strand_removal(&mut self, server: ServerId) -> Result<(), Wrong> {
+    fn strand_removal(&mut self, server: ServerId) -> Result<(), FailureReason> {
         let Some(other) = self.other_voter(server) else { return Ok(()) };
         if happens(&mut self.rng, CERTAIN / 4 * 3) {
             self.act(Action::Members { membership: Membership::of([server, other]) });

@@ -2,7 +2,7 @@
 
 use super::super::{Action, World};
 use super::machines::in_flight;
-use super::{Swarm, Wrong};
+use super::{FailureReason, Swarm};
 use crate::bank::Operation;
 use crate::base::random::{CERTAIN, happens, span_between};
 use crate::base::{Endpoint, ServerId, Span};
@@ -26,7 +26,7 @@ impl Swarm {
 
     /// A follower asks the leader how far a balance check must see, and begins a new life before it
     /// has the answer. That comes when it waits for another one, and lags behind the leader.
-    pub(super) fn relive(&mut self) -> Result<(), Wrong> {
+    pub(super) fn relive(&mut self) -> Result<(), FailureReason> {
         let (server, fresh) = (self.any_server(), happens(&mut self.rng, CERTAIN / 2));
         let Some(leader) = self.play.simulation.world().leader().filter(|it| *it != server) else {
             return Ok(());

@@ -27,11 +27,11 @@
 //! Runs are as long as the settings are slow. Work is bounded in steps, not by a clock, so the same
 //! settings and seeds give the same result on every machine.
 
-use super::plan::Deed;
-use super::{Failure, Kind, Options, Plan, Play, Swarm, Wrong, guarded};
+use super::plan::FaultKind;
+use super::{Failure, FailureKind, FailureReason, Options, Plan, Swarm, SwarmRun, guarded};
 use crate::base::random::{CERTAIN, Rng, happens};
 use crate::base::{Rule, Rules, Span, Time};
-use crate::check::{Defence, Property};
+use crate::check::{Property, RuleEffect};
 use crate::sim::shrink::{Limits, shrink_actions};
 use crate::sim::{Config, ConfigError, Replay, Run};
 use std::ops::Range;
@@ -96,7 +96,7 @@ pub enum SearchError {
     Config(ConfigError),
     /// A run failed without a broken promise to show, for instance on an assertion.
     #[error("seed {seed} met a bug in the engine: {wrong}")]
-    Engine { seed: u64, wrong: Wrong },
+    Engine { seed: u64, wrong: FailureReason },
 }
 
 /// Tries the seeds in order until a run breaks a promise, and makes a short run of it.
@@ -137,16 +137,16 @@ impl Search<'_> {
                 return Ok(failure);
             }
             self.cut_short += u64::from(play.is_out_of_steps());
-            other = other.or(play.simulation.judges().violations().next().map(|_| seed));
+            other = other.or(play.simulation.checkers().violations().next().map(|_| seed));
         }
         other.map_or(Ok(None), |seed| Ok(self.play(seed, None)?.0))
     }
 
     /// The promise of a rule that is off. Several such rules take turns.
     fn sought(&self, seed: u64) -> Option<Property> {
-        let defended = self.config.rules.off().filter_map(|rule| match Defence::of(rule) {
-            Defence::Safety(property) => Some(property),
-            Defence::Liveness(_) | Defence::Accountability => None,
+        let defended = self.config.rules.off().filter_map(|rule| match RuleEffect::of(rule) {
+            RuleEffect::Safety(property) => Some(property),
+            RuleEffect::Liveness(_) | RuleEffect::Accountability => None,
         });
         let defended: Vec<Property> = defended.collect();
         seed.checked_rem(defended.len() as u64).map(|turn| defended[turn as usize])
@@ -156,7 +156,7 @@ impl Search<'_> {
         &self,
         seed: u64,
         sought: Option<Property>,
-    ) -> Result<(Option<Failure>, Play), SearchError> {
+    ) -> Result<(Option<Failure>, SwarmRun), SearchError> {
         let options = Options { rules: self.config.rules, digest: false, sought };
         let mut swarm = Swarm::with_plan(seed, &options, |rng| draw_plan(rng, &self.config));
         swarm.play.steps_max = RUN_STEPS_MAX;
@@ -169,7 +169,7 @@ impl Search<'_> {
         });
         let play = swarm.play;
         let failure = match outcome {
-            Err(wrong @ Wrong { kind: Kind::Broken(_), .. }) => {
+            Err(wrong @ FailureReason { kind: FailureKind::Broken(_), .. }) => {
                 let (run, events) = (Box::new(play.simulation.to_run()), play.events());
                 Some(Failure { seed, wrong, run, peace_at: None, events, sought, before: None })
             }
@@ -208,7 +208,7 @@ impl Search<'_> {
             }
         }
         let Failure { seed, wrong, run, .. } = self.shrink(best, FINAL_STEPS, usize::MAX);
-        if let Kind::Broken(property) = wrong.kind
+        if let FailureKind::Broken(property) = wrong.kind
             && let Some(run) = with_rules(*run, rules, property)
         {
             return Ok(Found { seed, property, actions_before, run });
@@ -250,7 +250,8 @@ fn draw_plan(rng: &mut Rng, config: &Config) -> Plan {
     let pace_us = config.election_timeout_max.0.max(block_us);
     let usual_us = Config::default().election_timeout_max.0;
     let scaled = |us: u64| us * pace_us / usual_us;
-    let mut plan = Plan::draw(rng).without(&[Deed::Network, Deed::Load, Deed::Chaos]);
+    let mut plan =
+        Plan::draw(rng).without(&[FaultKind::Network, FaultKind::Load, FaultKind::Chaos]);
     plan.config = config.clone();
     plan.hostile_until = Time(scaled(plan.hostile_until.0));
     plan.pause_max = Span(scaled(plan.pause_max.0));
@@ -270,7 +271,7 @@ fn with_rules(run: Run, rules: Rules, property: Property) -> Option<Run> {
 /// The run up to the turn that breaks this promise, if one does.
 fn up_to_violation(mut replay: Replay, property: Property) -> Option<Run> {
     let mut has_ended = false;
-    while !replay.simulation().judges().violations().any(|it| it.property == property) {
+    while !replay.simulation().checkers().violations().any(|it| it.property == property) {
         if has_ended {
             return None;
         }

@@ -4,7 +4,7 @@
 //! the runs that show it are hard to shrink.
 
 use super::super::{Action, World};
-use super::{Swarm, Wrong};
+use super::{FailureReason, Swarm};
 use crate::base::{Endpoint, ServerId};
 use crate::raft::Message;
 use crate::server::Packet;
@@ -12,7 +12,7 @@ use crate::server::Packet;
 impl Swarm {
     /// Two servers ask for votes at once. The first server that grants one crashes and restarts.
     /// This is for a moment without a leader, such as the beginning of a run.
-    pub(super) fn contest_election(&mut self) -> Result<(), Wrong> {
+    pub(super) fn contest_election(&mut self) -> Result<(), FailureReason> {
         for server in [self.any_server(), self.any_server()] {
             self.act(Action::Nudge { server });
         }

@@ -45,7 +45,7 @@ impl World {
 impl Simulation {
     /// The cluster with its logs and messages. `window` sees how long the logs are, and chooses the indexes to include.
     pub fn view(&self, window: impl FnOnce(&ClusterView) -> RangeInclusive<u64>) -> ClusterView {
-        with_logs(self.world(), Some(self.judges().committed()), window)
+        with_logs(self.world(), Some(self.checkers().committed()), window)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Typed facts, and the sentences that are derived from them.
 //!
 //! The other modules of `why` search the world and the trace. They put what they find into a fact, with
-//! the events that show it, and [`Scene::state`](super::scene::Scene::state) words it. The wording sees
+//! the events that show it, and [`ExplainContext::state`](super::scene::ExplainContext::state) words it. The wording sees
 //! nothing but the fact and the time, so a sentence cannot claim more than its fact does. Where the
 //! evidence is missing, the fact has a case for that, and its sentence says that it cannot tell.
 //!

@@ -4,7 +4,7 @@ use crate::base::random::Ppm;
 use crate::base::{ServerId, Span, Time};
 use crate::channel::DropReason;
 use crate::sim::Stamped;
-use crate::trace::{Event, EventId, MessageId, Passage};
+use crate::trace::{Envelope, Event, EventId, MessageId};
 use crate::view::Tally;
 use crate::why::Reason;
 use crate::why::links::LinkChange;
@@ -27,7 +27,7 @@ pub enum NetworkFact<'a> {
     /// No copy of a message has arrived.
     Undelivered {
         label: Label,
-        passage: &'a Passage,
+        passage: &'a Envelope,
         sent: &'a Event,
         whereabouts: Whereabouts<'a>,
     },
@@ -142,7 +142,7 @@ impl NetworkFact<'_> {
 }
 
 impl Whereabouts<'_> {
-    fn predicate(&self, passage: &Passage, now: Time) -> Reason {
+    fn predicate(&self, passage: &Envelope, now: Time) -> Reason {
         match self {
             Self::InFlight { copy, arrives_at, is_link_broken, delays } => {
                 let actions =
@@ -170,12 +170,12 @@ impl Whereabouts<'_> {
     }
 }
 
-fn as_copy(copy: MessageId, original: &Passage) -> String {
+fn as_copy(copy: MessageId, original: &Envelope) -> String {
     if copy == original.message { String::new() } else { format!(" as its duplicate m{}", copy.0) }
 }
 
 impl DropCause<'_> {
-    fn clause(&self, dropped: &Event, passage: &Passage) -> Reason {
+    fn clause(&self, dropped: &Event, passage: &Envelope) -> Reason {
         let to = passage.to;
         let cite = |text: String, changes: [Option<LinkChange<'_>>; 2]| {
             Reason::new(text).at(changes.into_iter().filter_map(|change| change?.event))

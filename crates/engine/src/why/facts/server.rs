@@ -3,7 +3,7 @@
 use crate::action::Action;
 use crate::base::{Membership, ServerId, Span, Term, Time};
 use crate::sim::Down;
-use crate::trace::{Event, EventId, StopReason, What};
+use crate::trace::{Event, EventId, EventKind, StopReason};
 use crate::why::Reason;
 use crate::why::words::{ago, leader_of, moment, took};
 
@@ -136,10 +136,10 @@ impl ServerFact<'_> {
             Self::InTermSince { event, cause, .. } => {
                 let at = moment(event.at);
                 Reason::new(match (&event.what, cause.map(|cause| &cause.what)) {
-                    (What::Server(_, crate::server::Fact::Recovered { .. }), _) => {
+                    (EventKind::Server(_, crate::server::Fact::Recovered { .. }), _) => {
                         format!("It recovered from its disk at {at}.")
                     }
-                    (_, Some(What::Arrived(passage))) => {
+                    (_, Some(EventKind::Arrived(passage))) => {
                         let (kind, from) = (passage.packet.kind().name(), passage.from);
                         format!("It came to this term at {at}, by a {kind} from {from}.")
                     }
@@ -176,10 +176,10 @@ impl<'a> Contact<'a> {
 fn went_down(ended: &Event, culprit: Culprit<'_>) -> Reason {
     let at = moment(ended.at);
     let (verb, detail) = match &ended.what {
-        What::Stopped(_, StopReason::Unreadable(what)) => {
+        EventKind::Stopped(_, StopReason::Unreadable(what)) => {
             ("failed to start", format!(" {}.", what.why))
         }
-        What::Crashed { lost, .. } if *lost > 0 => {
+        EventKind::Crashed { lost, .. } if *lost > 0 => {
             ("went down", format!(" Of what its disk did not have yet, {lost} writes are lost."))
         }
         _ => ("went down", String::new()),

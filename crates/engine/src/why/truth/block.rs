@@ -6,7 +6,7 @@ use crate::base::{Endpoint, ServerId, Set};
 use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message};
 use crate::server::Fact;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 use crate::why::facts::{BlockFact, BlockLoss, CommitBasis, Decider};
 
 pub const KINDS: &[&str] = &[
@@ -71,7 +71,7 @@ impl Truth<'_> {
                     }
                     Decider::OwnDisk(sync) => {
                         past.turn(sync) == past.turn(rose)
-                            && matches!(sync.what, What::Persisted(id, _) if id == leader)
+                            && matches!(sync.what, EventKind::Persisted(id, _) if id == leader)
                     }
                     Decider::Unknown => true,
                 };
@@ -159,7 +159,7 @@ impl Truth<'_> {
     }
 
     fn was_applied(&self, block: &Block) -> bool {
-        let applies = |event: &Event| matches!(&event.what, What::Server(_, Fact::Applied { block: it, .. }) if it.hash() == block.hash());
+        let applies = |event: &Event| matches!(&event.what, EventKind::Server(_, Fact::Applied { block: it, .. }) if it.hash() == block.hash());
         self.past.events.iter().rev().any(applies)
     }
 

@@ -6,7 +6,7 @@ use crate::base::{Endpoint, ServerId, Set, Span, Term};
 use crate::raft::{Message, RequestVote, Role};
 use crate::server::Fact;
 use crate::sim::Action;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 use crate::why::denial::Denial;
 use crate::why::facts::{BallotState, ElectionFact, HandoverOutcome, LeaderLoss, NoReply, Trigger};
 
@@ -76,7 +76,10 @@ impl Truth<'_> {
                 let campaigns = |it: &Event| {
                     matches!(
                         it.what,
-                        What::Server(_, Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_))
+                        EventKind::Server(
+                            _,
+                            Fact::BecameCandidate(_) | Fact::BecamePreCandidate(_)
+                        )
                     )
                 };
                 ("no timeout yet", !events.any(campaigns))
@@ -86,7 +89,7 @@ impl Truth<'_> {
                 let is_origin = |timer: &Event| {
                     let campaigns =
                         |role| matches!(role, Some(Role::Candidate | Role::PreCandidate));
-                    matches!(timer.what, What::Timer(Endpoint::Server(id)) if id == server)
+                    matches!(timer.what, EventKind::Timer(Endpoint::Server(id)) if id == server)
                         && past.states(server, timer, None).all(|it| campaigns(it.role))
                 };
                 (
@@ -97,7 +100,9 @@ impl Truth<'_> {
             }
             ElectionFact::Campaigned { began, cause, trigger } => {
                 let (kind, is_so) = match trigger {
-                    Trigger::Timeout => ("campaign: timeout", matches!(cause.what, What::Timer(_))),
+                    Trigger::Timeout => {
+                        ("campaign: timeout", matches!(cause.what, EventKind::Timer(_)))
+                    }
                     Trigger::Nudge(server) => {
                         ("campaign: nudge", action(cause) == Some(&Action::Nudge { server }))
                     }
@@ -282,9 +287,11 @@ impl Truth<'_> {
         let (before, after) = (self.past.before(leader, ended), self.past.after(leader, ended));
         let members = before.members.as_ref();
         match how {
-            LeaderLoss::Crashed => ("leader crashed", matches!(ended.what, What::Crashed { .. })),
+            LeaderLoss::Crashed => {
+                ("leader crashed", matches!(ended.what, EventKind::Crashed { .. }))
+            }
             LeaderLoss::Stopped(told) => {
-                ("leader stopped", matches!(&ended.what, What::Stopped(_, it) if it == told))
+                ("leader stopped", matches!(&ended.what, EventKind::Stopped(_, it) if it == told))
             }
             LeaderLoss::LaterTerm(later) => (
                 "leader heard a later term",

@@ -13,14 +13,14 @@ mod request;
 mod server;
 
 use super::facts::AnyFact;
-use super::scene::Scene;
+use super::scene::ExplainContext;
 use super::{Question, explain};
 use crate::base::random::{Rng, stream};
 use crate::base::{Index, Map, Rule, Rules, ServerId};
 use crate::client::Status;
 use crate::server::Fact;
 use crate::sim::{World, swarm};
-use crate::trace::{Event, EventId, Trace, What};
+use crate::trace::{Event, EventId, EventKind, Trace};
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 use recording::Recording;
@@ -126,8 +126,8 @@ fn check_run(seed: u64, report: &RefCell<Report>) {
 fn is_fault(event: &Event) -> bool {
     matches!(
         event.what,
-        What::Stopped(..)
-            | What::Server(
+        EventKind::Stopped(..)
+            | EventKind::Server(
                 _,
                 Fact::Recovered { .. }
                     | Fact::Truncated(_)
@@ -167,7 +167,10 @@ fn check_moment(truth: &Truth<'_>, rng: &mut Rng, report: &RefCell<Report>) {
                 report.errors.entry(kind).or_insert_with(describe).0 += 1;
             }
         };
-        explain(&Scene { observer: &observer, ..Scene::new(world, trace, &view) }, &question);
+        explain(
+            &ExplainContext { observer: &observer, ..ExplainContext::new(world, trace, &view) },
+            &question,
+        );
         report.borrow_mut().questions += 1;
     }
 }

@@ -5,7 +5,7 @@ use super::{Checked, Truth};
 use crate::base::{Endpoint, ServerId};
 use crate::channel::{Channel, DropReason};
 use crate::sim::Action;
-use crate::trace::{Event, EventId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind};
 use crate::why::facts::{DropCause, NetworkFact, Whereabouts};
 use crate::why::links::LinkChange;
 
@@ -74,7 +74,7 @@ impl Truth<'_> {
 
     fn whereabouts(
         &self,
-        passage: &Passage,
+        passage: &Envelope,
         sent: &Event,
         whereabouts: &Whereabouts<'_>,
     ) -> Checked {
@@ -116,11 +116,11 @@ impl Truth<'_> {
 
     fn drop_cause(
         &self,
-        &Passage { from, to, .. }: &Passage,
+        &Envelope { from, to, .. }: &Envelope,
         dropped: &Event,
         cause: &DropCause<'_>,
     ) -> Checked {
-        let What::Dropped(_, actual) = dropped.what else { return ("dropped", false) };
+        let EventKind::Dropped(_, actual) = dropped.what else { return ("dropped", false) };
         let has_fault = |it: &Channel| match actual {
             DropReason::Cut => it.is_cut(from, to),
             DropReason::Partition => it.groups().is_some_and(|groups| !groups.connect(from, to)),

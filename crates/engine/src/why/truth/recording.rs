@@ -8,7 +8,7 @@ use crate::disk::Image;
 use crate::raft::{Message, Position, Role};
 use crate::server::{Fact, Packet};
 use crate::sim::{Action, Node, Simulation};
-use crate::trace::{Event, EventId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind};
 use std::rc::Rc;
 
 pub struct Recording {
@@ -142,15 +142,15 @@ impl Recording {
         for (id, node) in world.nodes() {
             let new = &self.events[known..];
             let touches = |event: &Event| match &event.what {
-                What::Acted(_) => true,
-                What::Arrived(passage) => passage.to == Endpoint::Server(id),
+                EventKind::Acted(_) => true,
+                EventKind::Arrived(passage) => passage.to == Endpoint::Server(id),
                 other => other.server() == Some(id),
             };
             if new.iter().any(touches) {
                 let stored = &self.now(id).disk;
-                let may_write = new
-                    .iter()
-                    .any(|it| !matches!(it.what, What::Server(..)) && it.what.passage().is_none());
+                let may_write = new.iter().any(|it| {
+                    !matches!(it.what, EventKind::Server(..)) && it.what.passage().is_none()
+                });
                 let disk = match may_write && **stored != *node.disk().image() {
                     true => Rc::new(node.disk().image().clone()),
                     false => stored.clone(),
@@ -187,8 +187,8 @@ impl Recording {
     fn index(&mut self, event: &Event) {
         if let Some(passage) = event.what.passage() {
             let original = match event.what {
-                What::Sent(_) => event.id,
-                What::Duplicated(_) => {
+                EventKind::Sent(_) => event.id,
+                EventKind::Duplicated(_) => {
                     self.original(self.event(event.cause.expect("a copy has a source")))
                 }
                 _ => self.originals[&passage.message],
@@ -196,7 +196,7 @@ impl Recording {
             self.originals.insert(passage.message, original);
             self.copies.entry(original).or_default().push(event.id);
         }
-        let What::Acted(action) = &event.what else { return };
+        let EventKind::Acted(action) = &event.what else { return };
         let mut channel = self.channel_at(event.id).clone();
         match (**action).clone() {
             Action::Isolate { server } => channel.isolate(server, self.states.keys().copied()),
@@ -250,7 +250,7 @@ impl Recording {
 
     /// True if a running server went down in an event. A repair may restart it in the same turn.
     pub fn goes_down(&self, id: ServerId, event: &Event) -> bool {
-        let is_end = matches!(event.what, What::Crashed { .. } | What::Stopped(..));
+        let is_end = matches!(event.what, EventKind::Crashed { .. } | EventKind::Stopped(..));
         is_end && event.what.server() == Some(id) && self.before(id, event).is_up()
     }
 
@@ -297,15 +297,15 @@ impl Recording {
 
     /// The first arrival of any copy of a message.
     pub fn arrival(&self, sent: &Event) -> Option<&Event> {
-        self.copies(sent).find(|event| matches!(event.what, What::Arrived(_)))
+        self.copies(sent).find(|event| matches!(event.what, EventKind::Arrived(_)))
     }
 
     /// True if every copy of a message was dropped before an event.
     pub fn is_lost_before(&self, sent: &Event, end: EventId) -> bool {
         let balance =
             self.copies(sent).filter(|event| event.id < end).map(|event| match event.what {
-                What::Sent(_) | What::Duplicated(_) => 1,
-                What::Dropped(..) => -1,
+                EventKind::Sent(_) | EventKind::Duplicated(_) => 1,
+                EventKind::Dropped(..) => -1,
                 _ => 0,
             });
         balance.sum::<i32>() == 0
@@ -313,7 +313,7 @@ impl Recording {
 }
 
 /// The sender, receiver and content of a message between servers.
-pub fn raft(passage: &Passage) -> Option<(ServerId, ServerId, &Message<Block>)> {
+pub fn raft(passage: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)> {
     match (passage.from, passage.to, &*passage.packet) {
         (Endpoint::Server(from), Endpoint::Server(to), Packet::Raft(message, _)) => {
             Some((from, to, message))
@@ -323,23 +323,23 @@ pub fn raft(passage: &Passage) -> Option<(ServerId, ServerId, &Message<Block>)> 
 }
 
 pub fn sent(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
-    if let What::Sent(passage) = &event.what { raft(passage) } else { None }
+    if let EventKind::Sent(passage) = &event.what { raft(passage) } else { None }
 }
 
 pub fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
-    if let What::Arrived(passage) = &event.what { raft(passage) } else { None }
+    if let EventKind::Arrived(passage) = &event.what { raft(passage) } else { None }
 }
 
 /// The fact that this server reported in an event.
 pub fn reported(event: &Event, id: ServerId) -> Option<&Fact> {
     match &event.what {
-        What::Server(server, fact) if *server == id => Some(fact),
+        EventKind::Server(server, fact) if *server == id => Some(fact),
         _ => None,
     }
 }
 
 pub fn action(event: &Event) -> Option<&Action> {
-    if let What::Acted(action) = &event.what { Some(action) } else { None }
+    if let EventKind::Acted(action) = &event.what { Some(action) } else { None }
 }
 
 /// True if these servers are a majority of the voters, and of the outgoing voters if there are any.

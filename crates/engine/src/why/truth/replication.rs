@@ -6,7 +6,7 @@ use crate::base::ServerId;
 use crate::chain::Block;
 use crate::raft::Message;
 use crate::server::Fact;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 use crate::why::facts::{Hold, Rejection, ReplicationFact};
 
 pub const KINDS: &[&str] = &[
@@ -92,7 +92,7 @@ impl Truth<'_> {
             }
             ReplicationFact::Altered { refused, altered } => (
                 "altered",
-                matches!(altered.what, What::Tampered(_))
+                matches!(altered.what, EventKind::Tampered(_))
                     && past.turn(altered) == past.turn(refused),
             ),
             ReplicationFact::Reinstalled { follower, ref installs, .. } => {

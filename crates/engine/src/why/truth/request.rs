@@ -8,7 +8,7 @@ use crate::base::{Endpoint, Index, ServerId};
 use crate::chain::Block;
 use crate::client;
 use crate::server::{Fact, Packet};
-use crate::trace::{Event, EventId, Passage, What};
+use crate::trace::{Envelope, Event, EventId, EventKind};
 use crate::why::facts::{AttemptFailure, Holding, RequestFact};
 
 pub const KINDS: &[&str] = &[
@@ -43,7 +43,7 @@ impl Truth<'_> {
             }
             RequestFact::Answered { id, server, sent } => {
                 let accepted = past.events.iter().rev().find(|event| {
-                    matches!(event.what, What::Client(_, client::Event::Answered { id: it, .. }) if it == id)
+                    matches!(event.what, EventKind::Client(_, client::Event::Answered { id: it, .. }) if it == id)
                 });
                 let is_accepted = accepted
                     .and_then(|it| it.cause)
@@ -148,7 +148,7 @@ impl Truth<'_> {
     }
 
     fn is_committed_at(&self, id: RequestId, height: Index) -> bool {
-        let applies = |event: &Event| matches!(&event.what, What::Server(_, Fact::Applied { block, .. }) if block.height() == height && contains(block, id));
+        let applies = |event: &Event| matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.height() == height && contains(block, id));
         let mut ledgers =
             self.world.nodes().filter_map(|(_, node)| Some(node.server()?.committed_ledger()));
         self.past.events.iter().rev().any(applies)
@@ -174,13 +174,15 @@ impl Truth<'_> {
         };
         let got_it = |server, before: &Event| {
             window.iter().any(|it| {
-                matches!(it.what, What::Arrived(_)) && carries(it, server) && it.id <= before.id
+                matches!(it.what, EventKind::Arrived(_))
+                    && carries(it, server)
+                    && it.id <= before.id
             })
         };
         let is_unreceived = |event| past.arrival(event).is_none_or(|it| it.id > retry.id);
         match why {
             AttemptFailure::Dropped { dropped, to, reason } => {
-                let is_reason = matches!(dropped.what, What::Dropped(_, it) if it == reason);
+                let is_reason = matches!(dropped.what, EventKind::Dropped(_, it) if it == reason);
                 (
                     "attempt: dropped",
                     is_unanswered
@@ -246,7 +248,7 @@ fn request_in(packet: &Packet) -> Option<RequestId> {
 
 /// The verdict of the reply to a request that was sent in this event.
 fn verdict(event: &Event, id: RequestId) -> Option<Verdict> {
-    let What::Sent(Passage { packet, .. }) = &event.what else { return None };
+    let EventKind::Sent(Envelope { packet, .. }) = &event.what else { return None };
     match &**packet {
         Packet::Reply(reply, _) if reply.id == id => Some(reply.verdict),
         _ => None,

@@ -6,7 +6,7 @@ use crate::base::{Endpoint, ServerId, Term};
 use crate::raft::{Message, Position, RequestVote};
 use crate::server::Fact;
 use crate::sim::{Action, ActionKind, Down};
-use crate::trace::{Event, StopReason, What};
+use crate::trace::{Event, EventKind, StopReason};
 use crate::why::facts::{Contact, Culprit, DiskFact, Seat, ServerFact};
 
 pub const KINDS: &[&str] = &[
@@ -38,8 +38,8 @@ impl Truth<'_> {
             ServerFact::Down { server, down, ended } => {
                 let is_end = |ended: &Event| {
                     let is_how = match (&ended.what, down) {
-                        (What::Crashed { .. }, Down::Crashed) => true,
-                        (What::Stopped(_, reason), Down::Stopped(told)) => reason == told,
+                        (EventKind::Crashed { .. }, Down::Crashed) => true,
+                        (EventKind::Stopped(_, reason), Down::Stopped(told)) => reason == told,
                         _ => false,
                     };
                     is_how && past.states(server, ended, None).all(|it| !it.is_up())
@@ -95,7 +95,7 @@ impl Truth<'_> {
                     .rposition(|(_, it)| it.contains(server))
                     .and_then(|last| committed.get(last + 1));
                 let is_block = |event: &Event| {
-                    matches!(&event.what, What::Server(_, Fact::Mined { block, .. })
+                    matches!(&event.what, EventKind::Server(_, Fact::Mined { block, .. })
                         if Some(block.height()) == removal.map(|it| *it.0) && past.commits.contains_key(&block.hash()))
                 };
                 let is_served = self.world.leaders().any(|it| it.raft().progress(server).is_some());
@@ -255,7 +255,7 @@ impl Truth<'_> {
         let mut world = self.world.clone();
         world.act(Action::Restart { server }).expect("a server that is down can be restarted");
         let failure = world.drain_events().into_iter().find_map(|event| match event.what {
-            What::Stopped(id, reason) if id == server => Some(Down::Stopped(reason)),
+            EventKind::Stopped(id, reason) if id == server => Some(Down::Stopped(reason)),
             _ => None,
         });
         (failure, world.server(server).is_some_and(|it| it.raft().is_abstaining()))

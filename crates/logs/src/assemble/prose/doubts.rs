@@ -2,7 +2,7 @@
 
 use super::{Lines, is_prose, prose};
 use crate::context::{Context, Detail};
-use crate::event::{Content, Event, Message, What};
+use crate::event::{Content, Event, EventKind, Message};
 use crate::read::names::MAX_SERVERS;
 use crate::read::time::SECOND_US;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,16 +20,17 @@ const CONSTANT: &str = "the printed term never changes, so it may be something e
 /// A vote may be printed with the voter's old term. It is certain only if its candidate stood in it.
 pub(super) fn check_votes(lines: &mut Lines) {
     let stands = |event: &Event| match event.what {
-        What::Timeout { term }
-        | What::Lead { term }
-        | What::Sent(Message { content: Content::Vote { term, .. }, .. }) => {
+        EventKind::Timeout { term }
+        | EventKind::Lead { term }
+        | EventKind::Sent(Message { content: Content::Vote { term, .. }, .. }) => {
             (term > 0).then_some((term, event.server))
         }
         _ => None,
     };
     let candidates: BTreeSet<_> = lines.iter().filter_map(|(event, _)| stands(event)).collect();
     for (event, context) in prose(lines).filter(|_| !candidates.is_empty()) {
-        if let What::Sent(Message { peer, content: Content::Grant { term }, .. }) = event.what {
+        if let EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }) = event.what
+        {
             context.is_guess |= !candidates.contains(&(term, peer));
         }
     }
@@ -59,8 +60,8 @@ fn has_distant_rivals<'a>(
     let mut last_commit = 0;
     for (event, context) in lines {
         let term = match event.what {
-            What::Lead { term: term @ 1.. } => term,
-            What::Commit { index: 1.., .. } | What::Apply { .. } if !is_one_test => {
+            EventKind::Lead { term: term @ 1.. } => term,
+            EventKind::Commit { index: 1.., .. } | EventKind::Apply { .. } if !is_one_test => {
                 last_commit = event.line;
                 continue;
             }
@@ -89,18 +90,19 @@ fn begins_again<'a>(mut lines: impl Iterator<Item = (&'a Event, &'a Context)>) -
         terms[own] = terms[own].max(term);
         is_back
             || match event.what {
-                What::Lead { term: 1.. } => {
+                EventKind::Lead { term: 1.. } => {
                     followed[own] = term;
                     term < std::mem::replace(&mut latest_led, term)
                 }
-                What::Timeout { term: 1.. } => term <= followed[own],
-                What::Follow { term }
-                | What::Sent(Message { content: Content::Grant { term }, .. })
-                | What::Received(Message { content: Content::Append { term, .. }, .. }) => {
+                EventKind::Timeout { term: 1.. } => term <= followed[own],
+                EventKind::Follow { term }
+                | EventKind::Sent(Message { content: Content::Grant { term }, .. })
+                | EventKind::Received(Message { content: Content::Append { term, .. }, .. }) => {
                     followed[own] = term;
                     false
                 }
-                What::Apply { index, value: Some(_) } | What::Commit { index, value: Some(_) } => {
+                EventKind::Apply { index, value: Some(_) }
+                | EventKind::Commit { index, value: Some(_) } => {
                     applied[own].replace(index).is_some_and(|last| index <= last)
                 }
                 _ => false,
@@ -115,13 +117,13 @@ fn wins_again<'a>(lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> bool
     for (event, _) in lines {
         let has_followed = &mut has_followed[event.server.place()];
         match event.what {
-            What::Lead { .. } => {
+            EventKind::Lead { .. } => {
                 leaderships += usize::from(leader.replace(event.server) != Some(event.server));
             }
-            What::Timeout { .. } if *has_followed => return true,
-            What::Start { .. } => *has_followed = false,
-            What::Sent(Message { content: Content::Grant { .. }, .. })
-            | What::Received(Message { content: Content::Append { .. }, .. }) => {
+            EventKind::Timeout { .. } if *has_followed => return true,
+            EventKind::Start { .. } => *has_followed = false,
+            EventKind::Sent(Message { content: Content::Grant { .. }, .. })
+            | EventKind::Received(Message { content: Content::Append { .. }, .. }) => {
                 *has_followed = true;
             }
             _ => {}

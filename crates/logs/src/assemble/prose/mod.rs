@@ -9,7 +9,7 @@ mod terms;
 
 use super::sections::Section;
 use crate::context::{Context, Detail, Format};
-use crate::event::{Content, Event, Message, Server, What};
+use crate::event::{Content, Event, EventKind, Message, Server};
 use crate::format;
 use crate::read::Records;
 use crate::read::names::MAX_SERVERS;
@@ -73,7 +73,7 @@ fn prose<'a>(lines: &'a mut Lines) -> impl Iterator<Item = (&'a mut Event, &'a m
 /// Leaves only the term of an event.
 fn demote(event: &mut Event, context: &mut Context) {
     let term = context.own_term(event);
-    (event.what, context.detail) = (What::Note, (term > 0).then_some(Detail::Term(term)));
+    (event.what, context.detail) = (EventKind::Note, (term > 0).then_some(Detail::Term(term)));
 }
 
 /// `000412 LEAD S1 …` counts milliseconds in the own format and ticks in the guide's. One log has one
@@ -99,8 +99,9 @@ fn choose_unit(lines: &mut Lines) {
 /// Keeps the values of the most frequent wording, and none beside those of another format.
 fn keep_comparable_values(lines: &mut Lines) {
     let wording = |event: &Event, context: &Context| match event.what {
-        What::Apply { value: Some(value), .. } | What::Commit { value: Some(value), .. } => {
-            let is_apply = matches!(event.what, What::Apply { .. });
+        EventKind::Apply { value: Some(value), .. }
+        | EventKind::Commit { value: Some(value), .. } => {
+            let is_apply = matches!(event.what, EventKind::Apply { .. });
             Some((!is_prose(context), is_apply, format::wording(value)))
         }
         _ => None,
@@ -112,7 +113,8 @@ fn keep_comparable_values(lines: &mut Lines) {
     let best = counts.into_iter().max_by_key(|((is_exact, ..), count)| (*is_exact, *count));
     for (event, context) in prose(lines) {
         if wording(event, context) != best.map(|(key, _)| key)
-            && let What::Apply { value, .. } | What::Commit { value, .. } = &mut event.what
+            && let EventKind::Apply { value, .. } | EventKind::Commit { value, .. } =
+                &mut event.what
         {
             *value = None;
         }
@@ -122,7 +124,7 @@ fn keep_comparable_values(lines: &mut Lines) {
 /// Takes the best evidence that the log has of who leads: a line that says so, else one that counts
 /// the votes, else the first that a server prints as leader.
 fn find_leaders(lines: &mut Lines) {
-    let is_victory = |event: &Event| matches!(event.what, What::Lead { .. });
+    let is_victory = |event: &Event| matches!(event.what, EventKind::Lead { .. });
     if lines.iter().any(|(event, context)| is_victory(event) && !context.is_guess) {
         let vague = prose(lines).filter(|(event, context)| is_victory(event) && context.is_guess);
         vague.for_each(|(event, context)| demote(event, context));
@@ -135,35 +137,43 @@ fn find_leaders(lines: &mut Lines) {
         let is_leading = &mut is_leading[event.server.place()];
         let term = match (event.what, context.detail) {
             (_, Some(Detail::LeaderIs { leader, term })) if leader == event.server => term,
-            (What::Sent(Message { content: Content::Append { term: term @ 1.., .. }, .. }), _) => {
-                term
-            }
-            (What::Received(Message { peer, content: Content::Append { term, .. }, .. }), _) => {
+            (
+                EventKind::Sent(Message {
+                    content: Content::Append { term: term @ 1.., .. }, ..
+                }),
+                _,
+            ) => term,
+            (
+                EventKind::Received(Message {
+                    peer, content: Content::Append { term, .. }, ..
+                }),
+                _,
+            ) => {
                 if !has_victories && term > 0 && !terms.contains(&term) {
                     context.detail = Some(Detail::LeaderIs { leader: peer, term });
                 }
                 continue;
             }
-            (What::Follow { .. } | What::Timeout { .. } | What::Start { .. }, _) => {
+            (EventKind::Follow { .. } | EventKind::Timeout { .. } | EventKind::Start { .. }, _) => {
                 *is_leading = false;
                 continue;
             }
             _ => continue,
         };
         let is_news = if term == 0 { !has_victories && !*is_leading } else { terms.insert(term) };
-        if is_news && !lack_terms && (!has_victories || event.what == What::Note) {
-            (event.what, context.detail, *is_leading) = (What::Lead { term }, None, true);
+        if is_news && !lack_terms && (!has_victories || event.what == EventKind::Note) {
+            (event.what, context.detail, *is_leading) = (EventKind::Lead { term }, None, true);
             context.is_guess = true;
-        } else if event.what == What::Note {
+        } else if event.what == EventKind::Note {
             demote(event, context);
-        } else if matches!(event.what, What::Commit { .. } | What::Apply { .. }) {
+        } else if matches!(event.what, EventKind::Commit { .. } | EventKind::Apply { .. }) {
             context.detail = Some(Detail::Term(term));
         }
     }
 }
 
 fn has_victories(lines: &Lines) -> bool {
-    lines.iter().any(|(event, _)| matches!(event.what, What::Lead { .. }))
+    lines.iter().any(|(event, _)| matches!(event.what, EventKind::Lead { .. }))
 }
 
 /// Names a candidate as leader at the vote that completes its majority. If one that had a majority goes
@@ -176,7 +186,7 @@ fn count_votes(lines: &mut Lines) {
     for (place, (event, context)) in lines.iter().enumerate() {
         match event.what {
             _ if !is_prose(context) => {}
-            What::Timeout { term } => {
+            EventKind::Timeout { term } => {
                 let last = elections.insert(event.server, (term, BTreeSet::new()));
                 let had_won = |(last, voters): (u32, BTreeSet<_>)| {
                     voters.len() >= needed && term <= last.saturating_add(1)
@@ -186,8 +196,10 @@ fn count_votes(lines: &mut Lines) {
                 }
                 elections.retain(|_, (_, voters)| voters.len() < needed);
             }
-            What::Follow { .. } | What::Start { .. } => _ = elections.remove(&event.server),
-            What::Sent(Message { peer, content: Content::Grant { term }, .. }) => {
+            EventKind::Follow { .. } | EventKind::Start { .. } => {
+                _ = elections.remove(&event.server)
+            }
+            EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }) => {
                 elections.remove(&event.server);
                 if let Some((_, voters)) = elections.get_mut(&peer).filter(|it| it.0 == term)
                     && voters.insert(event.server)
@@ -210,7 +222,7 @@ fn drop_repeated_victories(lines: &mut Lines) {
     let mut latest = None;
     for (event, context) in prose(lines) {
         match event.what {
-            What::Lead { term } => {
+            EventKind::Lead { term } => {
                 let is_latest = latest.replace(event.server) == Some(event.server);
                 let is_repeated = led.get(&event.server).is_some_and(|(known, was_guess)| {
                     *known == term && (term > 0 || is_latest) && (context.is_guess || !was_guess)
@@ -221,7 +233,7 @@ fn drop_repeated_victories(lines: &mut Lines) {
                     led.insert(event.server, (term, context.is_guess));
                 }
             }
-            What::Follow { .. } | What::Timeout { .. } | What::Start { .. } => {
+            EventKind::Follow { .. } | EventKind::Timeout { .. } | EventKind::Start { .. } => {
                 led.remove(&event.server);
             }
             _ => {}

@@ -2,7 +2,7 @@
 
 use super::{Lines, demote, is_prose, prose};
 use crate::context::Detail;
-use crate::event::{Content, Event, Message, Server, What};
+use crate::event::{Content, Event, EventKind, Message, Server};
 use crate::read::names::MAX_SERVERS;
 
 pub(super) fn complete(lines: &mut Lines) {
@@ -17,11 +17,11 @@ pub(super) fn complete(lines: &mut Lines) {
 fn campaign(event: &Event) -> Option<(Server, u32)> {
     use Content::{Append, Grant, Vote};
     let server = match event.what {
-        What::Lead { .. } => event.server,
-        What::Sent(Message { content: Vote { .. } | Append { .. }, .. }) => event.server,
-        What::Received(Message { content: Grant { .. }, .. }) => event.server,
-        What::Sent(Message { peer, content: Grant { .. }, .. }) => peer,
-        What::Received(Message { peer, content: Vote { .. } | Append { .. }, .. }) => peer,
+        EventKind::Lead { .. } => event.server,
+        EventKind::Sent(Message { content: Vote { .. } | Append { .. }, .. }) => event.server,
+        EventKind::Received(Message { content: Grant { .. }, .. }) => event.server,
+        EventKind::Sent(Message { peer, content: Grant { .. }, .. }) => peer,
+        EventKind::Received(Message { peer, content: Vote { .. } | Append { .. }, .. }) => peer,
         _ => return None,
     };
     Some((server, event.what.term()))
@@ -29,17 +29,18 @@ fn campaign(event: &Event) -> Option<(Server, u32)> {
 
 /// If no line says that a server stands, an expired timer does.
 fn use_timeouts(lines: &mut Lines) {
-    let has_candidacies = lines.iter().any(|(event, _)| matches!(event.what, What::Timeout { .. }));
+    let has_candidacies =
+        lines.iter().any(|(event, _)| matches!(event.what, EventKind::Timeout { .. }));
     let mut is_leading = [false; MAX_SERVERS];
     for (event, context) in prose(lines) {
         let is_leading = &mut is_leading[event.server.place()];
         match (event.what, context.detail) {
-            (What::Lead { .. }, _) => *is_leading = true,
-            (What::Follow { .. } | What::Timeout { .. }, _) => *is_leading = false,
+            (EventKind::Lead { .. }, _) => *is_leading = true,
+            (EventKind::Follow { .. } | EventKind::Timeout { .. }, _) => *is_leading = false,
             // A leader's timer expires too, and is ignored.
             (_, Some(Detail::LostLeader { .. })) if *is_leading => context.detail = None,
             (_, Some(Detail::LostLeader { .. })) if !has_candidacies => {
-                (event.what, context.detail) = (What::Timeout { term: 0 }, None);
+                (event.what, context.detail) = (EventKind::Timeout { term: 0 }, None);
             }
             _ => {}
         }
@@ -53,15 +54,15 @@ fn raise_old_terms(lines: &mut Lines) {
     let mut printed = [None; MAX_SERVERS];
     for (event, context) in prose(lines) {
         let shown = match event.what {
-            What::Timeout { .. } if context.detail == Some(Detail::Term(0)) => {
+            EventKind::Timeout { .. } if context.detail == Some(Detail::Term(0)) => {
                 old += 1;
                 continue;
             }
-            What::Timeout { term } if context.is_guess => {
+            EventKind::Timeout { term } if context.is_guess => {
                 printed[event.server.place()] = Some(term).filter(|term| *term > 0);
                 continue;
             }
-            What::Timeout { term } => Some((event.server, term)),
+            EventKind::Timeout { term } => Some((event.server, term)),
             _ => campaign(event).filter(|(server, _)| *server == event.server),
         };
         if let Some((server, term @ 1..)) = shown
@@ -76,16 +77,16 @@ fn raise_old_terms(lines: &mut Lines) {
     for (event, context) in prose(lines) {
         let settled = &mut settled[event.server.place()];
         match &mut event.what {
-            What::Timeout { .. } if context.detail == Some(Detail::Term(0)) => {}
-            What::Timeout { term: term @ 1.. } if context.is_guess => {
+            EventKind::Timeout { .. } if context.detail == Some(Detail::Term(0)) => {}
+            EventKind::Timeout { term: term @ 1.. } if context.is_guess => {
                 let is_old = old > new || *term == *settled && (old > 0 || new == 0);
                 *term = term.saturating_add(is_old.into());
                 context.is_guess = old > 0 || new == 0;
             }
-            What::Follow { term }
-            | What::Lead { term }
-            | What::Sent(Message { content: Content::Grant { term }, .. })
-            | What::Received(Message { content: Content::Append { term, .. }, .. }) => {
+            EventKind::Follow { term }
+            | EventKind::Lead { term }
+            | EventKind::Sent(Message { content: Content::Grant { term }, .. })
+            | EventKind::Received(Message { content: Content::Append { term, .. }, .. }) => {
                 *settled = *term;
             }
             _ => {}
@@ -100,8 +101,8 @@ fn merge_candidacies(lines: &mut Lines) {
         let event = *lines[place].0;
         let (server, term) = match event.what {
             _ if !is_prose(lines[place].1) => continue,
-            What::Timeout { term } => (event.server, term),
-            What::Follow { .. } | What::Start { .. } => {
+            EventKind::Timeout { term } => (event.server, term),
+            EventKind::Follow { .. } | EventKind::Start { .. } => {
                 latest[event.server.place()] = None;
                 continue;
             }
@@ -110,12 +111,15 @@ fn merge_candidacies(lines: &mut Lines) {
                 None => continue,
             },
         };
-        let is_candidacy = matches!(event.what, What::Timeout { .. });
+        let is_candidacy = matches!(event.what, EventKind::Timeout { .. });
         let latest = &mut latest[server.place()];
         match latest.map(|earlier| (earlier, lines[earlier].0.what.term())) {
-            Some((earlier, 0)) if term > 0 && is_candidacy => lines[earlier].0.what = What::Note,
+            Some((earlier, 0)) if term > 0 && is_candidacy => {
+                lines[earlier].0.what = EventKind::Note
+            }
             Some((earlier, 0)) if term > 0 => {
-                (lines[earlier].0.what, lines[earlier].1.is_guess) = (What::Timeout { term }, true);
+                (lines[earlier].0.what, lines[earlier].1.is_guess) =
+                    (EventKind::Timeout { term }, true);
             }
             Some((_, known)) if is_candidacy && term > 0 && known == term => {
                 let (event, context) = &mut lines[place];
@@ -125,8 +129,8 @@ fn merge_candidacies(lines: &mut Lines) {
             _ => {}
         }
         match event.what {
-            What::Timeout { .. } => *latest = Some(place),
-            What::Lead { .. } => *latest = None,
+            EventKind::Timeout { .. } => *latest = Some(place),
+            EventKind::Lead { .. } => *latest = None,
             _ => {}
         }
     }
@@ -140,13 +144,16 @@ fn complete_victories(lines: &mut Lines) {
         let (event, context) = (*lines[place].0, *lines[place].1);
         let (own, own_term) = (event.server.place(), context.own_term(&event));
         let (server, term) = match event.what {
-            What::Lead { term: 0 } if is_prose(&context) => {
+            EventKind::Lead { term: 0 } if is_prose(&context) => {
                 open[own] = Some(place);
-                lines[place].0.what = What::Lead { term: terms[own] };
+                lines[place].0.what = EventKind::Lead { term: terms[own] };
                 lines[place].1.is_guess |= terms[own] > 0;
                 continue;
             }
-            What::Follow { .. } | What::Timeout { .. } | What::Start { .. } | What::Crash => {
+            EventKind::Follow { .. }
+            | EventKind::Timeout { .. }
+            | EventKind::Start { .. }
+            | EventKind::Crash => {
                 (terms[own], open[own]) = (own_term, None);
                 continue;
             }
@@ -158,7 +165,7 @@ fn complete_victories(lines: &mut Lines) {
         let Some(victory) = open[server.place()].take_if(|_| term > 0) else { continue };
         let (lead, context) = &mut lines[victory];
         if lead.what.term() == 0 || campaign(&event).is_some() && term > lead.what.term() {
-            (lead.what, context.is_guess) = (What::Lead { term }, true);
+            (lead.what, context.is_guess) = (EventKind::Lead { term }, true);
         }
     }
 }
@@ -167,13 +174,13 @@ fn complete_victories(lines: &mut Lines) {
 fn complete_messages(lines: &mut Lines) {
     let mut terms = [0; MAX_SERVERS];
     for (event, context) in prose(lines) {
-        let (own, is_sent) = (event.server, matches!(event.what, What::Sent(_)));
+        let (own, is_sent) = (event.server, matches!(event.what, EventKind::Sent(_)));
         let message = match &mut event.what {
-            What::Timeout { term } | What::Lead { term } => {
+            EventKind::Timeout { term } | EventKind::Lead { term } => {
                 terms[own.place()] = *term;
                 continue;
             }
-            What::Sent(message) | What::Received(message) => message,
+            EventKind::Sent(message) | EventKind::Received(message) => message,
             _ => continue,
         };
         let (term, is_from_campaigner) = match &mut message.content {

@@ -3,7 +3,7 @@
 use super::silence;
 use crate::diagnosis::case::Case;
 use crate::diagnosis::history::{EndKind, Leadership, Round, Warning, WarningKind};
-use crate::diagnosis::timeline::Era;
+use crate::diagnosis::timeline::LeaderPeriod;
 use crate::read::time::SECOND_US;
 use crate::{Detail, Refusal, Server, Servers};
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ const NEXT_EVENTS: usize = 32;
 const REPEATED_CHALLENGES: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::diagnosis) enum Downfall {
+pub(in crate::diagnosis) enum LeaderLoss {
     Transfer,
     Stopped,
     /// These followers no longer answered; none if only its stepping down shows it.
@@ -42,7 +42,7 @@ pub(in crate::diagnosis) enum Downfall {
     Unexplained,
 }
 
-pub(super) fn of_eras(case: &Case) -> Vec<Option<Downfall>> {
+pub(super) fn of_eras(case: &Case) -> Vec<Option<LeaderLoss>> {
     let mut downfalls: Vec<_> = case.eras.iter().map(|era| of_era(case, era)).collect();
     let mut cut_off = None;
     for (era, downfall) in case.eras.iter().zip(&mut downfalls) {
@@ -51,20 +51,20 @@ pub(super) fn of_eras(case: &Case) -> Vec<Option<Downfall>> {
         cut_off =
             cut_off.filter(|server| !answering.contains(*server) && *server != leadership.leader);
         match *downfall {
-            Some(Downfall::MajorityLost { .. }) if !leadership.links.is_empty() => {
+            Some(LeaderLoss::MajorityLost { .. }) if !leadership.links.is_empty() => {
                 cut_off = Some(leadership.leader)
             }
-            Some(Downfall::Unheard(server) | Downfall::Disrupted(server))
+            Some(LeaderLoss::Unheard(server) | LeaderLoss::Disrupted(server))
                 if cut_off == Some(server) =>
             {
-                *downfall = Some(Downfall::Aftermath)
+                *downfall = Some(LeaderLoss::Aftermath)
             }
             _ => {}
         }
     }
-    let challenger = |era: &Era, downfall: Option<Downfall>| match downfall? {
-        Downfall::Unheard(server) => Some(server),
-        Downfall::Unexplained => era.challenge.map(|round| round.candidate),
+    let challenger = |era: &LeaderPeriod, downfall: Option<LeaderLoss>| match downfall? {
+        LeaderLoss::Unheard(server) => Some(server),
+        LeaderLoss::Unexplained => era.challenge.map(|round| round.candidate),
         _ => None,
     };
     let mut counts: BTreeMap<Server, usize> = BTreeMap::new();
@@ -77,14 +77,14 @@ pub(super) fn of_eras(case: &Case) -> Vec<Option<Downfall>> {
     {
         for (era, downfall) in case.eras.iter().zip(&mut downfalls) {
             if challenger(era, *downfall).is_some() {
-                *downfall = Some(Downfall::Disrupted(server));
+                *downfall = Some(LeaderLoss::Disrupted(server));
             }
         }
     }
     downfalls
 }
 
-fn of_era(case: &Case, era: &Era) -> Option<Downfall> {
+fn of_era(case: &Case, era: &LeaderPeriod) -> Option<LeaderLoss> {
     let leadership = era.leadership?;
     let is_last = era.next.is_none();
     let silent = silence::followers(case, leadership);
@@ -93,19 +93,19 @@ fn of_era(case: &Case, era: &Era) -> Option<Downfall> {
         return None;
     }
     if kind == Some(EndKind::QuorumLost) || case.is_blocking(silent) {
-        return Some(Downfall::MajorityLost { silent });
+        return Some(LeaderLoss::MajorityLost { silent });
     }
     if is_last && era.vacant_from.is_none() {
         return None;
     }
     if leadership.transfer.is_some() {
-        return Some(Downfall::Transfer);
+        return Some(LeaderLoss::Transfer);
     }
     if has_stopped(era, leadership) {
-        return Some(Downfall::Stopped);
+        return Some(LeaderLoss::Stopped);
     }
     if resigns_unprompted(case, era, leadership) {
-        return Some(Downfall::MajorityLost { silent: Servers::default() });
+        return Some(LeaderLoss::MajorityLost { silent: Servers::default() });
     }
     // Whoever stood first by the clocks, a follower that the leader had lost did so before the rest.
     let lost =
@@ -113,7 +113,7 @@ fn of_era(case: &Case, era: &Era) -> Option<Downfall> {
     let lost =
         lost.filter(|_| silence::has_majority(case, leadership)).map(|round| round.candidate);
     if let Some(server) = disruptor(case, era, leadership, lost) {
-        return Some(Downfall::Disrupted(server));
+        return Some(LeaderLoss::Disrupted(server));
     }
     if let Some(downfall) = newer_term(case, era, leadership) {
         return Some(downfall);
@@ -122,16 +122,19 @@ fn of_era(case: &Case, era: &Era) -> Option<Downfall> {
         .find(|warning| warning.kind == WarningKind::Unreachable(leadership.leader));
     Some(match (lost, failed_send) {
         _ if era.challenge.is_some_and(|round| round.fresh_heartbeat.is_some()) => {
-            Downfall::EarlyTimeout
+            LeaderLoss::EarlyTimeout
         }
-        (Some(server), _) => Downfall::Unheard(server),
-        (_, Some(warning)) => Downfall::Unreachable(warning.event),
-        _ => Downfall::Unexplained,
+        (Some(server), _) => LeaderLoss::Unheard(server),
+        (_, Some(warning)) => LeaderLoss::Unreachable(warning.event),
+        _ => LeaderLoss::Unexplained,
     })
 }
 
 /// The warnings around the end of an era's leadership, the latest first.
-pub(super) fn recent_warnings<'a>(case: &'a Case, era: &Era) -> impl Iterator<Item = &'a Warning> {
+pub(super) fn recent_warnings<'a>(
+    case: &'a Case,
+    era: &LeaderPeriod,
+) -> impl Iterator<Item = &'a Warning> {
     let until = era.next.map_or(case.run.events.end, |next| next.begin);
     let vacant_from = era.vacant_from.unwrap_or(until.saturating_sub(1)).max(case.run.events.start);
     // A leader that was frozen says so only when it wakes up.
@@ -142,7 +145,7 @@ pub(super) fn recent_warnings<'a>(case: &'a Case, era: &Era) -> impl Iterator<It
     recent.take_while(move |it| case.elapsed_us(it.event, vacant_from) < RECENT_US)
 }
 
-fn has_stopped(era: &Era, leadership: &Leadership) -> bool {
+fn has_stopped(era: &LeaderPeriod, leadership: &Leadership) -> bool {
     leadership.end.is_some_and(|end| match end.kind {
         // If its followers answered to the last, only the clocks put its successor first.
         EndKind::Stopped => {
@@ -155,7 +158,7 @@ fn has_stopped(era: &Era, leadership: &Leadership) -> bool {
 }
 
 /// True if it follows in its own term, as a leader does only when no majority answers.
-fn resigns_unprompted(case: &Case, era: &Era, leadership: &Leadership) -> bool {
+fn resigns_unprompted(case: &Case, era: &LeaderPeriod, leadership: &Leadership) -> bool {
     let own_term = EndKind::SteppedDown(leadership.term);
     let Some(end) = leadership.end.filter(|end| end.kind == own_term && leadership.term > 0) else {
         return false;
@@ -176,7 +179,7 @@ fn resigns_unprompted(case: &Case, era: &Era, leadership: &Leadership) -> bool {
 /// The server whose term, raised in elections that nobody joined, deposed a working leader.
 fn disruptor(
     case: &Case,
-    era: &Era,
+    era: &LeaderPeriod,
     leadership: &Leadership,
     lost: Option<Server>,
 ) -> Option<Server> {
@@ -212,7 +215,7 @@ fn disruptor(
 }
 
 /// Finds a lone challenger in the leader's own lines, which need not have terms.
-fn newer_term(case: &Case, era: &Era, leadership: &Leadership) -> Option<Downfall> {
+fn newer_term(case: &Case, era: &LeaderPeriod, leadership: &Leadership) -> Option<LeaderLoss> {
     let end = leadership.end?.event;
     let Detail::HigherTerm { from: Some(server), .. } = case.log.contexts()[end].detail? else {
         return None;
@@ -230,5 +233,5 @@ fn newer_term(case: &Case, era: &Era, leadership: &Leadership) -> Option<Downfal
         kind => kind == WarningKind::Slow && it.server == leadership.leader,
     });
     (is_alone && !has_other_trouble && era.next.is_none_or(|next| end < next.begin))
-        .then_some(Downfall::NewerTerm(server, refusal.event))
+        .then_some(LeaderLoss::NewerTerm(server, refusal.event))
 }

@@ -1,27 +1,27 @@
 //! Explains why leaders lost their office.
 
-use super::downfall::{Downfall, recent_warnings};
+use super::downfall::{LeaderLoss, recent_warnings};
 use super::{Explanation, members, silence};
 use crate::diagnosis::case::{Case, repeatedly, statement, times};
 use crate::diagnosis::history::{EndKind, Leadership, WarningKind};
-use crate::diagnosis::timeline::Era;
+use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{CauseKind, Servers, Span, Statement};
 use std::mem::discriminant;
 
 /// The leaderships that ended in one way. There is at least one.
 struct Group<'a> {
-    all: Vec<(&'a Era<'a>, &'a Leadership, Downfall)>,
+    all: Vec<(&'a LeaderPeriod<'a>, &'a Leadership, LeaderLoss)>,
     /// The latest, which serves as the example.
-    era: &'a Era<'a>,
+    era: &'a LeaderPeriod<'a>,
     leadership: &'a Leadership,
-    downfall: Downfall,
+    downfall: LeaderLoss,
 }
 
 type Explain = fn(&Case, &Group) -> Option<Explanation>;
 
-pub(super) fn explain(case: &Case, downfalls: &[Option<Downfall>]) -> Vec<Explanation> {
-    use Downfall::*;
-    let explain = |is_member: fn(&Downfall) -> bool, explain: Explain| {
+pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Explanation> {
+    use LeaderLoss::*;
+    let explain = |is_member: fn(&LeaderLoss) -> bool, explain: Explain| {
         let ended = case.eras.iter().zip(downfalls);
         let all = ended.filter_map(|(era, it)| Some((era, era.leadership?, it.filter(is_member)?)));
         let all: Vec<_> = all.collect();
@@ -55,11 +55,11 @@ impl Group<'_> {
         let [&(era, first, downfall), _, ..] = alike[..] else { return None };
         let end = first.end.map(|end| end.event);
         let evidence = match downfall {
-            Downfall::Unreachable(event) => Some(event),
-            Downfall::Transfer => first.transfer,
-            Downfall::Unheard(server) => era.first_round_of(server).map(|round| round.begin),
-            Downfall::Disrupted(server) => end.or(era.first_round_of(server).map(|it| it.begin)),
-            Downfall::MajorityLost { silent } => {
+            LeaderLoss::Unreachable(event) => Some(event),
+            LeaderLoss::Transfer => first.transfer,
+            LeaderLoss::Unheard(server) => era.first_round_of(server).map(|round| round.begin),
+            LeaderLoss::Disrupted(server) => end.or(era.first_round_of(server).map(|it| it.begin)),
+            LeaderLoss::MajorityLost { silent } => {
                 let link = silent.iter().next().map(|follower| first.links[follower.place()]);
                 link.and_then(|link| link.last_events().last()).or(end)
             }
@@ -77,7 +77,7 @@ impl Group<'_> {
 
 fn majority_lost(case: &Case, group: &Group) -> Option<Explanation> {
     let (leadership, name) = (group.leadership, case.name(group.leadership.leader));
-    let Downfall::MajorityLost { silent } = group.downfall else { return None };
+    let LeaderLoss::MajorityLost { silent } = group.downfall else { return None };
     let in_term = case.in_terms([leadership.term]);
     let mut shown = Vec::new();
     let mut suggestion = "The leader was cut off, or most of its followers were down or too slow.";
@@ -129,8 +129,9 @@ fn majority_lost(case: &Case, group: &Group) -> Option<Explanation> {
     Some(if case.is_blocking(down) { explanation } else { explanation.suggesting(suggestion) })
 }
 
-fn aftermath(case: &Case, downfalls: &[Option<Downfall>]) -> Option<Statement> {
-    let eras = case.eras.iter().zip(downfalls).filter(|(_, it)| **it == Some(Downfall::Aftermath));
+fn aftermath(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Option<Statement> {
+    let eras =
+        case.eras.iter().zip(downfalls).filter(|(_, it)| **it == Some(LeaderLoss::Aftermath));
     let deposed = eras.filter_map(|(era, _)| era.leadership);
     let terms = case.terms(deposed.clone().map(|it| it.term))?;
     let text = format!("The former leader then stood for election, which ended {terms}.");
@@ -138,7 +139,7 @@ fn aftermath(case: &Case, downfalls: &[Option<Downfall>]) -> Option<Statement> {
 }
 
 fn disrupted(case: &Case, group: &Group) -> Option<Explanation> {
-    let Downfall::Disrupted(server) = group.downfall else { return None };
+    let LeaderLoss::Disrupted(server) = group.downfall else { return None };
     let (name, leader) = (case.name(server), case.name(group.leadership.leader));
     let (first, end) = (group.era.first_round_of(server)?, group.leadership.end);
     let until = end.map_or(usize::MAX, |end| end.event);
@@ -157,7 +158,7 @@ fn disrupted(case: &Case, group: &Group) -> Option<Explanation> {
 }
 
 fn newer_term(case: &Case, group: &Group) -> Option<Explanation> {
-    let Downfall::NewerTerm(server, refusal) = group.downfall else { return None };
+    let LeaderLoss::NewerTerm(server, refusal) = group.downfall else { return None };
     let (name, leader) = (case.name(server), case.name(group.leadership.leader));
     let mut shown = vec![
         statement(format!("{name} stood for election while {leader} led."), [refusal]),
@@ -210,11 +211,11 @@ fn slow(case: &Case, group: &Group) -> Option<Explanation> {
 fn unreachable(case: &Case, group: &Group) -> Option<Explanation> {
     let (leadership, name) = (group.leadership, case.name(group.leadership.leader));
     let term = case.term(leadership.term);
-    let (text, events, suggestion) = if let Downfall::Unreachable(event) = group.downfall {
+    let (text, events, suggestion) = if let LeaderLoss::Unreachable(event) = group.downfall {
         let text = format!("{} could not reach {name}, which led{term}.", case.speaker(event));
         (text, vec![event], format!("{name} was down, frozen or cut off."))
     } else {
-        let Downfall::Unheard(server) = group.downfall else { return None };
+        let LeaderLoss::Unheard(server) = group.downfall else { return None };
         let round = group.era.first_round_of(server)?;
         let (follower, link) =
             (case.name(round.candidate), leadership.links[round.candidate.place()]);
@@ -231,7 +232,7 @@ fn unreachable(case: &Case, group: &Group) -> Option<Explanation> {
     let explanation =
         Explanation::new(case, CauseKind::Unreachable, text, shown).suggesting(suggestion);
     Some(match group.downfall {
-        Downfall::Unreachable(_) => explanation.advising(
+        LeaderLoss::Unreachable(_) => explanation.advising(
             "Read that leader's own log at that time: a gap points to a crash or a pause, and \
              failed messages to the network.",
         ),

@@ -9,7 +9,7 @@ mod silence;
 mod tally;
 mod votes;
 
-pub(super) use downfall::Downfall;
+pub(super) use downfall::LeaderLoss;
 pub(super) use tally::attempts;
 
 use super::case::{Case, sentence};
@@ -30,12 +30,12 @@ pub(super) struct Explanation {
 }
 
 /// How the leadership of each era ended. `None` if there is none, or if it lasts.
-pub(super) fn downfalls(case: &Case) -> Vec<Option<Downfall>> {
+pub(super) fn downfalls(case: &Case) -> Vec<Option<LeaderLoss>> {
     downfall::of_eras(case)
 }
 
 /// The most important first.
-pub(super) fn explain(case: &Case, downfalls: &[Option<Downfall>]) -> Vec<Explanation> {
+pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Explanation> {
     let mut found =
         if case.may_miss_victories { Vec::new() } else { votes::explain(case, downfalls) };
     let mut of_leaders = leaders::explain(case, downfalls);
@@ -60,7 +60,7 @@ pub(super) fn explain(case: &Case, downfalls: &[Option<Downfall>]) -> Vec<Explan
         || has(&found, CauseKind::MajorityLost)
         || has(&found, CauseKind::CommitStalled);
     // A leader often hands over in order to shut down, and is then unreachable.
-    let is_handed_over = matches!(downfalls, [.., Some(Downfall::Transfer), None]);
+    let is_handed_over = matches!(downfalls, [.., Some(LeaderLoss::Transfer), None]);
     found.sort_by_key(|it| {
         let is_expected = is_handed_over && it.cause.kind == CauseKind::Unreachable;
         (is_failing && !it.is_current, is_expected, rank(it.cause.kind))

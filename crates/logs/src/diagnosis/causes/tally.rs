@@ -3,7 +3,7 @@
 use super::silence;
 use crate::diagnosis::case::Case;
 use crate::diagnosis::history::{Answer, Round};
-use crate::diagnosis::timeline::Era;
+use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{Format, Refusal, Server, Servers};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -45,7 +45,11 @@ pub(in crate::diagnosis) fn attempts<'a>(rounds: impl Iterator<Item = &'a Round>
 }
 
 /// `is_cut_off` says that the servers are known to have lost contact.
-pub(super) fn of_era<'a>(case: &Case<'a>, era: &Era<'a>, is_cut_off: bool) -> Vec<Tally<'a>> {
+pub(super) fn of_era<'a>(
+    case: &Case<'a>,
+    era: &LeaderPeriod<'a>,
+    is_cut_off: bool,
+) -> Vec<Tally<'a>> {
     let mut rivals: BTreeMap<u32, Vec<&Round>> = BTreeMap::new();
     for round in era.failed.iter().filter(|it| it.term > 0 && !it.is_pre_vote && it.is_own) {
         rivals.entry(round.term).or_default().push(round);

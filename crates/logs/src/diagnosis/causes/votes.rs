@@ -1,10 +1,10 @@
 //! Explains elections that failed again and again.
 
 use super::tally::{self, Failure, Tally, attempts};
-use super::{Downfall, Explanation, advice};
+use super::{Explanation, LeaderLoss, advice};
 use crate::diagnosis::case::{Case, capitalized, repeatedly, statement};
 use crate::diagnosis::history::{Answer, WarningKind};
-use crate::diagnosis::timeline::Era;
+use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{CauseKind, Refusal, Servers};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -15,13 +15,13 @@ const REPEATED: usize = 3;
 /// The terms in which a new cluster waits for its servers to start.
 const FIRST_TERMS: u32 = 2;
 
-pub(super) fn explain(case: &Case, downfalls: &[Option<Downfall>]) -> Vec<Explanation> {
+pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Explanation> {
     let mut groups: BTreeMap<Failure, (bool, Vec<Tally>)> = BTreeMap::new();
     for (era, downfall) in case.eras.iter().zip(downfalls) {
-        if matches!(downfall, Some(Downfall::Disrupted(_))) && era.next.is_some() {
+        if matches!(downfall, Some(LeaderLoss::Disrupted(_))) && era.next.is_some() {
             continue;
         }
-        let is_cut_off = matches!(downfall, Some(Downfall::MajorityLost { .. }));
+        let is_cut_off = matches!(downfall, Some(LeaderLoss::MajorityLost { .. }));
         let mut of_era: BTreeMap<Failure, Vec<Tally>> = BTreeMap::new();
         for tally in tally::of_era(case, era, is_cut_off) {
             if let Some(failure) = tally.failure {
@@ -54,7 +54,7 @@ pub(super) fn explain(case: &Case, downfalls: &[Option<Downfall>]) -> Vec<Explan
     explanations.collect()
 }
 
-fn is_trouble(case: &Case, era: &Era, failure: Failure, tallies: &[Tally]) -> bool {
+fn is_trouble(case: &Case, era: &LeaderPeriod, failure: Failure, tallies: &[Tally]) -> bool {
     let is_startup = era.leadership.is_none()
         && era.next.is_some()
         && era.failed.first().is_some_and(|round| round.term <= FIRST_TERMS);

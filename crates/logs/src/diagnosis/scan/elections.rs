@@ -3,7 +3,7 @@
 use super::{Scan, State};
 use crate::diagnosis::history::{Answer, History, Round};
 use crate::event::Message;
-use crate::{Content, Context, Detail, Event, Format, Log, Refusal, Server, What};
+use crate::{Content, Context, Detail, Event, EventKind, Format, Log, Refusal, Server};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Scan<'_> {
@@ -31,25 +31,25 @@ impl Scan<'_> {
             (_, Some(Detail::PreCandidate { term })) => {
                 self.stand(at, server, if term == 0 { 0 } else { term.saturating_add(1) }, true);
             }
-            (What::Timeout { term }, _) => self.stand(at, server, term, false),
-            (What::Follow { .. }, _) => self.close_round(server),
-            (What::Sent(Message { peer, content: Content::Vote { term, last }, .. }), _) => {
+            (EventKind::Timeout { term }, _) => self.stand(at, server, term, false),
+            (EventKind::Follow { .. }, _) => self.close_round(server),
+            (EventKind::Sent(Message { peer, content: Content::Vote { term, last }, .. }), _) => {
                 let round = self.ask(at, server, peer, term, false);
                 round.log_end = last.or(round.log_end);
                 self.state(server).log_end = last.or(self.state(server).log_end);
             }
             (_, Some(Detail::PreVoteRequest { to })) => _ = self.ask(at, server, to, 0, true),
-            (What::Sent(Message { peer, content: Content::Grant { term }, .. }), _) => {
+            (EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }), _) => {
                 self.state(server).vote = Some((term, peer));
                 self.answer(answer(server, Some(peer), term, None));
             }
-            (What::Sent(Message { peer, content: Content::Deny { term }, .. }), _) => {
+            (EventKind::Sent(Message { peer, content: Content::Deny { term }, .. }), _) => {
                 self.answer(answer(server, Some(peer), term, Some(stated)));
             }
-            (What::Received(Message { peer, content: Content::Grant { term }, .. }), _) => {
+            (EventKind::Received(Message { peer, content: Content::Grant { term }, .. }), _) => {
                 self.answer(answer(peer, Some(server), term, None));
             }
-            (What::Received(Message { peer, content: Content::Deny { term }, .. }), _) => {
+            (EventKind::Received(Message { peer, content: Content::Deny { term }, .. }), _) => {
                 self.answer(answer(peer, Some(server), term, Some(stated)));
             }
             (_, Some(Detail::Refused { candidate, reason })) => {

@@ -3,7 +3,7 @@
 use super::{Scan, State};
 use crate::diagnosis::history::{End, EndKind, Leadership, Link};
 use crate::event::Message;
-use crate::{Content, Context, Detail, Event, Server, What};
+use crate::{Content, Context, Detail, Event, EventKind, Server};
 
 /// When a follower last heard from its leader.
 #[derive(Clone, Default)]
@@ -65,17 +65,20 @@ impl Scan<'_> {
             _ => {}
         }
         match event.what {
-            What::Lead { term } => self.win(at, server, term),
-            What::Follow { term } | What::Timeout { term } => self.step_down(at, server, term),
-            What::Sent(message) => self.replicate(at, event, context, message, true),
-            What::Received(message) => self.replicate(at, event, context, message, false),
+            EventKind::Lead { term } => self.win(at, server, term),
+            EventKind::Follow { term } | EventKind::Timeout { term } => {
+                self.step_down(at, server, term)
+            }
+            EventKind::Sent(message) => self.replicate(at, event, context, message, true),
+            EventKind::Received(message) => self.replicate(at, event, context, message, false),
             _ => {}
         }
         // Production leaders step down without a majority, so any line of one is a sign of office.
-        let is_sign = context.format.is_production() || matches!(event.what, What::Commit { .. });
+        let is_sign =
+            context.format.is_production() || matches!(event.what, EventKind::Commit { .. });
         if let Some(leadership) = self.state(server).leading
             && is_sign
-            && !matches!(event.what, What::Start { .. } | What::Crash)
+            && !matches!(event.what, EventKind::Start { .. } | EventKind::Crash)
         {
             self.confirm(at, leadership);
         }
@@ -136,7 +139,8 @@ impl Scan<'_> {
         let leadership = &self.history.leaderships[leadership];
         // By another server's clock, a leader may be known before its own candidacy.
         let is_earlier = term < leadership.term
-            || term == leadership.term && matches!(self.log.events[at].what, What::Timeout { .. });
+            || term == leadership.term
+                && matches!(self.log.events[at].what, EventKind::Timeout { .. });
         if term == 0 || !is_earlier {
             self.end_leadership(at, server, EndKind::SteppedDown(term));
         }

@@ -4,7 +4,9 @@ mod elections;
 mod leaders;
 
 use super::history::{EndKind, History, Member, Restart, Shows, Size, Warning, WarningKind};
-use crate::{Content, Context, Detail, Event, Format, Log, Place, Run, Server, Servers, What};
+use crate::{
+    Content, Context, Detail, Event, EventKind, Format, Log, Position, Run, Server, Servers,
+};
 use std::collections::BTreeMap;
 
 /// A split vote or two do not put a server this many terms ahead.
@@ -16,7 +18,7 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
         all.filter(|(_, _, context)| context.detail != Some(Detail::Straggler))
     };
     let format = log.contexts()[run.events.start].format;
-    let format = events().find(|it| it.1.what != What::Note).map_or(format, |it| it.2.format);
+    let format = events().find(|it| it.1.what != EventKind::Note).map_or(format, |it| it.2.format);
     let places = run.servers.iter().last().map_or(0, |server| server.place() + 1);
     let mut shows = Shows::default();
     events().for_each(|(_, event, context)| shows.observe(event, context));
@@ -76,7 +78,7 @@ struct State {
     open_rounds: Vec<usize>,
     /// The last term in which it voted, stood or accepted a leader, and for whom.
     vote: Option<(u32, Server)>,
-    log_end: Option<Place>,
+    log_end: Option<Position>,
     heartbeats: leaders::Heartbeats,
     /// True once it has printed more than what may precede the line of its start.
     has_lived: bool,
@@ -88,14 +90,14 @@ impl Shows {
     fn observe(&mut self, event: &Event, context: &Context) {
         self.times |= context.time.is_some();
         match event.what {
-            What::Lead { .. } => self.victories = true,
-            What::Follow { term: 1.. } => self.follower_terms = true,
-            What::Store { .. } => self.stores = true,
-            What::Sent(message) => {
+            EventKind::Lead { .. } => self.victories = true,
+            EventKind::Follow { term: 1.. } => self.follower_terms = true,
+            EventKind::Store { .. } => self.stores = true,
+            EventKind::Sent(message) => {
                 self.grants_sent |= matches!(message.content, Content::Grant { .. });
                 self.denials_sent |= matches!(message.content, Content::Deny { .. });
             }
-            What::Received(message) if message.peer != event.server => {
+            EventKind::Received(message) if message.peer != event.server => {
                 self.grants_received |= matches!(message.content, Content::Grant { .. });
                 self.denials_received |= matches!(message.content, Content::Deny { .. });
             }
@@ -118,16 +120,16 @@ impl Scan<'_> {
         self.observe_elections(at, event, context);
         self.observe_log(at, event);
         match event.what {
-            What::Start { term, last } => self.start(at, server, term, last),
-            What::Crash => self.stop(at, server),
-            What::Note => {}
+            EventKind::Start { term, last } => self.start(at, server, term, last),
+            EventKind::Crash => self.stop(at, server),
+            EventKind::Note => {}
             _ => self.state(server).has_lived = true,
         }
         if let Some(detail) = context.detail {
             self.observe_detail(at, server, detail);
         }
         // An entry's term is not its server's.
-        if !matches!(event.what, What::Store { .. } | What::Start { .. }) {
+        if !matches!(event.what, EventKind::Store { .. } | EventKind::Start { .. }) {
             self.enter_term(at, server, context.own_term(event));
         }
         self.member(server).last_event = Some(at);
@@ -174,21 +176,21 @@ impl Scan<'_> {
 
     fn observe_log(&mut self, at: usize, event: &Event) {
         let server = event.server;
-        if matches!(event.what, What::Commit { .. }) {
+        if matches!(event.what, EventKind::Commit { .. }) {
             self.member(server).last_commit = Some(at);
         }
         match event.what {
-            What::Store { index, term, .. } => {
-                self.state(server).log_end = Some(Place { term, index });
+            EventKind::Store { index, term, .. } => {
+                self.state(server).log_end = Some(Position { term, index });
                 self.truncate(server, index);
                 self.member(server).uncommitted.push_back((index, term, at));
             }
-            What::Truncate { from } => {
+            EventKind::Truncate { from } => {
                 self.state(server).log_end = None;
                 self.truncate(server, from);
             }
-            What::Snapshot { .. } => self.state(server).log_end = None,
-            What::Commit { index, .. } | What::Apply { index, .. }
+            EventKind::Snapshot { .. } => self.state(server).log_end = None,
+            EventKind::Commit { index, .. } | EventKind::Apply { index, .. }
                 if self.history.commit.is_none_or(|(highest, _)| highest < index) =>
             {
                 self.history.commit = Some((index, at));
@@ -206,7 +208,7 @@ impl Scan<'_> {
         entries.truncate(entries.partition_point(|entry| entry.0 < from));
     }
 
-    fn start(&mut self, at: usize, server: Server, term: u32, last: Option<Place>) {
+    fn start(&mut self, at: usize, server: Server, term: u32, last: Option<Position>) {
         let format = self.history.format;
         let member = self.history.member(server);
         let (former, was_stopped) = ((member.term, member.term_event), member.stopped.is_some());
@@ -276,8 +278,8 @@ impl Scan<'_> {
 fn sender(event: &Event, context: &Context) -> Option<Server> {
     use Content::{Ack, Deny, Grant, Reject};
     match (event.what, context.detail) {
-        (What::Received(message), _) => Some(message.peer),
-        (What::Sent(message), _) => {
+        (EventKind::Received(message), _) => Some(message.peer),
+        (EventKind::Sent(message), _) => {
             matches!(message.content, Grant { .. } | Deny { .. } | Ack { .. } | Reject { .. })
                 .then_some(message.peer)
         }

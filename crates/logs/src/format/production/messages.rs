@@ -2,7 +2,7 @@
 //! and logs at the same places.
 
 use crate::context::{Detail, Refusal, Servers};
-use crate::event::{Content, Message, Place, Server, What};
+use crate::event::{Content, EventKind, Message, Position, Server};
 use crate::read::output::Output;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,14 +43,14 @@ pub(super) struct Exchange {
 /// What a voter compares.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Ballot {
-    pub own_end: Place,
-    pub candidate_end: Place,
+    pub own_end: Position,
+    pub candidate_end: Position,
     /// It has voted for another server in its term.
     pub has_voted: bool,
 }
 
 impl Exchange {
-    pub fn request_sent(self, last: Place, out: &mut Output) -> Option<()> {
+    pub fn request_sent(self, last: Position, out: &mut Output) -> Option<()> {
         match self.kind {
             MessageType::Vote => {
                 out.sent(self.peer, Content::Vote { term: self.own_term, last: Some(last) });
@@ -102,7 +102,7 @@ impl Exchange {
                         (Content::Deny { term }, Detail::Refused { candidate: Some(peer), reason })
                     }
                 };
-                out.event_with(What::Sent(Message { peer, id: 0, content }), detail);
+                out.event_with(EventKind::Sent(Message { peer, id: 0, content }), detail);
             }
             MessageType::PreVote => {
                 let refusal = (!is_granted).then_some(reason);
@@ -136,7 +136,7 @@ impl Exchange {
             let is_heartbeat = self.kind == MessageType::Heartbeat;
             let content = Content::Append { term, index: 0, is_heartbeat };
             let message = Message { peer: self.peer, id: 0, content };
-            out.event_with(What::Received(message), Detail::Term(self.own_term));
+            out.event_with(EventKind::Received(message), Detail::Term(self.own_term));
         } else if self.request_ignored(Refusal::StaleTerm, out).is_none() {
             out.detail(Detail::Term(self.own_term));
         }
@@ -158,21 +158,23 @@ pub(super) fn note_in_term(term: u32, detail: Detail, out: &mut Output) {
 /// `None` if the word is no role.
 pub(super) fn became(role: &str, term: u32, out: &mut Output) -> Option<()> {
     match role {
-        "follower" if term == 0 => out.event(What::Start { term, last: Some(Place::default()) }),
-        "follower" => out.event(What::Follow { term }),
+        "follower" if term == 0 => {
+            out.event(EventKind::Start { term, last: Some(Position::default()) })
+        }
+        "follower" => out.event(EventKind::Follow { term }),
         "pre-candidate" => out.detail(Detail::PreCandidate { term }),
-        "candidate" => out.event(What::Timeout { term }),
-        "leader" => out.event(What::Lead { term }),
+        "candidate" => out.event(EventKind::Timeout { term }),
+        "leader" => out.event(EventKind::Lead { term }),
         _ => return None,
     }
     Some(())
 }
 
 /// The state that a server loaded from its disk.
-pub(super) fn started(term: u32, commit: u64, last: Place, out: &mut Output) {
-    out.event(What::Start { term, last: Some(last) });
+pub(super) fn started(term: u32, commit: u64, last: Position, out: &mut Output) {
+    out.event(EventKind::Start { term, last: Some(last) });
     if commit > 0 {
-        out.event_with(What::Commit { index: commit, value: None }, Detail::Term(term));
+        out.event_with(EventKind::Commit { index: commit, value: None }, Detail::Term(term));
     }
 }
 
@@ -186,5 +188,5 @@ pub(super) fn members(voters: Option<Servers>, out: &mut Output) {
 /// The server panics because a leader knows it to have entries that it lacks.
 pub(super) fn lost_log(out: &mut Output) {
     out.detail(Detail::DataLoss);
-    out.event_with(What::Crash, Detail::Panic);
+    out.event_with(EventKind::Crash, Detail::Panic);
 }

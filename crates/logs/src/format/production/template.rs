@@ -5,7 +5,7 @@
 //! behind `{*}`. Unlike a regular expression with captures, it neither backtracks nor allocates.
 
 use crate::context::Format;
-use crate::event::Place;
+use crate::event::Position;
 use crate::read::line::Line;
 use crate::read::output::Output;
 use aho_corasick::{AhoCorasick, AhoCorasickKind};
@@ -50,8 +50,8 @@ impl<'a> Match<'a> {
     }
 
     /// The term is the capture at this position, and the index the next.
-    pub fn place(&self, capture: usize) -> Option<Place> {
-        Some(Place { term: self.number(capture)?, index: self.number(capture + 1)? })
+    pub fn place(&self, capture: usize) -> Option<Position> {
+        Some(Position { term: self.number(capture)?, index: self.number(capture + 1)? })
     }
 
     /// A field behind the template, or in the line's JSON object.

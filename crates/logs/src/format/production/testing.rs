@@ -1,7 +1,7 @@
 //! Shows what lines are parsed into.
 
 use crate::context::{Detail, Format};
-use crate::event::What;
+use crate::event::EventKind;
 use crate::{Analysis, Examination, Log, Reader};
 use expect_test::Expect;
 
@@ -31,7 +31,7 @@ fn describe(log: &Log) -> String {
             detail => format!("{detail:?}"),
         });
         match (event.what, detail) {
-            (What::Note, Some(detail)) => detail,
+            (EventKind::Note, Some(detail)) => detail,
             (what, Some(detail)) => format!("{what:?} + {detail}"),
             (what, None) => format!("{what:?}"),
         }

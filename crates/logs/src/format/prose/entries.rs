@@ -4,7 +4,7 @@ use super::sentence::Sentence;
 use super::vocabulary::{IndexKind, Word};
 use super::{Reading, state};
 use crate::context::Detail;
-use crate::event::{Content, Value, What};
+use crate::event::{Content, EventKind, Value};
 use crate::read::output::Output;
 use std::num::NonZeroU64;
 
@@ -37,7 +37,7 @@ fn last_applied(sentence: &Sentence) -> Option<Reading> {
     let is_alone = place == sentence.header_end && place + 1 == sentence.items.len();
     let is_news = is_alone || sentence.word_before(place) == Word::Update;
     (is_news && index > 0 && !sentence.has_doubt() && !sentence.has(Word::Service))
-        .then(|| Reading::new(What::Apply { index, value: None }, false))
+        .then(|| Reading::new(EventKind::Apply { index, value: None }, false))
 }
 
 /// The course's `ApplyMsg` as `%v` prints it: `{true 100 4}`. Students may have changed its fields.
@@ -51,7 +51,7 @@ fn apply_message(sentence: &Sentence, verb: usize) -> Option<Reading> {
     let doubts = [Word::Not, Word::Modal, Word::Fail, Word::Service, Word::Receive];
     let mut before = sentence.items.iter().take_while(|it| it.end < valid.end);
     (!before.any(|it| doubts.contains(&it.word)))
-        .then(|| Reading::new(What::Apply { index, value }, false))
+        .then(|| Reading::new(EventKind::Apply { index, value }, false))
 }
 
 /// The number that ends `applies entry 4: 100`.
@@ -89,7 +89,7 @@ fn applied(sentence: &Sentence) -> Option<Reading> {
         && unlabelled.is_none()
         && !sentence.peers().any(|peer| words.contains(&peer))
         && !sentence.has_in(words, &[Word::Receive, Word::Start, Word::Append, Word::Request]);
-    Some(Reading::new(What::Apply { index: last.unwrap_or(index), value }, is_plain))
+    Some(Reading::new(EventKind::Apply { index: last.unwrap_or(index), value }, is_plain))
 }
 
 fn committed(sentence: &Sentence) -> Option<Reading> {
@@ -119,7 +119,7 @@ fn committed(sentence: &Sentence) -> Option<Reading> {
     let value = command(sentence, place).map(|it| value(sentence, it));
     let is_certain = value.is_none() && sentence.peer().is_none();
     let index = range_end(sentence, place).unwrap_or(index);
-    Some(Reading::new(What::Commit { index, value }, is_certain))
+    Some(Reading::new(EventKind::Commit { index, value }, is_certain))
 }
 
 /// The place and the number of the index that a verb is about.

@@ -29,7 +29,7 @@ pub(crate) use lexer::{is_known_word, path_length};
 
 use super::own;
 use crate::context::Detail;
-use crate::event::{Content, Message, Server, What};
+use crate::event::{Content, EventKind, Message, Server};
 use crate::read::line::Line;
 use crate::read::names;
 use crate::read::output::Output;
@@ -42,26 +42,26 @@ const TICK_US: u64 = 100;
 
 /// What a sentence says.
 struct Reading {
-    what: What,
+    what: EventKind,
     detail: Option<Detail>,
     is_certain: bool,
 }
 
 impl Reading {
-    fn new(what: What, is_certain: bool) -> Self {
+    fn new(what: EventKind, is_certain: bool) -> Self {
         Self { what, detail: None, is_certain }
     }
 
     fn note(detail: Detail) -> Self {
-        Self::new(What::Note, false).with(detail)
+        Self::new(EventKind::Note, false).with(detail)
     }
 
     fn sent(peer: Server, content: Content) -> Self {
-        Self::new(What::Sent(Message { peer, id: 0, content }), false)
+        Self::new(EventKind::Sent(Message { peer, id: 0, content }), false)
     }
 
     fn received(peer: Server, content: Content) -> Self {
-        Self::new(What::Received(Message { peer, id: 0, content }), false)
+        Self::new(EventKind::Received(Message { peer, id: 0, content }), false)
     }
 
     fn with(self, detail: Detail) -> Self {
@@ -140,7 +140,7 @@ fn without_speaker(reading: Reading, sentence: &Sentence) -> Option<Reading> {
         !matches!(it.word, Word::Number(_) | Word::Opaque | Word::Group(_) | Word::Shard)
     });
     // If a whole cluster prints to the file, its votes would seem to be one server's.
-    let is_role = matches!(reading.what, What::Lead { .. } | What::Follow { .. });
+    let is_role = matches!(reading.what, EventKind::Lead { .. } | EventKind::Follow { .. });
     Some(Reading { is_certain: reading.is_certain && is_plain && is_role, ..reading })
 }
 
@@ -162,7 +162,7 @@ fn remark(sentence: &Sentence) -> Option<Reading> {
     let is_term = sentence.topic.is_some()
         || sentence.word(speaker) == Word::Server(Label::Raft)
         || ["term", "Term", "TERM", "任期"].iter().any(|it| sentence.text.contains(it));
-    let note = Reading::new(What::Note, true);
+    let note = Reading::new(EventKind::Note, true);
     match term.filter(|_| is_term && !sentence.has(Word::Service)) {
         Some(term) => Some(note.with(Detail::Term(term))),
         None => (sentence.topic.is_some() && speaker < sentence.header_end).then_some(note),

@@ -4,7 +4,7 @@ use super::Reading;
 use super::sentence::Sentence;
 use super::vocabulary::{Label, Role, TermKind, Word};
 use crate::context::Detail;
-use crate::event::What;
+use crate::event::EventKind;
 use crate::read::output::Output;
 
 pub(super) const LEADER: Word = Word::Role(Role::Leader);
@@ -167,7 +167,7 @@ fn victory(sentence: &Sentence, verb: usize, is_stated: bool, out: &mut Output) 
     let is_plain = !is_purpose && !has_subject && !has_peer && !sentence.has_doubt();
     let is_own = sentence.own_term().unwrap_or_default() == term && sentence.terms_agree();
     let is_raft = !sentence.has_any(&[Word::Service, Word::Hear, Word::Already]);
-    Some(Reading::new(What::Lead { term }, is_stated && is_plain && is_own && is_raft))
+    Some(Reading::new(EventKind::Lead { term }, is_stated && is_plain && is_own && is_raft))
 }
 
 /// Many print the term before they raise it, so it is certain only if it is called the new one.
@@ -175,15 +175,18 @@ pub(super) fn candidacy(sentence: &Sentence) -> Reading {
     let term = sentence.own_term();
     let is_certain = term.is_none() || term == sentence.term_of(TermKind::New);
     match term {
-        Some(0) => Reading::new(What::Timeout { term: 1 }, false).with(Detail::Term(0)),
-        _ => Reading::new(What::Timeout { term: term.unwrap_or_default() }, is_certain),
+        Some(0) => Reading::new(EventKind::Timeout { term: 1 }, false).with(Detail::Term(0)),
+        _ => Reading::new(EventKind::Timeout { term: term.unwrap_or_default() }, is_certain),
     }
 }
 
 /// It follows in the highest term that it knows of.
 fn following(sentence: &Sentence) -> Reading {
     let term = sentence.terms().map(|(_, term)| term).max().unwrap_or_default();
-    Reading::new(What::Follow { term }, sentence.terms_agree() || Some(term) == sentence.own_term())
+    Reading::new(
+        EventKind::Follow { term },
+        sentence.terms_agree() || Some(term) == sentence.own_term(),
+    )
 }
 
 /// Changes that name no new role: `won the election`, `steps down`, `starts an election`.
@@ -225,7 +228,7 @@ fn implied_change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
         return Some(Reading::note(Detail::LeaderIs { leader, term }));
     }
     if leader.is_some() {
-        return Some(Reading::new(What::Lead { term: sentence.sent_term() }, false));
+        return Some(Reading::new(EventKind::Lead { term: sentence.sent_term() }, false));
     }
     begins_election(sentence).then(|| candidacy(sentence))
 }

@@ -6,7 +6,7 @@ use super::roles::{LEADER, candidacy};
 use super::sentence::Sentence;
 use super::vocabulary::{IndexKind, Label, Role, Word};
 use crate::context::Detail;
-use crate::event::What;
+use crate::event::EventKind;
 use crate::read::output::Output;
 
 /// What is left when a line is about no change of role, no vote and no entry.
@@ -29,10 +29,10 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
         let name = sentence.name(verb).to_lowercase();
         let is_crash = ["crash", "宕机", "崩溃"].iter().any(|it| name.starts_with(it));
         let detail = (!is_crash).then_some(Detail::Shutdown);
-        return Some(Reading { detail, ..Reading::new(What::Crash, false) });
+        return Some(Reading { detail, ..Reading::new(EventKind::Crash, false) });
     }
     let term = sentence.own_term().unwrap_or_default();
-    is_start(sentence).then(|| Reading::new(What::Start { term, last: None }, false))
+    is_start(sentence).then(|| Reading::new(EventKind::Start { term, last: None }, false))
 }
 
 fn is_timed_out(sentence: &Sentence) -> bool {

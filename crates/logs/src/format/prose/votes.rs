@@ -4,7 +4,7 @@ use super::Reading;
 use super::sentence::{Sentence, number};
 use super::vocabulary::{TermKind, Word};
 use crate::context::{Detail, Refusal};
-use crate::event::{Content, What};
+use crate::event::{Content, EventKind};
 use crate::read::output::Output;
 
 pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
@@ -139,7 +139,7 @@ fn without_peer(sentence: &Sentence, answer: Option<bool>) -> Option<Reading> {
     match answer? {
         true if is_for_itself && !sentence.has(Word::Receive) => {
             let term = sentence.own_term().filter(|term| *term > 0)?;
-            Some(Reading::new(What::Timeout { term }, !is_assignment(sentence)))
+            Some(Reading::new(EventKind::Timeout { term }, !is_assignment(sentence)))
         }
         // `votes granted: 2, rejected: 0` is a tally.
         false if !sentence.has_any(&[Word::Receive, Word::By, Word::Election, Word::Majority]) => {

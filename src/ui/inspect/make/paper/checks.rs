@@ -8,12 +8,12 @@ use crate::base::{Endpoint, Index, Rule, Rules};
 use crate::chain::Block;
 use crate::raft::{AppendEntries, AppendOutcome, InstallSnapshot, Message, RequestVote};
 use crate::server::{Fact, Packet};
-use crate::trace::Passage;
+use crate::trace::Envelope;
 use crate::ui::inspect::paper::{Check, CheckState};
 use crate::why::{Decision, Handling, Response};
 
 /// The checks of a message; none if they are unknown, or the paper has none for it.
-pub fn of(rules: Rules, passage: &Passage, handling: &Handling) -> Vec<Check> {
+pub fn of(rules: Rules, passage: &Envelope, handling: &Handling) -> Vec<Check> {
     let Packet::Raft(message, _) = &*passage.packet else { return Vec::new() };
     let is_unverified =
         matches!(handling.decision, Decision::Invalid(..)) && !rules.is_on(Rule::Verification);

@@ -5,7 +5,7 @@ use crate::base::Endpoint;
 use crate::chain::Block;
 use crate::raft::{AppendEntries, AppendOutcome, InstallSnapshot, Message, RequestVote};
 use crate::server::Packet;
-use crate::trace::Passage;
+use crate::trace::Envelope;
 use crate::ui::inspect::paper::{Field, Fields, InPaper};
 use crate::ui::kit::entry::EntryState;
 
@@ -16,7 +16,7 @@ const PRE_VOTE: &str =
 const READS: &str =
     "Not in Figure 2. A follower learns from its leader how much a fresh read must include.";
 
-pub fn of(passage: &Passage) -> InPaper {
+pub fn of(passage: &Envelope) -> InPaper {
     let (title, id) = match &*passage.packet {
         Packet::Raft(message, _) => return of_raft(passage.from, message),
         Packet::Request(request) => ("Client request", request.id),

@@ -10,7 +10,7 @@ use crate::base::Endpoint;
 use crate::raft::Message;
 use crate::server::{Fact, Packet};
 use crate::sim::World;
-use crate::trace::Passage;
+use crate::trace::Envelope;
 use crate::ui::inspect::paper::{InPaper, Receiver, Reply};
 use crate::ui::reading::messages::lost;
 use crate::why::{Decision, Delivery, DeliveryOutcome, Handling, Response};
@@ -121,7 +121,7 @@ fn without_checks(to: Endpoint, handling: &Handling) -> Option<String> {
     })
 }
 
-fn reply(request: &Passage, response: &Response, is_forecast: bool) -> Reply {
+fn reply(request: &Envelope, response: &Response, is_forecast: bool) -> Reply {
     let to = request.to;
     let note = |note: String| Reply { note: Some(note), ..Reply::default() };
     let rows = |reply| fields::of(reply).tables.into_iter().flat_map(|table| table.rows).collect();

@@ -5,7 +5,7 @@ use crate::disk::layout::ServerKey;
 use crate::raft::{Progress, Role};
 use crate::server::Server;
 use crate::sim::{Node, World};
-use crate::trace::Kept;
+use crate::trace::DiskRecord;
 use crate::ui::inspect::paper::{Field, Fields, InPaper};
 use crate::ui::kit::entry::EntryState;
 use crate::ui::reading::logs::Log;
@@ -52,8 +52,8 @@ fn stored_state(node: &Node) -> Option<(Term, Option<ServerId>)> {
     let Some(text) = node.disk().image().get(ServerKey::State.to_string().as_str()) else {
         return Some((Term(0), None));
     };
-    match Kept::read(ServerKey::State, text)? {
-        Kept::State { term, vote, .. } => Some((term, vote)),
+    match DiskRecord::read(ServerKey::State, text)? {
+        DiskRecord::State { term, vote, .. } => Some((term, vote)),
         _ => None,
     }
 }

@@ -28,7 +28,7 @@ fn a_failure_keeps_the_settings_and_ends_at_the_broken_promise() {
     assert!(found.run.actions.len() < found.actions_before);
 
     let end = replay(found.run.clone());
-    let violation = end.judges().violations().find(|it| it.property == found.property);
+    let violation = end.checkers().violations().find(|it| it.property == found.property);
     assert_eq!(violation.expect("the promise is broken").at, found.run.until);
 }
 
@@ -52,7 +52,7 @@ fn a_signed_bank_gets_a_signed_failure() {
     let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::TermIncrease);
     let found = find(&Config { rules, ..Config::default() });
     assert_eq!(found.run.config.rules, rules);
-    assert!(replay(found.run).judges().violations().any(|it| it.property == found.property));
+    assert!(replay(found.run).checkers().violations().any(|it| it.property == found.property));
 }
 
 #[test]

@@ -13,7 +13,7 @@ pub(super) use server::{RULES as SERVER, parse_other};
 use super::messages::{self, Ballot, Exchange, MessageType, members, note_in_term};
 use super::template::{Match, Rule, rule};
 use crate::context::{Detail, Refusal};
-use crate::event::{Place, Server, What};
+use crate::event::{EventKind, Position, Server};
 use crate::read::output::Output;
 use origin::{Wording, peer};
 
@@ -51,7 +51,7 @@ pub(super) const LIBRARY: &[Rule] = &[
     rule("{} [quorum:{}] has received ", quorum),
     rule("{} [q:{}] has received ", quorum),
     rule("{} has received {} {} votes and {} vote rejections", |found, out| {
-        speaker(found, out).map(|_| out.event(What::Note))
+        speaker(found, out).map(|_| out.event(EventKind::Note))
     }),
     rule("raft.node: {} elected leader {} at term {}", |found, out| leader_is(found, 1, out)),
     rule("raft.node: {} changed leader from {} to {} at term {}", |found, out| {
@@ -88,7 +88,7 @@ pub(super) const LIBRARY: &[Rule] = &[
     rule("{} switched to configuration voters={*}", configuration),
     rule("{} [commit: {}] restored snapshot [index: {}, term: {}]", |found, out| {
         speaker(found, out)?;
-        out.event(What::Snapshot { index: found.number(2)?, term: found.number(3)? });
+        out.event(EventKind::Snapshot { index: found.number(2)?, term: found.number(3)? });
         Some(())
     }),
     rule("{} A tick missed to fire", |found, out| {
@@ -113,7 +113,7 @@ fn became(found: &Match, out: &mut Output) -> Option<()> {
 
 fn started(found: &Match, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
-    let last = Place { index: found.number(5)?, term: found.number(6)? };
+    let last = Position { index: found.number(5)?, term: found.number(6)? };
     messages::started(found.number(2)?, found.number(3)?, last, out);
     let voters = found.text(1).split(',').map(|id| peer(id.trim(), out)).collect();
     members(voters, out);

@@ -5,7 +5,7 @@
 
 use super::origin::peer;
 use crate::context::{Detail, Format};
-use crate::event::What;
+use crate::event::EventKind;
 use crate::format::production::template::{Match, Rule, rule};
 use crate::read::line::Line;
 use crate::read::output::Output;
@@ -66,7 +66,7 @@ pub(in crate::format::production) fn parse_other(line: &Line, out: &mut Output) 
     if line.text.contains("has already been bootstrapped") {
         out.detail(Detail::DataLoss);
     }
-    out.event_with(What::Crash, Detail::Panic);
+    out.event_with(EventKind::Crash, Detail::Panic);
     Some(Format::Etcd)
 }
 
@@ -149,7 +149,7 @@ fn slow(found: &Match, out: &mut Output) -> Option<()> {
 
 /// A leader hands over between the signal and its end, so both count.
 fn shutdown(_: &Match, out: &mut Output) -> Option<()> {
-    out.event_with(What::Crash, Detail::Shutdown);
+    out.event_with(EventKind::Crash, Detail::Shutdown);
     Some(())
 }
 

@@ -11,7 +11,7 @@ mod tests;
 use super::messages::note_in_term;
 use super::template::{Match, Rule, rule};
 use crate::context::{Detail, Format, Refusal};
-use crate::event::{Content, Message, Place, Server, What};
+use crate::event::{Content, EventKind, Message, Position, Server};
 use crate::read::line::Line;
 use crate::read::output::Output;
 use peers::{peer, peer_in_fields, voters};
@@ -41,7 +41,7 @@ pub(super) const RULES: &[Rule] = &[
         note(Detail::LostLeader { leader }, out)
     }),
     rule("election timeout reached, restarting election", |found, out| {
-        require(is_hclog(found)).map(|()| out.event(What::Note))
+        require(is_hclog(found)).map(|()| out.event(EventKind::Note))
     }),
     rule("election won. Tally: {}", |found, out| won(0, found.number(0)?, out)),
     rule("election won", |found, out| won(term(found), found.number_field("tally")?, out)),
@@ -177,7 +177,7 @@ fn role(found: &Match, out: &mut Output) -> Option<()> {
     }
     match found.text(0) {
         "follower" | "Follower" => {
-            out.event(What::Follow { term: 0 });
+            out.event(EventKind::Follow { term: 0 });
             let leader = match found.after.strip_prefix(" (Leader: ") {
                 Some(text) => peer(text.split(')').next()?, out),
                 None => peer_in_fields(found, &["leader-address", "leader"], "leader-id", out),
@@ -188,9 +188,9 @@ fn role(found: &Match, out: &mut Output) -> Option<()> {
             let digits =
                 |text: &str| text.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok();
             let in_text = found.after.strip_prefix(" in term ").and_then(digits);
-            out.event(What::Timeout { term: in_text.unwrap_or_else(|| term(found)) });
+            out.event(EventKind::Timeout { term: in_text.unwrap_or_else(|| term(found)) });
         }
-        "leader" | "Leader" => out.event(What::Lead { term: 0 }),
+        "leader" | "Leader" => out.event(EventKind::Lead { term: 0 }),
         _ => return None,
     }
     Some(())
@@ -198,9 +198,9 @@ fn role(found: &Match, out: &mut Output) -> Option<()> {
 
 /// Every log or snapshot holds a configuration, so a server without one has an empty disk.
 fn started(servers: &str, out: &mut Output) -> Option<()> {
-    out.event(What::Start {
+    out.event(EventKind::Start {
         term: 0,
-        last: servers.trim_start_matches('[').starts_with(']').then(Place::default),
+        last: servers.trim_start_matches('[').starts_with(']').then(Position::default),
     });
     members(servers, out);
     Some(())
@@ -214,7 +214,7 @@ fn members(servers: &str, out: &mut Output) -> Option<()> {
 /// A candidate stops counting once it has a majority.
 fn won(term: u32, tally: u8, out: &mut Output) -> Option<()> {
     out.detail(Detail::Quorum(tally));
-    out.event(What::Lead { term });
+    out.event(EventKind::Lead { term });
     Some(())
 }
 
@@ -278,8 +278,8 @@ fn refusal(text: &str) -> Option<Refusal> {
 }
 
 fn refuse(candidate: Option<Server>, reason: Refusal, out: &mut Output) {
-    let deny = |peer| What::Sent(Message { peer, id: 0, content: Content::Deny { term: 0 } });
-    out.event_with(candidate.map_or(What::Note, deny), Detail::Refused { candidate, reason });
+    let deny = |peer| EventKind::Sent(Message { peer, id: 0, content: Content::Deny { term: 0 } });
+    out.event_with(candidate.map_or(EventKind::Note, deny), Detail::Refused { candidate, reason });
 }
 
 /// `… to A: error`, `… to {Voter ID A}: error`, or the same in a field.
@@ -316,7 +316,7 @@ fn stopped(found: &Match, loggers: &[&str], out: &mut Output) -> Option<()> {
     let in_text = after_level(found.before).and_then(|it| it.strip_suffix(": "));
     let module = found.field("@module").filter(|_| found.before.is_empty());
     require(found.after.is_empty() && loggers.contains(&in_text.or(module.as_deref())?))?;
-    out.event_with(What::Crash, Detail::Shutdown);
+    out.event_with(EventKind::Crash, Detail::Shutdown);
     Some(())
 }
 

@@ -10,7 +10,7 @@ mod tests;
 use super::messages::{members, note_in_term};
 use super::template::{Match, Rule, field, rule};
 use crate::context::{Detail, Format, Refusal};
-use crate::event::{Content, Message, Place, Server, What};
+use crate::event::{Content, EventKind, Message, Position, Server};
 use crate::read::line::Line;
 use crate::read::output::Output;
 use state::{Kind, State};
@@ -76,21 +76,24 @@ fn completed(found: &Match, out: &mut Output) -> Option<()> {
     let is_start =
         origin.map_or(term == 0 && new.kind == Kind::Unattached, |it| it.starts_with("null"));
     if is_start {
-        out.event(What::Start { term, last: (term == 0).then(Place::default) });
+        out.event(EventKind::Start { term, last: (term == 0).then(Position::default) });
     }
     let voters = new.voters().map(|id| peer(id, out)).collect();
     members(voters, out);
     match new.kind {
         Kind::Leader => match new.number("epochStartOffset") {
             Some(index) => {
-                out.event_with(What::Lead { term }, Detail::LogEnd(Place { term: 0, index }));
+                out.event_with(
+                    EventKind::Lead { term },
+                    Detail::LogEnd(Position { term: 0, index }),
+                );
             }
-            None => out.event(What::Lead { term }),
+            None => out.event(EventKind::Lead { term }),
         },
-        Kind::Candidate => out.event(What::Timeout { term }),
+        Kind::Candidate => out.event(EventKind::Timeout { term }),
         Kind::Prospective => out.detail(Detail::PreCandidate { term }),
         _ if is_start => {}
-        Kind::Follower | Kind::Unattached | Kind::Resigned => out.event(What::Follow { term }),
+        Kind::Follower | Kind::Unattached | Kind::Resigned => out.event(EventKind::Follow { term }),
     }
     leader_is(&new, out);
     let had_voted = old.is_some_and(|old| (old.epoch, old.vote()) == (term, new.vote()));
@@ -126,14 +129,14 @@ fn attempted(found: &Match, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
     let (new, rest) = State::parse(found.text(0))?;
     match new.kind {
-        _ if rest.starts_with(" from null") => out.event(What::Note),
+        _ if rest.starts_with(" from null") => out.event(EventKind::Note),
         Kind::Candidate => {
             let voters = new.voters().map(|id| peer(id, out)).collect();
             members(voters, out);
-            out.event(What::Timeout { term: new.epoch });
+            out.event(EventKind::Timeout { term: new.epoch });
         }
         Kind::Follower => leader_is(&new, out),
-        _ => out.event(What::Note),
+        _ => out.event(EventKind::Note),
     }
     Some(())
 }
@@ -146,7 +149,7 @@ fn leader_is(state: &State, out: &mut Output) {
 
 fn committed(high_watermark: Option<u64>, term: u32, out: &mut Output) {
     if let Some(index @ 1..) = high_watermark {
-        out.event_with(What::Commit { index, value: None }, Detail::Term(term));
+        out.event_with(EventKind::Commit { index, value: None }, Detail::Term(term));
     }
 }
 
@@ -166,13 +169,13 @@ fn vote_request(found: &Match, out: &mut Output) -> Option<()> {
     }
     let last = field(request, "lastOffsetEpoch").zip(field(request, "lastOffset"));
     let last = last.and_then(|(term, index)| {
-        Some(Place { term: term.parse().ok()?, index: index.parse().ok()? })
+        Some(Position { term: term.parse().ok()?, index: index.parse().ok()? })
     });
     out.received(peer, Content::Vote { term, last });
     match refusal {
         None => out.sent(peer, Content::Grant { term }),
         Some(reason) => out.event_with(
-            What::Sent(Message { peer, id: 0, content: Content::Deny { term } }),
+            EventKind::Sent(Message { peer, id: 0, content: Content::Deny { term } }),
             Detail::Refused { candidate: Some(peer), reason },
         ),
     }
@@ -199,7 +202,7 @@ fn unreachable(found: &Match, id: &str, out: &mut Output) -> Option<()> {
 }
 
 fn shutdown(found: &Match, out: &mut Output) -> Option<()> {
-    speaker(found, out).map(|_| out.event_with(What::Crash, Detail::Shutdown))
+    speaker(found, out).map(|_| out.event_with(EventKind::Crash, Detail::Shutdown))
 }
 
 fn note(found: &Match, detail: Detail, out: &mut Output) -> Option<()> {

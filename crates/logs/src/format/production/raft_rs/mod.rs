@@ -9,7 +9,7 @@ mod tests;
 use super::messages::{self, Ballot, Exchange, MessageType, members, note_in_term};
 use super::template::{Match, Rule, rule};
 use crate::context::{Detail, Format, Refusal, Servers};
-use crate::event::{Place, Server, What};
+use crate::event::{EventKind, Position, Server};
 use crate::read::line::Line;
 use crate::read::output::Output;
 
@@ -28,7 +28,7 @@ pub(super) const RULES: &[Rule] = &[
         "newRaft [peers: [{*}], term: {}, commit: {}, applied: {}, last_index: {}, last_term: {}]",
         |found, out| {
             identify(found, out)?;
-            let last = Place { index: found.number(4)?, term: found.number(5)? };
+            let last = Position { index: found.number(4)?, term: found.number(5)? };
             messages::started(found.number(1)?, found.number(2)?, last, out);
             members(servers(found.text(0), out), out);
             Some(())
@@ -88,7 +88,7 @@ pub(super) const RULES: &[Rule] = &[
     }),
     rule("[commit: {}, term: {}] restored snapshot [index: {}, term: {}]", |found, out| {
         identify(found, out)?;
-        out.event(What::Snapshot { index: found.number(2)?, term: found.number(3)? });
+        out.event(EventKind::Snapshot { index: found.number(2)?, term: found.number(3)? });
         Some(())
     }),
     rule("to_commit {} is out of range [last_index ", |found, out| {
@@ -156,8 +156,10 @@ fn exchange(found: &Match, id: &str, out: &mut Output) -> Option<Exchange> {
 }
 
 fn started(found: &Match, out: &mut Output) -> Option<()> {
-    let last =
-        Place { term: found.number_field("last term")?, index: found.number_field("last index")? };
+    let last = Position {
+        term: found.number_field("last term")?,
+        index: found.number_field("last index")?,
+    };
     identify(found, out)?;
     messages::started(found.number_field("term")?, found.number_field("commit")?, last, out);
     members(voters(found, "peers", out), out);
@@ -167,7 +169,7 @@ fn started(found: &Match, out: &mut Output) -> Option<()> {
 fn broadcast(found: &Match, out: &mut Output) -> Option<()> {
     identify(found, out)?;
     let last =
-        Place { term: found.number_field("log_term")?, index: found.number_field("log_index")? };
+        Position { term: found.number_field("log_term")?, index: found.number_field("log_index")? };
     let (kind, own_term) = (MessageType::parse(&found.field("type")?), found.number_field("term")?);
     let peers = servers(found.field("to")?.trim_matches(['[', ']']), out)?;
     peers.iter().try_for_each(|peer| Exchange { kind, peer, own_term }.request_sent(last, out))

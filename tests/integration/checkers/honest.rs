@@ -7,10 +7,10 @@ use raftbank::check::Property;
 fn random_runs_with_faults_keep_every_promise() {
     for seed in 0..24 {
         let servers = [3, 5, 1, 4, 7, 2][seed as usize % 6];
-        let judges = random(seed, servers, 250).judged();
-        let violations: Vec<_> = judges.violations().map(ToString::to_string).collect();
+        let checkers = random(seed, servers, 250).judged();
+        let violations: Vec<_> = checkers.violations().map(ToString::to_string).collect();
         assert_eq!(violations, Vec::<String>::new(), "seed {seed}, {servers} servers");
-        for ruling in judges.verdicts() {
+        for ruling in checkers.verdicts() {
             let property = ruling.property;
             // So short a run may come without a snapshot, and a server alone without a vote told.
             if property == Property::TrueSnapshot || property == Property::OneVote {
@@ -18,7 +18,7 @@ fn random_runs_with_faults_keep_every_promise() {
             }
             assert!(ruling.checked > 0, "seed {seed}: {property} was never put to the test");
         }
-        assert!(judges.committed().height().0 > 5, "seed {seed}: the chain grew");
+        assert!(checkers.committed().height().0 > 5, "seed {seed}: the chain grew");
     }
 }
 
@@ -29,7 +29,7 @@ fn it_does_not_matter_how_events_are_batched() {
     let recorded = random(7, 5, 200);
     let whole = recorded.judged();
 
-    let mut asked = recorded.judges();
+    let mut asked = recorded.checkers();
     for batch in &recorded.batches {
         batch.iter().for_each(|event| asked.observe(event));
         assert_eq!(asked.verdicts().count(), Property::ALL.len());
@@ -37,7 +37,7 @@ fn it_does_not_matter_how_events_are_batched() {
     }
     assert_eq!(asked, whole);
 
-    let mut uneven = recorded.judges();
+    let mut uneven = recorded.checkers();
     let events: Vec<_> = recorded.events().collect();
     let mut rest = &events[..];
     for size in [1, 7, 2, 64, 3].into_iter().cycle() {
@@ -51,5 +51,5 @@ fn it_does_not_matter_how_events_are_batched() {
         }
     }
     assert_eq!(uneven, whole);
-    assert_ne!(recorded.judges(), whole, "the equality is not empty");
+    assert_ne!(recorded.checkers(), whole, "the equality is not empty");
 }

@@ -5,7 +5,7 @@ use crate::base::Rule;
 
 /// What breaks when a rule is switched off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Defence {
+pub enum RuleEffect {
     /// This promise.
     Safety(Property),
     /// Nothing that is wrong ever happens, but what should happen does not: what stalls.
@@ -14,7 +14,7 @@ pub enum Defence {
     Accountability,
 }
 
-impl Defence {
+impl RuleEffect {
     /// What a rule defends.
     pub fn of(rule: Rule) -> Self {
         match rule {
@@ -50,7 +50,7 @@ mod tests {
 
     #[test]
     fn three_rules_defend_liveness_and_the_others_safety() {
-        let is_alive = |rule: &Rule| matches!(Defence::of(*rule), Defence::Liveness(_));
+        let is_alive = |rule: &Rule| matches!(RuleEffect::of(*rule), RuleEffect::Liveness(_));
         let alive: Vec<Rule> = Rule::ALL.into_iter().filter(is_alive).collect();
         assert_eq!(alive, [Rule::PreVote, Rule::CheckQuorum, Rule::OpeningBlock]);
     }

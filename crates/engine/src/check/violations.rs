@@ -34,7 +34,7 @@ pub struct Ruling<'a> {
 
 /// Counts and first violations, by property.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Docket {
+pub(super) struct Violations {
     /// The event that is being judged.
     moment: Moment,
     cases: [Case; Property::ALL.len()],
@@ -58,7 +58,7 @@ struct Case {
     unexcused: Option<Violation>,
 }
 
-impl Docket {
+impl Violations {
     /// Sets the event to which the next checks belong.
     pub fn hear(&mut self, moment: Moment) {
         self.moment = moment;

@@ -5,7 +5,7 @@ use raftbank::base::random::{Rng, stream};
 use raftbank::base::{AccountId, ClientId, Endpoint, Membership, ServerId, Span};
 use raftbank::chain::{self, Block};
 use raftbank::channel::{self, Groups};
-use raftbank::check::Judges;
+use raftbank::check::Checkers;
 use raftbank::sim::{Action, Config, Disks, World};
 use raftbank::trace::Event;
 use rand::RngExt;
@@ -18,15 +18,15 @@ pub struct Recorded {
 
 impl Recorded {
     /// Judges who have seen nothing of it yet.
-    pub fn judges(&self) -> Judges {
+    pub fn checkers(&self) -> Checkers {
         self.judges_of(self.config.difficulty)
     }
 
     /// The same, had the bank asked for so much work.
-    pub fn judges_of(&self, difficulty: u8) -> Judges {
+    pub fn judges_of(&self, difficulty: u8) -> Checkers {
         let opening = self.config.opening().expect("the configuration opens a bank");
         let founders = Membership::of(self.config.server_ids());
-        Judges::new(&opening, &self.genesis(), &founders, difficulty)
+        Checkers::new(&opening, &self.genesis(), &founders, difficulty)
     }
 
     pub fn genesis(&self) -> Block {
@@ -38,10 +38,10 @@ impl Recorded {
     }
 
     /// What the judges say of all of it.
-    pub fn judged(&self) -> Judges {
-        let mut judges = self.judges();
-        self.events().for_each(|event| judges.observe(event));
-        judges
+    pub fn judged(&self) -> Checkers {
+        let mut checkers = self.checkers();
+        self.events().for_each(|event| checkers.observe(event));
+        checkers
     }
 }
 

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// The place in which every child works.
-pub struct Workshop {
+pub struct BuildEnv {
     /// The clone's top folder.
     pub root: PathBuf,
     /// Where cargo builds.
@@ -17,7 +17,7 @@ pub struct Workshop {
     folders: Vec<PathBuf>,
 }
 
-impl Workshop {
+impl BuildEnv {
     /// The workshop of the clone that this program was built from.
     pub fn open() -> Self {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));

@@ -4,24 +4,24 @@ use super::run::{Recorded, random};
 use raftbank::bank::{Outcome, Refusal};
 use raftbank::base::{Hash, Index};
 use raftbank::chain::{Block, Body, Header};
-use raftbank::check::Judges;
+use raftbank::check::Checkers;
 use raftbank::check::Property::{self, *};
 use raftbank::server::Fact;
-use raftbank::trace::{Event, Kept, What};
+use raftbank::trace::{DiskRecord, Event, EventKind};
 use std::collections::BTreeMap;
 
-fn honest() -> (Recorded, Judges) {
+fn honest() -> (Recorded, Checkers) {
     let recorded = random(11, 5, 200);
-    let judges = recorded.judged();
-    assert!(judges.is_clean(), "before it is altered, the run is honest");
-    (recorded, judges)
+    let checkers = recorded.judged();
+    assert!(checkers.is_clean(), "before it is altered, the run is honest");
+    (recorded, checkers)
 }
 
 /// The properties that a run violates. Nobody does the work anew for what is altered.
 fn violated(recorded: &Recorded, events: &[Event]) -> Vec<Property> {
-    let mut judges = recorded.judges_of(0);
-    events.iter().for_each(|event| judges.observe(event));
-    judges.violations().map(|violation| violation.property).collect()
+    let mut checkers = recorded.judges_of(0);
+    events.iter().for_each(|event| checkers.observe(event));
+    checkers.violations().map(|violation| violation.property).collect()
 }
 
 /// The same run, had the servers made other blocks: `alter` changes the bodies that it wants to
@@ -43,26 +43,27 @@ fn with_other_bodies(recorded: &Recorded, alter: impl Fn(&Block) -> Body) -> Vec
     let mut events: Vec<_> = recorded.events().cloned().collect();
     for event in &mut events {
         match &mut event.what {
-            What::Server(_, Fact::Appended(block) | Fact::Applied { block, .. }) => {
+            EventKind::Server(_, Fact::Appended(block) | Fact::Applied { block, .. }) => {
                 *block = make(block);
             }
-            What::Server(_, Fact::Recovered { blocks, .. }) => {
+            EventKind::Server(_, Fact::Recovered { blocks, .. }) => {
                 *blocks = blocks.iter().map(&mut make).collect();
             }
             _ => {}
         }
     }
     for event in &mut events {
-        let (What::Persisted(_, kept) | What::Crashed { kept, .. }) = &mut event.what else {
+        let (EventKind::Persisted(_, kept) | EventKind::Crashed { kept, .. }) = &mut event.what
+        else {
             continue;
         };
-        let other = |kept: &Kept| match *kept {
-            Kept::Block { height, term, hash } => {
-                Kept::Block { height, term, hash: made.get(&hash).map_or(hash, Block::hash) }
+        let other = |kept: &DiskRecord| match *kept {
+            DiskRecord::Block { height, term, hash } => {
+                DiskRecord::Block { height, term, hash: made.get(&hash).map_or(hash, Block::hash) }
             }
-            Kept::State { term, vote, committed: Some((height, hash)) } => {
+            DiskRecord::State { term, vote, committed: Some((height, hash)) } => {
                 let hash = made.get(&hash).map_or(hash, Block::hash);
-                Kept::State { term, vote, committed: Some((height, hash)) }
+                DiskRecord::State { term, vote, committed: Some((height, hash)) }
             }
             other => other,
         };
@@ -72,8 +73,8 @@ fn with_other_bodies(recorded: &Recorded, alter: impl Fn(&Block) -> Body) -> Vec
 }
 
 /// The lowest committed block with a transaction of this kind of outcome, and its position.
-fn find(judges: &Judges, wanted: impl Fn(&Outcome) -> bool) -> (Block, usize) {
-    let committed = judges.committed();
+fn find(checkers: &Checkers, wanted: impl Fn(&Outcome) -> bool) -> (Block, usize) {
+    let committed = checkers.committed();
     let mut blocks = (1..=committed.height().0).filter_map(|at| committed.block(Index(at)));
     blocks
         .find_map(|block| {
@@ -92,12 +93,12 @@ fn unaltered_nothing_is_wrong() {
 
 #[test]
 fn a_changed_outcome_is_noticed() {
-    let (recorded, judges) = honest();
+    let (recorded, checkers) = honest();
     let refused = Outcome::Refused(Refusal::InsufficientFunds { balance: 0 });
     let is_applied = |outcome: &Outcome| *outcome == Outcome::Applied;
     let is_refused = |outcome: &Outcome| *outcome != Outcome::Applied;
     for ((block, position), outcome) in
-        [(find(&judges, is_applied), refused), (find(&judges, is_refused), Outcome::Applied)]
+        [(find(&checkers, is_applied), refused), (find(&checkers, is_refused), Outcome::Applied)]
     {
         let events = with_other_bodies(&recorded, |it| {
             let mut body = it.body().clone();
@@ -113,11 +114,11 @@ fn a_changed_outcome_is_noticed() {
 
 #[test]
 fn a_doubled_transaction_is_noticed() {
-    let (recorded, judges) = honest();
-    let (block, position) = find(&judges, |outcome| *outcome == Outcome::Applied);
+    let (recorded, checkers) = honest();
+    let (block, position) = find(&checkers, |outcome| *outcome == Outcome::Applied);
     let transaction = block.body().transactions[position];
-    let later = judges.committed().height();
-    let later = judges.committed().block(later).expect("the last block").clone();
+    let later = checkers.committed().height();
+    let later = checkers.committed().block(later).expect("the last block").clone();
     assert_ne!(block, later);
     let events = with_other_bodies(&recorded, |it| {
         let mut body = it.body().clone();
@@ -132,8 +133,8 @@ fn a_doubled_transaction_is_noticed() {
 
 #[test]
 fn a_lost_transaction_is_noticed() {
-    let (recorded, judges) = honest();
-    let (block, position) = find(&judges, |outcome| *outcome != Outcome::Applied);
+    let (recorded, checkers) = honest();
+    let (block, position) = find(&checkers, |outcome| *outcome != Outcome::Applied);
     let events = with_other_bodies(&recorded, |it| {
         let mut body = it.body().clone();
         if *it == block {
@@ -148,13 +149,13 @@ fn a_lost_transaction_is_noticed() {
 
 #[test]
 fn a_body_changed_behind_its_header_is_noticed() {
-    let (recorded, judges) = honest();
-    let (target, _) = find(&judges, |outcome| *outcome == Outcome::Applied);
+    let (recorded, checkers) = honest();
+    let (target, _) = find(&checkers, |outcome| *outcome == Outcome::Applied);
     let mut body = target.body().clone();
     body.state_root = Hash::ZERO;
     let mut events: Vec<_> = recorded.events().cloned().collect();
     let appended = events.iter_mut().find_map(|event| match &mut event.what {
-        What::Server(_, Fact::Appended(block)) if *block == target => Some(block),
+        EventKind::Server(_, Fact::Appended(block)) if *block == target => Some(block),
         _ => None,
     });
     *appended.expect("the block was appended") = Block::seal(*target.header(), body);
@@ -167,7 +168,8 @@ fn a_body_changed_behind_its_header_is_noticed() {
 fn swapped_blocks_and_made_up_money_are_noticed() {
     let (recorded, _) = honest();
     let events: Vec<_> = recorded.events().cloned().collect();
-    let is_applied = |event: &&Event| matches!(event.what, What::Server(_, Fact::Applied { .. }));
+    let is_applied =
+        |event: &&Event| matches!(event.what, EventKind::Server(_, Fact::Applied { .. }));
     let first = events.iter().find(is_applied).expect("something is applied");
     let server = first.what.server();
     let own = |event: &&Event| is_applied(event) && event.what.server() == server;
@@ -180,7 +182,7 @@ fn swapped_blocks_and_made_up_money_are_noticed() {
     assert!(violated(&recorded, &swapped).contains(&StateMachineSafety));
 
     let mut richer = events;
-    let What::Server(_, Fact::Applied { balances, .. }) = &mut richer[applied[1]].what else {
+    let EventKind::Server(_, Fact::Applied { balances, .. }) = &mut richer[applied[1]].what else {
         unreachable!("the event was chosen for this fact");
     };
     *balances = balances.iter().map(|(account, balance)| (*account, balance + 1)).collect();

@@ -5,12 +5,12 @@ use std::ops::AddAssign;
 
 /// Tests that passed and tests that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Tally {
+pub struct TestCounts {
     pub passed: u64,
     pub failed: u64,
 }
 
-impl Tally {
+impl TestCounts {
     /// The counts in a line such as `test result: ok. 12 passed; 0 failed; …` (cargo's and the
     /// browser's runner) or `3 passed, 0 failed` (ours). Other lines count nothing.
     pub fn of_line(line: &str) -> Option<Self> {
@@ -30,14 +30,14 @@ fn counted(part: &str, what: &str) -> Option<u64> {
     part.trim().strip_suffix(what)?.trim_end().parse().ok()
 }
 
-impl AddAssign for Tally {
+impl AddAssign for TestCounts {
     fn add_assign(&mut self, other: Self) {
         self.passed += other.passed;
         self.failed += other.failed;
     }
 }
 
-impl fmt::Display for Tally {
+impl fmt::Display for TestCounts {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} passed, {} failed", self.passed, self.failed)
     }
@@ -63,14 +63,14 @@ mod tests {
             ("", None),
         ];
         for (line, expected) in cases {
-            let expected = expected.map(|(passed, failed)| Tally { passed, failed });
-            assert_eq!(Tally::of_line(line), expected, "{line}");
+            let expected = expected.map(|(passed, failed)| TestCounts { passed, failed });
+            assert_eq!(TestCounts::of_line(line), expected, "{line}");
         }
     }
 
     #[test]
     fn a_tally_reads_its_own_line() {
-        let tally = Tally { passed: 40, failed: 2 };
-        assert_eq!(Tally::of_line(&tally.to_string()), Some(tally));
+        let test_counts = TestCounts { passed: 40, failed: 2 };
+        assert_eq!(TestCounts::of_line(&test_counts.to_string()), Some(test_counts));
     }
 }

@@ -3,14 +3,14 @@
 use super::super::World;
 use crate::base::{ServerId, Term, Time};
 use crate::server::Fact;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// The most reigns, and the most stretches of each trouble, that are kept of a run.
 pub const STRETCHES_MAX: usize = 512;
 
 /// A stretch of a run in which a server believed that it led.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reign {
+pub struct LeaderSpan {
     pub leader: ServerId,
     pub term: Term,
     /// When it led.
@@ -47,15 +47,15 @@ impl Stretch {
 
 /// The reigns and the network's troubles in one run, in the order in which they began.
 #[derive(Clone, Debug, Default)]
-pub struct Reigns {
-    reigns: Vec<Reign>,
+pub struct LeaderSpans {
+    reigns: Vec<LeaderSpan>,
     cuts: Vec<Stretch>,
     slow: Vec<Stretch>,
 }
 
-impl Reigns {
+impl LeaderSpans {
     /// The reigns. Two overlap while a leader that was cut off has not heard of the next one.
-    pub fn iter(&self) -> impl Iterator<Item = &Reign> {
+    pub fn iter(&self) -> impl Iterator<Item = &LeaderSpan> {
         self.reigns.iter()
     }
 
@@ -72,19 +72,19 @@ impl Reigns {
     /// Records an event; `world` is as the event left it.
     pub fn hear(&mut self, event: &Event, world: &World) {
         match &event.what {
-            What::Server(leader, Fact::BecameLeader(term)) => {
+            EventKind::Server(leader, Fact::BecameLeader(term)) => {
                 self.depose(*leader, event.at);
                 self.make_room();
                 let span = Stretch::begin(event.at);
-                self.reigns.push(Reign { leader: *leader, term: *term, span });
+                self.reigns.push(LeaderSpan { leader: *leader, term: *term, span });
             }
-            What::Server(
+            EventKind::Server(
                 server,
                 Fact::BecameFollower(..) | Fact::BecamePreCandidate(_) | Fact::BecameCandidate(_),
             )
-            | What::Crashed { server, .. }
-            | What::Stopped(server, _) => self.depose(*server, event.at),
-            What::Acted(_) => self.look_at_network(event.at, world),
+            | EventKind::Crashed { server, .. }
+            | EventKind::Stopped(server, _) => self.depose(*server, event.at),
+            EventKind::Acted(_) => self.look_at_network(event.at, world),
             _ => {}
         }
     }
@@ -99,7 +99,7 @@ impl Reigns {
             all.map(|it| cut_short(*it)).collect()
         };
         Self {
-            reigns: reigns.map(|it| Reign { span: cut_short(it.span), ..*it }).collect(),
+            reigns: reigns.map(|it| LeaderSpan { span: cut_short(it.span), ..*it }).collect(),
             cuts: before(&self.cuts),
             slow: before(&self.slow),
         }
@@ -184,7 +184,7 @@ mod tests {
         history.act(Action::Crash { server: first }).expect("it is up");
         let crashed = history.tip().world().now();
         run(&mut history, 3000);
-        let reigns: Vec<Reign> = history.reigns().iter().copied().collect();
+        let reigns: Vec<LeaderSpan> = history.reigns().iter().copied().collect();
         assert_eq!(reigns[0].leader, first);
         assert_eq!(reigns[0].span.until, Some(crashed));
         let now: Vec<ServerId> = history.tip().world().leaders().map(|it| it.id()).collect();
@@ -210,11 +210,11 @@ mod tests {
 
     #[test]
     fn a_long_run_keeps_few_of_them() {
-        let mut reigns = Reigns::default();
+        let mut reigns = LeaderSpans::default();
         let world = history().tip().world().clone();
         for term in 1..5000 {
             let leader = ServerId::new((term % 5 + 1) as u8).expect("it is a number");
-            let what = What::Server(leader, Fact::BecameLeader(Term(term)));
+            let what = EventKind::Server(leader, Fact::BecameLeader(Term(term)));
             let at = Time(term * 1000);
             reigns.hear(&Event { id: Default::default(), at, cause: None, what }, &world);
         }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// A promise. The first five are the paper's safety properties (figure 3), as far as servers' logs
 /// can show them; the others are the rules that they rest on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Promise {
+pub enum Property {
     OneLeader,
     LogMatching,
     LeaderKeeps,
@@ -16,7 +16,7 @@ pub enum Promise {
     CompleteLogWins,
 }
 
-impl Promise {
+impl Property {
     /// All of them, in the order of the enum.
     pub const ALL: [Self; 8] = [
         Self::OneLeader,
@@ -101,7 +101,7 @@ impl Promise {
 /// A broken promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
-    pub promise: Promise,
+    pub promise: Property,
     /// What happened, and why as far as the log shows it.
     pub text: String,
     /// The line at which the promise is broken.
@@ -115,7 +115,7 @@ pub struct Finding {
 /// What became of a promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
-    pub promise: Promise,
+    pub promise: Property,
     /// How often it was put to the test.
     pub checks: u64,
     /// How often it was broken.

@@ -6,7 +6,7 @@ use crate::base::Fields;
 use crate::chain::BlockProof;
 use crate::channel::{LinkSettings, Settings};
 use crate::server::Checkpoint;
-use crate::sim::run::{Look, Seal, Stamp};
+use crate::sim::run::{InitialView, ReplayChecksum, Stamp};
 use crate::sim::{Config, Disks, Run, Stamped};
 
 macro_rules! from_fields {
@@ -22,4 +22,15 @@ macro_rules! from_fields {
 }
 
 from_fields!(Bank, Excerpt, Recorded, Request, RequestId, Session, Transaction, BlockProof);
-from_fields!(LinkSettings, Settings, Checkpoint, Look, Seal, Stamp, Config, Disks, Run, Stamped);
+from_fields!(
+    LinkSettings,
+    Settings,
+    Checkpoint,
+    InitialView,
+    ReplayChecksum,
+    Stamp,
+    Config,
+    Disks,
+    Run,
+    Stamped
+);

@@ -1,0 +1,7 @@
+//! Released names of `disk`.
+
+pub(crate) mod journal {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `JournalStatus`")]
+    pub use crate::disk::journal::JournalStatus as Standing;
+}

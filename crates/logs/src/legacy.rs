@@ -1,0 +1,14 @@
+//! Names from earlier releases. The rest of the crate uses none of them.
+
+#[doc(hidden)]
+#[deprecated(since = "0.3.0", note = "renamed to `EventKind`")]
+pub use crate::EventKind as What;
+#[doc(hidden)]
+#[deprecated(since = "0.3.0", note = "renamed to `LeaderSpan`")]
+pub use crate::LeaderSpan as Reign;
+#[doc(hidden)]
+#[deprecated(since = "0.3.0", note = "renamed to `Position`")]
+pub use crate::Position as Place;
+#[doc(hidden)]
+#[deprecated(since = "0.3.0", note = "renamed to `Property`")]
+pub use crate::Property as Promise;
