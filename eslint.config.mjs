@@ -11,7 +11,7 @@ export default [
     languageOptions: { sourceType: "script", globals: { ...globals.worker, wasm_bindgen: "readonly" } },
   },
   { files: ["www/search-worker.js"], languageOptions: { globals: globals.worker } },
-  { files: ["xtask/*.mjs", "crates/tester/starters/*.mjs", "tests/tester/*.mjs"], languageOptions: { globals: globals.node } },
+  { files: ["xtask/*.mjs", "crates/tester/starters/*.mjs", "tests/data/tester/*.mjs"], languageOptions: { globals: globals.node } },
   {
     // The tests append the code that calls these functions.
     files: ["tests/e2e/src/find.js"],

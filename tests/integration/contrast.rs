@@ -2,13 +2,13 @@
 //!
 //! WCAG 2.2 asks for 4.5 to 1 between text and its ground (1.4.3) and for 3 to 1 between a mark
 //! that carries meaning and what is beside it (1.4.11). The colours are read from
-//! `www/tokens.css`, so a colour that is changed there is measured here.
+//! `www/css/tokens.css`, so a colour that is changed there is measured here.
 
 use palette::Srgb;
 use palette::color_difference::Wcag21RelativeContrast;
 use std::collections::BTreeMap;
 
-const TOKENS: &str = include_str!("../../www/tokens.css");
+const TOKENS: &str = include_str!("../../www/css/tokens.css");
 
 const TEXT: f32 = 4.5;
 const MARK: f32 = 3.0;
@@ -95,10 +95,10 @@ fn black_on_white_is_21_to_1() {
 
 #[test]
 fn browsers_without_light_dark_get_the_same_colours() {
-    let fallback = include_str!("../../www/fallback.css");
+    let fallback = include_str!("../../www/css/fallback.css");
     for (name, pair) in colors() {
         let [light, dark] = pair.map(|color| color.into_format::<u8>());
         let line = format!("--{name}: var(--if-light, #{light:x}) var(--if-dark, #{dark:x});");
-        assert!(fallback.contains(&line), "www/fallback.css lacks {line}");
+        assert!(fallback.contains(&line), "www/css/fallback.css lacks {line}");
     }
 }

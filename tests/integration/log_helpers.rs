@@ -27,7 +27,7 @@ fn check(language: &str, file: &str, program: &str, steps: &[&[&str]]) {
 
 #[test]
 fn python_prints_it() {
-    let helper = include_str!("../../docs/own_raft/say.py");
+    let helper = include_str!("../../docs/log-samples/say.py");
     let program = format!(
         "{helper}\n\nme, peer, term = 1, 2, 4\nsay(f'VOTE S{{me}} -> S{{peer}} term={{term}}')\n\
          say('LEAD S1 term=4')\nsay('LEAD S3 term=4')\n"
@@ -37,7 +37,7 @@ fn python_prints_it() {
 
 #[test]
 fn rust_prints_it() {
-    let helper = include_str!("../../docs/own_raft/say.rs");
+    let helper = include_str!("../../docs/log-samples/say.rs");
     let program = format!(
         "{helper}\nfn main() {{ let (me, peer, term) = (1, 2, 4);\n\
          say(format!(\"VOTE S{{me}} -> S{{peer}} term={{term}}\"));\n\
@@ -49,7 +49,7 @@ fn rust_prints_it() {
 
 #[test]
 fn java_prints_it() {
-    let helper = include_str!("../../docs/own_raft/Say.java");
+    let helper = include_str!("../../docs/log-samples/Say.java");
     let program = format!(
         "class Main {{ public static void main(String[] arguments) {{\n\
          Say.say(\"VOTE S%d -> S%d term=%d\", 1, 2, 4);\n\
@@ -60,7 +60,7 @@ fn java_prints_it() {
 
 #[test]
 fn go_prints_it() {
-    let helper = include_str!("../../docs/own_raft/say.go");
+    let helper = include_str!("../../docs/log-samples/say.go");
     let helper = helper.replace("package raft", "package main");
     let program = format!(
         "{helper}\nfunc main() {{\n\tsay(\"VOTE S%d -> S%d term=%d\", 1, 2, 4)\n\

@@ -6,6 +6,8 @@ mod api_b2d0f07;
 mod api_bef1916;
 #[path = "../released/fa2ac1b/api.rs"]
 mod api_fa2ac1b;
+#[path = "../released/fa2ac1b/ui_paths.rs"]
+mod ui_paths_fa2ac1b;
 mod command_line;
 
 use raftbank::base::verdict::Verdict;
@@ -64,7 +66,7 @@ fn every_released_run_replays_to_its_seal() {
     for (release, count) in RELEASES.into_iter().zip([59, 92, 73]) {
         assert_sealed(&format!("{release}/runs.links"), count);
     }
-    for golden in ["../golden/link.txt", "../golden/link_v2.txt"] {
+    for golden in ["../data/golden/link.txt", "../data/golden/link_v2.txt"] {
         assert_eq!(open(&unpack(&read(golden))).unwrap().verdict(), Verdict::Holds, "{golden}");
     }
 }
@@ -108,7 +110,7 @@ fn exported_runs_end_with_their_balances() {
 
 #[test]
 fn a_run_from_before_the_first_release_plays_to_its_end() {
-    let text = read("../golden/run_v1.json");
+    let text = read("../data/golden/run_v1.json");
     let run = Run::from_json(&text).unwrap();
     assert_eq!((run.config.servers, run.seed, run.actions.len()), (3, 2, 5));
     assert_eq!((run.seal, run.name.as_deref(), run.look.is_plain()), (None, None, true));

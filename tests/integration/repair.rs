@@ -266,7 +266,7 @@ fn the_invariants_catch_the_repair_of_revision_2() {
         ("undoes_members", "changes the members to S1-S2-S3 learners S4, which nobody asked for"),
         ("brings_back_a_removed_server", "which nobody asked for"),
     ] {
-        let path = format!("{}/tests/scenarios/repair_{name}.txt", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/tests/data/scenarios/repair_{name}.txt", env!("CARGO_MANIFEST_DIR"));
         let text =
             std::fs::read_to_string(path).unwrap().replace("\ncluster ", "\ncluster revision=2 ");
         let error = play_exactly(&Scenario::parse(&text).unwrap()).unwrap_err().to_string();

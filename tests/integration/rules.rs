@@ -1,6 +1,6 @@
 //! Plays, for each rule of the engine, a scenario that needs it.
 //!
-//! Each is a file in `tests/rules`, named after the rule that it switches off, and is played twice.
+//! Each is a file in `tests/data/rules`, named after the rule that it switches off, and is played twice.
 //! As it stands, the promise that the rule defends must be broken just as the file says; for a rule that
 //! defends progress, what the clients ask must be left unanswered. Then the very same deeds are
 //! done with the rule on, at the same moments, and nothing may be broken or left unanswered.
@@ -28,7 +28,7 @@ fn name(rule: Rule) -> String {
 }
 
 fn file(rule: Rule) -> PathBuf {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/rules");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/rules");
     folder.join(format!("{}.txt", name(rule)))
 }
 

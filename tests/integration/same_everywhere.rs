@@ -1,7 +1,7 @@
 //! The same run gives the same events, byte for byte, on every machine: this test natively, and
 //! its twin `web/same_everywhere.rs` in a browser, compare with the same digests.
 
-#[path = "../golden/digests.rs"]
+#[path = "../data/golden/digests.rs"]
 mod digests;
 
 use raftbank::sim::swarm;
@@ -23,7 +23,7 @@ fn a_run_gives_the_digest_that_every_machine_gives() {
     assert!(
         wrong.is_empty(),
         "the engine's behaviour changed; if it was meant to, put these into \
-         tests/golden/digests.rs:\n{wrong}"
+         tests/data/golden/digests.rs:\n{wrong}"
     );
 }
 

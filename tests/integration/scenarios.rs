@@ -1,5 +1,5 @@
-//! Plays every scenario in `tests/scenarios`, in the library's archive and in
-//! `tests/why`, and compares what came of it with what its file says.
+//! Plays every scenario in `tests/data/scenarios`, in the library's archive and in
+//! `tests/data/why`, and compares what came of it with what its file says.
 //!
 //! `UPDATE=1 cargo test --test integration scenarios` writes what came of it into the files instead. Accept
 //! only a change that you can explain.
@@ -88,12 +88,13 @@ fn difference(expected: &str, actual: &str) -> String {
 
 fn scenario_files() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let entries = ["tests/scenarios", "tests/why", "crates/engine/src/scenario/library/archive"]
-        .map(|folder| {
-            let entries =
-                fs::read_dir(root.join(folder)).expect("the scenarios' folder can be read");
-            entries.map(|entry| entry.expect("the scenarios' folder can be read").path())
-        });
+    let entries =
+        ["tests/data/scenarios", "tests/data/why", "crates/engine/src/scenario/library/archive"]
+            .map(|folder| {
+                let entries =
+                    fs::read_dir(root.join(folder)).expect("the scenarios' folder can be read");
+                entries.map(|entry| entry.expect("the scenarios' folder can be read").path())
+            });
     let paths = entries.into_iter().flatten();
     let mut files: Vec<PathBuf> =
         paths.filter(|path| path.extension().is_some_and(|end| end == "txt")).collect();

@@ -1,7 +1,7 @@
 //! What 'Why?' answers, held against the world: everything is asked about everything, at random
 //! moments of random runs, and what an answer claims must be so.
 //!
-//! Whole answers are in `tests/why`, and played with the scenarios.
+//! Whole answers are in `tests/data/why`, and played with the scenarios.
 
 use raftbank::bank::RequestId;
 use raftbank::base::random::stream;
@@ -285,7 +285,7 @@ fn useless(world: &World, remedy: &Remedy) -> Option<String> {
 /// A page that is open for a day forgets how its blocks came about, and says so.
 #[test]
 fn what_the_trace_has_forgotten_is_said() {
-    let text = include_str!("../why/lost_reply.txt");
+    let text = include_str!("../data/why/lost_reply.txt");
     let scenario = Scenario::parse(text).expect("it is a scenario");
     let (_, simulation) = play_exactly(&scenario).expect("it can be played");
     let mut trace = Trace::new(3);

@@ -1,6 +1,6 @@
 //! The same run gives the same events here as natively; see `tests/integration/same_everywhere.rs`.
 
-#[path = "../golden/digests.rs"]
+#[path = "../data/golden/digests.rs"]
 mod digests;
 
 use raftbank::sim::swarm;

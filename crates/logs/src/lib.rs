@@ -22,7 +22,7 @@
 //! # Stages
 //!
 //! 1. `read` decodes files, removes the prefixes of collectors, and finds each line's time.
-//! 2. `format` parses a line into events. `docs/own_raft.md` lists the formats.
+//! 2. `format` parses a line into events. `docs/log-viewer.md` lists the formats.
 //! 3. `assemble` finds out who printed each line, and splits the log into runs: tests or Raft groups.
 //! 4. `judge` checks the promises in each run. It uses each server's own order and the terms, and
 //!    never compares two servers' clocks.

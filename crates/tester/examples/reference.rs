@@ -6,7 +6,7 @@
 //! ```
 //!
 //! It keeps to the paper's Figure 2, so that the tester can infer Raft's promises: it has no pre-votes, and
-//! reads go through the log. Arguments name rules of `docs/RULES.md` to switch off.
+//! reads go through the log. Arguments name rules of `docs/rules.md` to switch off.
 
 #![expect(clippy::disallowed_types, reason = "outside lockstep, a node has its own clock")]
 

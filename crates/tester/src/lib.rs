@@ -1,7 +1,7 @@
 //! Runs somebody else's Raft as a cluster, under faults, and judges it.
 //!
 //! The program under test is a node for Maelstrom's `lin-kv` workload: it reads and writes one JSON
-//! message a line. `docs/test_your_raft.md` describes the protocol. This crate starts no process and reads
+//! message a line. `docs/test-your-raft.md` describes the protocol. This crate starts no process and reads
 //! no clock, apart from the time bound of the linearizability check.
 //!
 //! 1. [`Settings::plan`] turns a seed into a [`Plan`]: a list of requests and faults.

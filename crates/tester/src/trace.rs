@@ -21,7 +21,7 @@ pub(crate) enum Source {
     Boot,
     /// Derived from the nodes' messages.
     Inferred,
-    /// A line of `docs/own_raft.md` that a node printed on its standard error.
+    /// A line of `docs/log-viewer.md` that a node printed on its standard error.
     Printed,
     /// Anything else that it printed there.
     Note,
@@ -109,7 +109,7 @@ impl Trace {
     }
 }
 
-/// The kind of a line of `docs/own_raft.md` about this node, and the line without its time.
+/// The kind of a line of `docs/log-viewer.md` about this node, and the line without its time.
 fn parse_event(node: Node, line: &str) -> Option<(&str, &str)> {
     let line = line.trim_start_matches(|it: char| it.is_ascii_digit() || " .:-+[]".contains(it));
     let mut words = line.split_whitespace();

@@ -1,14 +1,14 @@
 //! The keys, with the switch that puts them out of use, what the signs in the picture mean, and the glossary.
 
-use crate::ui::browser;
-use crate::ui::command::Command;
-use crate::ui::keys::{GROUPS, Shortcut, label};
-use crate::ui::kit::close_button;
-use crate::ui::kit::press::press;
-use crate::ui::look::Panel;
-use crate::ui::reading::glossary::{SECTIONS, Term};
-use crate::ui::reading::words::typeset;
-use crate::ui::stage::component::key;
+use crate::ui::features::diagram::component::key;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::glossary::{SECTIONS, Term};
+use crate::ui::model::selection::Panel;
+use crate::ui::model::shortcuts::{GROUPS, KeyBinding, label};
+use crate::ui::platform::browser;
+use crate::ui::text::typeset::typeset;
+use crate::ui::widgets::close_button;
+use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
 /// Where the browser keeps that keys are switched off. No key of the bank's: those begin with
@@ -35,7 +35,7 @@ pub fn keys(send: &Callback<Command>) -> Html {
         browser::keep(KEY, if are_on { "off" } else { "on" });
         Command::Show(Some(Panel::Keys))
     });
-    let row = |row: &Shortcut| {
+    let row = |row: &KeyBinding| {
         let keys = row.keys.iter().filter(|key| **key != "=");
         html! {
             <div><dt>{ row.about }</dt><dd>{ for keys.map(|key| html! { <kbd>{ label(key) }</kbd> }) }</dd></div>

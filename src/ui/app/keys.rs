@@ -1,12 +1,12 @@
 //! Keys and other events of the window.
 
 use super::help::keys_are_on;
-use crate::ui::address::Display;
-use crate::ui::browser;
-use crate::ui::command::Command;
-use crate::ui::keys::{self, Deed, Focus, Press};
-use crate::ui::palette::component::Palette;
-use crate::ui::runtime::Runtime;
+use crate::ui::features::palette::component::Palette;
+use crate::ui::model::command::Command;
+use crate::ui::model::shortcuts::{self, Focus, Press, Shortcut};
+use crate::ui::platform::address::Display;
+use crate::ui::platform::browser;
+use crate::ui::runtime::driver::Runtime;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -32,11 +32,11 @@ pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Wa
         let (ctrl, alt, meta) = (event.ctrl_key(), event.alt_key(), event.meta_key());
         let press = Press { key: &key, ctrl, alt, meta, held: event.repeat() };
         let on_projector = Display::of(&browser::address()) == Display::Lecture;
-        let found = keys::find(press, focus_of(&event), on_projector);
+        let found = shortcuts::find(press, focus_of(&event), on_projector);
         let Some((deed, server)) = found.filter(|_| keys_are_on()) else { return };
         event.prevent_default();
         match deed {
-            Deed::Find => find.emit(()),
+            Shortcut::Find => find.emit(()),
             _ => runtime.send(Command::Press(deed, server)),
         }
     })

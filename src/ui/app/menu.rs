@@ -1,10 +1,10 @@
 //! The menu behind ⋯. On a phone its lines stand in the column's place.
 
-use crate::ui::address::Display;
-use crate::ui::browser::{self, set_root};
-use crate::ui::command::Command;
-use crate::ui::kit::choices;
-use crate::ui::look::Panel;
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::Panel;
+use crate::ui::platform::address::Display;
+use crate::ui::platform::browser::{self, set_root};
+use crate::ui::widgets::choices;
 use yew::prelude::*;
 
 /// Where the browser keeps the theme, which `theme.js` puts on before anything is drawn. No key of

@@ -3,31 +3,32 @@
 //!
 //! The frame never scrolls; panes do. Each region is a feature's own component in its own folder.
 
-mod column;
-mod hall;
 mod help;
 mod keys;
 mod menu;
-mod paper;
+mod print;
+mod projector;
+mod script_api;
+mod sidebar;
 mod top;
 
-use super::clock::component::{Playback, clock_bar};
-use super::command::Command;
-use super::dock::ViewModel;
-use super::dock::component::dock;
-use super::inspect::facts_card;
-use super::lab::component::LabPage;
-use super::learn::component::LearnPage;
-use super::look::Panel;
-use super::own_raft::component::OwnRaft;
-use super::palette::component::use_palette;
-use super::runtime::{Runtime, Shown};
-use super::stage::component::Stage;
-use super::{api, browser, journal};
-use crate::ui::address::{Display, Tool};
-use crate::ui::branches::component as pair;
-use crate::ui::kit::press::{on, press};
-use crate::ui::share::component as share;
+use crate::ui::features::branches::component as pair;
+use crate::ui::features::diagram::component::DiagramPane;
+use crate::ui::features::inspector::facts_card;
+use crate::ui::features::lab::component::LabPage;
+use crate::ui::features::learn::component::LearnPage;
+use crate::ui::features::log_viewer::component::OwnRaft;
+use crate::ui::features::palette::component::use_palette;
+use crate::ui::features::share::component as share;
+use crate::ui::features::timeline::component::{Playback, clock_bar};
+use crate::ui::features::workspace::ViewModel;
+use crate::ui::features::workspace::component::dock;
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::Panel;
+use crate::ui::platform::address::{Display, Tool};
+use crate::ui::platform::{browser, crash_journal};
+use crate::ui::runtime::driver::{Runtime, Shown};
+use crate::ui::widgets::press::{on, press};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -54,9 +55,9 @@ pub fn App() -> Html {
     use_effect_with((), {
         let (shown, palette, find) = (shown.setter(), palette.clone(), find.clone());
         move |()| {
-            journal::catch_panics();
+            crash_journal::catch_panics();
             let opened = Runtime::open(move |now| shown.set(Some(now)));
-            let expose = api::expose(&opened);
+            let expose = script_api::expose(&opened);
             let resized = keys::watch("resize", Command::Resized, &opened);
             let newer = keys::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
             let moved = keys::watch("hashchange", Command::AddressChanged, &opened);
@@ -125,7 +126,7 @@ pub fn App() -> Html {
                 } else {
                     { picture(now, &send) }
                 }
-                { column::view(now, &send, &choose) }
+                { sidebar::view(now, &send, &choose) }
                 if look.workspace {
                     { dock(&now.watch, &now.views, says, &send) }
                 }
@@ -142,14 +143,14 @@ pub fn App() -> Html {
             } else if now.tool == Some(Tool::OwnRaft) {
                 <main class="app own-raft">{ top.clone() }<OwnRaft send={&send} /></main>
             } else if now.display == Display::Lecture {
-                { hall::view(now, &send) }
+                { projector::view(now, &send) }
             } else if let Some(learn) = &now.learn {
                 <main key="learn" class="page">{ top.clone() }<LearnPage learn={learn.clone()} send={&send} /></main>
             } else {
                 { bank() }
             }
             if let Some(paper) = now.paper.as_ref().filter(|_| !is_in_lab) {
-                { paper::view(paper) }
+                { print::view(paper) }
             }
             if menu_is_open && !menu_is_in_column && !palette.is_open() {
                 <div class="shade" onclick={close_menu}></div>
@@ -174,7 +175,7 @@ fn skip(event: MouseEvent) {
 fn picture(now: &Shown, send: &Callback<Command>) -> Html {
     html! {
         <section id="cluster" class="stage" aria-label="Cluster">
-            <Stage controls={now.controls.clone()} {send} />
+            <DiagramPane controls={now.controls.clone()} {send} />
             if let Some(inspector) = now.inspector.as_ref().filter(|_| now.voice.comes_first) {
                 { facts_card(inspector, send) }
             }

@@ -1,13 +1,13 @@
 //! The bar at the top: the name, the ways to the rest of the page, the menu.
 
-use crate::ui::address::Tool;
-use crate::ui::command::Command;
-use crate::ui::kit::Icon;
-use crate::ui::kit::press::press;
-use crate::ui::kit::prose::by;
-use crate::ui::kit::words::{count, list};
-use crate::ui::look::{Panel, Selection};
-use crate::ui::runtime::Shown;
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::{Panel, Selection};
+use crate::ui::platform::address::Tool;
+use crate::ui::runtime::driver::Shown;
+use crate::ui::text::prose::by;
+use crate::ui::text::words::{count, list};
+use crate::ui::widgets::Icon;
+use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
 pub fn bar(now: &Shown, menu_is_open: bool, send: &Callback<Command>) -> Html {

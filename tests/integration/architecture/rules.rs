@@ -26,37 +26,18 @@ const ENGINE: &[(&str, &str)] = &[
 
 const EVERYWHERE: [&str; 4] = ["base", "input", "legacy", "text"];
 
-/// The parts of the page. Each imports only from earlier lines, so there is no cycle.
-const PAGE: &[&str] = &[
-    "address form keys turn",
-    "browser",
-    "kit deflate journal",
-    "reading workspace",
-    "tamper share_options state",
-    "look",
-    "command",
-    "clock palette settings stage",
-    "dock lab learn story",
-    "branches inspect own_raft search",
-    "session share",
-    "runtime",
-    "api",
-    "app",
-];
+/// The layers of the page. Each imports only from those before it.
+const PAGE: [&str; 8] =
+    ["platform", "text", "widgets", "model", "features", "runtime", "app", "compat"];
 
-/// Where a browser may be known. In the page's other files are view models: plain structs, made and
-/// tested natively.
-const BROWSER_PLACES: [&str; 10] = [
+/// Paths that may use browser crates, besides components. The page's other files are tested natively.
+const BROWSER_PLACES: [&str; 6] = [
     "disk/local_storage.rs",
-    "ui/api.rs",
+    "ui/platform/",
+    "ui/widgets/",
+    "ui/features/share/picture.rs",
+    "ui/runtime/driver/",
     "ui/app/",
-    "ui/browser.rs",
-    "ui/browser/",
-    "ui/deflate.rs",
-    "ui/journal.rs",
-    "ui/kit/",
-    "ui/share/picture.rs",
-    "ui/runtime/",
 ];
 
 /// Crates that exist in a browser alone; and all whose name starts with `gloo`.
@@ -106,7 +87,7 @@ fn engine_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
 
 /// Tests may compare one feature with another.
 fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
-    let layer = |part: &str| PAGE.iter().position(|line| line.split(' ').any(|it| it == part));
+    let layer = |part: &str| PAGE.iter().position(|layer| *layer == part);
     let module = module_of(file);
     let is_test = module.iter().any(|name| name.ends_with("tests") || name == "testing");
     let Some(own) = module.get(1).filter(|_| !is_test) else { return Vec::new() };
@@ -174,8 +155,8 @@ mod tests {
     #[test]
     fn an_upward_import_fires() {
         fires("bank/request.rs", "\nuse crate::raft::Raft;", "src/bank/request.rs:2: bank must");
-        fires("ui/kit/link.rs", "use crate::ui::settings::form;", "kit must not know settings");
-        fires("ui/dock/mod.rs", "use super::story::Voice;", "dock must not know story");
+        fires("ui/text/link.rs", "use crate::ui::features::lab;", "text must not know features");
+        fires("ui/model/mod.rs", "use super::runtime::session;", "model must not know runtime");
         fires("disk/mod.rs", "mod tests { use super::super::raft::Raft; }", "disk must not know");
         fires("check/mod.rs", "fn f(world: &crate::sim::World) {}", "check must not know sim");
         fires("channel/mod.rs", "use crate::client::Client;", "channel must not know client");
@@ -189,7 +170,7 @@ mod tests {
             ("bank/request.rs", "use super::Ledger; use crate::base::{AccountId, ClientId};"),
             ("server/mod.rs", "use crate::{bank, chain::Block, disk, raft::{self, Raft}};"),
             ("sim/world.rs", "use crate::check::Judges; /* crate::ui */ // crate::scenario"),
-            ("ui/stage/cluster.rs", "use crate::scenario::Library;"),
+            ("ui/features/diagram/cluster.rs", "use crate::scenario::Library;"),
         ] {
             assert_eq!(violations(file, source), Vec::<String>::new());
         }
@@ -206,8 +187,8 @@ mod tests {
         fires("disk/mod.rs", "use web_sys::Storage;", "web_sys");
         fires("client/mod.rs", "gloo_timers::callback::Timeout::new(1, f);", "gloo_timers");
         fires("trace/mod.rs", "#[wasm_bindgen] fn f() {}", "wasm_bindgen");
-        fires("ui/stage/picture.rs", "use yew::AttrValue;", "yew");
-        fires("ui/story/mod.rs", "use js_sys::Date;", "js_sys");
+        fires("ui/features/diagram/picture.rs", "use yew::AttrValue;", "yew");
+        fires("ui/features/sidebar/mod.rs", "use js_sys::Date;", "js_sys");
     }
 
     #[test]
@@ -221,7 +202,7 @@ mod tests {
 
     #[test]
     fn a_browser_in_the_page_does_not() {
-        for file in ["ui/app/mod.rs", "ui/stage/component.rs", "disk/local_storage.rs"] {
+        for file in ["ui/app/mod.rs", "ui/features/diagram/component.rs", "disk/local_storage.rs"] {
             let source = "use yew::prelude::*; use web_sys::Storage; use gloo_timers::future;";
             assert_eq!(violations(file, source), Vec::<String>::new());
         }

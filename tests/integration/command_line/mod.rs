@@ -39,9 +39,9 @@ fn lines(output: &Output) -> Vec<Value> {
 
 #[test]
 fn a_trace_says_of_every_event_what_a_specification_needs() {
-    let output = raftbank(&["run", "tests/golden/trace.txt", "--trace"]);
+    let output = raftbank(&["run", "tests/data/golden/trace.txt", "--trace"]);
     assert!(output.status.success(), "{}", text(&output.stderr));
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/trace.jsonl");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/golden/trace.jsonl");
     if std::env::var_os("UPDATE").is_some() {
         fs::write(&file, &output.stdout).expect("the golden file can be written");
     }
@@ -142,7 +142,7 @@ fn a_seed_that_fails_leaves_a_run_that_fails_again() {
 
 #[test]
 fn why_is_asked_at_the_end_of_a_run() {
-    let file = "tests/why/vote_lost.txt";
+    let file = "tests/data/why/vote_lost.txt";
     let output = raftbank(&["run", file, "--why", "S3 vote S2", "--why", "no leader"]);
     assert!(output.status.success(), "{}", text(&output.stderr));
     let told = text(&output.stdout);
@@ -165,7 +165,7 @@ fn why_is_asked_at_the_end_of_a_run() {
 
 #[test]
 fn a_run_becomes_a_link_and_the_link_that_run() {
-    let scenario = "tests/scenarios/paused_leader_is_replaced_and_follows.txt";
+    let scenario = "tests/data/scenarios/paused_leader_is_replaced_and_follows.txt";
     let output = raftbank(&["run", scenario, "--link", "https://example.org/bank/"]);
     assert!(output.status.success(), "{}", text(&output.stderr));
     let printed = text(&output.stdout);
@@ -193,7 +193,7 @@ fn the_link_of_a_lesson_is_the_lesson() {
 
 #[test]
 fn a_run_that_goes_otherwise_than_it_says_is_told_of() {
-    let scenario = "tests/scenarios/paused_leader_is_replaced_and_follows.txt";
+    let scenario = "tests/data/scenarios/paused_leader_is_replaced_and_follows.txt";
     let link = text(&raftbank(&["run", scenario, "--link"]).stdout);
     let code = link.trim_end().strip_prefix("#run=").expect("it is a fragment");
     let mut run = raftbank::sim::run::link::read(code).expect("it is whole");
@@ -246,7 +246,7 @@ fn the_text_of_a_run_plays_to_the_same_run() {
 
 #[test]
 fn the_first_broken_promise_of_a_log_is_named() {
-    let log = "docs/own_raft/example.log";
+    let log = "docs/log-samples/example.log";
     let output = raftbank(&["check", log]);
     assert_eq!(output.status.code(), Some(1));
     let told = text(&output.stdout);
@@ -262,7 +262,7 @@ fn the_first_broken_promise_of_a_log_is_named() {
     assert_eq!(line["findings"][0]["proof"][3]["line"], 307);
 
     // The example is what the core does without that rule.
-    let output = raftbank(&["run", "docs/own_raft/example.txt", "--lines"]);
+    let output = raftbank(&["run", "docs/log-samples/example.txt", "--lines"]);
     if std::env::var_os("UPDATE").is_some() {
         fs::write(log, &output.stdout).expect("the example can be written");
     }
@@ -273,7 +273,7 @@ fn the_first_broken_promise_of_a_log_is_named() {
 #[test]
 fn our_own_trace_can_be_checked() {
     const CRASH: &str = "leader_crashes_and_nothing_is_lost";
-    const FORGETS: &str = "tests/rules/persistent_vote.txt";
+    const FORGETS: &str = "tests/data/rules/persistent_vote.txt";
     for (scenario, code) in [(CRASH, 0), (FORGETS, 1)] {
         for form in ["--trace", "--lines"] {
             let printed = raftbank(&["run", scenario, form]).stdout;
@@ -329,7 +329,7 @@ fn an_audit_reads_a_servers_disk() {
 fn an_audit_names_who_lied() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/evidence");
     let _ = fs::remove_dir_all(folder);
-    let scenario = "tests/scenarios/lie_two_chains_are_both_committed.txt";
+    let scenario = "tests/data/scenarios/lie_two_chains_are_both_committed.txt";
     let output = raftbank(&["run", scenario, "--evidence", folder]);
     assert!(text(&output.stdout).contains("files of evidence in"), "{output:?}");
     let [alice, bob] = ["Alice-1", "Bob-1"].map(|name| format!("{folder}/{name}.json"));
@@ -361,7 +361,7 @@ fn an_audit_names_who_lied() {
 fn an_audit_says_what_proves_nothing() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/forged");
     let _ = fs::remove_dir_all(folder);
-    let scenario = "tests/scenarios/lie_payment_kept_out_proves_nothing.txt";
+    let scenario = "tests/data/scenarios/lie_payment_kept_out_proves_nothing.txt";
     assert!(raftbank(&["run", scenario, "--evidence", folder]).status.success());
     let receipt = format!("{folder}/Alice-1.json");
     let whole = fs::read_to_string(&receipt).expect("it was written");

@@ -15,7 +15,7 @@ fn sample(parser: &str) -> &'static str {
         "link" => include_str!("../../released/fa2ac1b/faults.link"),
         "receipt" => include_str!("../../released/fa2ac1b/receipt.json"),
         "disk" => include_str!("../../released/bef1916/localStorage.json"),
-        "log" => include_str!("../../own_raft/log-matching.log"),
+        "log" => include_str!("../../data/logs/log-matching.log"),
         other => panic!("there is no sample for {other}"),
     }
 }

@@ -108,13 +108,13 @@ mod tests {
     #[test]
     fn each_mark_becomes_what_it_asks_for() {
         let source = r#"<head>
-            <link data-trunk rel="copy-file" href="www/icon.svg">
+            <link data-trunk rel="copy-file" href="www/icons/icon.svg">
             <link data-trunk rel="inline" type="css" href="a">
             <link data-trunk rel="inline" type="css" href="b">
             <link data-trunk rel="rust" data-bin="page">
             </head><body><link data-trunk rel="inline" type="svg" href="c"></body>"#;
         let page = assembled(source).expect("it is well formed");
-        assert_eq!(page.copies, ["www/icon.svg"]);
+        assert_eq!(page.copies, ["www/icons/icon.svg"]);
         assert!(page.html.contains("<style>.a { }.b { }</style>"), "{}", page.html);
         assert!(
             page.html.contains("import init from \"./page-4bf5122f344554c5.js\""),

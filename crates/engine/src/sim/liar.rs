@@ -2,7 +2,7 @@
 //!
 //! A liar is an honest server whose owner alters what it hears and says, and who has its key. So all
 //! that it does not lie about, it does as any other server. What each [`Trick`] does to others, and
-//! what remains of it as proof, shows in `tests/scenarios/lie_*.txt`. Forged certificates are
+//! what remains of it as proof, shows in `tests/data/scenarios/lie_*.txt`. Forged certificates are
 //! made in [`forger`](super::forger).
 //!
 //! To make two chains in one term, the owner runs the server twice. Both were elected by the same votes.

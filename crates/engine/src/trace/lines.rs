@@ -1,6 +1,6 @@
 //! Events as lines that any Raft can print, for tools that read those: `000412 VOTE S1 -> S2 term=4`.
 //!
-//! `docs/own_raft.md` describes them, and `logs` reads them. Only what concerns Raft has one.
+//! `docs/log-viewer.md` describes them, and `logs` reads them. Only what concerns Raft has one.
 
 use super::{Envelope, Event, EventKind};
 use crate::base::Endpoint;

@@ -62,7 +62,7 @@ pub struct Report {
 #[non_exhaustive]
 pub enum Coverage {
     Inferred,
-    /// The nodes print the lines of `docs/own_raft.md`.
+    /// The nodes print the lines of `docs/log-viewer.md`.
     Printed,
     /// Only answers and progress were judged, for this reason.
     AnswersOnly(String),

@@ -10,7 +10,7 @@ mod input;
 mod lab;
 mod layout;
 mod learn;
-mod own_raft;
+mod log_viewer;
 mod paper;
 mod previous;
 mod random;
@@ -127,11 +127,11 @@ pub const TESTS: &[Test] = tests![
     share::a_link_that_is_broken_changes_nothing,
     share::a_file_is_imported,
     share::the_picture_is_saved,
-    own_raft::a_foreign_log_is_judged,
-    own_raft::several_logs_are_diagnosed_and_kept,
-    own_raft::a_tests_failure_is_drawn,
-    own_raft::unread_lines_get_a_pattern,
-    own_raft::logs_are_taken_from_the_command_line,
+    log_viewer::a_foreign_log_is_judged,
+    log_viewer::several_logs_are_diagnosed_and_kept,
+    log_viewer::a_tests_failure_is_drawn,
+    log_viewer::unread_lines_get_a_pattern,
+    log_viewer::logs_are_taken_from_the_command_line,
     search::a_failure_is_found_beside_the_bank,
     search::a_search_is_cancelled,
     search::a_search_that_finds_nothing_says_so,

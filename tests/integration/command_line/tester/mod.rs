@@ -27,7 +27,7 @@ impl Folder {
         let plumbing = &starter[starter.find("/** The network, the disk").unwrap()..];
         folder.write(
             "raft.mjs",
-            &[start, include_str!("../../../tester/raft.mjs"), plumbing].concat(),
+            &[start, include_str!("../../../data/tester/raft.mjs"), plumbing].concat(),
         );
         folder
     }

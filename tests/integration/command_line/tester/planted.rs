@@ -1,4 +1,4 @@
-//! The bugs of `tests/tester/raft.mjs`.
+//! The bugs of `tests/data/tester/raft.mjs`.
 //!
 //! `cargo test --profile bench --test integration planted -- --ignored --nocapture` searches for all of them.
 

@@ -1,0 +1,90 @@
+//! `raftbank audit`: checks receipts and chains without their bank, and names who lied.
+
+mod text;
+
+use crate::support::source;
+use crate::support::terminal::{self, errln};
+use clap::Args;
+use raftbank::audit::{Conviction, Excerpt, Lie, NoProof, Report};
+use raftbank::base::verdict::Verdict;
+use raftbank::sim::chain_of_file;
+use serde_json::json;
+use std::process::ExitCode;
+
+/// What is asked for.
+#[derive(Args)]
+pub struct Arguments {
+    /// Receipts and servers' disks as the page saves them, and what 'raftbank run --evidence' writes.
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<String>,
+    /// Prints what was found as one line of JSON.
+    #[arg(long)]
+    json: bool,
+    /// Lists every file, contradiction and signature, however long that gets.
+    #[arg(long, conflicts_with = "json")]
+    all: bool,
+}
+
+/// Audits files. The exit code is 0 if they are proved and agree, 1 if they contradict each other,
+/// and 2 if that cannot be told.
+pub fn main(arguments: &Arguments) -> ExitCode {
+    let mut names = arguments.files.clone();
+    // Programs find a file's result by its place among the arguments.
+    if !arguments.json {
+        names.sort();
+        names.dedup();
+    }
+    let files: Vec<_> = names.iter().map(|name| read(name)).collect();
+    let report = Report::of(&files);
+    let text = match arguments.json {
+        true => as_json(&names, &report),
+        false => text::render(&names, &report, arguments.all),
+    };
+    terminal::try_print(&(text + "\n"));
+    if let (0, Some(Err(why))) = (report.banks, files.first()) {
+        errln!("{}: {why}", names[0]);
+    }
+    ExitCode::from(report.verdict().exit_code())
+}
+
+fn read(name: &str) -> Result<Excerpt, NoProof> {
+    let text = source::read_file(name).map_err(|error| NoProof::Unreadable(error.to_string()))?;
+    let parsed = if Excerpt::is_one(&text) { text.parse() } else { chain_of_file(&text) };
+    parsed.map_err(NoProof::Unreadable)
+}
+
+fn accusation(lie: &Lie) -> String {
+    format!("If these files come from one run, {lie}")
+}
+
+fn as_json(names: &[String], report: &Report) -> String {
+    let files = names.iter().zip(&report.files).map(|(file, proof)| match proof {
+        Ok(proof) => json!({
+            "file": file, "proves": proof.summary,
+            "assumes_first_members": proof.assumes_first_members,
+        }),
+        Err(why) => json!({ "file": file, "why_not": why.to_string() }),
+    });
+    let pair = |places: &[usize; 2]| places.map(|place| &names[place]);
+    let conflicts = report.conflicts.iter();
+    let conflicts = conflicts.map(|it| json!({ "files": pair(&it.excerpts), "blocks": it.blocks }));
+    let lies = report.convictions.iter().map(|Conviction { lie, signatures }| {
+        let signed = lie.texts.iter().zip(signatures);
+        let signed =
+            signed.map(|(text, signature)| json!({ "text": text, "signature": signature }));
+        json!({ "liar": lie.liar, "text": accusation(lie), "signed": signed.collect::<Vec<_>>() })
+    });
+    let verdict = report.verdict();
+    json!({
+        "ok": verdict == Verdict::Holds,
+        "verdict": verdict,
+        "summary": text::headline(report),
+        "caveat": (verdict == Verdict::Broken).then_some(Report::SHARED_KEYS),
+        "banks": report.banks,
+        "files": files.collect::<Vec<_>>(),
+        "conflicts": conflicts.collect::<Vec<_>>(),
+        "cannot_tell": report.apart.iter().map(pair).collect::<Vec<_>>(),
+        "lies": lies.collect::<Vec<_>>(),
+    })
+    .to_string()
+}

@@ -1,0 +1,84 @@
+//! `raftbank check`: says what happened in a Raft cluster and whether it stayed safe, from its logs.
+
+mod input;
+mod json;
+mod text;
+
+use crate::commands::serve;
+use crate::support::terminal::{self, errln};
+use clap::Args;
+use input::{Error, Inputs};
+use raftbank::logs::{Examination, KINDS, Options, Outcome, Pattern};
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+const CANNOT_TELL: u8 = 2;
+
+#[derive(Args)]
+pub struct Arguments {
+    /// Logs or folders of logs, plain or in gzip; '-' for the standard input.
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
+    /// A word of the log, and the kind of line that it stands for. May be given several times.
+    #[arg(long, value_name = "WORD=KIND", value_parser = meaning)]
+    word: Vec<(String, String)>,
+    /// A kind and the wording of its lines: 'LEAD=node {server} won term {term}'. May be given
+    /// several times.
+    #[arg(long, value_name = "KIND=PATTERN")]
+    line: Vec<Pattern>,
+    /// A file with such a pattern on each line.
+    #[arg(long, value_name = "FILE")]
+    patterns: Option<PathBuf>,
+    /// Prints what was found as one line of JSON.
+    #[arg(long)]
+    json: bool,
+    /// Opens the logs in the page, which is served on this machine only.
+    #[arg(long, conflicts_with = "json")]
+    open: bool,
+}
+
+/// The exit code is 0 if what could be checked held, 1 if a promise was broken, and 2 if nothing
+/// could be checked.
+pub fn main(arguments: &Arguments) -> ExitCode {
+    run(arguments).unwrap_or_else(|error| {
+        errln!("{error}");
+        ExitCode::from(CANNOT_TELL)
+    })
+}
+
+fn run(arguments: &Arguments) -> Result<ExitCode, Error> {
+    let (inputs, options) = (Inputs::find(&arguments.files)?, options(arguments)?);
+    if arguments.open {
+        return Ok(serve::open_logs(inputs.for_page(&options)?));
+    }
+    let analysis = Examination::new(inputs.read(&options)?).analyze();
+    if let Some(why) = analysis.report.log.unusable() {
+        errln!("{}", Error::unusable(&arguments.files, why));
+    }
+    let output = if arguments.json { json::render(&analysis) } else { text::render(&analysis) };
+    terminal::try_print(&output);
+    Ok(ExitCode::from(match analysis.outcome {
+        Outcome::Holds => 0,
+        Outcome::Broken => 1,
+        Outcome::CannotTell => CANNOT_TELL,
+    }))
+}
+
+fn options(arguments: &Arguments) -> Result<Options, Error> {
+    let mut options = Options::default();
+    options.words.clone_from(&arguments.word);
+    options.patterns.clone_from(&arguments.line);
+    if let Some(path) = &arguments.patterns {
+        options.patterns.extend(input::patterns(path)?);
+    }
+    Ok(options)
+}
+
+/// Parses `Elected=LEAD`.
+fn meaning(text: &str) -> Result<(String, String), String> {
+    let kinds = KINDS.map(|(kind, _)| kind);
+    match text.split_once('=') {
+        Some((word, kind)) if kinds.contains(&kind) => Ok((word.to_owned(), kind.to_owned())),
+        _ => Err(format!("write a word and what it stands for, one of {}", kinds.join(", "))),
+    }
+}

@@ -1,0 +1,55 @@
+//! `raftbank serve`: the page that `build.rs` embedded.
+
+pub use raftbank_host::Options as Arguments;
+
+use crate::support::terminal::{errln, outln};
+use raftbank_host::{HostError, NO_WORKER, Server, Site, open_browser};
+use std::convert::Infallible;
+use std::error::Error;
+use std::process::ExitCode;
+
+const FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+
+pub fn main(arguments: &Arguments) -> ExitCode {
+    let Err(error) = serve(arguments);
+    errln!("{error}");
+    ExitCode::from(2)
+}
+
+fn serve(arguments: &Arguments) -> Result<Infallible, HostError> {
+    let listener = arguments.listen()?;
+    arguments.notes(&listener).iter().for_each(|note| errln!("{note}"));
+    let server = Server::start(Site::memory(page()), listener)?;
+    outln!("The page is at {} (Ctrl-C stops the server).", server.address());
+    arguments.open(server.address());
+    wait()
+}
+
+/// Serves the page with the files of `check --open`, on the loopback interface only. Their folder
+/// has a random name, which keeps them from other users and web sites on this machine.
+pub fn open_logs(files: Vec<(String, Vec<u8>)>) -> ExitCode {
+    let Err(error) = serve_logs(files);
+    errln!("{error}");
+    ExitCode::from(2)
+}
+
+fn serve_logs(files: Vec<(String, Vec<u8>)>) -> Result<Infallible, Box<dyn Error>> {
+    let token = format!("{:016x}{:016x}", getrandom::u64()?, getrandom::u64()?);
+    let logs = files.into_iter().map(|(name, content)| (format!("logs/{token}/{name}"), content));
+    let page = page().map(|(name, content)| (name.to_owned(), content.to_vec()));
+    let server = Server::local(Site::memory(page.chain(logs)))?;
+    let address = format!("{}?logs={token}#own-raft", server.address());
+    outln!("The logs are at {address} (Ctrl-C stops the server).");
+    open_browser(&address);
+    wait()
+}
+
+fn page() -> impl Iterator<Item = (&'static str, &'static [u8])> {
+    FILES.iter().copied().chain([(NO_WORKER.0, NO_WORKER.1.as_bytes())])
+}
+
+fn wait() -> ! {
+    loop {
+        std::thread::park();
+    }
+}

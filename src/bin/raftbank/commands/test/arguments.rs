@@ -1,0 +1,173 @@
+//! The flags of `raftbank test`: our own, and those of Maelstrom that `lin-kv` uses.
+
+use super::Error;
+use super::search::Scope;
+use crate::commands::swarm::{Seeds, parse_seeds};
+use clap::{Args, value_parser};
+use raftbank_tester::{FaultKind, STARTERS, Settings, Starter};
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::thread;
+use std::time::Duration;
+
+const DEFAULT_LOCKSTEP_SEEDS: u64 = 200;
+const DEFAULT_REAL_TIME_SECONDS: u64 = 10;
+
+const MAELSTROM: &str = "Maelstrom's flags";
+
+#[derive(Args)]
+pub struct Arguments {
+    /// The command that starts one node, after '--'.
+    #[arg(required_unless_present_any = ["bin", "init"])]
+    command: Vec<OsString>,
+    /// Writes a skeleton of a node into this folder: python, javascript or go.
+    #[arg(long, value_name = "LANGUAGE", value_parser = parse_language, exclusive = true)]
+    pub init: Option<Starter>,
+    /// Supplies time, randomness and a disk, so that runs are fast, repeat and shrink.
+    #[arg(long)]
+    lockstep: bool,
+    /// The seeds to run, without the second one [default: 0..200 in lockstep, else 0..1].
+    #[arg(long, value_parser = parse_seeds)]
+    seeds: Option<Seeds>,
+    /// Runs the plan of an earlier failure.
+    #[arg(long, value_name = "FILE", conflicts_with_all = [
+        "seeds", "node_count", "time_limit", "faults", "election_timeout", "answers_only", "rate",
+        "concurrency", "latency", "nemesis",
+    ])]
+    pub replay: Option<PathBuf>,
+    /// [default: 3 or 5, by seed]
+    #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=9))]
+    node_count: Option<u8>,
+    /// How long a run lasts in real time [default: 10], or the whole search in lockstep.
+    #[arg(long, value_name = "SECONDS", value_parser = value_parser!(u64).range(1..=3600))]
+    time_limit: Option<u64>,
+    /// Some of partition, cut, loss, delay, duplicate and crash, with commas; or none [default: all,
+    /// but crash only for nodes that save].
+    #[arg(long, value_name = "LIST", value_parser = parse_faults)]
+    faults: Option<Faults>,
+    /// The unit of time for faults [default: measured in a calm first run].
+    #[arg(long, value_name = "MS", value_parser = value_parser!(u64).range(1..=60_000))]
+    election_timeout: Option<u64>,
+    /// Does not infer Raft's promises from the messages.
+    #[arg(long)]
+    answers_only: bool,
+    /// Runs at a time [default: one for each processor in lockstep, else 1].
+    #[arg(long, value_name = "N", value_parser = value_parser!(u16).range(1..=256))]
+    jobs: Option<u16>,
+    /// The folder for failure.log and failure.json [default: this one].
+    #[arg(long, value_name = "FOLDER")]
+    pub out: Option<PathBuf>,
+    /// Prints the result as one line of JSON.
+    #[arg(long)]
+    pub json: bool,
+    /// Opens a failure in the page, which is served on this machine only.
+    #[arg(long, conflicts_with = "json")]
+    pub open: bool,
+
+    /// The only workload.
+    #[arg(short, long, value_parser = ["lin-kv"], help_heading = MAELSTROM)]
+    workload: Option<String>,
+    /// The node's program. COMMAND then holds its arguments.
+    #[arg(long, value_name = "FILE", help_heading = MAELSTROM)]
+    bin: Option<PathBuf>,
+    /// Requests a second, over all clients [default: 5; in lockstep, by seed].
+    #[arg(long, value_parser = parse_rate, help_heading = MAELSTROM)]
+    rate: Option<f64>,
+    /// The number of clients, or with an 'n' their number for each node [default: 2n].
+    #[arg(long, value_name = "N", value_parser = parse_concurrency, help_heading = MAELSTROM)]
+    concurrency: Option<(u16, bool)>,
+    /// The mean delay between nodes [default: 0; in lockstep, 2% of the election timeout].
+    #[arg(long, value_name = "MS", value_parser = value_parser!(u64).range(..=30_000), help_heading = MAELSTROM)]
+    latency: Option<u64>,
+    /// The same as --faults partition.
+    #[arg(long, value_parser = ["partition"], conflicts_with = "faults", help_heading = MAELSTROM)]
+    nemesis: Option<String>,
+}
+
+#[derive(Clone)]
+struct Faults(Vec<FaultKind>);
+
+#[derive(Debug, thiserror::Error)]
+enum Invalid {
+    #[error("write one of {}", .0.join(", "))]
+    Choice(Vec<&'static str>),
+    #[error("write a number from 0 to 1000")]
+    Rate,
+    #[error("write a number from 1 to 100, as in 6 or 2n")]
+    Concurrency,
+}
+
+impl Arguments {
+    pub(super) fn command(&self) -> Vec<OsString> {
+        // Maelstrom takes `--bin node.py` for a file in this folder.
+        let locate = |bin: &PathBuf| match bin.components().count() == 1 && bin.is_file() {
+            true => PathBuf::from(".").join(bin).into_os_string(),
+            false => bin.into(),
+        };
+        self.bin.iter().map(locate).chain(self.command.iter().cloned()).collect()
+    }
+
+    pub(super) fn settings(&self) -> Result<Settings, Error> {
+        let mut settings = Settings::default();
+        settings.faults = match (&self.faults, &self.nemesis) {
+            (Some(Faults(faults)), _) => faults.clone(),
+            (None, Some(_)) => vec![FaultKind::Partition],
+            (None, None) => {
+                FaultKind::ALL.iter().copied().filter(|it| *it != FaultKind::Crash).collect()
+            }
+        };
+        if !self.lockstep && settings.faults.contains(&FaultKind::Crash) {
+            return Err(Error::CrashInRealTime);
+        }
+        let seconds = self.time_limit.unwrap_or(DEFAULT_REAL_TIME_SECONDS);
+        settings.duration_ms = (!self.lockstep).then_some(1000 * seconds);
+        settings.lockstep = self.lockstep;
+        settings.node_count = self.node_count;
+        settings.election_timeout_ms = self.election_timeout;
+        settings.latency_ms = self.latency;
+        settings.rate = self.rate;
+        settings.concurrency = self.concurrency;
+        settings.answers_only = self.answers_only;
+        Ok(settings)
+    }
+
+    pub(super) fn scope(&self) -> Scope {
+        let time_limit = self.time_limit.filter(|_| self.lockstep).map(Duration::from_secs);
+        let end = match (self.lockstep, time_limit) {
+            (false, _) => 1,
+            (true, None) => DEFAULT_LOCKSTEP_SEEDS,
+            (true, Some(_)) => u64::MAX,
+        };
+        let processors = thread::available_parallelism().map_or(1, usize::from);
+        Scope {
+            seeds: self.seeds.map_or(0..end, |seeds| seeds.first..seeds.end),
+            time_limit,
+            jobs: self.jobs.map_or(if self.lockstep { processors } else { 1 }, usize::from),
+            crashes_if_saved: self.faults.is_none() && self.nemesis.is_none(),
+        }
+    }
+}
+
+fn parse_language(text: &str) -> Result<Starter, Invalid> {
+    let starter = STARTERS.iter().find(|it| it.language == text).copied();
+    starter.ok_or_else(|| Invalid::Choice(STARTERS.iter().map(|it| it.language).collect()))
+}
+
+fn parse_faults(text: &str) -> Result<Faults, Invalid> {
+    let names: Vec<&str> = text.split(',').map(str::trim).filter(|it| *it != "none").collect();
+    let known: Vec<_> = FaultKind::ALL.iter().map(|kind| kind.name()).collect();
+    if names.iter().any(|name| !known.contains(name)) {
+        return Err(Invalid::Choice([&known[..], &["none"]].concat()));
+    }
+    Ok(Faults(FaultKind::ALL.iter().copied().filter(|it| names.contains(&it.name())).collect()))
+}
+
+fn parse_rate(text: &str) -> Result<f64, Invalid> {
+    text.parse().ok().filter(|rate| (0.0..=1000.0).contains(rate)).ok_or(Invalid::Rate)
+}
+
+fn parse_concurrency(text: &str) -> Result<(u16, bool), Invalid> {
+    let per_node = text.strip_suffix('n');
+    let number = per_node.unwrap_or(text).parse().ok().filter(|it| (1..=100).contains(it));
+    Ok((number.ok_or(Invalid::Concurrency)?, per_node.is_some()))
+}

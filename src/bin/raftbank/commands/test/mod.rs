@@ -1,0 +1,128 @@
+//! `raftbank test`: runs somebody's own Raft as a cluster, under faults.
+
+mod arguments;
+mod lockstep;
+mod output;
+mod process;
+mod real_time;
+mod search;
+
+pub use arguments::Arguments;
+
+use crate::commands::serve;
+use crate::support::source::{self, SourceError};
+use crate::support::terminal::{self, errln, outln};
+use raftbank_tester::{Plan, PlanError, RunError, Starter};
+use search::{Summary, Tester};
+use std::fs::{self, File};
+use std::io::{self, Read, Write};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+const CANNOT_TELL: u8 = 2;
+
+const LOG_FILE: &str = "failure.log";
+const PLAN_FILE: &str = "failure.json";
+
+#[derive(Debug, thiserror::Error)]
+enum Error {
+    #[error("{cause}\nThis happened in {run}.")]
+    Run { run: String, cause: RunError },
+    #[error("{}: {}", .0.display(), .1)]
+    File(PathBuf, io::Error),
+    #[error("{}: {}", .0.display(), .1)]
+    Read(PathBuf, SourceError),
+    #[error("{}: {}", .0.display(), .1)]
+    Plan(PathBuf, PlanError),
+    #[error("{} exists already, and was left as it is", .0.display())]
+    Exists(PathBuf),
+    #[error("the fault 'crash' needs --lockstep, because a node has no disk in real time")]
+    CrashInRealTime,
+}
+
+/// The exit code is 0 if all runs passed, 1 if one failed, and 2 if nobody can tell.
+pub fn main(arguments: &Arguments) -> ExitCode {
+    let result = arguments.init.map_or_else(|| test(arguments), init);
+    result.unwrap_or_else(|error| {
+        if arguments.json {
+            terminal::try_print(&output::error_json(&error));
+        }
+        errln!("{error}");
+        ExitCode::from(CANNOT_TELL)
+    })
+}
+
+fn init(starter: Starter) -> Result<ExitCode, Error> {
+    let Starter { file, source, build, command, .. } = starter;
+    let written = File::create_new(file).and_then(|mut it| it.write_all(source.as_bytes()));
+    written.map_err(|error| match error.kind() {
+        io::ErrorKind::AlreadyExists => Error::Exists(file.into()),
+        _ => Error::File(file.into(), error),
+    })?;
+    let build = build.map(|it| format!("{it} && ")).unwrap_or_default();
+    outln!("Wrote {file}. It has no Raft yet, so this finds a failure:\n");
+    outln!("  {build}raftbank test --lockstep -- {command}");
+    Ok(ExitCode::SUCCESS)
+}
+
+fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
+    let command = arguments.command();
+    let tester = Tester::new(&command);
+    let mut summary = match &arguments.replay {
+        Some(path) => tester.replay(&read_plan(path)?)?,
+        None => tester.search(arguments.settings()?, &arguments.scope())?,
+    };
+    let files = write_files(&summary, arguments).unwrap_or_else(|error| {
+        summary
+            .notices
+            .push(format!("The failure was not saved: {error}. Choose a folder with --out."));
+        None
+    });
+    let render = if arguments.json { output::json } else { output::text };
+    terminal::try_print(&render(&summary, files.as_ref(), &command));
+    if let Some(found) = summary.found.as_ref().filter(|_| arguments.open) {
+        let index = serde_json::json!({ "files": [LOG_FILE], "words": [], "patterns": [] });
+        let log = ("0".to_owned(), found.failure.log.clone().into_bytes());
+        // It returns only if the page cannot be served, and has said why.
+        serve::open_logs(vec![("index.json".to_owned(), index.to_string().into_bytes()), log]);
+    }
+    Ok(ExitCode::from(match (&summary.found, &summary.doubt) {
+        (Some(_), _) => 1,
+        (None, Some(_)) => CANNOT_TELL,
+        (None, None) => 0,
+    }))
+}
+
+fn read_plan(path: &Path) -> Result<Plan, Error> {
+    let text = source::read_file(path).map_err(|error| Error::Read(path.to_owned(), error))?;
+    Plan::from_json(&text).map_err(|error| Error::Plan(path.to_owned(), error))
+}
+
+struct Files {
+    log: PathBuf,
+    plan: PathBuf,
+}
+
+fn write_files(summary: &Summary, arguments: &Arguments) -> Result<Option<Files>, Error> {
+    let Some(found) = &summary.found else { return Ok(None) };
+    let folder = arguments.out.clone().unwrap_or_default();
+    fs::create_dir_all(&folder).map_err(|error| Error::File(folder.clone(), error))?;
+    let log = folder.join(LOG_FILE);
+    replace(&log, &found.failure.log, "RAFTBANK TEST ")?;
+    if let Some(plan) = arguments.replay.clone() {
+        return Ok(Some(Files { log, plan }));
+    }
+    let plan = folder.join(PLAN_FILE);
+    replace(&plan, &found.plan.to_json(), "raftbank-test-")?;
+    Ok(Some(Files { log, plan }))
+}
+
+/// Replaces only a file of an earlier failure, which has `marker` near its start.
+fn replace(path: &Path, content: &str, marker: &str) -> Result<(), Error> {
+    let mut start = Vec::new();
+    let exists = File::open(path).and_then(|it| it.take(64).read_to_end(&mut start)).is_ok();
+    if exists && !start.is_empty() && !String::from_utf8_lossy(&start).contains(marker) {
+        return Err(Error::Exists(path.to_owned()));
+    }
+    fs::write(path, content).map_err(|error| Error::File(path.to_owned(), error))
+}

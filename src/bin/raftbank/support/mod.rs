@@ -1,0 +1,8 @@
+//! Code that several subcommands share.
+
+pub mod evidence;
+pub mod findings;
+pub mod seed_thread;
+pub mod source;
+pub mod terminal;
+pub mod trace;

@@ -1,0 +1,67 @@
+//! Names the seed when a run takes the whole process down.
+//!
+//! The swarm catches panics, but a release build aborts at one, and nothing catches a stack overflow.
+//! Rust names the thread in both cases, so each seed runs on a thread that is named after it.
+
+use crate::support::terminal::{errln, outln};
+use raftbank::sim::swarm::FailureKind;
+use serde_json::json;
+use std::collections::BTreeSet;
+use std::sync::Mutex;
+use std::{panic, process, thread};
+
+const NAME_PREFIX: &str = "seed ";
+
+/// Does the work for a seed on a thread with its name, and waits for the result.
+pub fn with_seed<T: Send>(seed: u64, work: impl FnOnce() -> T + Send) -> T {
+    thread::scope(|scope| {
+        let builder = thread::Builder::new().name(format!("{NAME_PREFIX}{seed}"));
+        let worker = builder.spawn_scoped(scope, work).expect("a thread can be started");
+        worker.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
+    })
+}
+
+/// Prints each place that panics once: shrinking a run repeats its panic hundreds of times. Where
+/// panics abort, the first one is reported as the failure of its seed, with exit code 1.
+pub fn report_panics(as_json: bool) {
+    let reported = Mutex::new(BTreeSet::new());
+    let print = panic::take_hook();
+    panic::set_hook(Box::new(move |panic| {
+        let place = panic.location().map(|place| (place.file().to_owned(), place.line()));
+        if reported.lock().map_or(true, |mut reported| reported.insert(place)) {
+            print(panic);
+        }
+        if let Some(seed) = current_seed().filter(|_| cfg!(panic = "abort")) {
+            let (kind, why) =
+                (FailureKind::Assertion.name(), panic.payload_as_str().unwrap_or_default());
+            match as_json {
+                true => outln!(
+                    "{}",
+                    json!({ "seed": seed, "passed": false, "property": kind, "why": why })
+                ),
+                false => outln!("seed {seed} failed: {kind}: {why}"),
+            }
+            errln!(
+                "This build cannot go on after a panic. To shrink the run, repeat it with the same \
+                 rules: cargo run --profile swarm -- swarm --seeds {seed}..{}",
+                seed.saturating_add(1)
+            );
+            process::exit(1);
+        }
+    }));
+}
+
+fn current_seed() -> Option<u64> {
+    thread::current().name()?.strip_prefix(NAME_PREFIX)?.parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn work_runs_on_a_thread_that_is_named_after_its_seed() {
+        assert_eq!(with_seed(u64::MAX, current_seed), Some(u64::MAX));
+        assert_eq!(current_seed(), None);
+    }
+}

@@ -1,0 +1,85 @@
+//! All output of the program. What it prints may quote users' files, so control characters are escaped.
+
+#![expect(clippy::disallowed_types, reason = "progress is shown by the user's clock")]
+
+use std::io::{self, ErrorKind, Write};
+use std::time::{Duration, Instant};
+
+/// What shells report for a program that SIGPIPE ended.
+const BROKEN_PIPE: i32 = 141;
+
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+
+/// Like `println!`, but ends the program quietly if nobody reads any more, as after `| head`.
+macro_rules! outln {
+    ($($format:tt)*) => { $crate::support::terminal::print(&(format!($($format)*) + "\n")) };
+}
+
+/// Like `eprintln!`, but never panics.
+macro_rules! errln {
+    ($($format:tt)*) => { $crate::support::terminal::print_error(&format!($($format)*)) };
+}
+
+pub(crate) use {errln, outln};
+
+pub fn print(text: &str) {
+    if !try_print(text) {
+        std::process::exit(BROKEN_PIPE);
+    }
+}
+
+/// False if nobody reads any more. A command that has its verdict goes on to its exit code.
+pub fn try_print(text: &str) -> bool {
+    match io::stdout().write_all(escape(text).as_bytes()) {
+        Ok(()) => true,
+        Err(error) if error.kind() == ErrorKind::BrokenPipe => false,
+        Err(error) => {
+            errln!("cannot write the output: {error}");
+            std::process::exit(2);
+        }
+    }
+}
+
+pub fn print_error(line: &str) {
+    // There is nowhere left to report a failure.
+    let _ = writeln!(io::stderr(), "{}", escape(line));
+}
+
+/// Escapes as JSON does, so that output in JSON keeps its meaning.
+fn escape(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for c in text.chars() {
+        let reorders = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        if reorders || (c.is_control() && !matches!(c, '\n' | '\t')) {
+            escaped += &format!("\\u{:04x}", u32::from(c));
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
+}
+
+/// Reports on the standard error how far a long task is. A short one prints nothing.
+pub struct Progress {
+    task: &'static str,
+    shown_at: Instant,
+}
+
+impl Progress {
+    pub fn start(task: &'static str) -> Self {
+        Self { task, shown_at: Instant::now() }
+    }
+
+    /// `done` goes from 0 to 1.
+    pub fn update(&mut self, done: f64) {
+        if self.shown_at.elapsed() >= PROGRESS_INTERVAL {
+            self.shown_at = Instant::now();
+            errln!("{}: {:.0}%", self.task, done * 100.0);
+        }
+    }
+}
+
+/// `1 run`, `2 runs`.
+pub fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}

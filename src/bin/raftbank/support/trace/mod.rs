@@ -1,0 +1,134 @@
+//! What happened in a run, as lines of JSON for programs that check it against a specification.
+//!
+//! Each event is one line. A step of the world, such as the arrival of one message, changes a
+//! server at once and may have several events; the state in their lines is that *after* the step.
+//! Numbers are plain, terms and heights count from 0 (none yet), times are microseconds.
+
+mod block;
+mod client;
+mod message;
+mod server;
+
+use crate::support::terminal::outln;
+use raftbank::base::{Endpoint, ServerId};
+use raftbank::server::Fact;
+use raftbank::sim::Simulation;
+use raftbank::trace::{Event, EventId, EventKind};
+use serde::Serialize;
+
+/// One line. What does not concern an event is left out, but for the cause.
+#[derive(Serialize)]
+struct Line {
+    id: u64,
+    at_us: u64,
+    /// The event that led to it; none for what came from outside or from a timer.
+    cause: Option<u64>,
+    kind: &'static str,
+    /// What was done, as scenario text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    action: Option<String>,
+    /// The server that it is about, or that sent the message, or got it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    server: Option<server::State>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    message: Option<message::Message>,
+    /// The block that was mined, appended or applied.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    block: Option<block::Block>,
+    /// The height of which the event speaks, where there is no block.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    height: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    client: Option<client::Client>,
+    /// All of it, for people.
+    text: String,
+}
+
+/// Prints the events after `seen`, with the servers as they are now.
+pub fn print_after(seen: EventId, simulation: &Simulation) -> EventId {
+    for event in simulation.trace().after(seen) {
+        let line = serde_json::to_string(&line(event, simulation));
+        outln!("{}", line.expect("a line has nothing that JSON cannot say"));
+    }
+    simulation.trace().last_id()
+}
+
+fn line(event: &Event, simulation: &Simulation) -> Line {
+    Line {
+        id: event.id.0,
+        at_us: event.at.0,
+        cause: event.cause.map(|cause| cause.0),
+        kind: kind(&event.what),
+        action: match &event.what {
+            EventKind::Acted(action) => Some(action.to_string()),
+            _ => None,
+        },
+        server: server_of(&event.what).map(|server| server::state(server, simulation)),
+        message: event.what.passage().map(message::message),
+        block: block::of_event(&event.what),
+        height: block::height_of(&event.what),
+        client: client::of_event(&event.what),
+        text: event.what.to_string(),
+    }
+}
+
+fn kind(what: &EventKind) -> &'static str {
+    match what {
+        EventKind::Acted(_) => "action",
+        EventKind::Sent(_) => "sent",
+        EventKind::Duplicated(_) => "duplicated",
+        EventKind::Arrived(_) => "arrived",
+        EventKind::Tampered(_) => "tampered",
+        EventKind::Dropped(..) => "dropped",
+        EventKind::Timer(_) => "timer",
+        EventKind::Server(_, fact) => fact_kind(fact),
+        EventKind::Client(..) => "client",
+        EventKind::Persisted(..) => "persisted",
+        EventKind::Crashed { .. } => "crashed",
+        EventKind::Stopped(..) => "stopped",
+    }
+}
+
+fn fact_kind(fact: &Fact) -> &'static str {
+    match fact {
+        Fact::Recovered { .. } => "recovered",
+        Fact::EnteredTerm(_) => "entered_term",
+        Fact::BecameFollower(..) => "became_follower",
+        Fact::BecamePreCandidate(_) => "became_pre_candidate",
+        Fact::BecameCandidate(_) => "became_candidate",
+        Fact::BecameLeader(_) => "became_leader",
+        Fact::Voted(..) => "voted",
+        Fact::MiningBegan { .. } => "mining_began",
+        Fact::Mined { .. } => "mined",
+        Fact::MiningDropped { .. } => "mining_dropped",
+        Fact::Truncated(_) => "truncated",
+        Fact::Appended(_) => "appended",
+        Fact::BlockRefused { .. } => "block_refused",
+        Fact::SnapshotTaken(_) => "snapshot_taken",
+        Fact::SnapshotInstalled { .. } => "snapshot_installed",
+        Fact::SnapshotRefused { .. } => "snapshot_refused",
+        Fact::MembershipChanged(_) => "membership_changed",
+        Fact::TransferBegan(_) => "transfer_began",
+        Fact::TransferGivenUp(_) => "transfer_given_up",
+        Fact::Committed(_) => "committed",
+        Fact::Applied { .. } => "applied",
+        Fact::Queued(_) => "queued",
+        Fact::Relayed(..) => "relayed",
+        Fact::Held(_) => "held",
+        Fact::Replied(_) => "replied",
+    }
+}
+
+/// The server that an event is about: of a message that is sent its sender, of one that arrives
+/// its receiver.
+fn server_of(what: &EventKind) -> Option<ServerId> {
+    let end = match what {
+        EventKind::Sent(passage) => passage.from,
+        EventKind::Arrived(passage) => passage.to,
+        _ => return what.server(),
+    };
+    match end {
+        Endpoint::Server(server) => Some(server),
+        Endpoint::Client(_) => None,
+    }
+}

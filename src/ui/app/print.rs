@@ -1,0 +1,52 @@
+//! What is printed. The screen does not show it.
+
+use crate::scenario::prose;
+use crate::ui::features::share::print::{Paper, PrintContext, Quiz};
+use yew::prelude::*;
+
+pub fn view(paper: &Paper) -> Html {
+    html! {
+        <article class="paper">
+            <p>{ "Raftbank" }<span>{ &paper.about }</span></p>
+            <h1>{ &paper.says }</h1>
+            { for paper.scenes.iter().map(scene) }
+            if !paper.led_here.is_empty() {
+                <h2>{ "What led to it" }</h2>
+                <dl>{ for paper.led_here.iter().map(|(when, what)| html! { <div><dt>{ when }</dt><dd>{ what }</dd></div> }) }</dl>
+            }
+        </article>
+    }
+}
+
+fn scene(scene: &PrintContext) -> Html {
+    let picture = Html::from_html_unchecked(scene.picture.to_string().into());
+    html! {
+        <section>
+            <div class="figure print">{ picture }</div>
+            if !scene.says.is_empty() {
+                <div>
+                    <p class="step">{ &scene.step }</p>
+                    <h2>{ prose::plain(&scene.says) }</h2>
+                    { for scene.asks.iter().map(quiz) }
+                </div>
+            }
+        </section>
+    }
+}
+
+fn quiz(quiz: &Quiz) -> Html {
+    let right = quiz.solution.as_ref().map(|(right, _)| *right);
+    let answer = |(index, text): (usize, &String)| match right == Some(index) {
+        true => html! { <li><i>{ "✓" }</i><b>{ text }</b></li> },
+        false => html! { <li><i></i>{ text }</li> },
+    };
+    html! {
+        <>
+            <p>{ &quiz.question }</p>
+            <ul>{ for quiz.answers.iter().enumerate().map(answer) }</ul>
+            if let Some((_, because)) = &quiz.solution {
+                <p>{ prose::plain(because) }</p>
+            }
+        </>
+    }
+}

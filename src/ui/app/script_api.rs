@@ -1,0 +1,155 @@
+//! `window.raftbank`: the page for scripts, teachers' own pages and tests.
+//!
+//! `state()` gives a plain object, `act(action)` does what scenario text can do, `run(ms)` lets
+//! virtual time pass and resolves when it has, `seek(ms)` shows a moment of the past, `export()` and
+//! `load(run)` take and bring a run, `why(question)` says why something is as it is, `panic(why)` breaks
+//! the engine, to test what the page does then.
+
+use crate::base::{Span, Time};
+use crate::scenario::parse_action;
+use crate::sim::{Action, Simulation};
+use crate::ui::model::script_state::state;
+use crate::ui::platform::browser;
+use crate::ui::runtime::driver::{Inner, Keep, Runtime, open_run};
+use crate::why::{self, Question};
+use js_sys::{Object, Promise, Reflect};
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::future_to_promise;
+
+const NAME: &str = "raftbank";
+
+type Function = fn(&Runtime, &JsValue) -> Result<JsValue, JsValue>;
+
+const FUNCTIONS: [(&str, Function); 8] = [
+    ("state", |runtime, _| runtime.state()),
+    ("act", Runtime::act),
+    ("run", Runtime::run_ms),
+    ("seek", Runtime::seek_ms),
+    ("export", |runtime, _| runtime.export()),
+    ("load", Runtime::load),
+    ("why", Runtime::why),
+    ("panic", Runtime::panic),
+];
+
+/// The object's functions; it leaves the window when they are dropped.
+pub struct Exposed {
+    _functions: Vec<JsValue>,
+}
+
+impl Drop for Exposed {
+    fn drop(&mut self) {
+        let _ = Reflect::delete_property(&browser::window(), &NAME.into());
+    }
+}
+
+pub fn expose(runtime: &Runtime) -> Exposed {
+    let object = Object::new();
+    let mut functions = Vec::new();
+    for (name, does) in FUNCTIONS {
+        let own = runtime.clone();
+        let function = Closure::<dyn Fn(JsValue) -> Result<JsValue, JsValue>>::new(
+            move |argument: JsValue| does(&own, &argument),
+        );
+        let function = function.into_js_value();
+        let _ = Reflect::set(&object, &name.into(), &function);
+        functions.push(function);
+    }
+    let _ = Reflect::set(&browser::window(), &NAME.into(), &object);
+    Exposed { _functions: functions }
+}
+
+fn stopped() -> JsValue {
+    error("the engine has stopped on a bug")
+}
+
+fn error(message: &str) -> JsValue {
+    js_sys::Error::new(message).into()
+}
+
+fn plain(value: &impl Serialize) -> Result<JsValue, JsValue> {
+    value.serialize(&Serializer::json_compatible()).map_err(|wrong| error(&wrong.to_string()))
+}
+
+/// Milliseconds from 0 on, as virtual microseconds.
+fn microseconds(ms: &JsValue) -> Result<u64, JsValue> {
+    let ms = ms.as_f64().filter(|ms| (0.0..=1e12).contains(ms));
+    let ms = ms.ok_or_else(|| error("expected milliseconds of virtual time, from 0 on"))?;
+    Ok((ms * 1000.0) as u64)
+}
+
+impl Runtime {
+    fn state(&self) -> Result<JsValue, JsValue> {
+        plain(&self.with(|inner| state(inner.branches(), inner.is_saved())).ok_or_else(stopped)?)
+    }
+
+    fn act(&self, action: &JsValue) -> Result<JsValue, JsValue> {
+        let action: Action = match action.as_string() {
+            Some(text) => parse_action(&text).map_err(|wrong| error(&wrong.to_string()))?,
+            None => {
+                let text = String::from(js_sys::JSON::stringify(action)?);
+                serde_json::from_str(&text).map_err(|wrong| error(&wrong.to_string()))?
+            }
+        };
+        let acted = self.with(|inner| inner.act_for_script(action)).ok_or_else(stopped)?;
+        acted.map(|()| JsValue::UNDEFINED).map_err(|wrong| error(&wrong))
+    }
+
+    fn run_ms(&self, ms: &JsValue) -> Result<JsValue, JsValue> {
+        let (runtime, span) = (self.clone(), Span::us(microseconds(ms)?));
+        let done = async move {
+            runtime.run_for(span).await;
+            runtime.state()
+        };
+        Ok(future_to_promise(done).into())
+    }
+
+    fn seek_ms(&self, ms: &JsValue) -> Result<JsValue, JsValue> {
+        let (runtime, time) = (self.clone(), Time(microseconds(ms)?));
+        let done = async move {
+            runtime.seek_to(time).await;
+            runtime.state()
+        };
+        Ok(future_to_promise(done).into())
+    }
+
+    fn export(&self) -> Result<JsValue, JsValue> {
+        let text = self.with(|inner| inner.tip().to_run().to_json()).ok_or_else(stopped)?;
+        js_sys::JSON::parse(&text)
+    }
+
+    fn why(&self, question: &JsValue) -> Result<JsValue, JsValue> {
+        let text = question.as_string().unwrap_or_default();
+        let question: Question = text.parse().map_err(|wrong: String| error(&wrong))?;
+        let ask = |simulation: &Simulation| {
+            why::answer(simulation.world(), simulation.trace(), &question)
+        };
+        let answer = self.with(|inner| ask(inner.simulation())).ok_or_else(stopped)?;
+        plain(&answer)
+    }
+
+    /// Stops the engine as a bug would, so that what the page does then can be tested.
+    fn panic(&self, why: &JsValue) -> Result<JsValue, JsValue> {
+        let why = why.as_string().unwrap_or_default();
+        let stops = |_: &mut Inner| -> Result<JsValue, JsValue> { panic!("{why}") };
+        self.with(stops).ok_or_else(stopped)?
+    }
+
+    fn load(&self, run: &JsValue) -> Result<JsValue, JsValue> {
+        let text = match run.as_string() {
+            Some(text) => text,
+            None => js_sys::JSON::stringify(run)?.into(),
+        };
+        let runtime = self.clone();
+        let promise = Promise::new(&mut |resolve, reject| {
+            open_run(&runtime, &text, Keep::InItsPlace, move |result| {
+                let _ = match result {
+                    Ok(()) => resolve.call0(&JsValue::UNDEFINED),
+                    Err(why) => reject.call1(&JsValue::UNDEFINED, &error(&why)),
+                };
+            });
+        });
+        Ok(promise.into())
+    }
+}

@@ -1,0 +1,14 @@
+//! The items of `ui::inspect` in release 0.1.1.
+
+pub use crate::ui::features::inspector::{Edit, Inspector, rejoin, take_out};
+#[cfg(target_arch = "wasm32")]
+pub use crate::ui::features::inspector::{InspectorView, facts_card};
+
+#[cfg(target_arch = "wasm32")]
+pub mod component {
+    pub use crate::ui::features::inspector::component::{Props, facts_card};
+}
+
+pub mod json {
+    pub use crate::ui::features::inspector::json::html;
+}

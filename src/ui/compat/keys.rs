@@ -1,0 +1,3 @@
+//! The items of `ui::keys` in release 0.1.1.
+
+pub use crate::ui::model::shortcuts::{Focus, Shortcut as Deed, label};

@@ -1,0 +1,43 @@
+//! The items of `ui::kit` in release 0.1.1.
+
+pub use crate::ui::widgets::Icon;
+#[cfg(target_arch = "wasm32")]
+pub use crate::ui::widgets::{choices, close_button, deed, icon_button};
+
+pub mod decimal {
+    pub use crate::ui::text::decimal::Decimal;
+}
+
+pub mod find {
+    pub use crate::ui::text::word_search::{Wanted, Word};
+}
+
+pub mod form {
+    pub use crate::ui::platform::screen_size::ScreenSize as Form;
+}
+
+pub mod input {
+    pub use crate::ui::text::input::{amount, seed};
+}
+
+pub mod link {
+    pub use crate::ui::text::link::{loss, read};
+}
+
+#[cfg(target_arch = "wasm32")]
+pub mod press {
+    pub use crate::ui::widgets::press::press;
+}
+
+#[cfg(target_arch = "wasm32")]
+pub mod size {
+    pub use crate::ui::widgets::size::use_size;
+}
+
+pub mod words {
+    pub use crate::ui::text::words::{capital, count, sentence, thousands};
+}
+
+pub mod time {
+    pub use crate::ui::text::time::{bare, clock, clock_and_unit, exact};
+}

@@ -1,0 +1,23 @@
+//! The items of `ui::share` in release 0.1.1.
+
+pub use crate::ui::features::share::{
+    Form, LinkReady, SHAPES, Shape, Share, ShareOptions, Theme, bytes, file_name, window_title,
+};
+
+#[cfg(target_arch = "wasm32")]
+pub mod component {
+    pub use crate::ui::features::share::component::{panel, preview};
+}
+
+pub mod options {
+    pub use crate::ui::features::share::options::{Form, Shape, ShareOptions, Theme};
+}
+
+pub mod paper {
+    pub use crate::ui::features::share::print::{Paper, PrintContext as Scene};
+}
+
+#[cfg(target_arch = "wasm32")]
+pub mod picture {
+    pub use crate::ui::features::share::picture::{copy, drawing, photograph};
+}

@@ -1,0 +1,121 @@
+//! Two branches of a run side by side: one clock, two pictures, and in the column what differs.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::base::{Index, Span, Time, shared_sort};
+use crate::sim::history::{Branch, BranchId, Branches};
+use crate::sim::{Simulation, World};
+use crate::ui::features::workspace::ledger::role;
+use crate::ui::model::queries;
+use crate::ui::text::prose::count;
+
+/// How much longer a branch is without a leader for that to be said.
+const PAUSE_MIN: Span = Span::ms(10);
+
+/// Two branches side by side.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Contrast {
+    pub branches: [(BranchId, String); 2],
+    /// The place of the one that is looked at.
+    pub viewed: usize,
+    /// What came of it, in a sentence or two.
+    pub says: String,
+    pub rows: Vec<ContrastRow>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ContrastRow {
+    pub what: String,
+    pub values: [String; 2],
+}
+
+impl Contrast {
+    /// The two branches that are shown, if two are.
+    pub fn of(branches: &Branches) -> Option<Self> {
+        let mut pair = [branches.viewed(), branches.compared()?];
+        shared_sort::sort_by_key(&mut pair, |branch| branch.id());
+        let viewed = usize::from(pair[1].id() == branches.viewed().id());
+        let rows = rows(pair.map(Branch::shown));
+        let says = if rows.is_empty() { "Nothing differs yet.".to_owned() } else { says(pair) };
+        Some(Self { branches: pair.map(|it| (it.id(), it.name().to_owned())), viewed, says, rows })
+    }
+}
+
+/// What became of the branch that left the other one: how long nobody led, and how far it is.
+fn says(pair: [&Branch; 2]) -> String {
+    let [one, other] = pair;
+    let left = |it: &Branch, from: &Branch| it.fork().is_some_and(|fork| fork.parent == from.id());
+    let (new, old) = if left(one, other) { (one, other) } else { (other, one) };
+    let (name, since) = (short(new.name()), new.fork().map_or(Time::ZERO, |fork| fork.at));
+    let pause = without_leader(new, since).0.saturating_sub(without_leader(old, since).0);
+    let [ahead, behind] =
+        [new, old].map(|it| it.shown().checkers().committed().height().0 as usize);
+    let is_long = Span(pause) >= PAUSE_MIN;
+    let it = if is_long { "It".to_owned() } else { format!("“{name}”") };
+    let chain = match (ahead.saturating_sub(behind), behind.saturating_sub(ahead)) {
+        (0, 0) => match differ_from(new.shown(), old.shown()) {
+            Some(height) => format!("The final blocks differ from block\u{a0}{height} on."),
+            None => "Both have the same final blocks.".to_owned(),
+        },
+        (0, behind) => format!("{it} is {} behind.", count(behind, "block")),
+        (ahead, _) => format!("{it} is {} ahead.", count(ahead, "block")),
+    };
+    if !is_long {
+        return chain;
+    }
+    let longer = if without_leader(old, since) == Span(0) { "" } else { " longer" };
+    let ms = pause / 1000;
+    format!("In “{name}”, the bank had no leader for {ms}\u{a0}ms{longer}. {chain}")
+}
+
+/// What a branch is called after, without the time at which it began.
+pub fn short(name: &str) -> &str {
+    name.split(" at ").next().unwrap_or(name)
+}
+
+/// For how long nobody led a branch, from a time up to the moment that is shown.
+fn without_leader(branch: &Branch, since: Time) -> Span {
+    let now = branch.shown().world().now();
+    let reigns = branch.history().reigns().iter().map(|reign| reign.span);
+    let mut reigns: Vec<(Time, Time)> =
+        reigns.map(|it| (it.from.max(since), it.until.unwrap_or(now).min(now))).collect();
+    shared_sort::sort(&mut reigns);
+    let (mut led_until, mut gaps) = (since, 0);
+    for (from, until) in reigns.into_iter().chain([(now, now)]) {
+        gaps += from.min(now).0.saturating_sub(led_until.0);
+        led_until = led_until.max(until);
+    }
+    Span(gaps)
+}
+
+fn differ_from(one: &Simulation, other: &Simulation) -> Option<Index> {
+    let (one, other) = (one.checkers().committed(), other.checkers().committed());
+    let low = one.base().max(other.base()).0;
+    let mut heights = (low..=one.height().min(other.height()).0).map(Index);
+    heights.find(|height| one.block(*height) != other.block(*height))
+}
+
+/// Everything that differs, in the words of the column.
+fn rows(pair: [&Simulation; 2]) -> Vec<ContrastRow> {
+    let worlds = pair.map(Simulation::world);
+    let committed = pair.map(|it| it.checkers().committed());
+    let row = |what: &str, values: [String; 2]| ContrastRow { what: what.to_owned(), values };
+    let term = |it: &World| it.view().latest_term().map_or("–".to_owned(), |it| it.to_string());
+    let mut rows = vec![
+        row("Term", worlds.map(term)),
+        row("Final blocks", committed.map(|it| it.height().to_string())),
+    ];
+    for client in queries::client_ids(worlds[0]) {
+        let holds = committed.map(|it| it.balance_at(client.account(), it.height()));
+        let holds = holds.map(|it| it.map_or("–".to_owned(), |it| it.to_string()));
+        rows.push(row(&client.to_string(), holds));
+    }
+    for (id, _) in worlds[0].nodes() {
+        rows.push(row(&id.to_string(), worlds.map(|world| role(world, id))));
+    }
+    rows.retain(|row| row.values[0] != row.values[1]);
+    rows
+}

@@ -1,0 +1,70 @@
+//! What the page says of the past and of branches.
+
+use crate::base::Time;
+use crate::ui::features::branches::Contrast;
+use crate::ui::features::workspace::testing::{self, Bank, act, pass};
+use crate::ui::model::queries::leader_id;
+use crate::ui::model::script_state::state;
+use expect_test::expect;
+
+fn crash_the_leader(bank: &mut Bank) {
+    let leader = leader_id(bank.shown().world()).expect("somebody leads");
+    act(bank, &format!("crash {leader}"));
+}
+
+/// A bank of three, the leader of which crashed after three of four seconds.
+fn bank() -> Bank {
+    let mut bank = testing::bank();
+    pass(&mut bank, 2_000);
+    act(&mut bank, "Alice: transfer Bob 5");
+    pass(&mut bank, 1_000);
+    crash_the_leader(&mut bank);
+    pass(&mut bank, 1_000);
+    bank
+}
+
+#[test]
+fn a_script_is_told_that_it_looks_at_the_past() {
+    let mut bank = bank();
+    let main = bank.live().id();
+    bank.look_at(main, Time(1_204_000));
+    let state = state(&bank, true);
+    assert_eq!((&state["now_ms"], &state["looking_at_ms"]), (&1_204.0.into(), &1_204.0.into()));
+}
+
+#[test]
+fn differences_are_found_and_nothing_else() {
+    let mut bank = bank();
+    let main = bank.live().id();
+    bank.look_at(main, Time(1_500_000));
+    act(&mut bank, "Alice: transfer Bob 30");
+    pass(&mut bank, 2_500);
+    bank.compare(main);
+    let contrast = Contrast::of(&bank).expect("two are shown");
+    let row = |what: &str| {
+        let row = contrast.rows.iter().find(|row| row.what == what);
+        row.map(|row| row.values.each_ref().map(String::as_str))
+    };
+    assert_eq!(row("Bob"), Some(["105", "130"]));
+    assert_eq!(row("Carol"), None, "she is not in a bank of two");
+    assert!(contrast.rows.iter().all(|row| row.values[0] != row.values[1]));
+    let crashed = contrast.rows.iter().filter(|row| row.values[0] == "crashed");
+    assert_eq!(crashed.count(), 1);
+    expect!["“Branch 2” is one block behind."].assert_eq(&contrast.says);
+}
+
+#[test]
+fn a_crash_costs_a_pause_and_blocks() {
+    let mut bank = bank();
+    let main = bank.live().id();
+    bank.look_at(main, Time(1_900_000));
+    crash_the_leader(&mut bank);
+    pass(&mut bank, 800);
+    bank.compare(main);
+    bank.look_at(main, Time(2_700_000));
+    let contrast = Contrast::of(&bank).expect("two are shown");
+    expect![
+        "In “Branch 2”, the bank had no leader for 368 ms. The final blocks differ from block 2 on."
+    ]
+    .assert_eq(&contrast.says);
+}

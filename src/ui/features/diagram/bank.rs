@@ -1,0 +1,120 @@
+//! The layer that a bank adds to the picture of a cluster: clients, payments and proved lies.
+
+use super::captions::Saying;
+use super::{ClientMark, Emphasis, ServerMark, Tone};
+use crate::base::{ClientId, Endpoint, Index, ServerId, Set};
+use crate::chain::Block;
+use crate::sim::Simulation;
+use crate::ui::model::queries::logs::Log;
+use crate::ui::model::queries::{self, Condition, lies};
+use crate::ui::model::selection::{Selection, ViewState};
+
+pub struct BankLayer<'a> {
+    simulation: &'a Simulation,
+    liars: Set<ServerId>,
+    disputed: Vec<&'a Block>,
+}
+
+impl<'a> BankLayer<'a> {
+    pub fn of(simulation: &'a Simulation) -> Self {
+        Self { simulation, liars: lies::liars(simulation), disputed: lies::disputed(simulation) }
+    }
+
+    pub fn clients(&self, look: &ViewState, emphasis: &Emphasis) -> Vec<ClientMark> {
+        let clients = self.simulation.world().clients().filter(|_| !emphasis.is_without_clients);
+        clients.map(|it| client(self.simulation, it.id(), look, emphasis)).collect()
+    }
+
+    /// Marks the blocks that are disputed or hold the selected payment.
+    pub fn mark_blocks(&self, server: &mut ServerMark, look: &ViewState) {
+        let world = self.simulation.world();
+        let is_needed =
+            matches!(look.selection, Some(Selection::Request(_))) || !self.disputed.is_empty();
+        let Some(node) = world.node(server.id).filter(|_| is_needed) else { return };
+        let log = Log::of(server.id, node);
+        for mark in &mut server.blocks {
+            if let Some(block) = log.at(Index(mark.height), &world.setup().genesis, None).block() {
+                let mut payments = block.body().transactions.iter();
+                mark.is_selected |=
+                    payments.any(|it| look.selection == Some(Selection::Request(it.id)));
+                mark.is_broken |= self.disputed.contains(&&block);
+            }
+        }
+    }
+
+    /// The caption of a server: that it lied, the usual one, or which disputed block it shows.
+    pub fn saying(&self, mark: &ServerMark, usual: Option<Saying>) -> Option<Saying> {
+        let world = self.simulation.world();
+        if self.liars.contains(&mark.id) {
+            let did = if lies::is_accused(world, mark.id) { "lied" } else { "broke its word" };
+            return Some(Saying::new(Tone::Broken, [did.to_owned()]));
+        }
+        let mut shown =
+            mark.blocks.iter().filter_map(|it| world.server(mark.id)?.block_at(Index(it.height)));
+        let believed = shown.find(|block| self.disputed.contains(block));
+        usual.or_else(|| Some(Saying::new(Tone::Plain, [lies::payments(believed?)])))
+    }
+}
+
+/// A client's money by the committed chain. Servers that call another chain committed have broken a
+/// promise; then it is what they say, beside what it was.
+fn client(
+    simulation: &Simulation,
+    id: ClientId,
+    look: &ViewState,
+    emphasis: &Emphasis,
+) -> ClientMark {
+    let world = simulation.world();
+    let account = id.account();
+    let committed = simulation.checkers().committed();
+    let ahead = queries::most_advanced(world);
+    let said = ahead.and_then(|server| {
+        let said = server.committed_ledger().balance(account)?;
+        Some((said, committed.balance_at(account, server.applied()).filter(|was| *was != said)))
+    });
+    let (balance, was) = match said {
+        Some((said, Some(was))) if !simulation.checkers().is_clean() => (Some(said), Some(was)),
+        Some((said, _)) => (committed.balance_at(account, committed.height()).or(Some(said)), None),
+        None => (committed.balance_at(account, committed.height()), None),
+    };
+    let soon = queries::balance_to_come(world, id);
+    let selected = match look.selection {
+        Some(Selection::Client(client)) => Some(client),
+        Some(Selection::Request(request)) => Some(request.client),
+        _ => look.paying,
+    };
+    ClientMark {
+        id,
+        balance,
+        soon: soon.filter(|soon| Some(*soon) != balance && was.is_none()),
+        was,
+        is_selected: selected == Some(id),
+        is_dimmed: emphasis.dims(Endpoint::Client(id)),
+        differs: emphasis.clients_that_differ.contains(&id),
+    }
+}
+
+impl Emphasis {
+    /// What differs between two branches: what a server does, and what a client has.
+    pub fn on_differences(one: &Simulation, other: &Simulation) -> Self {
+        let condition = |simulation: &Simulation, id: ServerId| {
+            let world = simulation.world();
+            world.node(id).map(|node| Condition::of(world, id, node))
+        };
+        let holds = |simulation: &Simulation, id: ClientId| {
+            let committed = simulation.checkers().committed();
+            committed.balance_at(id.account(), committed.height())
+        };
+        let servers = one.world().nodes().map(|(id, _)| id);
+        let clients = queries::client_ids(one.world()).into_iter();
+        Self {
+            servers_that_differ: servers
+                .filter(|id| condition(one, *id) != condition(other, *id))
+                .collect(),
+            clients_that_differ: clients
+                .filter(|id| holds(one, *id) != holds(other, *id))
+                .collect(),
+            ..Self::default()
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! The key: it names only what is in the picture now. The list of all signs is behind *Help*, and where
+//! the key has no room, as on a phone, a button opens that.
+
+use crate::ui::features::diagram::controls::{Controls, Sign};
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::Panel;
+use crate::ui::widgets::entry::{EntryState, entry, term_tint};
+use crate::ui::widgets::press::press;
+use yew::prelude::*;
+
+pub fn view(controls: &Controls, send: &Callback<Command>) -> Html {
+    let tint = term_tint(controls.term);
+    html! {
+        if controls.signs.is_empty() {
+            <button type="button" class="key-button" onclick={press(send, Command::Show(Some(Panel::Help)))}>{ "Legend" }</button>
+        } else {
+            <ul class={classes!("key", tint)} aria-label="Key">{ entry_line() }{ for controls.signs.iter().map(line) }</ul>
+        }
+    }
+}
+
+/// All signs, with what they mean.
+pub fn all() -> Html {
+    html! { <ul class={classes!("signs", term_tint(1))}>{ entry_line() }{ for Sign::ALL.iter().map(line) }</ul> }
+}
+
+fn entry_line() -> Html {
+    html! {
+        <li class="of-entry">
+            { entry(2, 1, EntryState::Committed) }
+            <span><span>{ "a block’s index" }</span><span>{ "its term" }</span></span>
+        </li>
+    }
+}
+
+fn line(sign: &Sign) -> Html {
+    html! { <li key={sign.words()}>{ drawing(*sign) }{ sign.words() }</li> }
+}
+
+/// A sign alone.
+pub fn drawing(sign: Sign) -> Html {
+    let drawing =
+        format!(r#"<svg viewBox="0 0 14 14" aria-hidden="true">{}</svg>"#, sign.drawing());
+    Html::from_html_unchecked(drawing.into())
+}

@@ -1,0 +1,209 @@
+//! The picture's pane: the drawing, the key, the form of a client who pays, and what pointer and keys
+//! do in it. The drawing itself is painted by the [`LivePicture`].
+
+pub mod key;
+mod live;
+mod paint;
+mod pay;
+
+pub use live::LivePicture;
+
+use super::controls::{Ask, Controls};
+use super::geometry::Point;
+use crate::base::{ClientId, ServerId};
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::{Pane, Selection};
+use crate::ui::platform::browser;
+use pay::PayCard;
+use std::rc::Rc;
+use std::str::FromStr;
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The name of the drawing, and of another branch's beside it.
+pub const PICTURE: &str = "picture";
+pub const OTHER_PICTURE: &str = "other-picture";
+
+/// How near a pointer must be to a message; a finger is less exact.
+const REACH: f64 = 14.0;
+const REACH_OF_FINGER: f64 = 24.0;
+
+/// How far a pointer goes before it takes a server along.
+const SLACK: f64 = 8.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub controls: Rc<Controls>,
+    pub send: Callback<Command>,
+}
+
+/// What the pointer holds: a server, and whether it has gone along already.
+#[derive(Clone, Copy)]
+struct Grip {
+    server: ServerId,
+    from: Point,
+    drags: bool,
+}
+
+#[component]
+pub fn DiagramPane(props: &Props) -> Html {
+    let svg = use_node_ref();
+    let grip = use_mut_ref(|| None::<Grip>);
+    // A click ends each drag, and is none.
+    let dragged = use_mut_ref(|| false);
+    use_effect_with(svg.clone(), {
+        let send = props.send.clone();
+        move |svg| {
+            let resizing = svg.cast::<Element>().and_then(|svg| svg.parent_element()).map(|pane| {
+                browser::on_resize(&pane, move |width, height| {
+                    let (width, height) = (width as u32, height as u32);
+                    if width > 0 && height > 0 {
+                        send.emit(Command::Pane(Pane::new(width, height)));
+                    }
+                })
+            });
+            move || drop(resizing)
+        }
+    });
+    let ask = |ask: Ask| Command::Stage(ask);
+    let onpointerdown = {
+        let (grip, dragged, svg) = (grip.clone(), dragged.clone(), svg.clone());
+        Callback::from(move |event: PointerEvent| {
+            *dragged.borrow_mut() = false;
+            let server = named(&event, "data-server").filter(|_| event.button() == 0);
+            *grip.borrow_mut() =
+                server.map(|server| Grip { server, from: place(&svg, &event), drags: false });
+        })
+    };
+    let onpointermove = {
+        let (grip, svg, send) = (grip.clone(), svg.clone(), props.send.clone());
+        Callback::from(move |event: PointerEvent| {
+            let Some(grip) = &mut *grip.borrow_mut() else { return };
+            let at = place(&svg, &event);
+            if !grip.drags && grip.from.distance(at) > SLACK {
+                grip.drags = true;
+                if let Some(svg) = svg.cast::<Element>() {
+                    let _ = svg.set_pointer_capture(event.pointer_id());
+                }
+            }
+            if grip.drags {
+                send.emit(ask(Ask::Drag { server: grip.server, at }));
+            }
+        })
+    };
+    let let_go = |last: Ask| {
+        let (grip, dragged, send) = (grip.clone(), dragged.clone(), props.send.clone());
+        Callback::from(move |_: PointerEvent| {
+            let held = grip.borrow_mut().take();
+            if held.is_some_and(|grip| grip.drags) {
+                *dragged.borrow_mut() = true;
+                send.emit(ask(last));
+            }
+        })
+    };
+    let onclick = {
+        let (dragged, svg, send) = (dragged.clone(), svg.clone(), props.send.clone());
+        Callback::from(move |event: MouseEvent| {
+            if std::mem::take(&mut *dragged.borrow_mut()) {
+                return;
+            }
+            send.emit(if let Some(server) = named(&event, "data-server") {
+                Command::Select(Some(Selection::Server(server)))
+            } else if let Some(client) = named(&event, "data-client") {
+                Command::Pay(Some(client))
+            } else {
+                let pointer = event.dyn_ref::<PointerEvent>().map(PointerEvent::pointer_type);
+                let is_touch = pointer.is_some_and(|pointer| pointer == "touch");
+                let reach = if is_touch { REACH_OF_FINGER } else { REACH };
+                ask(Ask::Press { at: place(&svg, &event), reach })
+            });
+        })
+    };
+    let onkeydown = {
+        let send = props.send.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if let Some(command) = pressed(&event) {
+                event.prevent_default();
+                send.emit(command);
+            }
+        })
+    };
+    html! {
+        <>
+            <svg id={PICTURE} ref={svg} role="group" aria-label="Picture of the cluster" {onpointerdown} {onpointermove}
+                onpointerup={let_go(Ask::Drop)} onpointercancel={let_go(Ask::Keep)} {onclick} {onkeydown} />
+            if let Some(form) = &props.controls.form {
+                <PayCard key={form.client.number()} form={form.clone()} send={props.send.clone()} />
+            }
+            { key::view(&props.controls, &props.send) }
+        </>
+    }
+}
+
+/// Another branch's picture. It is there to be looked at: what is done is done to the one that is
+/// shown.
+pub fn other_picture() -> Html {
+    html! { <svg id={OTHER_PICTURE} role="img" aria-label="Picture of the other branch" inert=true /> }
+}
+
+/// Whose element an event hit.
+fn named<T: FromStr>(event: &web_sys::Event, name: &str) -> Option<T> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let element = target.closest(&format!("[{name}]")).ok()??;
+    element.get_attribute(name)?.parse().ok()
+}
+
+/// The event's place in the picture.
+fn place(svg: &NodeRef, event: &MouseEvent) -> Point {
+    let Some(svg) = svg.cast::<Element>() else { return Point::default() };
+    let pane = svg.get_bounding_client_rect();
+    Point::new(f64::from(event.client_x()) - pane.left(), f64::from(event.client_y()) - pane.top())
+}
+
+/// What a key means on a server or on a client. Enter and Space press it. Arrows go from one server
+/// to the next; with Shift they take it along: to the next group, or up and down to stand alone.
+fn pressed(event: &KeyboardEvent) -> Option<Command> {
+    if event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return None;
+    }
+    let key = event.key();
+    let server = named::<ServerId>(event, "data-server");
+    if key == "Enter" || key == " " {
+        let client = || Some(Command::Pay(Some(named::<ClientId>(event, "data-client")?)));
+        return server.map(|it| Command::Select(Some(Selection::Server(it)))).or_else(client);
+    }
+    let (forward, is_level) = match key.as_str() {
+        "ArrowRight" => (true, true),
+        "ArrowDown" => (true, false),
+        "ArrowLeft" => (false, true),
+        "ArrowUp" => (false, false),
+        _ => return None,
+    };
+    match (event.shift_key(), server) {
+        (true, Some(server)) if is_level => Some(Command::Stage(Ask::Move { server, forward })),
+        (true, Some(server)) => Some(Command::Stage(Ask::Part { server })),
+        (true, None) => None,
+        (false, _) => {
+            go_on(event, forward);
+            event.prevent_default();
+            None
+        }
+    }
+}
+
+/// Moves the focus to the next server or client, or to the one before; Tab comes back to it.
+fn go_on(event: &KeyboardEvent, forward: bool) -> Option<()> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let here = target.closest("[role=button]").ok()??;
+    let all = here.parent_element()?;
+    let next = if forward { here.next_element_sibling() } else { here.previous_element_sibling() };
+    let next =
+        next.or(if forward { all.first_element_child() } else { all.last_element_child() })?;
+    if here.has_attribute("data-server") {
+        let _ = here.set_attribute("tabindex", "-1");
+        let _ = next.set_attribute("tabindex", "0");
+    }
+    browser::focus_on(&next);
+    Some(())
+}

@@ -1,0 +1,287 @@
+//! Puts the picture into the document: of what stands, what has changed; of what moves, all of it.
+//!
+//! The painter owns everything within the picture's `svg`, and nobody else touches it. A server or a
+//! client is an element that stays, so that the focus stays on it; its inside is replaced when it
+//! looks otherwise.
+//!
+//! To move hundreds of elements in each frame costs more than a frame has. All messages that look
+//! alike are therefore one path, and a frame writes a dozen attributes however many fly.
+
+use crate::trace::MessageId;
+use crate::ui::features::diagram::geometry::Point;
+use crate::ui::features::diagram::moving::Dial;
+use crate::ui::features::diagram::shapes::{Digits, Shapes, class};
+use crate::ui::features::diagram::{Moving, Picture, Sizes, Standing, draw};
+use crate::ui::model::selection::Pane;
+use crate::ui::text::decimal::tenths;
+use web_sys::{Document, Element};
+
+const SVG: &str = "http://www.w3.org/2000/svg";
+
+/// Writes a picture into the document.
+pub struct Painter {
+    /// The name of the `svg` element: there may be two pictures.
+    name: &'static str,
+    document: Option<Document>,
+    layers: Option<Layers>,
+    /// What was written to the lowest layer and to the highest one last.
+    back: String,
+    servers: Vec<Kept>,
+    clients: Vec<Kept>,
+    looks: Vec<PathStyle>,
+    shapes: Shapes,
+    pane: Pane,
+}
+
+/// The layers, from the lowest to the highest.
+struct Layers {
+    svg: Element,
+    back: Element,
+    moving: Element,
+    servers: Element,
+    clients: Element,
+    /// The ring around a selected message.
+    ring: Element,
+    terms: Element,
+    numbers: Element,
+}
+
+/// An element that stays, and what was written to it last.
+#[derive(Default)]
+struct Kept {
+    element: Option<Element>,
+    class: String,
+    name: String,
+    inside: String,
+    place: String,
+    dial: Option<Element>,
+}
+
+/// The element of all marks that look alike.
+#[derive(Default)]
+struct PathStyle {
+    element: Option<Element>,
+    was_empty: bool,
+}
+
+impl Painter {
+    pub fn new(name: &'static str) -> Self {
+        Self {
+            name,
+            document: None,
+            layers: None,
+            back: String::new(),
+            servers: Vec::new(),
+            clients: Vec::new(),
+            looks: Vec::new(),
+            shapes: Shapes::default(),
+            pane: Pane::default(),
+        }
+    }
+
+    /// Makes sure that the layers are those in the document; new ones are empty. False while there
+    /// is no picture in the document.
+    pub fn find(&mut self) -> bool {
+        if self.layers.as_ref().is_some_and(|layers| layers.svg.is_connected()) {
+            return true;
+        }
+        let document = web_sys::window().and_then(|window| window.document());
+        self.layers = document.as_ref().and_then(|document| Layers::new(document, self.name));
+        self.document = document;
+        self.back.clear();
+        self.servers.clear();
+        self.clients.clear();
+        self.looks.clear();
+        self.looks.resize_with(self.shapes.paths.len(), PathStyle::default);
+        self.pane = Pane::new(0, 0);
+        false
+    }
+
+    /// True if there is something to paint on.
+    pub fn is_there(&self) -> bool {
+        self.layers.is_some()
+    }
+
+    /// Paints what stands.
+    pub fn paint(&mut self, picture: &Picture, standings: &[Standing]) {
+        let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
+        let pane = picture.layout.needs.pane;
+        if self.pane != pane {
+            set(&layers.svg, "viewBox", &format!("0 0 {} {}", pane.width, pane.height));
+            self.pane = pane;
+        }
+        let back = draw::back(picture, standings);
+        if self.back != back {
+            layers.back.set_inner_html(&back);
+            self.back = back;
+        }
+        let sizes = &picture.layout.sizes;
+        resize(&mut self.servers, picture.servers.len());
+        for (place, (mark, kept)) in picture.servers.iter().zip(&mut self.servers).enumerate() {
+            let Standing { spot, .. } = standings[place];
+            let class = draw::server_class(mark);
+            let id = mark.id.to_string();
+            kept.begin(document, &layers.servers, "data-server", &id, place == 0);
+            kept.write(
+                class,
+                mark.name(),
+                draw::server(mark, spot.up, Dial::Still, sizes),
+                spot.at,
+            );
+        }
+        resize(&mut self.clients, picture.clients.len());
+        for (place, (mark, kept)) in picture.clients.iter().zip(&mut self.clients).enumerate() {
+            kept.begin(document, &layers.clients, "data-client", &mark.id.to_string(), true);
+            let cards = &picture.layout.cards;
+            let (inside, at) = match &cards.places[place] {
+                Some(card) => (draw::client(mark, card, cards.lines), Point::new(card.x, card.y)),
+                None => (String::new(), Point::default()),
+            };
+            let hidden = if inside.is_empty() { " gone" } else { "" };
+            kept.write(draw::client_class(mark) + hidden, mark.name(), inside, at);
+        }
+    }
+
+    /// Paints what moves, with a ring around the message that is selected.
+    pub fn move_on(
+        &mut self,
+        picture: &Picture,
+        standings: &[Standing],
+        moving: &Moving,
+        selected: Option<MessageId>,
+    ) {
+        let (Some(document), Some(layers)) = (&self.document, &self.layers) else { return };
+        self.shapes.draw(picture, standings, moving, selected);
+        for (place, (look, path)) in self.looks.iter_mut().zip(&self.shapes.paths).enumerate() {
+            look.write(path, document, &layers.moving, place);
+        }
+        set(&layers.ring, "d", &self.shapes.ring);
+        write_numbers(&layers.terms, &self.shapes.terms, &picture.layout.sizes);
+        write_numbers(&layers.numbers, &self.shapes.numbers, &picture.layout.sizes);
+        for (kept, dial) in self.servers.iter_mut().zip(&moving.dials) {
+            kept.turn(*dial);
+        }
+    }
+}
+
+impl Layers {
+    fn new(document: &Document, name: &str) -> Option<Self> {
+        let svg = document.get_element_by_id(name)?;
+        svg.set_inner_html(
+            "<g/><g/><path class=\"look\"/><text class=\"m-blk-n\"/><text class=\"m-blk-n above\"/>\
+             <g role=\"group\" aria-label=\"Servers\"/><g role=\"region\" aria-label=\"Clients\"/>",
+        );
+        let layer = |place: u32| svg.children().item(place);
+        Some(Self {
+            back: layer(0)?,
+            moving: layer(1)?,
+            ring: layer(2)?,
+            terms: layer(3)?,
+            numbers: layer(4)?,
+            servers: layer(5)?,
+            clients: layer(6)?,
+            svg,
+        })
+    }
+}
+
+/// Elements that are too many go.
+fn resize(all: &mut Vec<Kept>, count: usize) {
+    for kept in all.drain(count.min(all.len())..) {
+        if let Some(element) = kept.element {
+            element.remove();
+        }
+    }
+    all.resize_with(count, Kept::default);
+}
+
+fn set(element: &Element, name: &str, value: &str) {
+    let _ = element.set_attribute(name, value);
+}
+
+impl Kept {
+    /// Makes the element, if there is none yet. `id` says whose it is.
+    fn begin(&mut self, document: &Document, layer: &Element, data: &str, id: &str, stop: bool) {
+        if self.element.is_some() {
+            return;
+        }
+        let Ok(element) = document.create_element_ns(Some(SVG), "g") else { return };
+        set(&element, data, id);
+        set(&element, "role", "button");
+        set(&element, "tabindex", if stop { "0" } else { "-1" });
+        let _ = layer.append_child(&element);
+        self.element = Some(element);
+    }
+
+    fn write(&mut self, class: String, name: String, inside: String, at: Point) {
+        let Some(element) = &self.element else { return };
+        if self.class != class {
+            set(element, "class", &class);
+            self.class = class;
+        }
+        if self.name != name {
+            set(element, "aria-label", &name);
+            self.name = name;
+        }
+        if self.inside != inside {
+            element.set_inner_html(&inside);
+            self.inside = inside;
+            self.dial = element.query_selector(".arc, .hex-ring").ok().flatten();
+        }
+        let place = format!("translate({} {})", tenths(at.x), tenths(at.y));
+        if self.place != place {
+            set(element, "transform", &place);
+            self.place = place;
+        }
+    }
+
+    /// Shows how much of a timer is left, or that a leader looks for a block.
+    fn turn(&mut self, dial: Dial) {
+        let Some(element) = &self.dial else { return };
+        let (dashes, offset) = dial.dashes(self.class.contains("leader"));
+        set(element, "stroke-dasharray", &dashes);
+        set(element, "stroke-dashoffset", &offset);
+    }
+}
+
+impl PathStyle {
+    /// Writes the path, unless it was empty and is.
+    fn write(&mut self, path: &str, document: &Document, layer: &Element, place: usize) {
+        let is_empty = path.is_empty();
+        if is_empty && (self.was_empty || self.element.is_none()) {
+            return;
+        }
+        if self.element.is_none() {
+            // Heads lie above trails: each finds its place among those that are there.
+            let Ok(element) = document.create_element_ns(Some(SVG), "path") else { return };
+            set(&element, "class", &class(place));
+            set(&element, "data-look", &place.to_string());
+            let later = |other: &Element| {
+                let other =
+                    other.get_attribute("data-look").and_then(|it| it.parse::<usize>().ok());
+                other.is_some_and(|other| other > place)
+            };
+            let mut next = layer.first_element_child();
+            while let Some(other) = next.take_if(|other| !later(other)) {
+                next = other.next_element_sibling();
+            }
+            let next = next.as_ref().map(|next| next.as_ref());
+            let _ = layer.insert_before(&element, next);
+            self.element = Some(element);
+        }
+        if let Some(element) = &self.element {
+            set(element, "d", path);
+        }
+        self.was_empty = is_empty;
+    }
+}
+
+fn write_numbers(text: &Element, numbers: &Digits, sizes: &Sizes) {
+    if numbers.text.is_empty() && !text.has_child_nodes() {
+        return;
+    }
+    set(text, "x", &numbers.x);
+    set(text, "y", &numbers.y);
+    set(text, "font-size", &tenths(sizes.message * 1.12).to_string());
+    text.set_text_content(Some(&numbers.text));
+}

@@ -1,0 +1,222 @@
+//! What stands in the picture's pane beside the drawing: the key, and the form of a client who pays.
+
+pub use crate::ui::model::command::StageCommand as Ask;
+
+use super::geometry::Rect;
+use super::moving::{Dial, MarkKind, kind};
+use super::view_model::in_words;
+use super::{BlockState, Moving, Picture, Way};
+use crate::base::{AccountId, ClientId, ServerId, majority};
+use crate::sim::{Flight, World};
+use crate::ui::model::queries;
+
+/// How high a line of the key is.
+const LINE: f64 = 22.0;
+
+/// The most lines of the key.
+const LINES_MAX: usize = 6;
+
+/// Key and form.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Controls {
+    pub signs: Vec<Sign>,
+    /// The term whose tint the key has.
+    pub term: u64,
+    pub form: Option<PayForm>,
+}
+
+/// The form of a client who pays.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PayForm {
+    pub client: ClientId,
+    /// Whom it can pay.
+    pub others: Vec<AccountId>,
+    /// What it holds once all that is on its way is done.
+    pub holds: Option<u64>,
+    /// The servers that it can be told to ask first. Empty where that makes no difference.
+    pub servers: Vec<ServerId>,
+    pub place: Rect,
+    /// True if it stands beside its card, else below.
+    pub is_beside: bool,
+}
+
+/// Something in the picture that the key explains.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Sign {
+    Timer,
+    Mining,
+    VoteRequest,
+    /// What is answered to that.
+    Ballot,
+    Vote,
+    /// A candidate's hexagon, which so many votes close. In the help, for whatever bank, nobody knows
+    /// how many.
+    Candidate(Option<usize>),
+    Block,
+    Stored,
+    Open,
+    Compacted,
+    Payment,
+    Heartbeat,
+    Cut,
+    Slow,
+    Lost,
+}
+
+impl Sign {
+    /// All of them, for any bank.
+    pub const ALL: [Self; 15] = [
+        Self::Timer,
+        Self::VoteRequest,
+        Self::Ballot,
+        Self::Vote,
+        Self::Candidate(None),
+        Self::Heartbeat,
+        Self::Payment,
+        Self::Mining,
+        Self::Block,
+        Self::Stored,
+        Self::Open,
+        Self::Compacted,
+        Self::Cut,
+        Self::Slow,
+        Self::Lost,
+    ];
+
+    /// What the key says.
+    pub fn words(self) -> String {
+        let words = match self {
+            Self::Timer => "time left without a leader",
+            Self::Mining => "mining a block",
+            Self::VoteRequest => "“Vote for me”",
+            Self::Ballot => "the answer",
+            Self::Vote => "a vote given",
+            Self::Candidate(None) => "a candidate: needs a majority",
+            Self::Candidate(Some(1)) => "a candidate: needs one vote",
+            Self::Candidate(Some(needed)) => {
+                return format!("a candidate: needs {} votes", in_words(needed));
+            }
+            Self::Block => "a block on its way",
+            Self::Stored => "“I have it”",
+            Self::Open => "not final yet",
+            Self::Compacted => "replaced by a snapshot",
+            Self::Payment => "a payment",
+            Self::Heartbeat => "“I still lead”",
+            Self::Cut => "cut",
+            Self::Slow => "a link with its own delay",
+            Self::Lost => "a lost message",
+        };
+        words.to_owned()
+    }
+
+    /// What it looks like, in a square of 14 pixels.
+    pub fn drawing(self) -> &'static str {
+        match self {
+            Self::Timer => {
+                r#"<circle class="ring" stroke-width="2.5" cx="7" cy="7" r="5.5"/><path class="arc" stroke-width="2.5" d="M7 1.5A5.5 5.5 0 1 1 1.5 7"/>"#
+            }
+            Self::Mining => {
+                r#"<path class="hex-ring" stroke-width="2" stroke-dasharray="27 8" d="M7 1l5.5 3v6L7 13l-5.5-3V4z"/>"#
+            }
+            Self::VoteRequest => r#"<path class="m-vote" d="M7 1l6.5 11.5H.5z"/>"#,
+            Self::Ballot => r#"<path class="m-vote rep" stroke-width="2" d="M7 2l5 9.5H2z"/>"#,
+            Self::Vote => r#"<path class="tie" d="M0 7h14"/>"#,
+            Self::Candidate(_) => {
+                r#"<path class="stands" stroke-width="2" d="M7 1l5.5 3v6L7 13l-5.5-3V4z"/>"#
+            }
+            Self::Block => r#"<rect class="m-blk" x="1" y="1" width="12" height="12" rx="3"/>"#,
+            Self::Stored => r#"<rect class="m-rep" x="2" y="2" width="10" height="10" rx="2.5"/>"#,
+            Self::Open => r#"<rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/>"#,
+            Self::Compacted => {
+                r#"<rect class="blk kept" x="1" y="1" width="12" height="12" rx="3"/>"#
+            }
+            Self::Payment => r#"<path class="m-pay" d="M7 0l7 7-7 7-7-7z"/>"#,
+            Self::Heartbeat => r#"<circle class="m-beat" cx="7" cy="7" r="3"/>"#,
+            Self::Cut => r#"<path class="gap" d="M1 7h13"/>"#,
+            Self::Slow => r#"<path class="wire own" d="M0 7h14"/>"#,
+            Self::Lost => r#"<path class="lost" d="M3 3l8 8m0-8l-8 8"/>"#,
+        }
+    }
+}
+
+impl Controls {
+    /// The controls of a picture. `signs` are those that were in it lately.
+    pub fn of(world: &World, picture: &Picture, mut signs: Vec<Sign>) -> Self {
+        let room = (picture.layout.cards.key / LINE).max(0.0) as usize;
+        signs.truncate(LINES_MAX.min(room));
+        let term = queries::most_advanced(world).map_or(0, |server| server.raft().term().0);
+        Self { signs, term, form: PayForm::of(world, picture) }
+    }
+}
+
+impl PayForm {
+    fn of(world: &World, picture: &Picture) -> Option<Self> {
+        let layout = &picture.layout;
+        let client = picture.clients.get(layout.needs.paying?)?;
+        let account = client.id.account();
+        let accounts = AccountId::first(world.config().clients);
+        let mut form = Self {
+            client: client.id,
+            servers: Vec::new(),
+            others: accounts.filter(|other| *other != account).collect(),
+            holds: client.soon.or(client.balance),
+            place: layout.cards.form?,
+            is_beside: layout.cards.is_narrow,
+        };
+        if queries::actions::is_cut(world) || world.leaders().count() > 1 {
+            form.offer_servers(world);
+        }
+        Some(form)
+    }
+
+    /// Lets the client choose which server it asks first.
+    pub fn offer_servers(&mut self, world: &World) {
+        self.servers = world.nodes().map(|(id, _)| id).collect();
+    }
+}
+
+/// The sign of a message on its way.
+pub fn sign(world: &World, flight: &Flight) -> Sign {
+    match kind(world, flight.to, flight.from, &flight.packet).0 {
+        MarkKind::Block(_) => Sign::Block,
+        MarkKind::Stored(_) => Sign::Stored,
+        MarkKind::VoteRequest => Sign::VoteRequest,
+        MarkKind::Vote => Sign::Ballot,
+        MarkKind::Payment | MarkKind::PaymentReply => Sign::Payment,
+        MarkKind::Heartbeat | MarkKind::HeartbeatReply | MarkKind::Lost => Sign::Heartbeat,
+    }
+}
+
+/// What is in the picture now, in the key's order.
+pub fn signs(world: &World, picture: &Picture, moving: &Moving) -> Vec<Sign> {
+    let mut signs = Vec::new();
+    let has = |is_so: fn(&MarkKind) -> bool| moving.marks.iter().any(|mark| is_so(&mark.kind));
+    let mut add = |sign: Sign, is_there: bool| {
+        if is_there {
+            signs.push(sign);
+        }
+    };
+    let is_plain = picture.layout.sizes.all;
+    let timers = moving.dials.iter().any(|dial| matches!(dial, Dial::Timer(_)));
+    add(Sign::Timer, is_plain && timers);
+    add(Sign::Mining, moving.dials.iter().any(|dial| matches!(dial, Dial::Mining(_))));
+    add(Sign::VoteRequest, has(|kind| *kind == MarkKind::VoteRequest));
+    add(Sign::Ballot, has(|kind| *kind == MarkKind::Vote));
+    add(Sign::Vote, !picture.votes.is_empty());
+    let needed = Some(queries::members(world))
+        .filter(|it| !it.is_joint())
+        .map(|it| majority(it.voters().len()));
+    add(Sign::Candidate(needed), picture.servers.iter().any(|server| server.won.is_some()));
+    add(Sign::Block, has(|kind| matches!(kind, MarkKind::Block(_))));
+    add(Sign::Stored, has(|kind| matches!(kind, MarkKind::Stored(_))));
+    let blocks = || picture.servers.iter().flat_map(|server| &server.blocks);
+    add(Sign::Open, is_plain && blocks().any(|block| block.state == BlockState::Open));
+    add(Sign::Compacted, blocks().any(|block| block.state == BlockState::Compacted));
+    add(Sign::Payment, has(|kind| *kind == MarkKind::Payment));
+    add(Sign::Heartbeat, has(|kind| *kind == MarkKind::Heartbeat));
+    let ways = || picture.links.iter().flat_map(|link| link.ways);
+    add(Sign::Cut, ways().any(|way| way == Way::Cut));
+    add(Sign::Slow, ways().any(|way| way == Way::Own));
+    add(Sign::Lost, has(|kind| *kind == MarkKind::Lost));
+    signs
+}

@@ -1,0 +1,313 @@
+//! The picture as SVG text, in pixels. What it looks like is said in stage.css.
+//!
+//! Servers and clients are drawn around their own place, so that their text stays the same while
+//! they go somewhere else.
+
+use super::captions::{baseline, tail};
+use super::geometry::{Point, Rect};
+use super::ground::{Cut, cuts, outline};
+use super::layout::{DISC, LEADER, Spot, width};
+use super::moving::{ASIDE, Dial};
+use super::{
+    BlockMark, BlockState, Caption, ClientMark, LinkMark, Picture, ServerMark, Sizes, Standing,
+    Tone, Way,
+};
+use crate::ui::model::queries::{Condition, term_tint};
+use crate::ui::text::decimal::{hundredths, tenths};
+use crate::ui::text::words::escaped;
+use crate::ui::widgets::entry::{index_text, term_text};
+use std::fmt::Write as _;
+
+/// Adds to a text. Writing to a text never fails.
+macro_rules! put {
+    ($text:expr, $($what:tt)*) => { let _ = write!($text, $($what)*); };
+}
+
+/// The corners of a hexagon that stands on its tip.
+fn hexagon(radius: f64) -> String {
+    let (x, y) = (tenths(radius * 0.866), tenths(radius / 2.0));
+    let r = tenths(radius);
+    format!("0,-{r} {x},-{y} {x},{y} 0,{r} -{x},{y} -{x},-{y}")
+}
+
+/// A path through some places.
+fn path(places: &[Point]) -> String {
+    let mut text = String::new();
+    for (place, at) in places.iter().enumerate() {
+        put!(text, "{}{} {}", if place == 0 { 'M' } else { 'L' }, tenths(at.x), tenths(at.y));
+    }
+    text
+}
+
+fn line(class: &str, from: Point, to: Point) -> String {
+    format!("<path class=\"{class}\" d=\"{}\"/>", path(&[from, to]))
+}
+
+/// What lies below messages and servers: ground, links, votes, cuts.
+pub fn back(picture: &Picture, standings: &[Standing]) -> String {
+    let (sizes, layout) = (&picture.layout.sizes, &picture.layout);
+    let mut text = String::new();
+    let outlines: Vec<_> = picture.groups.iter().map(|it| outline(it, standings, layout)).collect();
+    let wide = tenths(2.0 * sizes.soft());
+    for outline in &outlines {
+        put!(text, "<path class=\"ground\" stroke-width=\"{wide}\" d=\"{}Z\"/>", path(outline));
+    }
+    for (one, other) in picture.wires() {
+        let is_dimmed = picture.servers[one].is_dimmed || picture.servers[other].is_dimmed;
+        let class = if is_dimmed { "wire faint" } else { "wire" };
+        text += &line(class, standings[one].spot.at, standings[other].spot.at);
+    }
+    for (voter, candidate) in &picture.votes {
+        text += &line("tie", standings[*voter].spot.at, standings[*candidate].spot.at);
+    }
+    text.extend(picture.links.iter().map(|mark| link(mark, standings, sizes)));
+    if outlines.len() > 1 {
+        text.extend(cuts(&outlines, layout).iter().map(|it| cut(it, sizes)));
+    }
+    text
+}
+
+/// A link that is not like the others: both of its directions while it is selected; else what
+/// is wrong with it, on the side of who does not hear.
+fn link(mark: &LinkMark, standings: &[Standing], sizes: &Sizes) -> String {
+    let ends = [standings[mark.ends.0].spot.at, standings[mark.ends.1].spot.at];
+    let length = ends[0].distance(ends[1]).max(1.0);
+    let rim = sizes.radius * 1.42 / length;
+    let mut text = String::new();
+    for (place, way) in mark.ways.into_iter().enumerate() {
+        let (from, to) = (ends[place], ends[1 - place]);
+        let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
+        let aside = if mark.is_selected { ASIDE } else { 0.0 };
+        let at = |part: f64| {
+            let at = from.towards(to, part);
+            Point::new(at.x - y * aside, at.y + x * aside)
+        };
+        let class = match way {
+            Way::Cut => "off",
+            Way::Own => "own",
+            Way::Open => "",
+        };
+        let (begin, end) = (at(if mark.is_selected { rim } else { 0.5 }), at(1.0 - rim));
+        if mark.is_selected || way == Way::Cut {
+            let head = |side: f64| {
+                Point::new(end.x - 12.0 * x + 6.0 * side * y, end.y - 12.0 * y - 6.0 * side * x)
+            };
+            text += &line(&format!("way-line {class}"), begin, end);
+            let head = path(&[head(1.0), end, head(-1.0)]);
+            put!(text, "<path class=\"way-head {class}\" d=\"{head}\"/>");
+        } else {
+            text += &line(&format!("wire {class}"), at(0.5), to);
+        }
+    }
+    text
+}
+
+fn cut(cut: &Cut, sizes: &Sizes) -> String {
+    let Cut { from, to, at } = cut;
+    let long = from.distance(*to).max(1.0);
+    let (cosine, sine) = ((to.x - from.x) / long, (to.y - from.y) / long);
+    let size = (sizes.radius / 38.0).clamp(0.6, 1.1);
+    let (x, y) = (hundredths(size * cosine), hundredths(size * sine));
+    let back = hundredths(-size * sine);
+    format!(
+        "{}<circle class=\"snip\" cx=\"{cx}\" cy=\"{cy}\" r=\"{}\"/>\
+         <g class=\"snip-sign\" transform=\"matrix({x} {y} {back} {x} {cx} {cy}) translate(-9.5 -9)\">\
+         <circle cx=\"4.3\" cy=\"4.6\" r=\"2.5\"/><circle cx=\"4.3\" cy=\"13.4\" r=\"2.5\"/>\
+         <path d=\"M6.4 6.1 17 13.2M6.4 11.9 17 4.8\"/></g>",
+        line("gap", *from, *to),
+        tenths(17.0 * size),
+        cx = tenths(at.x),
+        cy = tenths(at.y),
+    )
+}
+
+fn words(caption: &Caption, y: f64, sizes: &Sizes) -> String {
+    let tone = match caption.tone {
+        Tone::Plain => "",
+        Tone::Open => " no",
+        Tone::Goal => " yours",
+        Tone::Broken => " bad",
+    };
+    text(&format!("role{tone}"), caption.aside, y, sizes.caption, &caption.words)
+}
+
+fn text(class: &str, x: f64, y: f64, size: f64, words: &str) -> String {
+    let (x, y, size, words) = (tenths(x), tenths(y), tenths(size), escaped(words));
+    format!(
+        "<text aria-hidden=\"true\" class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{words}</text>"
+    )
+}
+
+/// The class of a server's element.
+pub fn server_class(mark: &ServerMark) -> String {
+    let role = match mark.condition {
+        Condition::Leader => "leader",
+        Condition::Unknown => "unknown",
+        it if !it.is_up() => "down",
+        _ => "follower",
+    };
+    let on = if mark.is_selected { " on" } else { "" };
+    format!(
+        "server {} {role}{on}{}",
+        term_tint(mark.term),
+        faint(mark.is_dimmed && !mark.is_selected)
+    )
+}
+
+fn faint(is_dimmed: bool) -> &'static str {
+    if is_dimmed { " faint" } else { "" }
+}
+
+/// How far the line below a server's name is from its middle.
+pub fn second_line(sizes: &Sizes) -> f64 {
+    sizes.name * 0.1 + sizes.term * 1.3
+}
+
+/// A server, around its middle.
+pub fn server(mark: &ServerMark, up: bool, dial: Dial, sizes: &Sizes) -> String {
+    let r = sizes.radius;
+    let mut svg = String::new();
+    let hexagon_of = |class: &str, part: f64, thick: f64, more: &str| {
+        let (corners, thick) = (hexagon(r * part), tenths(r * thick));
+        format!("<polygon class=\"{class}\" stroke-width=\"{thick}\" points=\"{corners}\"{more}/>")
+    };
+    let length = " pathLength=\"100\"";
+    let (dashes, offset) = dial.dashes(mark.condition == Condition::Leader);
+    let dial = format!("{length} stroke-dasharray=\"{dashes}\" stroke-dashoffset=\"{offset}\"");
+    let circle = |class: &str, part: f64, thick: f64, more: &str| {
+        let (radius, thick) = (tenths(r * part), tenths(r * thick));
+        format!("<circle class=\"{class}\" r=\"{radius}\" stroke-width=\"{thick}\"{more}/>")
+    };
+    if let Some(reached) = mark.goal {
+        let part = if mark.condition == Condition::Leader { 1.58 } else { 1.42 };
+        svg += &hexagon_of(if reached { "goal won" } else { "goal" }, part, 0.08, "");
+    }
+    if mark.condition == Condition::Leader {
+        svg += &hexagon_of("hex-ring", LEADER, 0.1, &dial);
+        svg += &hexagon_of("hex", 1.03, 0.14, "");
+        svg += &hexagon_of("look", 1.49, 0.06, "");
+    } else {
+        svg += &circle("disc", 1.0, 0.05, "");
+        svg += &circle("ring", DISC, 0.13, "");
+        svg += &circle("arc", DISC, 0.13, &format!("{dial} transform=\"rotate(-90)\""));
+        let is_wide = mark.won.is_some() || mark.goal.is_some();
+        svg += &circle("look", if is_wide { 1.56 } else { 1.24 }, 0.06, "");
+    }
+    if let Some(won) = mark.won {
+        let got = format!("{length} stroke-dasharray=\"{} 200\"", tenths(100.0 * won));
+        svg += &hexagon_of("stands", 1.42, 0.06, "");
+        svg += &hexagon_of("stands got", 1.42, 0.13, &got);
+    }
+    let (name, term) = (sizes.name, sizes.term);
+    let y = if mark.note.is_some() { 0.1 } else { 0.36 };
+    svg += &text("name", 0.0, name * y, name, &mark.label);
+    if let Some(note) = &mark.note {
+        svg += &text("term", 0.0, second_line(sizes), term, note);
+    }
+    let spot = Spot { at: Point::default(), up };
+    let blocks = tail(spot, mark.shape(), sizes);
+    let step = sizes.block.0 + sizes.gap;
+    // A young chain has fewer blocks than there is room for.
+    let begin = (sizes.gap - step * mark.blocks.len() as f64) / 2.0;
+    for (place, mark) in mark.blocks.iter().enumerate() {
+        svg += &block(mark, begin + place as f64 * step, blocks.bottom() - sizes.block.1, sizes);
+    }
+    if let Some(caption) = &mark.caption {
+        svg += &words(caption, baseline(&blocks, up, sizes), sizes);
+    }
+    if mark.differs {
+        let y = if up { -0.86 } else { 0.86 };
+        svg += &unlike(Point::new(r * 0.86, r * y));
+    }
+    svg
+}
+
+fn block(mark: &BlockMark, x: f64, y: f64, sizes: &Sizes) -> String {
+    let (width, height) = sizes.block;
+    let state = match mark.state {
+        BlockState::Final => "",
+        BlockState::Compacted => " kept",
+        BlockState::Open => " p",
+        BlockState::Missing => " e",
+    };
+    let selected = if mark.is_selected { " sel" } else { "" };
+    let broken = if mark.is_broken { " x" } else { "" };
+    let mut svg = format!(
+        "<g class=\"{}\"><rect class=\"blk{state}{selected}{broken}\" x=\"{}\" y=\"{}\" \
+         width=\"{}\" height=\"{}\" rx=\"{}\"/>",
+        term_tint(mark.term),
+        tenths(x),
+        tenths(y),
+        tenths(width),
+        tenths(height),
+        tenths(height * 0.2),
+    );
+    let (middle, size) = (x + width / 2.0, sizes.number);
+    svg += &index_text(mark.height, middle, y - 0.3 * size, size, mark.is_selected);
+    if matches!(mark.state, BlockState::Final | BlockState::Open) {
+        svg += &term_text(mark.term, middle, y + height / 2.0 + size * 0.36, size);
+    }
+    svg + "</g>"
+}
+
+/// The sign of what differs from another branch.
+fn unlike(at: Point) -> String {
+    let (x, y) = (tenths(at.x), tenths(at.y));
+    format!(
+        "<g class=\"unlike\" transform=\"translate({x} {y})\"><circle r=\"11\"/>\
+         <path d=\"M-4.5-2.2h9m-9 4.4h9M2.6-5.5l-5.2 11\"/></g>"
+    )
+}
+
+/// The class of a client's element.
+pub fn client_class(mark: &ClientMark) -> String {
+    let on = if mark.is_selected { " on" } else { "" };
+    let was = match (mark.balance, mark.was) {
+        (Some(balance), Some(was)) if balance < was => " hurt",
+        (_, Some(_)) => " was",
+        _ => "",
+    };
+    format!("client{on}{was}{}", faint(mark.is_dimmed && !mark.is_selected))
+}
+
+/// A client's card, around its upper left corner: one line, or two with the balance to come.
+pub fn client(mark: &ClientMark, card: &Rect, is_line: bool) -> String {
+    let Rect { width: wide, height, .. } = *card;
+    let mut svg = format!(
+        "<rect width=\"{}\" height=\"{}\" rx=\"{}\"/>",
+        tenths(wide),
+        tenths(height),
+        if height < 40.0 { 10 } else { 12 }
+    );
+    let name = mark.id.to_string();
+    let balance = mark.balance.map_or("–".to_owned(), |balance| balance.to_string());
+    // An amount may have any number of digits; a card has not.
+    let fit = |size: f64, room: f64| size.min(room / (balance.len() as f64 * 0.6)).max(7.0);
+    if is_line {
+        let (small, pad) =
+            (if wide < 100.0 { 12.0 } else { 13.0 }, if wide < 100.0 { 8.0 } else { 12.0 });
+        let size =
+            fit(if wide < 100.0 { 14.0 } else { 17.0 }, wide - 2.0 * pad - width(&name, small));
+        svg += &text("who-n", pad, height / 2.0 + small * 0.36, small, &name);
+        svg += &text("bal end", wide - pad, height / 2.0 + size * 0.36, size, &balance);
+    } else {
+        let is_small = height < 55.0;
+        let (small, size) =
+            if is_small { (12.0, 18.0) } else { (13.0, if height < 62.0 { 22.0 } else { 24.0 }) };
+        let (pad, top) = if is_small { (11.0, 8.0) } else { (14.0, (height - 41.0) / 2.0) };
+        let line = top + small * 0.8 + size * 1.02;
+        let then = mark.was.map(|was| format!("was {was}"));
+        let then = then.or(mark.soon.map(|soon| format!("→ {soon}"))).unwrap_or_default();
+        let room = wide - 2.0 * pad;
+        let size = fit(size, room);
+        svg += &text("who-n", pad, top + small * 0.8, small, &name);
+        svg += &text("bal", pad, line, size, &balance);
+        if balance.len() as f64 * size * 0.58 + width(&then, 12.0) + 4.0 < room {
+            svg += &text("soon end", wide - pad, line, small.min(13.0), &then);
+        }
+    }
+    if mark.differs {
+        svg += &unlike(Point::new(wide - 2.0, 2.0));
+    }
+    svg
+}

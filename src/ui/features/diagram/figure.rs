@@ -1,0 +1,174 @@
+//! The whole picture as one SVG text, with a caption and a key below it if they are wanted.
+//!
+//! Its colours are those of stage.css. Who saves it as a file gives each element its own.
+
+use super::controls::{Sign, signs};
+use super::geometry::Point;
+use super::layout::width;
+use super::moving::MarkKind;
+use super::shapes::{Shapes, class};
+use super::{Emphasis, Moving, Picture, draw};
+use crate::sim::Simulation;
+use crate::ui::model::queries::{most_advanced, term_tint};
+use crate::ui::model::selection::{Pane, ViewState};
+use crate::ui::text::decimal::tenths;
+use crate::ui::text::words::escaped;
+use std::fmt::Write as _;
+
+/// How large the key's text is, how high one of its lines, and how far apart its signs are.
+const KEY: f64 = 13.0;
+const KEY_LINE: f64 = 24.0;
+const KEY_GAP: f64 = 24.0;
+
+/// How large the caption's text is, and how high one of its lines.
+const CAPTION: f64 = 17.0;
+const CAPTION_LINE: f64 = 24.0;
+
+/// How far text keeps from the edges.
+const EDGE: f64 = 24.0;
+
+/// What a figure shows of a moment.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Figure {
+    pub look: ViewState,
+    pub emphasis: Emphasis,
+    pub has_key: bool,
+    /// Nothing if it is empty.
+    pub caption: String,
+}
+
+/// Adds to a text. Writing to a text never fails.
+macro_rules! put {
+    ($text:expr, $($what:tt)*) => { let _ = write!($text, $($what)*); };
+}
+
+impl Figure {
+    /// Draws a moment.
+    pub fn svg(&self, simulation: &Simulation) -> String {
+        let (wide, high) = (self.look.pane.width, self.look.pane.height);
+        let (middle, room) = (f64::from(wide) / 2.0, f64::from(wide) - 2.0 * EDGE);
+        let words = self.caption.split_whitespace().map(|word| (word, width(word, CAPTION)));
+        let caption = lines(words, width(" ", CAPTION), room);
+        let (mut picture, mut moving) = self.picture(simulation, 0.0);
+        let signs =
+            if self.has_key { signs(simulation.world(), &picture, &moving) } else { Vec::new() };
+        let key = lines(signs.iter().map(|sign| (*sign, sign_width(*sign))), KEY_GAP, room);
+        let below = key.len() as f64 * KEY_LINE + caption.len() as f64 * CAPTION_LINE;
+        if below > 0.0 {
+            (picture, moving) = self.picture(simulation, below + EDGE / 2.0);
+        }
+        let mut svg = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {wide} {high}\">{}",
+            inside(&picture, &moving)
+        );
+        let mut y = f64::from(high) - below - EDGE / 2.0 + KEY_LINE / 2.0;
+        let tint = term_tint(most_advanced(simulation.world()).map_or(1, |it| it.raft().term().0));
+        for line in &key {
+            put!(svg, "<g class=\"signs {tint}\">{}</g>", key_line(line, middle, y));
+            y += KEY_LINE;
+        }
+        for line in &caption {
+            let line: Vec<&str> = line.iter().map(|(word, _)| *word).collect();
+            put!(
+                svg,
+                "<text class=\"role\" x=\"{}\" y=\"{}\" font-size=\"{CAPTION}\">{}</text>",
+                tenths(middle),
+                tenths(y + 0.35 * CAPTION),
+                escaped(&line.join(" "))
+            );
+            y += CAPTION_LINE;
+        }
+        svg + "</svg>"
+    }
+
+    /// What stands and what moves, above so much room. Nobody sees a cross go that is in a file.
+    fn picture(&self, simulation: &Simulation, below: f64) -> (Picture, Moving) {
+        let pane = self.look.pane;
+        let pane = Pane { height: pane.height.saturating_sub(below as u32), ..pane };
+        let look = ViewState { pane, ..self.look };
+        let picture = Picture::of(simulation, &look, &self.emphasis, None);
+        let mut moving = Moving::of(simulation, &picture);
+        moving.marks.retain(|mark| mark.kind != MarkKind::Lost);
+        (picture, moving)
+    }
+}
+
+/// All layers, in the order in which the page has them.
+pub fn inside(picture: &Picture, moving: &Moving) -> String {
+    let (standings, sizes) = (picture.standings(), &picture.layout.sizes);
+    let mut shapes = Shapes::default();
+    shapes.draw(picture, &standings, moving, None);
+    let mut svg = draw::back(picture, &standings);
+    for (place, path) in shapes.paths.iter().enumerate().filter(|(_, path)| !path.is_empty()) {
+        put!(svg, "<path class=\"{}\" d=\"{path}\"/>", class(place));
+    }
+    for (class, digits) in [("m-blk-n", &shapes.terms), ("m-blk-n above", &shapes.numbers)] {
+        let (x, y, size) = (&digits.x, &digits.y, tenths(sizes.message * 1.12));
+        if !digits.text.is_empty() {
+            put!(
+                svg,
+                "<text class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\">{}</text>",
+                digits.text
+            );
+        }
+    }
+    let group = |class: String, at: Point, inside: String| {
+        format!(
+            "<g class=\"{class}\" transform=\"translate({} {})\">{inside}</g>",
+            tenths(at.x),
+            tenths(at.y)
+        )
+    };
+    for ((mark, standing), dial) in picture.servers.iter().zip(&standings).zip(&moving.dials) {
+        let server = draw::server(mark, standing.spot.up, *dial, sizes);
+        svg += &group(draw::server_class(mark), standing.spot.at, server);
+    }
+    let cards = &picture.layout.cards;
+    for (mark, card) in picture.clients.iter().zip(&cards.places) {
+        if let Some(card) = card {
+            let client = draw::client(mark, card, cards.lines);
+            svg += &group(draw::client_class(mark), Point::new(card.x, card.y), client);
+        }
+    }
+    svg
+}
+
+fn sign_width(sign: Sign) -> f64 {
+    20.0 + width(&sign.words(), KEY)
+}
+
+/// Puts things with their widths into lines.
+fn lines<T>(things: impl Iterator<Item = (T, f64)>, gap: f64, room: f64) -> Vec<Vec<(T, f64)>> {
+    let mut lines: Vec<Vec<(T, f64)>> = Vec::new();
+    let mut left = 0.0;
+    for (thing, wide) in things {
+        if lines.is_empty() || wide > left {
+            lines.push(Vec::new());
+            left = room;
+        }
+        left -= wide + gap;
+        lines.last_mut().expect("there is one").push((thing, wide));
+    }
+    lines
+}
+
+/// Signs with their words, side by side around a middle.
+fn key_line(line: &[(Sign, f64)], middle: f64, y: f64) -> String {
+    let whole: f64 = line.iter().map(|(_, wide)| wide + KEY_GAP).sum::<f64>() - KEY_GAP;
+    let mut x = middle - whole / 2.0;
+    let mut svg = String::new();
+    for (sign, wide) in line {
+        put!(
+            svg,
+            "<g transform=\"translate({} {})\">{}</g><text class=\"means\" x=\"{}\" y=\"{}\" font-size=\"{KEY}\">{}</text>",
+            tenths(x),
+            tenths(y - 7.0),
+            sign.drawing(),
+            tenths(x + 20.0),
+            tenths(y + 0.35 * KEY),
+            escaped(&sign.words())
+        );
+        x += wide + KEY_GAP;
+    }
+    svg
+}

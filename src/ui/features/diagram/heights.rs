@@ -1,0 +1,40 @@
+//! Which blocks the picture shows of each server's log, and how they stand to the committed chain.
+
+use super::{BlockMark, BlockState};
+use crate::base::Index;
+use crate::ui::model::selection::{Selection, ViewState};
+use crate::view::{ClusterView, Entry, ServerView, Slot, Status};
+use std::ops::RangeInclusive;
+
+/// The last heights, at most `count`. If a log has many uncommitted blocks, as that of a leader who was
+/// cut off, the window ends before them, so that what all logs share stays in view.
+pub fn window(view: &ClusterView, count: usize) -> RangeInclusive<u64> {
+    let (count, committed) = (count as u64, view.commit_index().0);
+    let top = view.last_index().0.clamp(committed, committed + (count / 2).max(1));
+    (top + 1).saturating_sub(count).max(1)..=top
+}
+
+pub fn block(view: &ClusterView, server: &ServerView, index: Index, look: &ViewState) -> BlockMark {
+    let own = server.log.entry(index);
+    let state = match server.log.slot(index) {
+        Slot::Entry(entry) if view.is_committed(index, entry) => BlockState::Final,
+        Slot::Compacted => BlockState::Compacted,
+        Slot::Entry(_) | Slot::Damaged => BlockState::Open,
+        _ => BlockState::Missing,
+    };
+    // Nothing fits above the block at which recovery found damage.
+    let is_loose = matches!(server.status, Some(Status::Unreadable(Some(at))) if at <= index);
+    let is_claimed = |entry: Entry| {
+        view.up().any(|it| it.commit >= Some(index) && it.log.entry(index) == Some(entry))
+    };
+    // A block that cannot be read has no known term.
+    let shown = own.or(view.committed(index).filter(|_| state != BlockState::Open));
+    BlockMark {
+        height: index.0,
+        term: shown.map_or(0, |entry| entry.term.0),
+        state,
+        is_selected: look.selection == Some(Selection::Block(server.id, index)),
+        is_broken: (is_loose && state != BlockState::Missing)
+            || (state == BlockState::Open && own.is_some_and(is_claimed)),
+    }
+}

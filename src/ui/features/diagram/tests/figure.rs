@@ -1,0 +1,125 @@
+//! Pictures that stand alone.
+
+use super::room::faults;
+use super::*;
+use crate::ui::features::diagram::figure::Figure;
+use crate::ui::features::share::{SHAPES, ShareOptions};
+
+/// All texts of a drawing with their sizes.
+fn texts(svg: &str) -> Vec<(String, f64)> {
+    let texts = svg.split("<text").skip(1).map(|text| {
+        let size = text.split("font-size=\"").nth(1).and_then(|it| it.split('"').next());
+        let words = text.split('>').nth(1).and_then(|it| it.split('<').next());
+        let size = size.and_then(|size| size.parse().ok()).expect("each has a size");
+        (words.unwrap_or_default().to_owned(), size)
+    });
+    texts.collect()
+}
+
+#[test]
+fn a_slide_can_be_read_from_afar() {
+    let mut simulation = simulation(5, 42);
+    pass(&mut simulation, 2_000);
+    simulation.act(Action::Isolate { server: leads(&simulation) }).expect("it is possible");
+    pass(&mut simulation, 600);
+    let says = "Two servers lead, but only one of them can commit a payment, since only one has a majority.";
+    for (shape, is) in SHAPES.iter().enumerate() {
+        let options =
+            ShareOptions { shape, has_key: true, has_caption: true, ..Default::default() };
+        let figure = options.figure(says);
+        let svg = figure.svg(&simulation);
+        let pane = figure.look.pane;
+        let scale = f64::from(is.width) / f64::from(pane.width);
+        for (text, size) in texts(&svg) {
+            assert!(size * scale >= 25.0, "“{text}” has {} pixels in {}", size * scale, is.name);
+        }
+        let said: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
+        assert!(said.iter().any(|text| text == "time left without a leader"), "{said:?}");
+        assert!(says.ends_with(said.last().expect("there is text")), "{said:?}");
+    }
+}
+
+#[test]
+fn nothing_collides_on_a_wall() {
+    for seed in 1..20 {
+        let mut simulation = simulation(3 + 2 * (seed % 3) as u8, seed);
+        pass(&mut simulation, 1_500 + 37 * seed);
+        if seed % 2 == 0 {
+            let server = server(1 + (seed % 3) as u8);
+            simulation.act(Action::Isolate { server }).expect("it is possible");
+            pass(&mut simulation, 500);
+        }
+        for (width, height) in [(1920, 1080), (1920, 800), (1280, 720), (1080, 1080)] {
+            let look =
+                ViewState { pane: Pane::new(width, height).on_a_wall(), ..ViewState::default() };
+            let picture = Picture::of(&simulation, &look, &Emphasis::default(), None);
+            assert!(picture.layout.fits, "no room: {:?}", picture.layout.needs);
+            assert_eq!(faults(&picture), Vec::<String>::new(), "seed {seed}, {width} by {height}");
+        }
+    }
+}
+
+#[test]
+fn clients_can_be_left_out() {
+    let mut simulation = simulation(5, 42);
+    pass(&mut simulation, 2_000);
+    let emphasis = Emphasis { is_without_clients: true, ..Emphasis::default() };
+    let svg = Figure { emphasis, ..Figure::default() }.svg(&simulation);
+    assert!(!svg.contains("Alice") && svg.contains("S5"));
+}
+
+#[test]
+fn the_page_opens_with_the_picture_of_a_new_bank() {
+    let mut bank = simulation(5, 42);
+    // The page leaves out most of the time before the first election.
+    pass(&mut bank, 282);
+    let still = |width, height| {
+        let look = ViewState { pane: Pane::new(width, height), ..ViewState::default() };
+        Figure { look, ..Figure::default() }.svg(&bank) + "\n"
+    };
+    expect_test::expect_file!["../../../../../www/icons/still.svg"].assert_eq(&still(944, 664));
+    expect_test::expect_file!["../../../../../www/icons/still-narrow.svg"]
+        .assert_eq(&still(390, 467));
+}
+
+#[test]
+fn the_spotlight_dims_everybody_else() {
+    use crate::base::{ClientId, Endpoint};
+    let mut simulation = simulation(3, 42);
+    pass(&mut simulation, 2_000);
+    let dimmed = |picture: Picture| {
+        let servers = picture.servers.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
+        let clients = picture.clients.iter().filter(|it| it.is_dimmed).map(|it| it.id.to_string());
+        servers.chain(clients).collect::<Vec<_>>().join(" ")
+    };
+    let lit = vec![Endpoint::Server(server(1)), Endpoint::Client(ClientId::new(2).expect("Bob"))];
+    let emphasis = Emphasis { lit, ..Emphasis::default() };
+    assert_eq!(dimmed(picture(&simulation)), "");
+    assert_eq!(
+        dimmed(Picture::of(&simulation, &ViewState::default(), &emphasis, None)),
+        "S2 S3 Alice Carol"
+    );
+
+    step_until(&mut simulation, |it| {
+        it.world().in_flight().any(|(_, it)| it.to == Endpoint::Server(server(3)))
+    });
+    let (message, _) = simulation.world().in_flight().last().expect("one is in flight");
+    let look = ViewState { selection: Some(Selection::Message(message)), ..ViewState::default() };
+    assert_eq!(dimmed(Picture::of(&simulation, &look, &emphasis, None)), "S1 Alice Bob Carol");
+}
+
+#[test]
+fn a_block_shows_its_term_below_its_index_wherever_it_is() {
+    let mut simulation = simulation(3, 42);
+    pass(&mut simulation, 2_000);
+    crate::ui::testing::act(&mut simulation, "Alice: transfer Bob 1");
+    step_until(&mut simulation, |it| {
+        Moving::of(it, &picture(it)).marks.iter().any(|it| it.number == 2)
+    });
+    let svg = Figure::default().svg(&simulation);
+    // All three have block 1, and the leader block 2.
+    assert_eq!(svg.matches("t<tspan>1</tspan>").count(), 4);
+    let said: Vec<String> = texts(&svg).into_iter().map(|(text, _)| text).collect();
+    assert_eq!(said.iter().filter(|it| *it == "2").count(), 3, "a missing block has its index too");
+    assert_eq!(said[..2], ["t1t1", "22"], "two copies are in flight");
+}

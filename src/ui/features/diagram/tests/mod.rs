@@ -1,0 +1,51 @@
+//! The picture held against worlds: that all of it can be read, and that it is true.
+
+mod figure;
+mod lies;
+mod room;
+mod says;
+
+use super::{Emphasis, Moving, Picture};
+use crate::base::ServerId;
+use crate::sim::{Action, Config, Disks, Simulation};
+use crate::ui::model::selection::{Pane, Selection, ViewState};
+use crate::ui::testing::{begun, pass};
+
+fn server(number: u8) -> ServerId {
+    ServerId::new(number).expect("a number of a server")
+}
+
+fn simulation(servers: u8, seed: u64) -> Simulation {
+    begun(Config { servers, ..Config::default() }, seed)
+}
+
+fn picture(simulation: &Simulation) -> Picture {
+    Picture::of(simulation, &ViewState::default(), &Emphasis::default(), None)
+}
+
+/// Steps until something is so.
+fn step_until(simulation: &mut Simulation, is_so: impl Fn(&Simulation) -> bool) {
+    for _ in 0..100_000 {
+        if is_so(simulation) {
+            return;
+        }
+        assert!(simulation.step());
+    }
+    panic!("it never came to be so");
+}
+
+fn leads(simulation: &Simulation) -> ServerId {
+    crate::ui::model::queries::leader_id(simulation.world()).expect("somebody leads")
+}
+
+/// Chance that is the same every time.
+struct Dice(u64);
+
+impl Dice {
+    fn below(&mut self, bound: u64) -> u64 {
+        self.0 ^= self.0 << 13;
+        self.0 ^= self.0 >> 7;
+        self.0 ^= self.0 << 17;
+        (self.0 >> 8) % bound
+    }
+}

@@ -1,0 +1,201 @@
+//! Nothing lies on anything else, and nothing is out of view: over random moments, crowds and panes.
+
+use super::super::captions::{baseline, tail};
+use super::super::geometry::{Rect, distance};
+use super::super::ground::outline;
+use super::super::layout::{CANDIDATE, Needs, width};
+use super::super::{Layout, Picture};
+use super::*;
+use crate::bank::Operation;
+use crate::base::{AccountId, ClientId, Endpoint};
+use crate::sim::LoadRate;
+
+/// How far ground keeps from the sides of a pane at least.
+const MARGIN: f64 = 12.0;
+
+/// A box that somebody reads, and what it is.
+type Named = (String, Rect);
+
+/// The boxes of all words and blocks outside of servers' shapes.
+fn boxes(picture: &Picture) -> Vec<Named> {
+    let (layout, sizes) = (&picture.layout, &picture.layout.sizes);
+    let words = |text: &str, x: f64, line: f64| {
+        let wide = width(text, sizes.caption);
+        Rect::new(x - wide / 2.0, line - 0.75 * sizes.caption, wide, 0.95 * sizes.caption)
+    };
+    let mut boxes = Vec::new();
+    for (mark, spot) in picture.servers.iter().zip(&layout.servers) {
+        let blocks = tail(*spot, mark.shape(), sizes);
+        if let Some(caption) = &mark.caption {
+            let line = baseline(&blocks, spot.up, sizes);
+            let at = words(&caption.words, spot.at.x + caption.aside, line);
+            boxes.push((format!("{} “{}”", mark.id, caption.words), at));
+        }
+        if sizes.blocks > 0 {
+            boxes.push((format!("{}’s blocks", mark.id), blocks));
+        }
+    }
+    for (client, card) in picture.clients.iter().zip(&layout.cards.places) {
+        boxes.extend(card.map(|card| (client.id.to_string(), card)));
+    }
+    boxes.extend(layout.cards.form.map(|form| ("the form".to_owned(), form)));
+    boxes
+}
+
+/// What is wrong with a picture's layout.
+pub fn faults(picture: &Picture) -> Vec<String> {
+    let layout = &picture.layout;
+    let pane = Rect::new(
+        0.0,
+        0.0,
+        f64::from(layout.needs.pane.width),
+        f64::from(layout.needs.pane.height),
+    );
+    let boxes = boxes(picture);
+    let mut faults = Vec::new();
+    for (place, (name, at)) in boxes.iter().enumerate() {
+        if !at.is_within(&pane) {
+            faults.push(format!("{name} is out of view: {at:?}"));
+        }
+        for (other, there) in &boxes[place + 1..] {
+            if at.is_near(there, 0.0) {
+                faults.push(format!("{name} lies on {other}"));
+            }
+        }
+        for (mark, spot) in picture.servers.iter().zip(&layout.servers) {
+            let shape = mark.shape() * layout.sizes.radius;
+            if at.distance(spot.at) < shape {
+                faults.push(format!("{name} lies on {}", mark.id));
+            }
+        }
+    }
+    for (place, spot) in layout.servers.iter().enumerate() {
+        let body = 2.0 * CANDIDATE * layout.sizes.radius;
+        if !Rect::around(spot.at, body, body).is_within(&pane) {
+            faults.push(format!("S{} is out of view", place + 1));
+        }
+        for other in &layout.servers[place + 1..] {
+            if spot.at.distance(other.at) < body {
+                faults.push(format!("S{} lies on another server", place + 1));
+            }
+        }
+    }
+    let standings = picture.standings();
+    for group in &picture.groups {
+        let outline = outline(group, &standings, layout);
+        let beside = outline.iter().map(|at| at.x.min(pane.width - at.x) - layout.sizes.soft());
+        if beside.fold(f64::MAX, f64::min) < MARGIN {
+            faults.push("ground touches the side of the pane".to_owned());
+        }
+        for card in layout.cards.places.iter().flatten().chain(&layout.cards.form) {
+            let near = outline.iter().map(|at| card.distance(*at)).fold(f64::MAX, f64::min);
+            if near < layout.sizes.soft() - 1.0 || distance(&outline, card.middle()) == 0.0 {
+                faults.push(format!("a card lies on ground: {near}"));
+            }
+        }
+    }
+    faults
+}
+
+/// Something that a person, or bad luck, may do.
+fn fault(rng: &mut Dice, simulation: &Simulation) -> Action {
+    let servers = simulation.world().nodes().count() as u64;
+    let mut one = || server(1 + rng.below(servers) as u8);
+    let (one, other) = (one(), one());
+    let client = ClientId::new(1).expect("there is one");
+    match rng.below(9) {
+        0 | 1 => Action::Crash { server: one },
+        2 => Action::Restart { server: one },
+        3 => Action::Isolate { server: one },
+        4 | 5 if servers > 1 => {
+            let mut groups = vec![Vec::new(); 1 + rng.below(servers.min(4)) as usize];
+            for id in ServerId::first(servers as u8) {
+                let place = rng.below(groups.len() as u64) as usize;
+                groups[place].push(Endpoint::Server(id));
+            }
+            groups.retain(|group| !group.is_empty());
+            let groups = crate::channel::Groups::new(groups).expect("nobody is in two");
+            Action::Partition { groups }
+        }
+        6 => Action::Heal,
+        7 if one != other => {
+            Action::Cut { from: Endpoint::Server(one), to: Endpoint::Server(other) }
+        }
+        _ => {
+            let to = AccountId::new(1).expect("there is one");
+            let operation = Operation::Transfer { to, amount: 5 };
+            Action::Submit { client, operation, via: None }
+        }
+    }
+}
+
+fn pane(rng: &mut Dice) -> Pane {
+    let between = |rng: &mut Dice, from: u64, to: u64| (from + rng.below(to - from + 1)) as u32;
+    match rng.below(3) {
+        0 => Pane::new(between(rng, 358, 560), between(rng, 380, 700)),
+        1 => Pane::new(between(rng, 840, 1552), between(rng, 288, 600)),
+        _ => Pane::new(between(rng, 840, 2200), between(rng, 500, 1300)),
+    }
+}
+
+#[test]
+fn nothing_lies_on_anything_else_and_nothing_is_out_of_view() {
+    let mut rng = Dice(7);
+    let mut seen = 0;
+    for seed in 0..54 {
+        let (servers, clients) = (1 + seed % 9, 1 + (seed / 3) % 8);
+        let config = Config { servers: servers as u8, clients: clients as u8, ..Config::default() };
+        let mut simulation = Simulation::new(config, seed, Disks::default()).expect("valid");
+        simulation.act(Action::Load { rate: LoadRate(5000) }).expect("it can always be set");
+        for _ in 0..60 {
+            pass(&mut simulation, rng.below(400));
+            // What cannot be done now is not done.
+            let action = fault(&mut rng, &simulation);
+            let _ = simulation.act(action);
+            let paying = ClientId::new(1 + rng.below(clients) as u8).filter(|_| rng.below(4) == 0);
+            let look = ViewState { pane: pane(&mut rng), paying, ..ViewState::default() };
+            let picture = Picture::of(&simulation, &look, &Emphasis::default(), None);
+            let faults = faults(&picture);
+            let needs = &picture.layout.needs;
+            assert!(picture.layout.fits, "no room: {needs:?}");
+            assert!(
+                faults.is_empty(),
+                "{needs:?}, {:?}\n{}",
+                picture.layout.sizes,
+                faults.join("\n")
+            );
+            seen += 1;
+        }
+    }
+    assert_eq!(seen, 54 * 60);
+}
+
+#[test]
+fn servers_keep_the_sizes_of_the_design() {
+    let radius = |width, height, servers: usize| {
+        let groups = vec![(0..servers).collect()];
+        let pane = Pane::new(width, height);
+        let layout = Layout::new(Needs { pane, groups, clients: 3, paying: None, digits: 1 });
+        (layout.sizes.radius.round(), layout.sizes.blocks)
+    };
+    assert_eq!(radius(1072, 764, 5), (43.0, 4));
+    assert_eq!(radius(944, 584, 5), (37.0, 4));
+    assert_eq!(radius(390, 492, 5), (28.0, 3));
+    assert_eq!(radius(1072, 764, 9), (34.0, 2));
+}
+
+#[test]
+fn groups_stay_near_to_where_their_members_stood() {
+    let layout = |groups: Vec<Vec<usize>>| {
+        let pane = Pane::new(944, 584);
+        Layout::new(Needs { pane, groups, clients: 3, paying: None, digits: 1 })
+    };
+    let whole = layout(vec![vec![0, 1, 2, 3, 4]]);
+    for groups in [vec![vec![0, 1], vec![2, 3, 4]], vec![vec![0, 4], vec![1, 2, 3]]] {
+        let split = layout(groups.clone());
+        for (before, after) in whole.servers.iter().zip(&split.servers) {
+            let way = before.at.distance(after.at);
+            assert!(way < 170.0, "{groups:?}: {way}");
+        }
+    }
+}

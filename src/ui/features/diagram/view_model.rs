@@ -1,0 +1,246 @@
+//! The picture from a view of a cluster.
+
+use super::bank::BankLayer;
+use super::captions::{Saying, beside_servers};
+use super::draw::second_line;
+use super::heights;
+use super::layout::{MAX_BLOCKS, Sizes, width};
+use super::{Emphasis, Layout, LinkMark, Needs, Picture, ServerMark, Tone, Way};
+use crate::base::Index;
+use crate::base::{Endpoint, ServerId};
+use crate::raft::Role;
+use crate::sim::Simulation;
+use crate::ui::model::queries::Condition;
+use crate::ui::model::selection::{Selection, ViewState};
+use crate::view::{ClusterView, LinkFault, ServerView, Status, Tally};
+
+impl Picture {
+    /// What stands in the picture. `before` is an earlier picture, whose layout is kept if nothing
+    /// asks for another one.
+    pub fn of(
+        simulation: &Simulation,
+        look: &ViewState,
+        emphasis: &Emphasis,
+        before: Option<&Self>,
+    ) -> Self {
+        let view = simulation.view(|view| heights::window(view, MAX_BLOCKS));
+        let flight = match look.selection {
+            Some(Selection::Message(id)) => simulation.world().flight(id),
+            _ => None,
+        };
+        // A selected message takes the spotlight to its two ends.
+        let on_ends = flight.map(|it| Emphasis { lit: vec![it.from, it.to], ..emphasis.clone() });
+        let emphasis = on_ends.as_ref().unwrap_or(emphasis);
+        Self::draw(&view, Some(&BankLayer::of(simulation)), look, emphasis, before)
+    }
+
+    /// The same for any cluster, with or without a bank.
+    pub fn draw(
+        view: &ClusterView,
+        bank: Option<&BankLayer>,
+        look: &ViewState,
+        emphasis: &Emphasis,
+        before: Option<&Self>,
+    ) -> Self {
+        let ids: Vec<ServerId> = view.servers.iter().map(|server| server.id).collect();
+        let place = |id: &ServerId| ids.iter().position(|other| other == id).unwrap_or_default();
+        let clients = bank.map(|bank| bank.clients(look, emphasis)).unwrap_or_default();
+        let groups = view.groups();
+        let top = view.last_index().max(view.commit_index()).0;
+        let term = view.servers.iter().filter_map(|it| it.term).max().unwrap_or_default().0;
+        let needs = Needs {
+            pane: look.pane,
+            groups: groups.iter().map(|group| group.iter().map(place).collect()).collect(),
+            clients: clients.len(),
+            paying: clients.iter().position(|client| Some(client.id) == look.paying),
+            digits: if top == 0 { 0 } else { digits(top).max(1 + digits(term)) },
+        };
+        let layout = match before {
+            Some(before) if before.layout.needs == needs => before.layout.clone(),
+            _ => Layout::new(needs),
+        };
+        let (mut servers, mut sayings) = (Vec::new(), Vec::new());
+        for own in &view.servers {
+            let mut mark = server(view, own, &layout, look, emphasis);
+            let mut saying = saying(view, &mark, groups.len() > 1);
+            if let Some(bank) = bank {
+                bank.mark_blocks(&mut mark, look);
+                saying = bank.saying(&mark, saying);
+            }
+            sayings.extend(saying.map(|saying| (vec![servers.len()], saying)));
+            servers.push(mark);
+        }
+        let divided = layout.needs.groups.iter().zip(&groups).filter(|(group, _)| group.len() > 1);
+        sayings
+            .extend(divided.filter_map(|(group, ids)| Some((group.clone(), minority(view, ids)?))));
+        let shapes: Vec<f64> = servers.iter().map(ServerMark::shape).collect();
+        for (server, caption) in servers.iter_mut().zip(beside_servers(&sayings, &shapes, &layout))
+        {
+            server.caption = caption;
+        }
+        let candidates = view.up().filter(|server| server.role == Some(Role::Candidate));
+        let votes =
+            candidates.flat_map(|it| it.votes.iter().map(|voter| (place(voter), place(&it.id))));
+        Self {
+            groups: layout.needs.groups.clone(),
+            clients,
+            links: links(view, &ids, &layout.needs.groups, look),
+            votes: votes.filter(|(voter, candidate)| voter != candidate).collect(),
+            servers,
+            layout,
+        }
+    }
+}
+
+fn digits(number: u64) -> usize {
+    number.checked_ilog10().map_or(1, |log| log as usize + 1)
+}
+
+/// How a caption looks that may say something undecided.
+fn tone(is_open: bool) -> Tone {
+    if is_open { Tone::Open } else { Tone::Plain }
+}
+
+/// Numbers up to the most servers there can be, in words.
+const NUMBERS: [&str; 10] =
+    ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+
+/// A number of servers or votes, in words.
+pub fn in_words(number: usize) -> &'static str {
+    NUMBERS.get(number).copied().unwrap_or("many")
+}
+
+/// What is said beside a server: what a leader leads, and what is undecided or odd.
+fn saying(view: &ClusterView, mark: &ServerMark, is_divided: bool) -> Option<Saying> {
+    let only = |tone, words: &str| Some(Saying::new(tone, [words.to_owned()]));
+    match mark.condition {
+        Condition::Leader => leads(view, mark.id, is_divided).or(only(Tone::Plain, "leader")),
+        _ if mark.goal == Some(false) => only(Tone::Goal, "should lead"),
+        Condition::Candidate => {
+            let shares = view.votes(mark.id)?.shares().into_iter();
+            let votes: Vec<_> =
+                shares.map(|it| format!("{} of {}", it.counted, it.needed)).collect();
+            Some(Saying::new(Tone::Open, [votes.join(" and ") + " votes", votes.join(" and ")]))
+        }
+        Condition::Outsider => only(Tone::Open, "not a member"),
+        Condition::Learner => only(Tone::Open, "has no vote yet"),
+        _ => None,
+    }
+}
+
+/// How many servers a leader leads, if that is worth saying.
+fn leads(view: &ClusterView, id: ServerId, is_divided: bool) -> Option<Saying> {
+    let authority = view.authority(id)?;
+    let is_open = authority.obstacle.is_some();
+    let forms = match authority.supporters.shares()[..] {
+        _ if !view.is_running(id) => vec![],
+        [_] if !is_open && !is_divided => return None,
+        [it] => vec![
+            format!("leads {} of {}", in_words(it.counted), in_words(it.voters)),
+            format!("{} of {}", it.counted, it.voters),
+        ],
+        _ => vec!["leader, needs two majorities".to_owned(), "two majorities".to_owned()],
+    };
+    Some(Saying::new(tone(is_open), forms.into_iter().chain(["leader".to_owned()])))
+}
+
+/// What is said of a group that can decide nothing and has no leader who says so.
+fn minority(view: &ClusterView, group: &[ServerId]) -> Option<Saying> {
+    let shares = Tally::of(view.members()?, |id| group.contains(&id)).shares();
+    let short = shares.into_iter().find(|it| (1..it.needed).contains(&it.counted))?;
+    let is_led = view.up().any(|it| it.role == Some(Role::Leader) && group.contains(&it.id));
+    let words = format!("{} of {}", in_words(short.counted), in_words(short.voters));
+    (!is_led).then(|| Saying::new(Tone::Open, [words]))
+}
+
+fn server(
+    view: &ClusterView,
+    server: &ServerView,
+    layout: &Layout,
+    look: &ViewState,
+    emphasis: &Emphasis,
+) -> ServerMark {
+    let (id, condition) = (server.id, Condition::in_view(view, server));
+    let shares = view.votes(id).into_iter().flat_map(|votes| votes.shares());
+    let won = shares.map(|it| it.counted as f64 / it.needed as f64).reduce(f64::min);
+    let window = heights::window(view, layout.sizes.blocks);
+    ServerMark {
+        id,
+        label: server.name.clone(),
+        condition,
+        term: server.term.unwrap_or_default().0,
+        commit: server.commit.unwrap_or_default().0,
+        note: note(view, server, condition, &layout.sizes),
+        caption: None,
+        won: (condition == Condition::Candidate).then(|| won.unwrap_or_default().min(1.0)),
+        blocks: window.map(|height| heights::block(view, server, Index(height), look)).collect(),
+        is_selected: look.selection == Some(Selection::Server(id)),
+        is_dimmed: emphasis.dims(Endpoint::Server(id)),
+        differs: emphasis.servers_that_differ.contains(&id),
+        goal: emphasis.goal.filter(|(goal, _)| *goal == id).map(|(_, reached)| reached),
+    }
+}
+
+/// The line below a server's name: what is special, or else its term. In a crowd those who follow
+/// the leader's term need not say it; nor does a server that has no room.
+fn note(
+    view: &ClusterView,
+    server: &ServerView,
+    condition: Condition,
+    sizes: &Sizes,
+) -> Option<String> {
+    let chosen = server.vote.filter(|id| *id != server.id).and_then(|id| view.server(id));
+    let chosen = chosen.filter(|it| it.role == Some(Role::Candidate) && it.term == server.term);
+    let is_plain =
+        condition != Condition::Leader && view.leader().is_some_and(|it| it.term == server.term);
+    let note = match (condition, chosen) {
+        (Condition::Down, _) => "crashed".to_owned(),
+        (Condition::DiskFull, _) => "disk full".to_owned(),
+        (Condition::Unreadable, _) => "bad disk".to_owned(),
+        _ if server.status == Some(Status::Paused) => "paused".to_owned(),
+        _ if server.vote_threshold.is_some() => "lost blocks".to_owned(),
+        _ if server.abstains => "no vote".to_owned(),
+        (_, Some(candidate)) => format!("chose {}", candidate.name),
+        _ => format!("term {}", server.term.filter(|_| sizes.all || !is_plain)?),
+    };
+    // Fonts differ by that sixth; a word in a shape may use it up.
+    (0.85 * width(&note, sizes.term) < room(condition, sizes)).then_some(note)
+}
+
+/// How wide a server's shape is where its second line stands.
+fn room(condition: Condition, sizes: &Sizes) -> f64 {
+    let (line, radius) = (second_line(sizes), sizes.radius);
+    if condition != Condition::Leader {
+        return 2.0 * (radius * radius - line * line).max(0.0).sqrt();
+    }
+    // A hexagon that stands on its tip gets narrower from half of its height on.
+    let radius = 1.1 * radius;
+    let low = (2.0 * line / radius - 1.0).clamp(0.0, 1.0);
+    1.73 * radius * (1.0 - low)
+}
+
+fn links(
+    view: &ClusterView,
+    ids: &[ServerId],
+    groups: &[Vec<usize>],
+    look: &ViewState,
+) -> Vec<LinkMark> {
+    let way = |from: usize, to: usize| match view.link_fault(ids[from], ids[to]) {
+        Some(LinkFault::Cut) => Way::Cut,
+        Some(_) => Way::Own,
+        None => Way::Open,
+    };
+    let mut links = Vec::new();
+    for one in 0..ids.len() {
+        for other in one + 1..ids.len() {
+            let ways = [way(one, other), way(other, one)];
+            let link = Selection::link(ids[one], ids[other]);
+            let is_selected = look.selection.is_some_and(|it| it == link || it == link.reversed());
+            let is_near = groups.iter().any(|it| it.contains(&one) && it.contains(&other));
+            if is_selected || (is_near && ways != [Way::Open; 2]) {
+                links.push(LinkMark { ends: (one, other), ways, is_selected });
+            }
+        }
+    }
+    links
+}

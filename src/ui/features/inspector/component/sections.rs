@@ -1,0 +1,273 @@
+//! The inspector's parts. Each is there only if there is something to tell.
+
+use crate::base::{Index, ServerId, Span};
+use crate::sim::ActionKind;
+use crate::ui::features::inspector::{
+    ActionButton, Cell, CellState, File, Inspector, Moment, json,
+};
+use crate::ui::model::command::{Command, Download};
+use crate::ui::model::queries::term_tint;
+use crate::ui::model::selection::Selection;
+use crate::ui::text::decimal::hundredths;
+use crate::ui::widgets::Icon;
+use crate::ui::widgets::entry::{EntryState, entry};
+use crate::ui::widgets::press::{press, press_all};
+use crate::why::{Leg, took};
+use yew::prelude::*;
+
+fn moment(at: &Moment, send: &Callback<Command>) -> Html {
+    let onclick = press(send, Command::Jump(at.event));
+    html! { <button type="button" class="at" aria-label={format!("Go to {} s", at.when)} {onclick}>{ &at.when }</button> }
+}
+
+pub fn facts(shown: &Inspector, send: &Callback<Command>) -> Html {
+    if shown.facts.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <dl class="facts">
+            { for shown.facts.iter().map(|fact| html! {
+                <div>
+                    <dt>{ fact.what }</dt>
+                    <dd class={matches!(fact.what, "Hash" | "Parent").then_some("mono")}>
+                        if let Some(at) = &fact.at {
+                            { moment(at, send) }{ " " }
+                        }
+                        { &fact.value }
+                    </dd>
+                </div>
+            }) }
+        </dl>
+    }
+}
+
+pub fn contrast(shown: &Inspector) -> Html {
+    let Some(contrast) = &shown.contrast else { return Html::default() };
+    html! {
+        <table class="differ">
+            <thead><tr><th></th>{ for contrast.names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+            <tbody>
+                { for contrast.rows.iter().map(|(what, both)| html! {
+                    <tr><th scope="row">{ *what }</th>{ for both.iter().map(|value| html! { <td>{ value }</td> }) }</tr>
+                }) }
+            </tbody>
+        </table>
+    }
+}
+
+pub fn copies(shown: &Inspector) -> Html {
+    let Some(copies) = &shown.copies else { return Html::default() };
+    let has = |id: &ServerId, has: bool| {
+        let name = if has { format!("{id} has it") } else { format!("{id} does not have it") };
+        html! { <i class={has.then_some("has")} role="img" aria-label={name}>{ id.to_string() }</i> }
+    };
+    html! {
+        <dl class={classes!("copies", term_tint(copies.term))}>
+            <dt>{ format!("Copies of block {}", copies.height) }</dt>
+            <dd>
+                { for copies.servers.iter().map(|(id, it)| has(id, *it)) }
+                <span class={copies.is_enough.then_some("enough")}>{ &copies.count }</span>
+            </dd>
+        </dl>
+    }
+}
+
+pub fn causes(shown: &Inspector, send: &Callback<Command>) -> Html {
+    if shown.causes.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <>
+            <h2>{ "How it came to this" }</h2>
+            <ol class="causes">
+                { for shown.causes.iter().map(|cause| html! {
+                    <li>
+                        if let Some(at) = &cause.at {
+                            { moment(at, send) }
+                        } else {
+                            <i></i>
+                        }
+                        <span>{ &cause.text }</span>
+                    </li>
+                }) }
+            </ol>
+        </>
+    }
+}
+
+/// The buttons: many stand in two columns, few beside each other.
+pub fn deeds(shown: &Inspector, send: &Callback<Command>) -> Html {
+    if shown.deeds.is_empty() {
+        return Html::default();
+    }
+    let class = if !shown.directions.is_empty() {
+        "deeds foot"
+    } else if shown.deeds.len() > 3 {
+        "acts"
+    } else {
+        "deeds"
+    };
+    html! {
+        <ul {class}>
+            { for shown.deeds.iter().map(|deed| html! { <li>{ button(deed, send) }</li> }) }
+        </ul>
+    }
+}
+
+fn button(deed: &ActionButton, send: &Callback<Command>) -> Html {
+    let class = classes!("button", deed.is_best.then_some("go"));
+    let name = (deed.name != deed.words).then(|| deed.name.clone());
+    html! {
+        <button type="button" {class} aria-label={name} onclick={press_all(send, &deed.does)}>
+            { icon(deed.does.first()) }
+            <b>{ &deed.words }</b>
+            if let Some(key) = deed.key {
+                <kbd aria-hidden="true">{ key }</kbd>
+            }
+        </button>
+    }
+}
+
+/// On a phone, the first deeds are cards with an icon.
+fn icon(does: Option<&Command>) -> Html {
+    let Some(Command::Act(action)) = does else { return Html::default() };
+    let icon = match action.kind() {
+        ActionKind::Crash { .. } => Icon::Crash,
+        ActionKind::Restart { .. } | ActionKind::Resume { .. } => Icon::Restart,
+        ActionKind::Isolate { .. } => Icon::Cut,
+        ActionKind::Mend { .. } | ActionKind::Unite | ActionKind::Heal => Icon::Heal,
+        ActionKind::TransferLeadership { .. } | ActionKind::Nudge { .. } => Icon::Lead,
+        _ => return Html::default(),
+    };
+    icon.view()
+}
+
+/// Where a request's time went, part by part.
+pub fn way(shown: &Inspector) -> Html {
+    // What was held back is a part of the way to the server.
+    let legs = || shown.way.iter().filter(|leg| leg.part != "held");
+    if legs().next().is_none() {
+        return Html::default();
+    }
+    let whole: u64 = legs().map(|leg| leg.took.0).sum();
+    let percent = |span: u64| hundredths(span as f64 * 100.0 / whole.max(1) as f64);
+    let mut begins = 0;
+    let view = |leg: &Leg| {
+        let (part, colour) = named(leg.part);
+        let bar =
+            format!("--a:{}%;--n:{}%;--c:var(--{colour})", percent(begins), percent(leg.took.0));
+        begins += leg.took.0;
+        html! {
+            <>
+                <dt>{ part }</dt>
+                <dd title={leg.text.clone()}><i class={leg.under_way.then_some("so-far")} ~style={bar}></i></dd>
+                <dd>{ took(leg.took) }</dd>
+            </>
+        }
+    };
+    html! {
+        <>
+            <h2>{ format!("Where the {} went", took(Span(whole))) }</h2>
+            <dl class="way">{ for legs().map(view) }</dl>
+        </>
+    }
+}
+
+/// What a part of the way is called here, and its colour.
+fn named(part: &'static str) -> (&'static str, &'static str) {
+    match part {
+        "client" => ("waiting", "mark"),
+        "channel" => ("on its way", "money"),
+        "mempool" => ("in line", "mark"),
+        "mining" => ("mining", "ink-2"),
+        "replication" => ("copying", "open"),
+        "confirmation" => ("asking", "open"),
+        "reply" => ("answer", "money"),
+        other => (other, "mark"),
+    }
+}
+
+pub fn chain(shown: &Inspector, send: &Callback<Command>) -> Html {
+    let Some(chain) = &shown.chain else { return Html::default() };
+    let page = |to: Option<u64>, words: &'static str| {
+        let onclick = press(send, Command::Blocks(to));
+        html! { <button type="button" class="why" {onclick}>{ words }</button> }
+    };
+    let cell = |cell: &Cell| {
+        let block = Selection::Block(chain.server, Index(cell.height));
+        let (look, state) = match cell.state {
+            CellState::Committed => (EntryState::Committed, "committed"),
+            CellState::Pending => (EntryState::Uncommitted, "not committed"),
+            CellState::Missing => (EntryState::Missing, "missing"),
+        };
+        let term = if cell.term > 0 { format!("term {}, ", cell.term) } else { String::new() };
+        html! {
+            <li key={cell.height}>
+                <button type="button" aria-label={format!("Block {}, {term}{state}", cell.height)} aria-pressed={cell.is_selected.to_string()}
+                    onclick={press(send, Command::Select(Some(block)))}>{ entry(cell.height, cell.term, look) }</button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <h2>
+                { if shown.kind == "Server" { "Its chain".to_owned() } else { format!("The chain of {}", chain.server) } }
+                <span>
+                    if chain.earlier.is_some() {
+                        { page(chain.earlier, "Earlier") }
+                    }
+                    if !chain.is_newest {
+                        { page(None, "Newest") }
+                    }
+                </span>
+            </h2>
+            <ol class="row" aria-label="Blocks">{ for chain.blocks.iter().map(cell) }</ol>
+        </>
+    }
+}
+
+pub fn requests(shown: &Inspector, send: &Callback<Command>) -> Html {
+    if shown.requests.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <>
+            <h2>{ "Requests" }</h2>
+            <ol class="asked" aria-label="Requests">
+                { for shown.requests.iter().map(|item| html! {
+                    <li key={item.id.seq}>
+                        <button type="button" class={item.state} onclick={press(send, Command::Select(Some(Selection::Request(item.id))))}>
+                            <b>{ &item.what }</b><span>{ &item.stands }</span>
+                        </button>
+                    </li>
+                }) }
+            </ol>
+        </>
+    }
+}
+
+/// What a server's disk holds, record by record.
+pub fn disk(server: ServerId, files: &[File], send: &Callback<Command>) -> Html {
+    let raw = |text: &str| Html::from_html_unchecked(json::html(text).into());
+    let download = press(send, Command::Download(Download::Persisted(server)));
+    html! {
+        <div class="disk">
+            <h2>
+                { "On its disk" }
+                <span>
+                    <button type="button" class="why" aria-label={format!("Download what is on the disk of {server}")} onclick={download}>{ "Download" }</button>
+                </span>
+            </h2>
+            <ul class="files">
+                { for files.iter().enumerate().map(|(place, file)| html! {
+                    <li key={place}>
+                        <details>
+                            <summary>{ &file.name }<span>{ &file.size }</span></summary>
+                            { for file.texts.iter().map(|text| html! { <pre>{ raw(text) }</pre> }) }
+                        </details>
+                    </li>
+                }) }
+            </ul>
+        </div>
+    }
+}

@@ -1,0 +1,137 @@
+//! A payment that a leader without a majority has: as long as it is stuck, the inspector names the
+//! cause, and offers what ends it.
+
+use super::Inspector;
+use crate::bank::RequestId;
+use crate::base::ServerId;
+use crate::client::{RequestState, Status};
+use crate::server::Packet;
+use crate::sim::{Config, Simulation, World};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::{can_talk, leader_id, voters_reached, votes_needed};
+use crate::ui::model::selection::{Selection, ViewState, Watch};
+use crate::ui::testing::{act, begun, pass};
+use crate::why::holds;
+
+const STEP_MS: u64 = 5;
+
+#[test]
+fn the_cause_is_named_all_the_time_while_a_payment_is_stuck() {
+    for (seed, company) in (0..12).flat_map(|seed| [(seed, 0), (seed, 1)]) {
+        let mut simulation = begun(Config::default(), seed);
+        pass(&mut simulation, 1_000);
+        while leader_id(simulation.world()).is_none() {
+            pass(&mut simulation, STEP_MS);
+        }
+        let leader = leader_id(simulation.world()).expect("somebody leads");
+        let request = pay_in_minority(&mut simulation, leader, company);
+        let mut stuck_ms = 0;
+        while is_pending(simulation.world(), request) {
+            if is_stuck(simulation.world(), request) {
+                stuck_ms += STEP_MS;
+                let now = simulation.world().now();
+                let at = format!("seed {seed}, {leader} with {company}, at {now}");
+                look(&simulation, request, leader, &at);
+            }
+            pass(&mut simulation, STEP_MS);
+        }
+        assert!(stuck_ms >= 300, "seed {seed}: it was stuck for {stuck_ms} ms alone");
+    }
+}
+
+/// Cuts the leader off with so many others, and lets Alice pay there.
+fn pay_in_minority(simulation: &mut Simulation, leader: ServerId, company: usize) -> RequestId {
+    let others = simulation.world().nodes().map(|(id, _)| id).filter(|id| *id != leader);
+    let others: Vec<String> = others.map(|id| id.to_string()).collect();
+    let (with, without) = others.split_at(company);
+    act(simulation, &format!("partition {leader} {} | {}", with.join(" "), without.join(" ")));
+    act(simulation, &format!("Alice: transfer Bob 10 via {leader}"));
+    let alice = simulation.world().clients().next().expect("Alice");
+    alice.requests().last().expect("she has asked").request.id
+}
+
+fn state(world: &World, id: RequestId) -> &RequestState {
+    let requests = world.client(id.client).expect("the client is there").requests();
+    requests.into_iter().find(|state| state.request.id == id).expect("it is kept")
+}
+
+fn is_pending(world: &World, id: RequestId) -> bool {
+    state(world, id).status == Status::Pending
+}
+
+/// True if it is on no way, and with no server that could commit it.
+fn is_stuck(world: &World, id: RequestId) -> bool {
+    let flies = world.in_flight().any(|(_, flight)| match &*flight.packet {
+        Packet::Request(request) | Packet::Relay { request, .. } => request.id == id,
+        Packet::Reply(reply, _) => reply.id == id,
+        Packet::Raft(..) => false,
+    });
+    let able = world.nodes().filter_map(|(_, node)| node.server());
+    let mut able = able.filter(|server| voters_reached(world, server.id()) >= votes_needed(world));
+    let is_there = able.any(|server| {
+        let mined = server.mining().map(|it| &it.candidate().body().transactions);
+        let mines = mined.is_some_and(|all| all.iter().any(|one| one.id == id));
+        let logged = server.raft().log().iter().any(|(_, block)| holds(block, id));
+        mines || logged || server.mempool().iter().any(|request| request.id == id)
+    });
+    !flies && !is_there
+}
+
+fn look(simulation: &Simulation, request: RequestId, leader: ServerId, at: &str) {
+    let world = simulation.world();
+    let look = ViewState { selection: Some(Selection::Request(request)), ..ViewState::default() };
+    let watch = Watch { look, ..Watch::default() };
+    let shown = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
+    // The second try may reach another server of the leader's group.
+    let is_first = state(world, request).attempts == 1;
+    let group = world.nodes().map(|(id, _)| id);
+    let mut group = group.filter(|id| *id == leader || (!is_first && can_talk(world, leader, *id)));
+    let names =
+        |id| shown.say.starts_with(&format!("Alice’s payment is stuck because {id} can reach "));
+    assert!(group.any(names), "{at}: {shown:#?}");
+    let cut = shown.causes.iter().any(|cause| cause.text.contains("cut"));
+    assert!(cut, "{at}: {shown:#?}");
+    assert!(shown.next.is_some_and(|next| next.contains("asks again")), "{at}");
+
+    // The blue deed frees it.
+    let best = shown.deeds.iter().find(|deed| deed.is_best).expect("something can be done");
+    let mut after = simulation.clone();
+    for command in &best.does {
+        let Command::Act(action) = command else { panic!("{at}: '{}' does nothing", best.name) };
+        after.act(action.clone()).expect("what is offered can be done");
+    }
+    pass(&mut after, 3_000);
+    assert!(!is_pending(after.world(), request), "{at}: '{}' does not help", best.name);
+}
+
+#[test]
+fn a_block_that_may_still_win_is_not_said_to_go_soon() {
+    use crate::ui::testing::watch;
+    let mut seen = [0, 0];
+    for seed in 0..30 {
+        watch(seed, 13, |simulation| {
+            let world = simulation.world();
+            let Some(leader) = crate::ui::model::queries::leader(world) else { return };
+            for server in world.nodes().filter_map(|(_, node)| node.server()) {
+                let height = server.raft().last_index();
+                if leader.block_at(height).is_none_or(|theirs| theirs == server.tip()) {
+                    continue;
+                }
+                let mut watch = crate::ui::model::selection::Watch::default();
+                watch.look.selection =
+                    Some(crate::ui::model::selection::Selection::Block(server.id(), height));
+                let shown =
+                    super::Inspector::of(simulation, &watch, &|_| None).expect("it is selected");
+                let may = shown.say.contains(" may drop");
+                assert_eq!(
+                    shown.next.expect("the leader has another").starts_with("If "),
+                    may,
+                    "{}",
+                    shown.say
+                );
+                seen[usize::from(may)] += 1;
+            }
+        });
+    }
+    assert!(seen.iter().all(|count| *count > 0), "{seen:?}");
+}

@@ -1,0 +1,251 @@
+//! Everything is selected and asked about at random moments of random runs: what is said must be
+//! so, what is offered must be accepted, and no moment may lead nowhere.
+
+use super::view_model::share_of_voters;
+use super::{Inspector, Moment};
+use crate::bank::RequestId;
+use crate::base::random::stream;
+use crate::base::{ClientId, Index, Rules, ServerId, Set};
+use crate::check::Property;
+use crate::client::Status;
+use crate::raft::Role;
+use crate::sim::{Action, Simulation, World, swarm};
+use crate::trace::{EventId, MessageId, Trace};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::{leader, votes_needed};
+use crate::ui::model::selection::{Selection, ViewState, Watch};
+use crate::ui::text::prose::number;
+use crate::ui::text::time::exact;
+use crate::why::Question;
+use rand::RngExt;
+
+/// How many runs are looked at, and at how many moments of each, about.
+const RUNS: u64 = 20;
+const MOMENTS: u64 = 12;
+
+/// The most words of a sentence.
+const WORDS: usize = 20;
+
+#[test]
+fn what_is_said_is_so_and_what_is_offered_can_be_done() {
+    let mut kinds = Set::new();
+    for seed in 0..RUNS {
+        let run = swarm::sample(seed, Rules::ALL_ON);
+        let pace = (run.steps / MOMENTS).max(1);
+        let mut rng = stream(seed, "selections");
+        let mut replay = run.replay().expect("a run that was made can be replayed");
+        loop {
+            let is_over = replay.advance(rng.random_range(1..=2 * pace)).expect("it goes on");
+            let simulation = replay.simulation();
+            let mut tried = Vec::new();
+            for watch in everything(simulation.world()) {
+                let shown = Inspector::of(simulation, &watch, &|_| None).expect("it was selected");
+                kinds.insert(shown.kind);
+                let wrong = wrong(simulation, &watch, &shown, &mut tried);
+                let now = simulation.world().now();
+                let asked = (watch.look.selection, watch.why);
+                assert_eq!(wrong, None, "seed {seed}, at {now}, {asked:?}: {shown:#?}");
+            }
+            if is_over {
+                break;
+            }
+        }
+    }
+    let all = [
+        "Server",
+        "Link",
+        "Message",
+        "Client",
+        "Payment",
+        "Balance check",
+        "Block",
+        "Promise",
+        "Why?",
+    ];
+    assert_eq!(kinds, all.into());
+}
+
+/// All that can be selected or asked, and a little that is not there.
+fn everything(world: &World) -> Vec<Watch> {
+    let servers: Vec<ServerId> = ServerId::first(world.config().servers + 1).collect();
+    let last = world.nodes().filter_map(|(_, node)| node.server());
+    let last = last.map(|server| server.raft().last_index().0).max().unwrap_or(0);
+    let mut selections: Vec<Selection> = vec![Selection::Message(MessageId(1))];
+    selections.extend(Property::ALL.map(Selection::Promise));
+    for one in &servers {
+        selections.push(Selection::Server(*one));
+        selections.extend(servers.iter().map(|other| Selection::link(*one, *other)));
+        let heights = last.saturating_sub(2)..=last + 1;
+        selections.extend(heights.map(|height| Selection::Block(*one, Index(height))));
+    }
+    selections.extend(world.in_flight().step_by(3).map(|(id, _)| Selection::Message(id)));
+    let newest = world.in_flight().last().map_or(0, |(id, _)| id.0);
+    selections
+        .extend((newest.saturating_sub(12)..newest + 2).map(MessageId).map(Selection::Message));
+    for client in ClientId::first(world.config().clients + 1) {
+        selections.push(Selection::Client(client));
+        let requests = world.client(client).map(|it| it.requests()).unwrap_or_default();
+        let ids = requests.into_iter().rev().take(4).map(|state| state.request.id);
+        selections.extend(ids.chain([RequestId { client, seq: 999 }]).map(Selection::Request));
+    }
+    let select = |selection| Watch {
+        look: ViewState { selection: Some(selection), ..ViewState::default() },
+        ..Watch::default()
+    };
+    let mut questions = vec![Question::NoLeader];
+    questions.extend(servers.iter().map(|id| Question::Server(*id)));
+    let voter = |id: &ServerId| Question::Vote { voter: *id, candidate: servers[0] };
+    questions.extend(servers.iter().map(voter));
+    questions.extend(servers.iter().map(|id| Question::Block { server: *id, height: Index(last) }));
+    let ask = |question| Watch { why: Some(question), ..Watch::default() };
+    selections.into_iter().map(select).chain(questions.into_iter().map(ask)).collect()
+}
+
+fn wrong(
+    simulation: &Simulation,
+    watch: &Watch,
+    shown: &Inspector,
+    tried: &mut Vec<Vec<Action>>,
+) -> Option<String> {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    badly_said(&shown.say)
+        .or_else(|| shown.next.as_deref().and_then(badly_said))
+        .or_else(|| moments(shown).find_map(|moment| leads_nowhere(trace, moment)))
+        .or_else(|| refused(world, shown, tried))
+        .or_else(|| contradicts_itself(shown))
+        .or_else(|| match watch.look.selection? {
+            Selection::Server(id) => untrue_of_server(world, id, &shown.say),
+            Selection::Request(id) => untrue_of_request(world, id, shown),
+            _ => None,
+        })
+}
+
+/// Why a server leads, and how it won below that, are told of the same votes.
+fn contradicts_itself(shown: &Inspector) -> Option<String> {
+    let mut won = shown.causes.iter().filter_map(|it| it.text.split_once("with the votes of "));
+    let (_, why) = shown.say.split_once(" leads because ")?;
+    let votes = won.next()?.1.matches('S').count();
+    let is_so = match why.split_once(" voted for it. With its own vote") {
+        Some((others, _)) => others.matches('S').count() + 1 == votes,
+        None => why.starts_with("a majority") || why.contains(&number(votes)),
+    };
+    (!is_so).then(|| format!("{votes} votes"))
+}
+
+/// Sentences are short and whole.
+fn badly_said(text: &str) -> Option<String> {
+    let sentences = text.split_inclusive(". ");
+    let long = sentences.into_iter().find(|it| it.split_whitespace().count() > WORDS);
+    let is_whole =
+        text.ends_with('.') && text.starts_with(|first: char| first.is_ascii_uppercase());
+    match long {
+        Some(long) => Some(format!("too long: {long}")),
+        None => (!is_whole).then(|| format!("no sentence: {text}")),
+    }
+}
+
+fn moments(shown: &Inspector) -> impl Iterator<Item = &Moment> {
+    let facts = shown.facts.iter().filter_map(|fact| fact.at.as_ref());
+    facts.chain(shown.causes.iter().filter_map(|cause| cause.at.as_ref()))
+}
+
+fn leads_nowhere(trace: &Trace, moment: &Moment) -> Option<String> {
+    let event = trace.get(EventId(moment.event));
+    let is_so = event.is_some_and(|event| exact(event.at).starts_with(&moment.when));
+    (!is_so).then(|| format!("{moment:?} leads nowhere"))
+}
+
+/// Carries out what is offered, each in a world of its own.
+fn refused(world: &World, shown: &Inspector, tried: &mut Vec<Vec<Action>>) -> Option<String> {
+    let best = shown.deeds.iter().filter(|deed| deed.is_best).count();
+    let best = best + shown.directions.iter().filter(|way| way.is_best).count();
+    if best > 1 {
+        return Some(format!("{best} deeds are the best"));
+    }
+    for deed in &shown.deeds {
+        let actions = deed.does.iter().filter_map(|command| match command {
+            Command::Act(action) => Some(action.clone()),
+            _ => None,
+        });
+        let actions: Vec<Action> = actions.collect();
+        if deed.does.is_empty() {
+            return Some(format!("'{}' does nothing", deed.name));
+        }
+        if tried.contains(&actions) {
+            continue;
+        }
+        let mut after = world.clone();
+        let done = actions.iter().try_for_each(|action| after.act(action.clone()));
+        if let Err(error) = done {
+            return Some(format!("'{}' is refused: {error}", deed.name));
+        }
+        tried.push(actions);
+    }
+    None
+}
+
+/// What the sentence about a server claims, looked up again.
+fn untrue_of_server(world: &World, id: ServerId, say: &str) -> Option<String> {
+    let name = id.to_string();
+    let Some(node) = world.node(id) else {
+        return (!say.contains("There is no")).then(|| "it is not there".to_owned());
+    };
+    let says = |words: &str| say.contains(&format!("{name} {words}"));
+    let Some(server) = node.server() else {
+        let is_told = says("crashed") || says("stopped") || says("was shut down");
+        let is_told = is_told || (world.repair_stage(id).is_some() && say.contains(" repair"));
+        return (!is_told).then(|| "it is down".to_owned());
+    };
+    if node.is_paused() {
+        return (!says("is paused")).then(|| "it is paused".to_owned());
+    }
+    let raft = server.raft();
+    if says("has lost blocks") || says("has other blocks") {
+        return (!raft.is_abstaining()).then(|| "it votes".to_owned());
+    }
+    if says("must catch up") || says("has caught up") {
+        return world.repair_stage(id).is_none().then(|| "it is not being repaired".to_owned());
+    }
+    let is_newest = leader(world).is_some_and(|leader| leader.id() == id);
+    let is_so = match raft.role() {
+        Role::Leader if !is_newest => says("still thinks that it leads"),
+        Role::Leader => says("leads") && majority_is_true(world, say),
+        Role::Candidate => {
+            let votes = raft.votes().values().filter(|granted| **granted).count();
+            let votes = if votes == 0 { "none yet".into() } else { number(votes) };
+            says("asks for votes") && say.contains(&format!("It has {votes},"))
+        }
+        Role::PreCandidate => say.contains("if it could win"),
+        Role::Follower => match raft.leader() {
+            _ if !raft.membership().contains(id) => says("is not a member"),
+            Some(leader) => say.contains(&leader.to_string()),
+            None => !says("follows") && !says("leads"),
+        },
+    };
+    (!is_so).then(|| format!("{:?} in term {}", raft.role(), raft.term()))
+}
+
+/// `that made three of five`: a majority, and not more than there are.
+fn majority_is_true(world: &World, say: &str) -> bool {
+    let Some((_, share)) = say.split_once("that made ") else { return true };
+    let share = share.trim_end_matches('.');
+    (votes_needed(world)..=9).any(|some| share_of_voters(world, some).as_deref() == Some(share))
+}
+
+fn untrue_of_request(world: &World, id: RequestId, shown: &Inspector) -> Option<String> {
+    let requests = world.client(id.client)?.requests();
+    let state = requests.into_iter().find(|state| state.request.id == id)?;
+    let waits = state.status == Status::Pending;
+    if shown.next.is_some() && !waits {
+        return Some("it is answered, and nothing comes next".to_owned());
+    }
+    let copies = shown.copies.as_ref()?;
+    let members = crate::ui::model::queries::members(world);
+    let sets = [members.voters(), members.outgoing()].into_iter().filter(|set| !set.is_empty());
+    let shares = sets.map(|set| {
+        let have = copies.servers.iter().filter(|(id, has)| *has && set.contains(id)).count();
+        format!("{have} of {}, needs {}", set.len(), set.len() / 2 + 1)
+    });
+    let says = shares.collect::<Vec<_>>().join("; old members ");
+    (copies.count != says).then(|| format!("the copies are {says}"))
+}

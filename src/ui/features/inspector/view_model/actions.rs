@@ -1,0 +1,116 @@
+//! What can be done to a server now.
+
+use crate::base::{ServerId, Span};
+use crate::raft::Role;
+use crate::server::Server;
+use crate::sim::{Action, World};
+use crate::ui::features::inspector::ActionButton;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::isolation::{is_cut_off, rejoin};
+use crate::ui::model::queries::membership::with;
+use crate::ui::model::queries::repair::{REPAIR, needs_repair};
+use crate::ui::model::queries::{can_talk, leader};
+
+/// The sync time of a slow disk, unless all disks take more than half of that.
+const SLOW_SYNC: Span = Span::ms(800);
+
+/// The deeds that the world would accept, those first that people do most.
+pub fn of_server(world: &World, id: ServerId) -> Vec<ActionButton> {
+    let server = world.server(id);
+    let is_paused = world.node(id).is_some_and(|node| node.is_paused());
+    let mut deeds = vec![match server {
+        Some(_) => ActionButton::act("Crash", vec![Action::Crash { server: id }]),
+        None => ActionButton::act("Restart", vec![Action::Restart { server: id }]).best(),
+    }];
+    deeds[0].key = Some("C");
+    if needs_repair(world, id) {
+        deeds.insert(0, ActionButton::act(REPAIR, vec![Action::repair(id)]).best());
+    }
+    deeds.push(ActionButton::act("Cancel the repair", vec![Action::cancel_repair(id)]));
+    deeds.extend((world.nodes().count() > 1).then(|| cut_off(world, id)));
+    deeds.extend(server.and_then(|server| leadership(world, server)));
+    let pause = match is_paused {
+        true => ActionButton::act("Resume", vec![Action::Resume { server: id }]).best(),
+        false => ActionButton::act("Pause", vec![Action::Pause { server: id }]),
+    };
+    deeds.push(ActionButton::act("Shut down", vec![Action::Stop { server: id }]));
+    if server.is_some_and(|server| server.applied() > server.base()) {
+        deeds.push(ActionButton::act("Take a snapshot", vec![Action::Snapshot { server: id }]));
+    }
+    deeds.extend(membership(world, id));
+    deeds.push(disk_speed(world, id));
+    deeds.push(pause);
+    deeds.retain(|deed| is_possible(world, deed));
+    let best = deeds.iter().position(|deed| deed.is_best);
+    for (place, deed) in deeds.iter_mut().enumerate() {
+        deed.is_best = best == Some(place);
+        // Longer words say enough to whoever does not see the rest.
+        if deed.words.split(' ').count() < 3 {
+            deed.name = format!("{} {id}", deed.words);
+        }
+    }
+    deeds
+}
+
+/// True if the world would accept what a deed does first: the rest follows from that.
+pub fn is_possible(world: &World, deed: &ActionButton) -> bool {
+    match deed.does.first() {
+        Some(Command::Act(action)) => world.check(action).is_ok(),
+        first => first.is_some(),
+    }
+}
+
+fn cut_off(world: &World, id: ServerId) -> ActionButton {
+    match is_cut_off(world, id) {
+        true => ActionButton::act("Rejoin", rejoin(world, id)).with_key("I").best(),
+        false => ActionButton::act("Cut off", vec![Action::Isolate { server: id }]).with_key("I"),
+    }
+}
+
+fn disk_speed(world: &World, id: ServerId) -> ActionButton {
+    let usual = world.config().disk_sync;
+    match world.disk_sync(id) == usual {
+        true => ActionButton::act(
+            "Slow down its disk",
+            vec![Action::disk_sync(id, usual.times(2).max(SLOW_SYNC))],
+        ),
+        false => ActionButton::act("Restore disk speed", vec![Action::disk_sync(id, usual)]),
+    }
+}
+
+fn leadership(world: &World, server: &Server) -> Option<ActionButton> {
+    let id = server.id();
+    if server.raft().is_abstaining() {
+        return None;
+    }
+    let hand_to = |to: ServerId| Action::TransferLeadership { to };
+    if server.raft().role() != Role::Leader {
+        let lead = ActionButton::act("Let it lead", vec![hand_to(id)]);
+        let ask = ActionButton::act("Ask for votes now", vec![Action::Nudge { server: id }]);
+        let may_ask = server.raft().membership().is_voter(id);
+        return if leader(world).is_some() { Some(lead) } else { may_ask.then_some(ask) };
+    }
+    let matched = |peer: ServerId| server.raft().progress(peer).map(|it| it.match_index());
+    let voters = server.raft().membership().voters().iter().copied();
+    let heirs = voters.filter(|peer| *peer != id && can_talk(world, id, *peer));
+    let heirs =
+        heirs.filter(|peer| world.server(*peer).is_some_and(|it| !it.raft().is_abstaining()));
+    let heir = heirs.max_by_key(|peer| (matched(*peer), std::cmp::Reverse(*peer)))?;
+    Some(ActionButton::act("Hand over leadership", vec![hand_to(heir)]))
+}
+
+fn membership(world: &World, id: ServerId) -> Vec<ActionButton> {
+    let Some(leader) = leader(world) else { return Vec::new() };
+    let members = leader.raft().membership();
+    let out = ("Take out of the bank", false, false);
+    let changes = match (members.contains(id), members.is_voter(id)) {
+        (false, _) => [("Take into the bank", true, false), ("Let it learn", false, true)],
+        (true, true) => [out, ("Take its vote away", false, true)],
+        (true, false) => [out, ("Give it a vote", true, false)],
+    };
+    let deed = |(words, votes, learns)| {
+        let membership = with(members, id, votes, learns)?;
+        Some(ActionButton::act(words, vec![Action::Members { membership }]))
+    };
+    changes.into_iter().filter_map(deed).collect()
+}

@@ -1,0 +1,95 @@
+//! An answer to 'Why?', in the same form as what is selected.
+
+use super::payment::remedies;
+use super::{block, moment, payment, server};
+use crate::base::{ServerId, shared_sort};
+use crate::sim::{Simulation, World};
+use crate::trace::Trace;
+use crate::ui::features::inspector::{Cause, Inspector};
+use crate::ui::model::queries::{leader, members, voters_up};
+use crate::ui::text::prose::{by, needed, number};
+use crate::ui::text::words::list;
+use crate::view::Tally;
+use crate::why::{self, Claim, Question, Reason};
+
+/// How deep a reason behind a reason is told, and how many there are at most.
+const DEPTH: usize = 2;
+const TOLD: usize = 8;
+
+pub fn of(simulation: &Simulation, question: &Question) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    if let Question::Request(id) = question {
+        return payment::of(simulation, *id);
+    }
+    let answer = why::answer(world, trace, question);
+    let (name, say) = match question {
+        Question::NoLeader => {
+            let led = leader(world).map(|leader| server::sentence(simulation, leader.id()));
+            ("the leader".to_owned(), led.unwrap_or_else(|| nobody_leads(world)))
+        }
+        Question::Server(id) => (id.to_string(), server::sentence(simulation, *id)),
+        Question::Block { server, height } => {
+            let say = block::say(simulation, *server, *height, &answer.claim);
+            (format!("block {height} of {server}"), say)
+        }
+        Question::Vote { voter, candidate } => {
+            (format!("{voter}'s vote"), vote(*voter, *candidate, &answer.claim))
+        }
+        Question::Hash(prefix) => (format!("block {prefix}…"), answer.headline.clone()),
+        Question::Request(id) => (id.to_string(), String::new()),
+    };
+    let mut causes = Vec::new();
+    answer.reasons.iter().for_each(|reason| tell(reason, trace, DEPTH, &mut causes));
+    causes.truncate(TOLD);
+    // What is so now comes after what happened.
+    shared_sort::sort_by_key(&mut causes, |cause| {
+        cause.at.as_ref().map_or(u64::MAX, |at| at.event)
+    });
+    let deeds = remedies(&answer).collect();
+    Inspector { causes, deeds, way: answer.path, ..Inspector::only("Why?", name, say) }
+}
+
+fn tell(reason: &Reason, trace: &Trace, depth: usize, causes: &mut Vec<Cause>) {
+    let at = reason.moments.last().and_then(|last| moment(trace, *last));
+    causes.push(Cause { at, text: reason.text.clone() });
+    if depth > 1 {
+        reason.because.iter().for_each(|inner| tell(inner, trace, depth - 1, causes));
+    }
+}
+
+fn vote(voter: ServerId, candidate: ServerId, claim: &Claim) -> String {
+    match claim {
+        Claim::Voted { .. } => format!("{voter} voted for {candidate}."),
+        _ => format!("{voter} has not voted for {candidate}."),
+    }
+}
+
+fn nobody_leads(world: &World) -> String {
+    let (up, members, view) = (voters_up(world), members(world), world.view());
+    if view.sound_voters().is_some_and(|sound| !sound.is_quorum()) {
+        return "Nobody leads because too many disks are damaged.".to_owned();
+    }
+    if let abstaining @ [_, ..] = &view.blocking_abstainers()[..] {
+        return format!(
+            "Nobody leads because {} lost blocks, and no candidate can get enough votes.",
+            list(abstaining)
+        );
+    }
+    if !Tally::of(&members, |id| world.server(id).is_some()).is_quorum() {
+        let (are, needed) = (by(up.len(), "is", "are"), needed(&members));
+        let up = number(up.len());
+        return format!(
+            "Nobody leads because only {up} of the servers {are} up. It takes {needed}."
+        );
+    }
+    if view.connected_voters().is_empty() {
+        return "Nobody leads because no server can reach a majority.".to_owned();
+    }
+    let candidates = up.iter().filter(|server| !server.raft().votes().is_empty());
+    let candidates: Vec<ServerId> = candidates.map(|server| server.id()).collect();
+    match candidates.as_slice() {
+        [] => "Nobody leads yet. The server whose timer runs out first asks for votes.".to_owned(),
+        [one] => format!("Nobody leads yet. {one} asks the others for votes."),
+        several => format!("Nobody leads yet, because {} ask for votes at once.", list(several)),
+    }
+}

@@ -1,0 +1,244 @@
+//! A block of a server's chain: whether it is final, and beside the leader's if that is another.
+
+use super::payment::{copies_of, receipt, remedies};
+use super::story::mined;
+use super::{Moment, fact, server, since};
+use crate::bank::{Outcome, RequestId};
+use crate::base::{Index, Rule, ServerId};
+use crate::chain::Block;
+use crate::server::Server;
+use crate::sim::{Simulation, World};
+use crate::ui::features::inspector::{ActionButton, Contrast, Fact, Inspector};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::logs::{Held, Log};
+use crate::ui::model::queries::{block_copies, can_talk, leader};
+use crate::ui::model::selection::Watch;
+use crate::ui::model::tamper::TamperCommand;
+use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::text::prose::more_copies;
+use crate::why::{self, Claim, Question, will_or_may};
+
+pub fn of(simulation: &Simulation, id: ServerId, height: Index, watch: &Watch) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let question = Question::Block { server: id, height };
+    let answer = why::answer(world, trace, &question);
+    let log = world.node(id).map(|node| Log::of(id, node));
+    let (genesis, name) = (&world.setup().genesis, format!("{height} of {id}"));
+    let held = log.as_ref().map(|log| log.at(height, genesis, None));
+    if let Some(Held::Damaged(why)) = held {
+        let say = format!("{id}'s disk holds no block {height} that can be read.");
+        let facts = vec![fact("Problem", why)];
+        return Inspector { facts, ..Inspector::only("Block", name, say) };
+    }
+    let block = held.and_then(Held::block);
+    let leading = leader(world).filter(|leader| leader.id() != id);
+    let other = leading.and_then(|leader| Some((leader.id(), leader.block_at(height)?)));
+    let other = other.filter(|(_, other)| block.as_ref().is_some_and(|own| own != *other));
+    let contrast = block
+        .as_ref()
+        .zip(other)
+        .map(|(own, (leader, theirs))| contrast(simulation, [(id, own), (leader, theirs)]));
+    let is_final = matches!(answer.claim, Claim::Committed { .. });
+    let shows = |tab: Tab| watch.look.workspace && watch.dock.open.shown().contains(&tab);
+    let is_listed = shows(Tab::Chain) || shows(Tab::Ledger);
+    let own = block.as_ref().zip(log.as_ref());
+    let own =
+        own.map(|(block, log)| deeds(world, block, log, shows(Tab::Chain))).unwrap_or_default();
+    let say = say(simulation, id, height, &answer.claim);
+    // The workspace speaks the field's words.
+    let say = if watch.look.workspace { say.replace(" final", " committed") } else { say };
+    Inspector {
+        ask: Some(question),
+        facts: match &block {
+            Some(block) if contrast.is_none() => facts(simulation, block, is_final),
+            _ => Vec::new(),
+        },
+        copies: block
+            .as_ref()
+            .filter(|_| !is_final && contrast.is_none())
+            .map(|block| copies_of(simulation, block)),
+        next: block
+            .filter(|_| contrast.is_some())
+            .zip(leading)
+            .map(|(block, leader)| next(world, id, &block, leader)),
+        contrast,
+        deeds: remedies(&answer).chain(own).collect(),
+        chain: server::chain(simulation, id, watch.blocks_to, Some(height)).filter(|_| !is_listed),
+        ..Inspector::only("Block", name, say)
+    }
+}
+
+/// What can be done with a block of this log.
+fn deeds(world: &World, block: &Block, log: &Log, is_in_chain: bool) -> Vec<ActionButton> {
+    let open = Command::Dock(Ask::Open(Tab::Chain));
+    let open = (!is_in_chain).then(|| ActionButton::show("Open it in Chain", vec![open]));
+    let can_change = !block.body().transactions.is_empty() && block.height() > log.base;
+    let begin = Command::Tamper(TamperCommand::Begin(log.id, block.height()));
+    let change = can_change.then(|| ActionButton::show("Change a payment…", vec![begin]));
+    let receipts = block.body().transactions.iter().filter_map(|it| receipt(world, it.id));
+    open.into_iter().chain(change).chain(receipts).collect()
+}
+
+pub fn say(simulation: &Simulation, id: ServerId, height: Index, claim: &Claim) -> String {
+    let counts_own_term = simulation.world().config().rules.is_on(Rule::CommitCurrentTerm);
+    match claim {
+        Claim::Committed { hash: None, .. } => {
+            format!("Block {height} is final. {id} keeps a snapshot in its place.")
+        }
+        Claim::Committed { .. } if height == Index::ZERO => {
+            "Block 0 holds the opening balances. Every server begins with it.".to_owned()
+        }
+        Claim::Committed { .. } if !counts_own_term => {
+            format!(
+                "Block {height} is final: a leader counted its copies. The rule about terms is switched off."
+            )
+        }
+        Claim::Committed { .. } => {
+            format!(
+                "Block {height} is final: a leader copied it, or a later block, to a majority during that block's term."
+            )
+        }
+        Claim::Mining { .. } => format!("{id} is still mining block {height}."),
+        Claim::Dropped { .. } => {
+            format!("{id} dropped this block {height}: its leader had another.")
+        }
+        Claim::Refused { .. } => {
+            format!("{id} refused block {height}, because it did not check out.")
+        }
+        Claim::NotCommitted { .. } => open(simulation, id, height),
+        _ => match simulation.world().server(id) {
+            Some(_) => format!("{id} does not have block {height}."),
+            None => format!("{id} is down, and block {height} is not on its disk."),
+        },
+    }
+}
+
+fn open(simulation: &Simulation, id: ServerId, height: Index) -> String {
+    let world = simulation.world();
+    let Some(leader) = leader(world) else {
+        return format!("Block {height} is not final, because nobody leads.");
+    };
+    let own = world
+        .node(id)
+        .and_then(|node| Log::of(id, node).at(height, &world.setup().genesis, None).block());
+    let theirs = leader.block_at(height);
+    let is_same = own.as_ref().zip(theirs).is_none_or(|(own, theirs)| own.hash() == theirs.hash());
+    let Some(block) = theirs.filter(|_| is_same) else {
+        let why = match theirs {
+            Some(_) => format!("has another block {height}"),
+            None => format!("has no block {height}"),
+        };
+        let verb = own.map_or("may", |own| will_or_may(world, &own));
+        return format!("{id} {verb} drop this block, because the leader {why}.");
+    };
+    match block_copies(simulation, block).missing() {
+        0 if block.term() < leader.raft().term() => {
+            format!("Block {height} is from an older term, so copies alone do not make it final.")
+        }
+        0 if !world.view().can_commit(leader.id()) => {
+            format!("Block {height} has enough copies, but {} cannot make it final.", leader.id())
+        }
+        0 => format!("Block {height} has enough copies. {} will soon know.", leader.id()),
+        more => format!("Block {height} is not final, because it needs {}.", more_copies(more)),
+    }
+}
+
+/// What becomes of a block in whose place the leader has another.
+fn next(world: &World, id: ServerId, block: &Block, leader: &Server) -> String {
+    let (height, leads) = (block.height(), leader.id());
+    let when = if will_or_may(world, block) == "may" {
+        format!("If {leads} stays leader and reaches it")
+    } else if !world.view().is_running(id) {
+        "Once it runs again".to_owned()
+    } else if can_talk(world, id, leads) {
+        "Soon".to_owned()
+    } else {
+        "Once the network heals".to_owned()
+    };
+    let copies = format!("{when}, {id} copies {leads}'s log from block {height} on.");
+    let payments = block.body().transactions.iter();
+    let found: Option<Vec<Index>> = payments.map(|it| place_of(leader, height, it.id)).collect();
+    let payer = block.body().transactions.first().map(|payment| payment.from());
+    match (found.as_deref(), payer) {
+        (_, None) => format!("{copies} It holds no payment, so nothing is lost."),
+        (Some([at]), Some(payer)) => {
+            format!("{copies} {payer}'s payment is in block {at} already, so nothing is lost.")
+        }
+        (Some(_), _) => format!("{copies} Its payments are there already, so nothing is lost."),
+        (None, _) => format!("{copies} Its clients ask again, so nothing is lost."),
+    }
+}
+
+/// Where the leader has a request, from a height on.
+fn place_of(leader: &Server, from: Index, id: RequestId) -> Option<Index> {
+    let heights = (from.0..=leader.raft().last_index().0).map(Index);
+    let mut blocks = heights.filter_map(|height| leader.block_at(height));
+    let block = blocks.find(|block| block.body().transactions.iter().any(|it| it.id == id))?;
+    Some(block.height())
+}
+
+fn facts(simulation: &Simulation, block: &Block, is_final: bool) -> Vec<Fact> {
+    let header = block.header();
+    let mut facts = Vec::new();
+    facts.extend(mined(simulation.trace().iter(), block.hash()).map(|event| {
+        let by = event.what.server().map_or(String::new(), |id| format!("by {id}"));
+        since("Mined", event, by)
+    }));
+    facts.push(fact("Term", block.term().to_string()));
+    facts.extend(payments(block).into_iter().map(|payment| fact("Payment", payment)));
+    if let Some(members) = &block.body().membership {
+        facts.push(fact("Members", members.to_string()));
+    }
+    facts.extend(is_final.then(|| fact("Copies", count(simulation, block))));
+    facts.push(fact("State", state(is_final)));
+    facts.push(fact("Hash", header_hash(&block.hash().to_string())));
+    facts.push(fact("Parent", header_hash(&header.parent.to_string())));
+    facts.push(fact("Nonce", header.nonce.to_string()));
+    facts
+}
+
+/// How many of the voters have a block: `3 of 5`.
+fn count(simulation: &Simulation, block: &Block) -> String {
+    let copies = block_copies(simulation, block);
+    format!("{} of {}", copies.counted.len(), copies.counted.len() + copies.absent().len())
+}
+
+/// The beginning of a hash, which is enough to tell it.
+fn header_hash(hash: &str) -> String {
+    format!("{}…", &hash[..hash.len().min(16)])
+}
+
+fn payments(block: &Block) -> Vec<String> {
+    let words = block.receipts().map(|(payment, outcome)| {
+        let refused = if outcome == Outcome::Applied { "" } else { " (refused)" };
+        format!("{} to {}, {}{refused}", payment.from(), payment.to, payment.amount)
+    });
+    words.collect()
+}
+
+fn contrast(simulation: &Simulation, both: [(ServerId, &Block); 2]) -> Contrast {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    const ROWS: [&str; 5] = ["Term", "Payments", "Mined", "Copies", "State"];
+    let values = |(id, block): (ServerId, &Block)| {
+        let payments = payments(block).join("; ");
+        let mined = mined(trace.iter(), block.hash()).map(Moment::from);
+        let commit = world.server(id).map(|server| server.raft().commit());
+        [
+            block.term().to_string(),
+            if payments.is_empty() { "none".to_owned() } else { payments },
+            mined.map_or("earlier".to_owned(), |moment| format!("{} s", moment.when)),
+            count(simulation, block),
+            state(commit >= Some(block.height())).to_owned(),
+        ]
+    };
+    let [own, theirs] = both.map(values);
+    let pairs = own.into_iter().zip(theirs).map(|(own, theirs)| [own, theirs]);
+    Contrast {
+        names: both.map(|(id, block)| format!("{id}'s block {}", block.height())),
+        rows: ROWS.into_iter().zip(pairs).collect(),
+    }
+}
+
+fn state(is_committed: bool) -> &'static str {
+    if is_committed { "committed" } else { "not committed" }
+}

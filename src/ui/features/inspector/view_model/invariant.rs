@@ -1,0 +1,45 @@
+//! A promise: whether it holds, how often it was put to the test, and the rules that keep it.
+
+use super::{cause, fact};
+use crate::base::Rule;
+use crate::check::{Property, RuleEffect};
+use crate::sim::Simulation;
+use crate::ui::features::inspector::{ActionButton, Inspector};
+use crate::ui::features::sidebar::violation::says;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::invariants::sentence;
+use crate::ui::model::queries::rules::{label, see_it_break};
+use crate::ui::text::words::thousands;
+
+pub fn of(simulation: &Simulation, property: Property) -> Inspector {
+    let Some(ruling) = simulation.checkers().verdicts().find(|it| it.property == property) else {
+        return Inspector::default();
+    };
+    let broken = ruling.violation;
+    let moment = broken.and_then(|found| simulation.trace().get(found.event));
+    let keeps = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
+    let rules: Vec<Rule> = Rule::ALL.into_iter().filter(keeps).collect();
+    let tested = match ruling.checked {
+        0 => "not yet".to_owned(),
+        1 => "once".to_owned(),
+        more => format!("{} times", thousands(more)),
+    };
+    let mut facts = vec![fact("Tested", tested), fact("Stated in", property.source())];
+    if broken.is_some() {
+        facts.insert(0, fact("Promised", sentence(property)));
+    }
+    facts.extend(rules.iter().map(|rule| fact("Kept by", label(*rule))));
+    let go = broken.map(|found| ("Go to the moment", Command::Jump(found.event.0)));
+    let see = || {
+        let story = rules.iter().find_map(|rule| see_it_break(*rule))?;
+        Some(("See it break", Command::Lesson(story.name)))
+    };
+    let deed = go.or_else(see).map(|(words, does)| ActionButton::show(words, vec![does]).best());
+    let say = broken.map_or_else(|| sentence(property).into(), |found| says(simulation, found));
+    Inspector {
+        facts,
+        causes: moment.map(|event| cause(event, "The promise broke.")).into_iter().collect(),
+        deeds: deed.into_iter().collect(),
+        ..Inspector::only("Promise", property.name(), say)
+    }
+}

@@ -1,0 +1,146 @@
+//! A link, one direction at a time.
+
+use super::actions::is_possible;
+use crate::base::Endpoint;
+use crate::base::random::{CERTAIN, Ppm};
+use crate::channel::{DropReason, LinkSettings};
+use crate::raft::Role;
+use crate::sim::{Action, World};
+use crate::ui::features::inspector::{ActionButton, Direction, Inspector};
+use crate::ui::text::link::ms;
+use crate::ui::text::prose::number;
+
+pub fn of(world: &World, one: Endpoint, other: Endpoint) -> Inspector {
+    let name = format!("{one} and {other}");
+    if !is_there(world, one, other) {
+        return Inspector::only("Link", name, "There is no such link in this bank.");
+    }
+    let (there, back) = (direction(world, one, other), direction(world, other, one));
+    let is_apart = there.is_apart || back.is_apart;
+    let cuts = [there, back].iter().filter(|way| way.is_cut).count();
+    let directions =
+        [there, back].map(|way| Direction { is_best: way.is_cut && !is_apart && cuts == 1, ..way });
+    let say = say(world, [one, other], [there, back]);
+    Inspector {
+        deeds: deeds(world, directions),
+        directions: directions.to_vec(),
+        ..Inspector::only("Link", name, say)
+    }
+}
+
+/// Clients have no links among each other.
+fn is_there(world: &World, one: Endpoint, other: Endpoint) -> bool {
+    let exists = |end: Endpoint| match end {
+        Endpoint::Server(id) => world.node(id).is_some(),
+        Endpoint::Client(id) => world.client(id).is_some(),
+    };
+    let with_server = [one, other].iter().any(|end| matches!(end, Endpoint::Server(_)));
+    one != other && with_server && exists(one) && exists(other)
+}
+
+fn is_down(world: &World, end: Endpoint) -> bool {
+    matches!(end, Endpoint::Server(id) if world.server(id).is_none())
+}
+
+fn direction(world: &World, from: Endpoint, to: Endpoint) -> Direction {
+    let channel = world.channel();
+    Direction {
+        from,
+        to,
+        is_cut: channel.is_cut(from, to),
+        is_apart: channel.passes(from, to) == Err(DropReason::Partition),
+        settings: channel.link(from, to),
+        is_best: false,
+    }
+}
+
+fn say(world: &World, [one, other]: [Endpoint; 2], [there, back]: [Direction; 2]) -> String {
+    if there.is_apart || back.is_apart {
+        return format!("{one} and {other} cannot talk: the cut in the network runs between them.");
+    }
+    match (there.is_cut, back.is_cut) {
+        (true, true) => format!("{one} and {other} cannot talk: their link is cut both ways."),
+        (false, true) => one_way(world, one, other),
+        (true, false) => one_way(world, other, one),
+        (false, false) => open(world, [one, other], [there.settings, back.settings]),
+    }
+}
+
+/// Messages pass from the first to the second, and not back.
+fn one_way(world: &World, from: Endpoint, to: Endpoint) -> String {
+    let leads = |end: Endpoint| match end {
+        Endpoint::Server(id) => {
+            world.server(id).is_some_and(|server| server.raft().role() == Role::Leader)
+        }
+        Endpoint::Client(_) => false,
+    };
+    if let Some(down) = [from, to].into_iter().find(|end| is_down(world, *end)) {
+        return format!("Messages from {to} to {from} are lost, and {down} is down.");
+    }
+    let hears = format!("{to} hears {from}, but its answers are lost.");
+    if leads(from) && matches!(to, Endpoint::Server(_)) {
+        format!("{hears} {from} cannot tell whether {to} has a block.")
+    } else if leads(to) {
+        format!("{from} no longer hears {to}, which leads. {to} still hears {from}.")
+    } else {
+        hears
+    }
+}
+
+fn open(world: &World, [one, other]: [Endpoint; 2], [there, back]: [LinkSettings; 2]) -> String {
+    if let Some(down) = [one, other].into_iter().find(|end| is_down(world, *end)) {
+        return format!("The link is open, but {down} is down. Messages to it are lost.");
+    }
+    let usual = world.channel().settings();
+    for (from, to, own) in [(one, other, there), (other, one, back)] {
+        if own.loss > usual.loss {
+            let share = one_in(own.loss);
+            return format!("{share} from {from} to {to} is lost. {from} has to send it again.");
+        }
+        if own.delay_max > usual.delay_max {
+            let most = ms(own.delay_max);
+            return format!(
+                "The link from {from} to {to} is slow. A message takes up to {most} ms."
+            );
+        }
+    }
+    let (least, most) = (ms(there.delay_min), ms(there.delay_max));
+    if there == back {
+        format!("{one} and {other} hear each other. A message takes {least} to {most} ms.")
+    } else {
+        format!("{one} and {other} hear each other.")
+    }
+}
+
+/// `One message in ten`.
+fn one_in(loss: Ppm) -> String {
+    let in_how_many = (CERTAIN + loss / 2) / loss.max(1);
+    match in_how_many {
+        0 | 1 => "Most of what goes".to_owned(),
+        more => format!("About one message in {}", number(more as usize)),
+    }
+}
+
+fn deeds(world: &World, directions: [Direction; 2]) -> Vec<ActionButton> {
+    let of = |is_it: fn(&Direction) -> bool, act: fn(Endpoint, Endpoint) -> Action| {
+        let those = directions.iter().filter(|way| is_it(way));
+        those.map(|way| act(way.from, way.to)).collect::<Vec<_>>()
+    };
+    let cut = of(|way| !way.is_cut, |from, to| Action::Cut { from, to });
+    let mend = of(|way| way.is_cut, |from, to| Action::Mend { from, to });
+    let like_others = of(|_| true, |from, to| Action::Link { from, to, settings: None });
+    let is_apart = directions.iter().any(|way| way.is_apart);
+    let channel = world.channel();
+    let has_own = directions.iter().any(|way| channel.own_settings(way.from, way.to).is_some());
+    let both = if cut.is_empty() {
+        let mend = ActionButton::act("Mend both ways", mend);
+        if is_apart { mend } else { mend.best() }
+    } else {
+        ActionButton::act("Cut both ways", cut)
+    };
+    let heal = is_apart.then(|| ActionButton::act("Heal the network", vec![Action::Heal]).best());
+    let default = has_own.then(|| ActionButton::act("Use the default", like_others));
+    let mut deeds: Vec<ActionButton> = heal.into_iter().chain([both]).chain(default).collect();
+    deeds.retain(|deed| is_possible(world, deed));
+    deeds
+}

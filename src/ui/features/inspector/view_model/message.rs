@@ -1,0 +1,167 @@
+//! A message: what it says, and what became of it.
+
+use super::actions::is_possible;
+use super::{fact, paper, since};
+use crate::bank::{Operation, Verdict};
+use crate::base::{Endpoint, Index};
+use crate::chain::Block;
+use crate::raft::{AppendOutcome, Message};
+use crate::server::Packet;
+use crate::sim::{Action, Flight, Simulation, World};
+use crate::trace::{Envelope, Event, EventKind, MessageId};
+use crate::ui::features::inspector::{ActionButton, Fact, Inspector};
+use crate::ui::model::queries::messages::{blocks, hold_back, lost, name, request_name};
+use crate::why::{delivery, took};
+
+pub fn of(simulation: &Simulation, id: MessageId) -> Inspector {
+    let mut shown = whereabouts(simulation, id);
+    if let Some(delivery) = delivery(simulation.world(), simulation.trace(), id) {
+        shown.say.extend(paper::refusal(&delivery).map(|refusal| format!(" {refusal}")));
+        shown.paper = Some(paper::of_message(simulation.world(), &delivery));
+    }
+    shown
+}
+
+fn whereabouts(simulation: &Simulation, id: MessageId) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let is_about = |event: &&Event| event.what.passage().is_some_and(|it| it.message == id);
+    if let Some(flight) = world.flight(id) {
+        let sent = trace.since(flight.sent_at).find(is_about);
+        return flies(world, id, flight, sent);
+    }
+    let events: Vec<&Event> = trace.iter().rev().filter(is_about).collect();
+    let Some(end) = events.first() else {
+        let say =
+            "Cannot tell what became of this message: it is not among the events that are kept.";
+        return Inspector::only("Message", format!("m{}", id.0), say);
+    };
+    let Some(passage) = end.what.passage() else { return Inspector::default() };
+    let sent = events.last().filter(|event| matches!(event.what, EventKind::Sent(_)));
+    let sent = sent.map(|event| since("Sent", event, ""));
+    let (say, how) = ended(passage, &end.what);
+    let facts = sent.into_iter().chain([since(how, end, "")]);
+    let name = format!("{} to {}", passage.from, passage.to);
+    Inspector { facts: facts.collect(), ..Inspector::only("Message", name, say) }
+}
+
+fn flies(world: &World, id: MessageId, flight: &Flight, sent: Option<&Event>) -> Inspector {
+    let (from, to, now) = (flight.from, flight.to, world.now());
+    let mut facts: Vec<Fact> = sent.map(|event| since("Sent", event, "")).into_iter().collect();
+    let blocked = world.channel().passes(from, to).is_err();
+    let arrives = match took(flight.arrives_at.since(now)) {
+        _ if flight.arrives_at <= now => format!("once {to} goes on"),
+        left if blocked => format!("never: the link is cut. It will be lost in {left}"),
+        left => format!("in {left}"),
+    };
+    facts.push(fact("Arrives", arrives));
+    let deeds = deeds(world, id, flight);
+    let say = says(from, to, &flight.packet);
+    Inspector { facts, deeds, ..Inspector::only("Message", format!("{from} to {to}"), say) }
+}
+
+fn deeds(world: &World, message: MessageId, flight: &Flight) -> Vec<ActionButton> {
+    let by = hold_back(world);
+    let mut deeds = vec![
+        ActionButton::act("Drop it", vec![Action::Drop { message }]),
+        ActionButton::act("Hold it back", vec![Action::Delay { message, by }])
+            .named(format!("Hold it back for {}", took(by))),
+        ActionButton::act("Send it twice", vec![Action::Duplicate { message }]),
+    ];
+    if let (Endpoint::Server(from), Endpoint::Server(to), true) =
+        (flight.from, flight.to, has_blocks(&flight.packet))
+    {
+        deeds.push(ActionButton::act("Change it on its way", vec![Action::Tamper { from, to }]));
+    }
+    deeds.retain(|deed| is_possible(world, deed));
+    deeds
+}
+
+fn has_blocks(packet: &Packet) -> bool {
+    matches!(packet, Packet::Raft(Message::AppendEntries(append), _) if !append.entries.is_empty())
+}
+
+/// What a message on its way says.
+fn says(from: Endpoint, to: Endpoint, packet: &Packet) -> String {
+    let says = match packet {
+        Packet::Raft(message, _) => raft_says(from, to, message),
+        Packet::Request(request) => match request.operation {
+            Operation::Transfer { to: receiver, amount } => {
+                format!("asks {to} to pay {receiver} {amount}")
+            }
+            Operation::Balance => format!("asks {to} for the balance"),
+        },
+        Packet::Relay { request, .. } => {
+            format!("passes {}'s {} on to {to}", request.id.client, request_name(request))
+        }
+        Packet::Reply(reply, _) => match reply.verdict {
+            Verdict::Committed { height } => {
+                format!("tells {to} that the payment is final, in block {height}")
+            }
+            Verdict::Refused { .. } | Verdict::Invalid { .. } => {
+                format!("tells {to} that the payment is refused")
+            }
+            Verdict::Balance { committed, .. } => {
+                format!("tells {to} that the balance is {committed}")
+            }
+            Verdict::Stale { .. } => format!("tells {to} that this was answered before"),
+            Verdict::Busy => format!("is too busy, and asks {to} to try again later"),
+        },
+    };
+    format!("{from} {says}.")
+}
+
+fn raft_says(from: Endpoint, to: Endpoint, message: &Message<Block>) -> String {
+    match message {
+        Message::RequestVote(vote) if vote.pre_vote => {
+            format!("asks {to} if it would vote for {from}")
+        }
+        Message::RequestVote(_) => format!("asks {to} for its vote"),
+        Message::RequestVoteReply(vote) => {
+            let votes = match (vote.granted, vote.pre_vote) {
+                (true, false) => "votes",
+                (false, false) => "does not vote",
+                (true, true) => "would vote",
+                (false, true) => "would not vote",
+            };
+            format!("{votes} for {to}")
+        }
+        Message::AppendEntries(append) if append.entries.is_empty() => {
+            format!("tells {to} that it still leads")
+        }
+        Message::AppendEntries(append) => format!("sends {to} {}", blocks(&append.entries)),
+        Message::AppendEntriesReply(reply) => match reply.outcome {
+            AppendOutcome::Accepted { match_index: Index::ZERO } => {
+                format!("tells {to} that it still follows")
+            }
+            AppendOutcome::Accepted { match_index } => {
+                format!("tells {to} that it has everything up to block {match_index}")
+            }
+            AppendOutcome::Rejected { prev_index, .. } => {
+                format!("tells {to} that its own block {prev_index} is another one, or missing")
+            }
+            AppendOutcome::Stale => format!("tells {to} that its term is over"),
+        },
+        Message::InstallSnapshot(part) => {
+            format!("sends {to} all balances up to block {}", part.last.index)
+        }
+        Message::InstallSnapshotReply(_) => format!("tells {to} how much of the balances it has"),
+        Message::TimeoutNow(_) => format!("tells {to} to take over now"),
+        Message::ReadIndex(_) => format!("asks {to} which blocks a balance must include"),
+        Message::ReadIndexReply(reply) => {
+            format!("tells {to} that a balance must include block {}", reply.index)
+        }
+    }
+}
+
+/// How a message ended: a sentence, and the name of its last moment.
+fn ended(passage: &Envelope, how: &EventKind) -> (String, &'static str) {
+    let (from, to, what) = (passage.from, passage.to, name(&passage.packet));
+    match how {
+        EventKind::Dropped(_, reason) => {
+            let why = lost(to, *reason);
+            (format!("{from}'s {what} never reached {to}: {why}."), "Lost")
+        }
+        EventKind::Arrived(_) => (format!("{to} got {from}'s {what}."), "Arrived"),
+        _ => (format!("{from}'s {what} to {to} is over."), "Last seen"),
+    }
+}

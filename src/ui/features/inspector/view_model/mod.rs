@@ -1,0 +1,95 @@
+//! The inspector from the world, and from the trace of what happened.
+
+mod actions;
+mod answer;
+mod block;
+mod client;
+mod invariant;
+mod link;
+mod message;
+mod moment;
+mod paper;
+mod payment;
+mod server;
+mod server_says;
+mod story;
+mod tamper;
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+pub use server_says::share_of_voters;
+
+use super::paper::InPaper;
+use super::{Cause, Fact, Inspector, Moment};
+use crate::sim::Simulation;
+use crate::trace::{Event, EventId, Trace};
+use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::text::time::bare;
+use crate::ui::text::typeset::typeset;
+
+/// Reads what the storage holds under a whole key.
+type Kept<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+impl Inspector {
+    /// What the column shows of what is selected, or of what was asked. Nothing if nothing is.
+    /// `kept` reads the storage that outlives the program.
+    pub fn of(simulation: &Simulation, watch: &Watch, kept: Kept) -> Option<Self> {
+        if let Some(question) = &watch.why {
+            return Some(answer::of(simulation, question).typeset());
+        }
+        let selection = watch.look.selection?;
+        let tampering = watch
+            .tampering
+            .as_ref()
+            .filter(|it| selection == Selection::Block(it.server, it.height()));
+        if let Some(tampering) = tampering {
+            return Some(tamper::of(simulation, tampering).typeset());
+        }
+        let shown = match selection {
+            Selection::Server(id) => server::of(simulation, id, watch.blocks_to, kept),
+            Selection::Link(one, other) => link::of(simulation.world(), one, other),
+            Selection::Message(id) => message::of(simulation, id),
+            Selection::Client(id) => client::of(simulation.world(), id),
+            Selection::Request(id) => payment::of(simulation, id),
+            Selection::Block(server, height) => block::of(simulation, server, height, watch),
+            Selection::Promise(promise) => invariant::of(simulation, promise),
+            // Only the whole run knows what was measured then.
+            Selection::Moment(_) => return None,
+        };
+        Some(shown.typeset())
+    }
+
+    /// The same, with its sentences set for reading.
+    fn typeset(mut self) -> Self {
+        let causes = self.causes.iter_mut().map(|cause| &mut cause.text);
+        let facts = self.facts.iter_mut().map(|fact| &mut fact.value);
+        let edit = self.edit.iter_mut();
+        let edit = edit.flat_map(|edit| edit.broken.iter_mut().chain(&mut edit.hiding));
+        let paper = self.paper.iter_mut().flat_map(InPaper::texts);
+        let sentences = causes.chain(facts).chain(edit).chain(paper);
+        let sentences = sentences.chain(&mut self.next).chain([&mut self.say]);
+        sentences.for_each(|sentence| *sentence = typeset(sentence));
+        self
+    }
+}
+
+impl From<&Event> for Moment {
+    fn from(event: &Event) -> Self {
+        Self { event: event.id.0, when: bare(event.at) }
+    }
+}
+
+fn moment(trace: &Trace, event: EventId) -> Option<Moment> {
+    trace.get(event).map(Moment::from)
+}
+
+fn fact(what: &'static str, value: impl Into<String>) -> Fact {
+    Fact { what, at: None, value: value.into() }
+}
+
+fn since(what: &'static str, at: &Event, value: impl Into<String>) -> Fact {
+    Fact { what, at: Some(Moment::from(at)), value: value.into() }
+}
+
+fn cause(at: &Event, text: impl Into<String>) -> Cause {
+    Cause { at: Some(Moment::from(at)), text: text.into() }
+}

@@ -1,0 +1,65 @@
+//! A moment of the run: who led, what was measured, and what came before it.
+
+use super::fact;
+use crate::base::Time;
+use crate::sim::history::{Branches, MarkKind};
+use crate::ui::features::inspector::{ActionButton, Cause, Inspector, Moment};
+use crate::ui::features::workspace::charts::{Charts, charts};
+use crate::ui::features::workspace::faults::{FaultKind, Faults};
+use crate::ui::model::command::{Command, Travel};
+use crate::ui::model::selection::Watch;
+use crate::ui::model::workspace::axis::Window;
+use crate::ui::text::time::{bare, exact};
+use crate::ui::text::words::{list, sentence};
+
+const CAUSES: usize = 4;
+
+impl Inspector {
+    pub fn of_moment(branches: &Branches, time: Time) -> Self {
+        let charts = charts(branches, &Watch::default());
+        let faults = Faults::of(branches, &Window { from: time, to: time });
+        let go = vec![Command::Travel(Travel::To(time))];
+        let marks = branches.viewed().history().marks().iter();
+        let mut causes: Vec<Cause> = marks
+            .take_while(|mark| mark.at <= time)
+            .filter(|mark| !matches!(mark.kind, MarkKind::Committed(_)))
+            .map(|mark| Cause {
+                at: Some(Moment { event: mark.event.0, when: bare(mark.at) }),
+                text: sentence(&mark.words),
+            })
+            .collect();
+        causes.drain(..causes.len().saturating_sub(CAUSES));
+        let go = ActionButton::show(format!("Go to {}", exact(time)), go).best();
+        let say = say(&charts, &faults, time);
+        let shown = Self {
+            facts: charts.charts.iter().map(|it| fact(it.title, it.fact_at(time))).collect(),
+            causes,
+            deeds: vec![go],
+            ..Self::only("Moment", format!("{} s", bare(time)), say)
+        };
+        shown.typeset()
+    }
+}
+
+fn say(charts: &Charts, faults: &Faults, time: Time) -> String {
+    let leaders: Vec<&str> = faults.reigns.iter().map(|reign| &*reign.leader).collect();
+    if leaders.is_empty() {
+        return "Nothing could be committed, because nobody led.".to_owned();
+    }
+    let value =
+        |title: &str| charts.charts.iter().find(|it| it.title == title).and_then(|it| it.at(time));
+    let leaders = list(&leaders);
+    let is_cut = faults.of_kind(FaultKind::Cut).next().is_some();
+    match (value("Committed"), value("Waiting")) {
+        (Some(committed), _) if committed > 0.0 => {
+            format!("{leaders} led, and payments were committed.")
+        }
+        (_, Some(waiting)) if waiting > 0.0 && is_cut => {
+            format!("{leaders} led, but the network was cut and nothing was committed.")
+        }
+        (_, Some(waiting)) if waiting > 0.0 => {
+            format!("{leaders} led, but nothing was committed yet.")
+        }
+        _ => format!("{leaders} led, and nobody waited for an answer."),
+    }
+}

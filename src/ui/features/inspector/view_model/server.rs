@@ -1,0 +1,278 @@
+//! A server: why it is what it is, its chain, its disk, and the lies that it can be made to tell.
+
+use super::server_says::{Elected, say};
+use super::{Kept, actions, fact, paper, since};
+use crate::action::Trick;
+use crate::base::{Endpoint, Index, Rule, ServerId, shared_sort};
+use crate::disk::Image;
+use crate::disk::layout::{ServerKey, server_prefix};
+use crate::raft::Role;
+use crate::server::Server;
+use crate::sim::{Action, Simulation, World};
+use crate::trace::{Event, EventKind, Trace};
+use crate::ui::features::inspector::{Cell, CellState, Chain, Fact, File, Inspector, TrickChoice};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::{block_copies, leader};
+use crate::ui::text::link::ms;
+use crate::ui::text::prose::more_copies;
+use crate::ui::text::words::{count, thousands};
+use crate::why::Question;
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+const BLOCKS: u64 = 8;
+
+pub fn of(simulation: &Simulation, id: ServerId, newest: Option<u64>, kept: Kept) -> Inspector {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let Some(node) = world.node(id) else {
+        return Inspector::only("Server", id.to_string(), sentence(simulation, id));
+    };
+    let server = node.server();
+    let elected = server.and_then(|server| Elected::of(trace, server));
+    let disk = files(id, node.disk().image(), kept);
+    let say = say((world, trace), id, node, elected.as_ref());
+    let mut facts = match server {
+        Some(server) => facts(simulation, server, elected.as_ref()),
+        None => down_since(trace, id).into_iter().collect(),
+    };
+    facts.extend(disk_speed(world, id));
+    Inspector {
+        ask: Some(Question::Server(id)),
+        facts,
+        deeds: actions::of_server(world, id),
+        tricks: tricks(world, id),
+        chain: chain(simulation, id, newest, None),
+        paper: Some(paper::of_server(world, id, node)),
+        disk: Some((id, disk)),
+        ..Inspector::only("Server", id.to_string(), say)
+    }
+}
+
+/// The sentence about a server alone.
+pub fn sentence(simulation: &Simulation, id: ServerId) -> String {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let Some(node) = world.node(id) else { return format!("There is no {id} in this bank.") };
+    let elected = node.server().and_then(|server| Elected::of(trace, server));
+    say((world, trace), id, node, elected.as_ref())
+}
+
+/// The sync time of a disk that differs from the others.
+fn disk_speed(world: &World, id: ServerId) -> Option<Fact> {
+    let (own, usual) = (world.disk_sync(id), world.config().disk_sync);
+    (own != usual).then(|| fact("Disk sync", format!("{} ms, normally {} ms", ms(own), ms(usual))))
+}
+
+fn down_since(trace: &Trace, id: ServerId) -> Option<Fact> {
+    let ended = trace.iter().rev().find(|event| match &event.what {
+        EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) => *server == id,
+        _ => false,
+    })?;
+    Some(since("Down since", ended, ""))
+}
+
+fn facts(simulation: &Simulation, server: &Server, elected: Option<&Elected>) -> Vec<Fact> {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let raft = server.raft();
+    let term = raft.term();
+    let mut facts = match (raft.role(), elected) {
+        (Role::Leader, Some(elected)) => {
+            vec![since("Leads since", elected.at, format!("in term {term}"))]
+        }
+        _ => {
+            let heard = heard(trace, server);
+            let heard = heard.map(|(from, at)| since("Last heard", at, format!("from {from}")));
+            heard.into_iter().chain([fact("Term", term.to_string())]).collect()
+        }
+    };
+    let commit = raft.commit();
+    let last =
+        if commit == Index::ZERO { "nothing yet".into() } else { format!("up to block {commit}") };
+    facts.push(fact("Final", last));
+    facts.extend(waiting(simulation, server));
+    facts.extend(work(world, server));
+    facts
+}
+
+/// The last sign of life of the leader that a server follows.
+fn heard<'a>(trace: &'a Trace, server: &Server) -> Option<(ServerId, &'a Event)> {
+    use crate::raft::Message::{AppendEntries, InstallSnapshot};
+    use crate::server::Packet::Raft;
+    let leader = server.raft().leader()?;
+    let (from, to) = (Endpoint::Server(leader), Endpoint::Server(server.id()));
+    let event = trace.iter().rev().find(|event| match &event.what {
+        EventKind::Arrived(passage) if (passage.from, passage.to) == (from, to) => {
+            matches!(&*passage.packet, Raft(AppendEntries(_) | InstallSnapshot(_), _))
+        }
+        _ => false,
+    });
+    Some((leader, event?))
+}
+
+/// What the first block needs that it does not know to be final.
+fn waiting(simulation: &Simulation, server: &Server) -> Option<Fact> {
+    let (world, raft) = (simulation.world(), server.raft());
+    let next = raft.commit().next();
+    let block = server.block_at(next)?;
+    let is_leader = leader(world).is_some_and(|leader| leader.id() == server.id());
+    let missing = block_copies(simulation, block).missing();
+    let is_final = simulation.checkers().committed().block(next) == Some(block);
+    let needs = match missing {
+        _ if is_final => format!("to hear that block {next} is final"),
+        _ if !is_leader => format!("block {next} is not final yet"),
+        0 if block.term() < raft.term() => format!("for a block of term {}", raft.term()),
+        0 => format!("block {next} has enough copies"),
+        more => format!("block {next} needs {}", more_copies(more)),
+    };
+    Some(fact("Waiting", needs))
+}
+
+fn work(world: &World, server: &Server) -> Vec<Fact> {
+    let mining = server.mining().map(|mining| {
+        let tries = mining.attempts_by(world.local_time(server.id()));
+        fact("Mining", format!("block {}, {} so far", mining.height(), tries_of(tries)))
+    });
+    let line = server.mempool().iter().count();
+    let line = (line > 0).then(|| fact("In line", count(line, "request")));
+    mining.into_iter().chain(line).collect()
+}
+
+fn tries_of(tries: u64) -> String {
+    if tries == 1 { "1 try".to_owned() } else { format!("{} tries", thousands(tries)) }
+}
+
+/// The newest blocks of a server's chain, and those that the leader has and it lacks.
+pub fn chain(
+    simulation: &Simulation,
+    id: ServerId,
+    newest: Option<u64>,
+    selected: Option<Index>,
+) -> Option<Chain> {
+    let (world, checkers) = (simulation.world(), simulation.checkers());
+    let server = world.server(id)?;
+    let own = server.raft().last_index().0;
+    let ahead = leader(world).map_or(own, |leader| leader.raft().last_index().0);
+    let end = own.max(ahead.min(own + 1));
+    // A block that is selected is among them, unless somebody looks elsewhere.
+    let far = selected.map(|height| height.0).filter(|height| height + BLOCKS <= end);
+    let last = newest.or(far).map_or(end, |newest| newest.clamp(1, end.max(1)));
+    let first = (server.base().0 + 1).max((last + 1).saturating_sub(BLOCKS));
+    let commit = server.raft().commit().0;
+    let cell = |height: u64| {
+        let block = server.block_at(Index(height));
+        // As in the picture: a block may be final before this server hears of it.
+        let agreed = checkers.committed().block(Index(height));
+        Cell {
+            height,
+            term: block.map_or(0, |block| block.term().0),
+            state: match block {
+                None => CellState::Missing,
+                Some(own) if agreed.map_or(height <= commit, |it| it == own) => {
+                    CellState::Committed
+                }
+                Some(_) => CellState::Pending,
+            },
+            is_selected: selected == Some(Index(height)),
+        }
+    };
+    let blocks: Vec<Cell> = (first..=last).map(cell).collect();
+    let is_older = first > server.base().0 + 1;
+    (!blocks.is_empty()).then(|| Chain {
+        server: id,
+        blocks,
+        earlier: is_older.then(|| first - 1),
+        is_newest: last == end,
+    })
+}
+
+/// How many of the older blocks can be read here. A download has them all.
+const OLDER: usize = 8;
+
+/// A key, and its text as the world knows it.
+type Record<'a> = (&'a Arc<str>, &'a Arc<str>);
+
+/// The records: the state, a snapshot, the newest block, and the older ones together.
+///
+/// Their texts are those of the storage, which somebody may have changed by hand.
+fn files(id: ServerId, image: &Image, kept: Kept) -> Vec<File> {
+    let prefix = server_prefix(id);
+    let file = |name: String, records: &[Record]| {
+        let text = |(key, text): &Record| match kept(&format!("{prefix}{key}")) {
+            Some(changed) => changed.into(),
+            None => Arc::clone(text),
+        };
+        File {
+            name,
+            size: size_of(records.iter().map(|(_, text)| text.len()).sum()),
+            texts: records.iter().take(OLDER).map(text).collect(),
+        }
+    };
+    let mut blocks: Vec<(u64, Record)> = Vec::new();
+    let mut files = Vec::new();
+    for record in image.iter() {
+        match record.0.parse() {
+            Ok(ServerKey::Block(height)) => blocks.push((height.0, record)),
+            _ => files.push(file(record.0.to_string(), &[record])),
+        }
+    }
+    shared_sort::sort_by_key(&mut blocks, |(height, _)| Reverse(*height));
+    shared_sort::sort_by_key(&mut files, |file| file.name != "state");
+    let Some(((newest, record), older)) = blocks.split_first() else { return files };
+    files.push(file(format!("block {newest}"), &[*record]));
+    let name = match older {
+        [] => return files,
+        [(only, _)] => format!("block {only}"),
+        [(last, _), .., (first, _)] => format!("blocks {first} to {last}"),
+    };
+    let older: Vec<Record> = older.iter().map(|(_, record)| *record).collect();
+    files.push(file(name, &older));
+    files
+}
+
+fn size_of(bytes: usize) -> String {
+    match bytes {
+        1 => "1 byte".to_owned(),
+        0..1000 => format!("{bytes} bytes"),
+        _ => format!("{}.{} KB", bytes / 1000, bytes / 100 % 10),
+    }
+}
+
+/// The lies to choose from. Where nobody signs, no lie could be proved: there the bank begins again with
+/// signatures.
+fn tricks(world: &World, server: ServerId) -> Vec<TrickChoice> {
+    let Some(node) = world.node(server) else { return Vec::new() };
+    let honest = Action::Lie { server, trick: None };
+    if world.check(&honest).is_err() {
+        let does = vec![Command::Rules(world.config().rules.with(Rule::Signatures))];
+        let name = "Turn on signatures first";
+        let about = "the same run again, in which lies can be proved";
+        return vec![TrickChoice { name, about, is_told: false, does }];
+    }
+    // What comes of a lie shows in the picture and in the column, so the inspector makes room.
+    let lie = |trick| vec![Command::Act(Action::Lie { server, trick }), Command::Select(None)];
+    let choice = |trick: Trick| {
+        let (name, about) = words(trick);
+        let does = lie(Some(trick));
+        TrickChoice { name, about, is_told: node.tricks().contains(&trick), does }
+    };
+    let mut choices: Vec<TrickChoice> = Trick::ALL.into_iter().map(choice).collect();
+    if !node.tricks().is_empty() {
+        let (name, about) = ("Be honest again", "what it has signed can still convict it");
+        choices.push(TrickChoice { name, about, is_told: false, does: lie(None) });
+    }
+    choices
+}
+
+fn words(trick: Trick) -> (&'static str, &'static str) {
+    match trick {
+        Trick::InventPayments => {
+            ("Invent payments", "nobody takes them, because the payer has not signed")
+        }
+        Trick::TwoChains => ("Show two chains", "as leader, it tells one server another story"),
+        Trick::VoteForAll => ("Vote for everybody", "two servers may lead at the same time"),
+        Trick::ForgetBlocks => {
+            ("Forget blocks", "it says that it has them, so a payment can get lost")
+        }
+        Trick::ClaimMore => ("Claim a longer chain", "it gets votes, but cannot lead with them"),
+        Trick::IgnorePayments => ("Ignore payments", "the one thing that nobody can prove"),
+    }
+}

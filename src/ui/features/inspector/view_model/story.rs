@@ -1,0 +1,126 @@
+//! What happened to a request, moment by moment.
+
+use super::{cause, moment};
+use crate::bank::RequestId;
+use crate::base::{Hash, ServerId, Set, shared_sort};
+use crate::chain::Block;
+use crate::server::Fact;
+use crate::sim::Simulation;
+use crate::trace::{DiskRecord, Event, EventKind};
+use crate::ui::features::inspector::Cause;
+use crate::ui::model::queries::{can_talk, members};
+use crate::ui::text::prose::{needed, number};
+use crate::ui::text::words::list;
+use crate::{client, why};
+
+/// How many moments are told at most: the first, and the newest.
+const TOLD: usize = 8;
+
+pub struct Story {
+    id: RequestId,
+    needed: String,
+    told: Vec<Cause>,
+    /// The block that holds it, once one was mined.
+    pub block: Option<Block>,
+    stored_by: Set<ServerId>,
+    is_final: bool,
+}
+
+impl Story {
+    pub fn of(simulation: &Simulation, id: RequestId) -> Self {
+        let mut story = Self {
+            id,
+            needed: needed(&members(simulation.world())),
+            told: Vec::new(),
+            block: None,
+            stored_by: Set::new(),
+            is_final: false,
+        };
+        for event in simulation.trace().iter() {
+            let text = match &event.what {
+                EventKind::Client(_, told) => story.client(told),
+                EventKind::Server(who, fact) => story.server(*who, fact),
+                EventKind::Persisted(who, kept) => story.stored(*who, kept),
+                _ => None,
+            };
+            story.told.extend(text.map(|text| cause(event, text)));
+        }
+        story
+    }
+
+    /// The moments, with one more that led to it. The earliest comes first.
+    pub fn causes(&self, also: Option<Cause>) -> Vec<Cause> {
+        let mut causes: Vec<Cause> = self.told.iter().cloned().chain(also).collect();
+        shared_sort::sort_by_key(&mut causes, |cause| cause.at.as_ref().map(|at| at.event));
+        if causes.len() > TOLD {
+            causes.drain(1..=causes.len() - TOLD);
+        }
+        causes
+    }
+
+    fn client(&self, told: &client::Event) -> Option<String> {
+        use client::Event::{Answered, Busy, Resent, Submitted};
+        let client = self.id.client;
+        match told {
+            Submitted { request, to } if request.id == self.id => {
+                Some(format!("{client} asked {to}."))
+            }
+            Resent { id, to, .. } if *id == self.id => {
+                Some(format!("{client} had no answer, and asked {to}."))
+            }
+            Busy { id, from, .. } if *id == self.id => Some(format!("{from} was too busy.")),
+            Answered { id, from, .. } if *id == self.id => {
+                Some(format!("{client} got the answer from {from}."))
+            }
+            _ => None,
+        }
+    }
+
+    fn server(&mut self, who: ServerId, fact: &Fact) -> Option<String> {
+        let id = self.id;
+        let holds = |block: &Block| block.body().transactions.iter().any(|one| one.id == id);
+        match fact {
+            Fact::Mined { block, .. } if holds(block) => {
+                self.block = Some(block.clone());
+                self.stored_by = Set::from([who]);
+                Some(format!("{who} mined block {} with it.", block.height()))
+            }
+            Fact::Applied { block, .. } if !self.is_final && holds(block) => {
+                self.is_final = true;
+                Some(format!("{who} learned that a majority has block {}.", block.height()))
+            }
+            _ => None,
+        }
+    }
+
+    /// Another server has the block on its disk.
+    fn stored(&mut self, who: ServerId, kept: &[DiskRecord]) -> Option<String> {
+        let block: Hash = self.block.as_ref()?.hash();
+        let is_it =
+            |kept: &DiskRecord| matches!(kept, DiskRecord::Block { hash, .. } if *hash == block);
+        if self.is_final || !kept.iter().any(is_it) || !self.stored_by.insert(who) {
+            return None;
+        }
+        let (copies, needed) = (number(self.stored_by.len()), &self.needed);
+        Some(format!("{who} stored it. That makes {copies} copies; a block needs {needed}."))
+    }
+}
+
+/// What keeps a server from its majority now, if something does.
+pub fn cut_off(simulation: &Simulation, server: ServerId) -> Option<Cause> {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let at = moment(trace, why::cut_off(world, trace, server)?)?;
+    let others = world.nodes().map(|(id, _)| id).filter(|id| *id != server);
+    let kept: Vec<ServerId> = others.filter(|id| can_talk(world, server, *id)).collect();
+    let text = match kept.as_slice() {
+        [] => format!("{server} was cut off from all others."),
+        kept => format!("The network was cut. {server} kept only {}.", list(kept)),
+    };
+    Some(Cause { at: Some(at), text })
+}
+
+pub fn mined<'a>(events: impl Iterator<Item = &'a Event>, hash: Hash) -> Option<&'a Event> {
+    events.into_iter().find(
+        |event| matches!(&event.what, EventKind::Server(_, Fact::Mined { block, .. }) if block.hash() == hash),
+    )
+}

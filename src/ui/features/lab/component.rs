@@ -1,0 +1,243 @@
+//! The lab's page: the logs on the left, and the question in the column.
+
+mod paper;
+mod sidebar;
+mod table;
+
+use super::{Caret, Cells, Change, Edit, Lab};
+use crate::ui::model::command::Command;
+use crate::ui::platform::{address, browser};
+use crate::ui::text::words::sentence;
+use crate::ui::widgets::press::value_of;
+use raftbank_lab::Logs;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// The exercise, as the address has it.
+    pub fragment: Rc<str>,
+    pub top: Html,
+    /// What the column shows instead of the question: the menu, on a phone.
+    pub column: Option<Html>,
+    pub is_sharing: bool,
+    pub send: Callback<Command>,
+}
+
+pub struct LabPage {
+    lab: Lab,
+    /// The text in the Paste field while it is open.
+    pasted: Option<String>,
+    notice: Option<String>,
+    /// Whether the link could be copied.
+    copied: Option<bool>,
+    prints_answers: bool,
+    /// The selector of the element that gets the focus once it is drawn.
+    focus: Option<&'static str>,
+    /// The cell that gets the focus once it is drawn.
+    caret: Option<Caret>,
+    /// The fragment that was last sent to the address. It comes back as a property.
+    sent: Option<Rc<str>>,
+}
+
+pub enum Message {
+    Change(Change),
+    Edit(Edit),
+    Random,
+    Pasting(Option<String>),
+    Paste(String),
+    /// Uses the text of the Paste field.
+    SubmitPasted,
+    Copy,
+    Copied(bool),
+    Print {
+        with_answers: bool,
+    },
+}
+
+impl Component for LabPage {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(context: &Context<Self>) -> Self {
+        let lab = Lab::open(&context.props().fragment);
+        let focus = Some("#lab-question");
+        Self {
+            lab,
+            pasted: None,
+            notice: None,
+            copied: None,
+            prints_answers: false,
+            focus,
+            caret: None,
+            sent: None,
+        }
+    }
+
+    fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
+        let fragment = &context.props().fragment;
+        // Keys that came since may have made the logs invalid, so that they have no fragment.
+        let is_own = self.sent.as_ref() == Some(fragment)
+            || self.lab.fragment().as_deref() == Some(fragment);
+        if *fragment != before.fragment && !is_own {
+            *self = Component::create(context);
+        }
+        true
+    }
+
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
+        (self.notice, self.copied) = (None, None);
+        let before = self.lab.fragment();
+        match message {
+            Message::Change(change) => self.change(change),
+            Message::Edit(edit) => self.edit(edit),
+            Message::Random => {
+                self.change(Change::Logs(Cells::of(&Logs::random(browser::random()))))
+            }
+            Message::Pasting(text) => {
+                let field = if text.is_some() { "#lab-paste" } else { "#lab-paste-button" };
+                (self.focus, self.caret) = (Some(field), None);
+                self.pasted = text;
+            }
+            Message::Paste(text) => self.paste(text),
+            Message::SubmitPasted => {
+                if let Some(text) = self.pasted.take() {
+                    self.paste(text);
+                }
+            }
+            Message::Copy => {
+                let link = context.link().clone();
+                browser::copy(self.link(), move |done| link.send_message(Message::Copied(done)));
+            }
+            Message::Copied(done) => self.copied = Some(done),
+            Message::Print { with_answers } => {
+                self.prints_answers = with_answers;
+                browser::print_soon();
+            }
+        }
+        if let Some(fragment) = self.lab.fragment().filter(|now| Some(now) != before.as_ref()) {
+            self.sent = Some(fragment.into());
+            context.props().send.emit(Command::Lab(self.sent.clone()));
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        match (self.caret.take(), self.focus.take()) {
+            (Some(Caret { cell, is_selected }), _) => {
+                let selector = table::selector(&self.lab.cells, cell);
+                if is_selected {
+                    browser::select_field(&selector)
+                } else {
+                    browser::focus_at_end(&selector)
+                }
+            }
+            (None, Some(selector)) => browser::focus_on_found(selector),
+            (None, None) => {}
+        }
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        let (Props { top, column, .. }, link) = (context.props(), context.link());
+        html! {
+            <>
+                <main class="app lab">
+                    { top.clone() }
+                    <section class="lab-desk" aria-label="Logs">
+                        { self.presets(link) }
+                        if let Some(text) = &self.pasted {
+                            { self.paste_form(text, link) }
+                        } else {
+                            { table::view(&self.lab, link) }
+                        }
+                    </section>
+                    <section class="story" aria-label="Story">
+                        { column.clone().unwrap_or_else(|| sidebar::view(self, context)) }
+                    </section>
+                </main>
+                <paper::Worksheet logs={self.lab.logs().cloned()} pair={self.lab.pair} with_answers={self.prints_answers} />
+            </>
+        }
+    }
+}
+
+impl LabPage {
+    fn change(&mut self, change: Change) {
+        // What was pressed is gone afterwards.
+        let focus = match change {
+            Change::Check => Some("#lab-verdict"),
+            Change::Ask(_) | Change::TryAgain | Change::Step(None) => Some("#lab-question"),
+            _ => None,
+        };
+        (self.focus, self.caret) = (focus, None);
+        self.pasted.take_if(|_| matches!(change, Change::Logs(_)));
+        self.lab.apply(change);
+    }
+
+    fn edit(&mut self, edit: Edit) {
+        let mut cells = self.lab.cells.clone();
+        (self.caret, self.focus) = (cells.edit(edit, self.caret), None);
+        let count = |cells: &Cells| cells.rows().iter().map(Vec::len).sum::<usize>();
+        if let Some(caret) = self.caret.filter(|_| count(&cells) < count(&self.lab.cells)) {
+            // The next render may remove the focused field, and keys can come before `rendered`.
+            browser::select_field(&table::selector(&cells, caret.cell));
+        }
+        self.lab.apply(Change::Logs(cells));
+    }
+
+    fn paste(&mut self, text: String) {
+        match Cells::paste(&text) {
+            Ok(cells) => {
+                self.change(Change::Logs(cells));
+                self.focus = Some("#lab-question");
+            }
+            Err(error) => {
+                (self.pasted, self.notice) = (Some(text), Some(sentence(&error.to_string())))
+            }
+        }
+    }
+
+    fn link(&self) -> String {
+        format!(
+            "{}#{}",
+            address::base(&browser::address()),
+            self.lab.fragment().unwrap_or_default()
+        )
+    }
+
+    fn presets(&self, link: &html::Scope<Self>) -> Html {
+        let figure = |name: &'static str, logs: Logs| {
+            let is_shown = self.lab.logs() == Some(&logs);
+            let onclick = link.callback(move |_| Message::Change(Change::Logs(Cells::of(&logs))));
+            html! { <button class="button" aria-pressed={is_shown.to_string()} {onclick}>{ name }</button> }
+        };
+        let is_pasting = self.pasted.is_some();
+        let paste = link.callback(move |_| Message::Pasting((!is_pasting).then(String::new)));
+        html! {
+            <div class="lab-presets" role="group" aria-label="Start from">
+                <span>{ "Start from" }</span>
+                { figure("Figure 7", Logs::figure_7()) }
+                { figure("Figure 8", Logs::figure_8()) }
+                <button class="button" onclick={link.callback(|_| Message::Random)}>{ "Random" }</button>
+                <button id="lab-paste-button" class="button" aria-expanded={is_pasting.to_string()} onclick={paste}>{ "Paste" }</button>
+            </div>
+        }
+    }
+
+    fn paste_form(&self, text: &str, link: &html::Scope<Self>) -> Html {
+        let oninput = link.callback(|event: InputEvent| Message::Pasting(Some(value_of(&event))));
+        html! {
+            <div class="lab-paste">
+                <label for="lab-paste">{ "One log on each line, as the terms of its entries. The lines become S1, S2 and so on." }</label>
+                <textarea id="lab-paste" rows="7" spellcheck="false" placeholder={"1 1 2 3\n1 1 2\n1 1"} value={text.to_owned()} {oninput} />
+                if let Some(notice) = &self.notice {
+                    <p class="lab-error" role="alert">{ notice }</p>
+                }
+                <p>
+                    <button class="button go" onclick={link.callback(|_| Message::SubmitPasted)}>{ "Use these logs" }</button>
+                    <button class="button bare" onclick={link.callback(|_| Message::Pasting(None))}>{ "Cancel" }</button>
+                </p>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! The exercise on paper: the logs and all four questions, with answers or with room for them.
+
+use super::table;
+use crate::base::ServerId;
+use crate::ui::features::lab::{Explanation, Question, Quiz};
+use raftbank_lab::{Logs, words};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub logs: Option<Logs>,
+    /// The leader and the follower that were chosen for a repair.
+    pub pair: (Option<ServerId>, Option<ServerId>),
+    pub with_answers: bool,
+}
+
+/// A component, so that the four questions are solved again only when the exercise changes.
+#[component]
+pub fn Worksheet(&Props { ref logs, pair, with_answers }: &Props) -> Html {
+    let Some(logs) = logs else {
+        return html! { <article class="paper"><h1>{ "Correct the logs first. Then you can print them." }</h1></article> };
+    };
+    let ask = |question: Question| {
+        let quiz = Quiz::new(logs.clone(), question, pair);
+        // Why a question has no answer would give away another answer.
+        let prompt = (with_answers || !quiz.choices.is_empty()).then(|| quiz.prompt.clone());
+        html! {
+            <li>
+                <h2>{ question.text() }</h2>
+                <p>{ prompt }</p>
+                if with_answers { { answer(question, &quiz) } } else { <div class="lab-room"></div> }
+            </li>
+        }
+    };
+    html! {
+        <article class="paper lab-paper">
+            <p>{ "Raftbank" }<span>{ if with_answers { "Log lab, with answers" } else { "Log lab" } }</span></p>
+            <h1>{ words::assumption(logs) }</h1>
+            { table::fixed(logs, None, &[]) }
+            <ol>{ for Question::ALL.into_iter().map(ask) }</ol>
+        </article>
+    }
+}
+
+fn answer(question: Question, quiz: &Quiz) -> Html {
+    let explained = if question.takes_several() { quiz.choices.len() } else { 1 };
+    let reason = |explanation: Explanation| {
+        html! {
+            <>
+                <p>{ explanation.reason }</p>
+                { for explanation.steps.iter().map(|step| html! { <p class="lab-step">{ &step.text }</p> }) }
+            </>
+        }
+    };
+    html! {
+        <>
+            <p><b>{ &quiz.answer }</b></p>
+            { for (0..explained).filter_map(|choice| quiz.explain(choice)).map(reason) }
+        </>
+    }
+}

@@ -1,0 +1,292 @@
+//! A question about some logs: its choices, and the reasons for each.
+
+use crate::base::{Index, ServerId};
+use crate::raft::Position;
+use crate::ui::text::words::{count, sentence};
+use raftbank_lab::{Logs, Occurrence, Repair, RepairError, Round, Safety, words};
+
+/// How many numbers are offered for the rejections of a repair.
+const NUMBERS: usize = 4;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Question {
+    Election,
+    Safety,
+    Occurrence,
+    Repair,
+}
+
+impl Question {
+    pub const ALL: [Self; 4] = [Self::Election, Self::Safety, Self::Occurrence, Self::Repair];
+
+    pub fn text(self) -> &'static str {
+        match self {
+            Self::Election => "Who can win the next election?",
+            Self::Safety => "Which entries are safe?",
+            Self::Occurrence => "Can these logs occur?",
+            Self::Repair => "How does the leader repair a follower?",
+        }
+    }
+
+    /// Its name in an address.
+    pub(super) fn key(self) -> &'static str {
+        match self {
+            Self::Election => "election",
+            Self::Safety => "safe",
+            Self::Occurrence => "occur",
+            Self::Repair => "repair",
+        }
+    }
+
+    pub(super) fn from_key(key: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|question| question.key() == key)
+    }
+
+    /// True if any number of its choices may be right.
+    pub fn takes_several(self) -> bool {
+        matches!(self, Self::Election | Self::Safety)
+    }
+}
+
+pub struct Quiz {
+    pub logs: Logs,
+    /// What exactly is asked, or why nothing can be.
+    pub prompt: String,
+    pub choices: Vec<Choice>,
+    /// The right answer in a sentence.
+    pub answer: String,
+    /// The leader and the follower of a repair.
+    pub pair: Option<(ServerId, ServerId)>,
+    solution: Solution,
+}
+
+pub struct Choice {
+    pub label: String,
+    /// `None` if the lab cannot tell.
+    pub is_true: Option<bool>,
+    /// Shown after the check: `5 votes`, and `it can`.
+    pub detail: String,
+    pub fact: &'static str,
+}
+
+enum Solution {
+    None,
+    Election,
+    Safety(Safety, Vec<[Position; 2]>),
+    Occurrence(Occurrence),
+    Repair(Repair),
+}
+
+#[derive(Default)]
+pub struct Explanation {
+    pub reason: String,
+    /// Whose votes stand beside the logs.
+    pub candidate: Option<ServerId>,
+    /// The entries that it speaks of.
+    pub marked: Vec<(ServerId, Index)>,
+    pub steps: Vec<Step>,
+}
+
+/// A term of a history or a future, or a message of a repair.
+pub struct Step {
+    pub title: String,
+    pub text: String,
+    pub leader: ServerId,
+    pub after: Logs,
+    pub marked: Vec<(ServerId, Index)>,
+}
+
+impl Quiz {
+    pub(super) fn new(
+        logs: Logs,
+        question: Question,
+        pair: (Option<ServerId>, Option<ServerId>),
+    ) -> Self {
+        let (prompt, answer) = (String::new(), String::new());
+        let quiz = Self {
+            logs,
+            prompt,
+            choices: Vec::new(),
+            answer,
+            pair: None,
+            solution: Solution::None,
+        };
+        match question {
+            Question::Election => quiz.on_election(),
+            Question::Safety => quiz.on_safety(),
+            Question::Occurrence => quiz.on_occurrence(),
+            Question::Repair => quiz.on_repair(pair),
+        }
+    }
+
+    fn on_election(self) -> Self {
+        let logs = &self.logs;
+        let choice = |server: ServerId| Choice {
+            label: server.to_string(),
+            is_true: Some(logs.can_win(server)),
+            detail: count(logs.voters(server).len(), "vote"),
+            fact: if logs.can_win(server) { "it can" } else { "it can’t" },
+        };
+        Self {
+            prompt: "Choose every server that can win if it asks first.".to_owned(),
+            choices: logs.servers().map(choice).collect(),
+            answer: format!("{} can win.", words::names(&logs.electable())),
+            solution: Solution::Election,
+            ..self
+        }
+    }
+
+    fn on_safety(self) -> Self {
+        let safety = match Safety::of(&self.logs) {
+            Ok(safety) => safety,
+            Err(why) => return Self { prompt: words::no_answer(&why), ..self },
+        };
+        let stretches = self.logs.stretches();
+        let choice = |stretch: &[Position; 2]| Choice {
+            label: words::stretch(*stretch),
+            is_true: Some(safety.is_safe(stretch[0])),
+            detail: String::new(),
+            fact: if safety.is_safe(stretch[0]) { "it’s safe" } else { "it’s not safe" },
+        };
+        let prompt = match stretches.is_empty() {
+            true => "These logs have no entries yet.",
+            false => "Choose every entry that no future leader can overwrite.",
+        };
+        Self {
+            prompt: prompt.to_owned(),
+            choices: stretches.iter().map(choice).collect(),
+            answer: words::safe_entries(&safety),
+            solution: Solution::Safety(safety, stretches),
+            ..self
+        }
+    }
+
+    fn on_occurrence(self) -> Self {
+        let occurrence = Occurrence::of(&self.logs);
+        let right = match occurrence {
+            Occurrence::Possible(_) => Some(0),
+            Occurrence::OnlyLater(..) => Some(1),
+            Occurrence::Impossible(_) => Some(2),
+            Occurrence::Unknown => None,
+        };
+        let later = format!("Only with an election after term {}", self.logs.highest_term());
+        Self {
+            prompt: "Is there a history, under Raft’s rules, that ends with these logs?".to_owned(),
+            choices: one_of(["Yes".to_owned(), later, "No".to_owned()], right),
+            answer: words::verdict(&occurrence),
+            solution: Solution::Occurrence(occurrence),
+            ..self
+        }
+    }
+
+    /// Without a valid choice, the first possible leader repairs the follower that takes longest.
+    fn on_repair(self, (leader, follower): (Option<ServerId>, Option<ServerId>)) -> Self {
+        let electable = self.logs.electable();
+        let leader = leader.filter(|it| electable.contains(it)).unwrap_or(electable[0]);
+        let followers = self.logs.servers().filter(|server| *server != leader);
+        let repairs = followers.map(|server| Repair::of(&self.logs, leader, server));
+        let best = |repair: &Repair| (Some(repair.follower) == follower, repair.exchanges.len());
+        let repair = match repairs.collect::<Result<Vec<_>, _>>() {
+            Ok(repairs) => repairs.into_iter().max_by_key(best).ok_or_else(|| {
+                "A single server has no follower to repair. Add another one.".to_owned()
+            }),
+            Err(RepairError::Inconsistent(why)) => Err(words::no_answer(&why)),
+            Err(error) => Err(sentence(&error.to_string())),
+        };
+        let repair = match repair {
+            Ok(repair) => repair,
+            Err(prompt) => return Self { prompt, ..self },
+        };
+        let (follower, rejections) = (repair.follower, repair.rejections());
+        let least = rejections - rejections % NUMBERS;
+        Self {
+            prompt: format!(
+                "{leader} has just won, and goes back one entry after each rejection. How many \
+                 AppendEntries does {follower} reject?"
+            ),
+            choices: one_of(
+                (least..least + NUMBERS).map(|it| it.to_string()),
+                Some(rejections - least),
+            ),
+            answer: words::rejections(&repair),
+            pair: Some((leader, follower)),
+            solution: Solution::Repair(repair),
+            ..self
+        }
+    }
+
+    /// Whether an entry is safe, if that is the question.
+    pub fn is_safe(&self, entry: Position) -> Option<bool> {
+        match &self.solution {
+            Solution::Safety(safety, _) => Some(safety.is_safe(entry)),
+            _ => None,
+        }
+    }
+
+    pub fn explain(&self, choice: usize) -> Option<Explanation> {
+        let logs = &self.logs;
+        Some(match &self.solution {
+            Solution::None => return None,
+            Solution::Election => {
+                let candidate = logs.servers().nth(choice)?;
+                let reason = words::votes(logs, candidate);
+                Explanation { reason, candidate: Some(candidate), ..Explanation::default() }
+            }
+            Solution::Safety(safety, stretches) => {
+                let [first, last] = *stretches.get(choice)?;
+                let future = safety.overwrite(first);
+                let indexes =
+                    |server| (first.index.0..=last.index.0).map(move |it| (server, Index(it)));
+                Explanation {
+                    reason: words::fate(logs, [first, last], future.as_deref()),
+                    candidate: future.as_ref().map(|future| future[0].leader),
+                    marked: logs.holders(first).into_iter().flat_map(indexes).collect(),
+                    steps: future.iter().flatten().map(Step::of_round).collect(),
+                }
+            }
+            Solution::Occurrence(occurrence) => Explanation {
+                reason: words::reason(occurrence),
+                candidate: None,
+                marked: occurrence.violation().map(|it| it.entries()).unwrap_or_default(),
+                steps: occurrence.history().into_iter().flatten().map(Step::of_round).collect(),
+            },
+            Solution::Repair(repair) => Explanation {
+                reason: format!(
+                    "{} begins with nextIndex {}, just after its own last entry.",
+                    repair.leader,
+                    logs[repair.leader].len() + 1
+                ),
+                steps: Step::of_repair(repair),
+                ..Explanation::default()
+            },
+        })
+    }
+}
+
+fn one_of(labels: impl IntoIterator<Item = String>, right: Option<usize>) -> Vec<Choice> {
+    let choice = |(place, label)| Choice {
+        label,
+        is_true: right.map(|it| it == place),
+        detail: String::new(),
+        fact: "",
+    };
+    labels.into_iter().enumerate().map(choice).collect()
+}
+
+impl Step {
+    fn of_round(round: &Round) -> Self {
+        let (title, text) = (format!("Term {}", round.term), words::round(round));
+        Self { title, text, leader: round.leader, after: round.after.clone(), marked: Vec::new() }
+    }
+
+    fn of_repair(repair: &Repair) -> Vec<Self> {
+        let steps = repair.exchanges.iter().zip(1..).map(|(exchange, number): (_, usize)| Self {
+            title: format!("Message {number}"),
+            text: format!("{}. {}", words::request(exchange), words::reply(repair, exchange)),
+            leader: repair.leader,
+            after: exchange.after.clone(),
+            marked: [repair.leader, repair.follower].map(|it| (it, exchange.previous.index)).into(),
+        });
+        steps.collect()
+    }
+}

@@ -1,0 +1,163 @@
+//! The editor for lessons of one's own. This browser keeps what is written.
+
+use crate::ui::features::learn::Learn;
+use crate::ui::features::learn::editor::reference::{SECTIONS, Section};
+use crate::ui::features::learn::editor::{Problem, TEMPLATE};
+use crate::ui::model::command::Command;
+use crate::ui::platform::browser;
+use crate::ui::widgets::press::{on, value_of};
+use std::rc::Rc;
+use web_sys::{HtmlElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// Where the browser keeps the text, and the one that it replaced. No keys of the bank's.
+const DRAFT: &str = "raftbank-draft";
+const EARLIER: &str = "raftbank-draft-before";
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub learn: Rc<Learn>,
+    pub send: Callback<Command>,
+    pub on_back: Callback<MouseEvent>,
+}
+
+#[component]
+pub fn Editor(props: &Props) -> Html {
+    let Props { learn, send, on_back } = props;
+    let draft = use_state(|| browser::kept(DRAFT).unwrap_or_else(|| TEMPLATE.to_owned()));
+    let (area, margin) = (use_node_ref(), use_node_ref());
+    // A problem with playing it is shown until the text is changed.
+    let is_changed = use_state_eq(|| true);
+    let copied = use_state_eq(|| None::<bool>);
+    // The run's text takes the draft's place, which can be brought back.
+    use_effect_with(learn.run_text.clone(), {
+        let draft = draft.clone();
+        move |text| {
+            if let Some(text) = text.as_deref().filter(|text| **text != **draft) {
+                replace(&draft, text);
+            }
+        }
+    });
+    use_effect_with(learn.problem.clone(), {
+        let (area, is_changed) = (area.clone(), is_changed.setter());
+        move |problem| {
+            is_changed.set(false);
+            if let Some(problem) = problem {
+                point(&area, problem);
+            }
+        }
+    });
+    let oninput = on(
+        (draft.setter(), is_changed.setter(), copied.setter()),
+        move |(draft, is_changed, copied), event: InputEvent| {
+            let text = value_of(&event);
+            browser::keep(DRAFT, &text);
+            is_changed.set(true);
+            copied.set(None);
+            draft.set(text);
+        },
+    );
+    let onscroll = on((area.clone(), margin.clone()), move |(area, margin), _: Event| {
+        let pair = (area.cast::<HtmlElement>(), margin.cast::<HtmlElement>());
+        if let (Some(area), Some(margin)) = pair {
+            margin.set_scroll_top(area.scroll_top());
+        }
+    });
+    let play = on((send.clone(), draft.clone()), |(send, draft), ()| {
+        send.emit(Command::Scenario(draft.as_str().into()));
+    });
+    let onkeydown = on(play.clone(), move |play, event: KeyboardEvent| {
+        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            event.prevent_default();
+            play.emit(());
+        }
+    });
+    let copy = on((draft.clone(), copied.setter()), move |(draft, copied), _: MouseEvent| {
+        let copied = copied.clone();
+        browser::copy(draft.to_string(), move |done| copied.set(Some(done)));
+    });
+    let earlier = browser::kept(EARLIER).filter(|text| *text != **draft);
+    let bring_back = earlier.map(|earlier| {
+        let draft = draft.clone();
+        Callback::from(move |_: MouseEvent| replace(&draft, &earlier))
+    });
+    let problem = match *is_changed {
+        true => Problem::at_a_glance(&draft).map(Rc::new),
+        false => learn.problem.clone(),
+    };
+    let wrong = problem.as_ref().map(|problem| problem.line);
+    let show = on((area.clone(), problem.clone()), move |(area, problem), _: MouseEvent| {
+        problem.iter().for_each(|problem| point(area, problem))
+    });
+    html! {
+        <section class="learn writes" aria-label="Learn">
+            <header>
+                <button type="button" class="up" onclick={on_back.clone()}>{ crate::ui::widgets::Icon::Back.view() }{ "All lessons" }</button>
+                <h1>{ "Write" }</h1>
+                <p>{ "A lesson is a text: what happens, what to say about it, what to ask. It is checked while you write." }</p>
+                if let Some(problem) = &problem {
+                    <p class="wrong" role="status">
+                        { &problem.message }{ " " }
+                        <button type="button" class="why" onclick={show}>{ "Show me" }</button>
+                    </p>
+                } else {
+                    <p role="status">{ match *copied {
+                        None => "It has no mistakes.",
+                        Some(true) => "Copied.",
+                        Some(false) => "The browser did not let it be copied. Select it, and copy it by hand.",
+                    } }</p>
+                }
+                <p class="own">
+                    <button type="button" class="button go" title="Ctrl+Enter" onclick={play.reform(|_: MouseEvent| ())}>{ "Play it" }</button>
+                    <button type="button" class="button" onclick={copy}>{ "Copy" }</button>
+                    if let Some(onclick) = bring_back {
+                        <button type="button" class="why" {onclick}>{ "Bring the earlier text back" }</button>
+                    }
+                </p>
+            </header>
+            <div class="text">
+                <div class="margin" ref={margin} aria-hidden="true">
+                    { for (1..=draft.split('\n').count()).map(|line| html! {
+                        <span key={line} class={(wrong == Some(line)).then_some("wrong")}>{ line }</span>
+                    }) }
+                </div>
+                <textarea ref={area} aria-label="Text of the lesson" wrap="off" spellcheck="false" autocapitalize="off"
+                    value={(*draft).clone()} {oninput} {onscroll} {onkeydown} aria-invalid={problem.is_some().to_string()} />
+            </div>
+            <aside class="reference" aria-label="Reference" tabindex="0">
+                <h2>{ "Reference" }</h2>
+                { for SECTIONS.iter().enumerate().map(|(index, section)| reference(section, index == 0)) }
+            </aside>
+        </section>
+    }
+}
+
+fn reference(section: &Section, is_open: bool) -> Html {
+    let row = |(examples, meaning): &(&'static str, &'static str)| {
+        html! { <div><dt>{ *examples }</dt><dd>{ *meaning }</dd></div> }
+    };
+    html! {
+        <details open={is_open}>
+            <summary>{ section.name }</summary>
+            <dl>{ for section.rows.iter().map(row) }</dl>
+        </details>
+    }
+}
+
+/// Puts another text in the draft's place, which is kept beside it.
+fn replace(draft: &UseStateHandle<String>, text: &str) {
+    if **draft != TEMPLATE {
+        browser::keep(EARLIER, draft);
+    }
+    browser::keep(DRAFT, text);
+    draft.set(text.to_owned());
+}
+
+/// Puts the caret where a problem is.
+fn point(area: &NodeRef, problem: &Problem) {
+    if let Some(area) = area.cast::<HtmlTextAreaElement>() {
+        let (from, to) = problem.range;
+        let _ = area.focus();
+        let _ = area.set_selection_range(from, to);
+    }
+}

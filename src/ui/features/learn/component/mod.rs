@@ -1,0 +1,186 @@
+//! Learn as elements of the page.
+
+mod editor;
+mod sketch;
+
+use super::{Learn, Lesson, Resume, Row, State, chapters, finds_lab, found, resume};
+use crate::scenario::library::TOUR;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::glossary;
+use crate::ui::model::selection::Panel;
+use crate::ui::text::typeset::typeset;
+use crate::ui::widgets::Icon;
+use crate::ui::widgets::press::{on, press, value_of};
+use editor::Editor;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const LAB: (&str, &str) = ("Log lab", "Practise exam questions on your own logs.");
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub learn: Rc<Learn>,
+    pub send: Callback<Command>,
+}
+
+/// The course, or the editor for lessons of one's own.
+#[component]
+pub fn LearnPage(props: &Props) -> Html {
+    let Props { learn, send } = props;
+    let search = use_state(String::new);
+    // The chapter that somebody opened or closed; until then the one to go on with is open.
+    let open = use_state(|| None::<usize>);
+    // Whoever's lesson could not be played goes on writing it.
+    let writes = use_state(|| learn.problem.is_some());
+    use_effect_with(learn.run_text.clone(), {
+        let writes = writes.setter();
+        move |text| {
+            if text.is_some() {
+                writes.set(true);
+            }
+        }
+    });
+    let write = |on: bool| {
+        let writes = writes.setter();
+        Callback::from(move |_: MouseEvent| writes.set(on))
+    };
+    if *writes {
+        return html! { <Editor learn={learn.clone()} {send} on_back={write(false)} /> };
+    }
+    let oninput = on(search.setter(), move |search, event: InputEvent| {
+        search.set(value_of(&event));
+    });
+    let onkeydown = on((send.clone(), learn.clone()), |(send, learn), event: KeyboardEvent| {
+        if event.key() == "Enter"
+            && let Some(lesson) = looked_up(learn, &value_of(&event)).unwrap_or_default().first()
+        {
+            send.emit(Command::Lesson(lesson.entry.name));
+        }
+    });
+    let found = looked_up(learn, &search);
+    let rows = chapters(&learn.progress);
+    let opened = open.unwrap_or(rows.iter().position(|row| row.is_here).unwrap_or(0));
+    let toggle = on(open.setter(), move |open, place: usize| {
+        open.set(Some(if place == opened { usize::MAX } else { place }));
+    });
+    html! {
+        <section class="learn" aria-label="Learn">
+            <header>
+                <h1>{ "Learn" }</h1>
+                <p>{ "Short lessons on a bank that really runs. Each asks you what happens next, then shows you." }</p>
+                if let Some(resume) = resume(&learn.progress) {
+                    { go_on(&resume, send) }
+                }
+                <div role="search">
+                    <label class="find">
+                        { Icon::Search.view() }
+                        <input type="search" placeholder="Split brain, double spend …" aria-label="Find a lesson" autocomplete="off"
+                            value={(*search).clone()} {oninput} {onkeydown} />
+                    </label>
+                </div>
+                if found.is_none() {
+                    { card(LAB.0, LAB.1, press(send, Command::Lab(None))) }
+                }
+            </header>
+            <div>
+                if let Some(found) = &found {
+                    { definitions(&search, send) }
+                    { results(found, finds_lab(&search), send) }
+                } else {
+                    <ol class="chapters">
+                        { for rows.iter().enumerate().map(|(place, row)| chapter(row, place, place == opened, &toggle, send)) }
+                    </ol>
+                }
+                <p class="own">
+                    <button type="button" class="why" onclick={press(send, Command::Lesson(TOUR))}>{ "Take the tour" }</button>
+                    <button type="button" class="why" onclick={write(true)}>{ "Write a lesson" }</button>
+                    <button type="button" class="why" onclick={press(send, Command::ShowText)}>{ "Show this run as text" }</button>
+                </p>
+            </div>
+        </section>
+    }
+}
+
+/// What is found of a search, if there is one.
+fn looked_up(learn: &Learn, search: &str) -> Option<Vec<Lesson>> {
+    (!search.trim().is_empty()).then(|| found(&learn.progress, search))
+}
+
+fn go_on(resume: &Resume, send: &Callback<Command>) -> Html {
+    html! {
+        <button type="button" class="resume" onclick={press(send, Command::Lesson(resume.entry.name))}>
+            <span>{ resume.why }</span><b>{ typeset(resume.entry.title) }</b><span>{ &resume.says }</span>
+        </button>
+    }
+}
+
+fn chapter(
+    row: &Row,
+    place: usize,
+    is_open: bool,
+    toggle: &Callback<usize>,
+    send: &Callback<Command>,
+) -> Html {
+    html! {
+        <li key={place}>
+            <button type="button" class="chapter" aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_: MouseEvent| place)}>
+                { sketch::of(row.chapter) }
+                <b>{ row.chapter.name() }</b>
+                <span>{ typeset(row.chapter.summary()) }</span>
+                <em>{ &row.says }</em>
+            </button>
+            if is_open {
+                <ul class="lessons" ~style={format!("--rows:{}", row.lessons.len().div_ceil(2))}>
+                    { for row.lessons.iter().map(|lesson| html! { <li>{ link(lesson, false, send) }</li> }) }
+                </ul>
+            }
+        </li>
+    }
+}
+
+/// What the paper's terms in a search mean, and the Log lab if the search fits it.
+fn definitions(search: &str, send: &Callback<Command>) -> Html {
+    let terms = glossary::look_up(search).into_iter();
+    let terms = terms.map(|it| (it.paper, it.meaning, Command::Show(Some(Panel::Glossary))));
+    let lab = finds_lab(search).then_some((LAB.0, LAB.1, Command::Lab(None)));
+    terms.chain(lab).map(|(name, about, command)| card(name, about, press(send, command))).collect()
+}
+
+fn card(name: &str, about: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="learn-card" {onclick}><b>{ name }</b><span>{ typeset(about) }</span></button> }
+}
+
+fn results(found: &[Lesson], has_other: bool, send: &Callback<Command>) -> Html {
+    let says = match found.len() {
+        0 if has_other => "No lessons".to_owned(),
+        0 => "Nothing is found. Try one word, such as vote.".to_owned(),
+        1 => "1 lesson".to_owned(),
+        number => format!("{number} lessons"),
+    };
+    html! {
+        <>
+            <p role="status">{ says }</p>
+            <ul class="found">
+                { for found.iter().map(|lesson| html! { <li key={lesson.entry.name}>{ link(lesson, true, send) }</li> }) }
+            </ul>
+        </>
+    }
+}
+
+/// A lesson, with what it shows if there is room.
+fn link(lesson: &Lesson, tells: bool, send: &Callback<Command>) -> Html {
+    let (class, state) = match lesson.state {
+        State::New => ("", ""),
+        State::Here => ("here", ", to go on with"),
+        State::Done => ("done", ", done"),
+    };
+    html! {
+        <button type="button" {class} onclick={press(send, Command::Lesson(lesson.entry.name))}>
+            <i>{ if lesson.state == State::Done { Icon::Tick.view() } else { Html::default() } }</i>
+            <b>{ typeset(lesson.entry.title) }</b><span class="sr">{ state }</span>
+            if tells {
+                <span>{ typeset(lesson.entry.summary) }</span>
+            }
+        </button>
+    }
+}

@@ -1,0 +1,129 @@
+//! Learn: the course by chapters, how far somebody is in it, and lessons of one's own.
+//!
+//! It stands in place of the picture and the column. A lesson that is chosen is played there: see
+//! [`story::reader`](crate::ui::features::sidebar::reader).
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod editor;
+pub mod progress;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::base::shared_sort;
+use crate::scenario::library::{self, Chapter, Entry, LIBRARY};
+use crate::ui::features::palette::rank;
+use crate::ui::model::queries::glossary;
+use crate::ui::text::word_search::Wanted;
+use editor::Problem;
+use progress::Progress;
+use std::rc::Rc;
+
+/// What the runtime knows of it. The search and the open chapter are the component's.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Learn {
+    pub progress: Progress,
+    /// What is wrong with the lesson that was to be played last.
+    pub problem: Option<Rc<Problem>>,
+    /// The run so far as text, once somebody asked for it.
+    pub run_text: Option<Rc<str>>,
+}
+
+/// A chapter with its lessons.
+pub struct Row {
+    pub chapter: Chapter,
+    /// `Done`, `2 of 10`, `9 lessons`.
+    pub says: String,
+    pub lessons: Vec<Lesson>,
+    /// True if it holds the lesson to go on with.
+    pub is_here: bool,
+}
+
+pub struct Lesson {
+    pub entry: &'static Entry,
+    pub state: State,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum State {
+    New,
+    /// The one to go on with.
+    Here,
+    Done,
+}
+
+/// The lesson to go on with.
+pub struct Resume {
+    /// `Continue`, `Next`, `New here?`.
+    pub why: &'static str,
+    pub entry: &'static Entry,
+    /// `Step 3 of 5`, or what it shows.
+    pub says: String,
+}
+
+/// The lesson to go on with: the one that was left, or the next that is new, or the tour.
+pub fn resume(progress: &Progress) -> Option<Resume> {
+    let Some(latest) = progress.latest() else {
+        let says = "An election, a payment, a crash, a cut".to_owned();
+        return Some(Resume { why: "New here?", entry: library::find(library::TOUR)?, says });
+    };
+    if latest.step > 0 || !latest.is_done {
+        let says = format!("Step {} of {}", latest.step + 1, latest.steps);
+        let says = if latest.steps > 0 { says } else { "Challenge".to_owned() };
+        return Some(Resume { why: "Continue", entry: latest.lesson, says });
+    }
+    let place = LIBRARY.iter().position(|entry| entry.name == latest.lesson.name)?;
+    let is_new = |entry: &&Entry| !progress.is_done(entry);
+    let entry = LIBRARY[place..].iter().chain(&LIBRARY[..place]).find(is_new)?;
+    Some(Resume { why: "Next", entry, says: entry.chapter.name().to_owned() })
+}
+
+/// The chapters. The tour is none: it is offered to who is new, and at the foot.
+pub fn chapters(progress: &Progress) -> Vec<Row> {
+    let rows = Chapter::ALL.into_iter().filter(|chapter| *chapter != Chapter::Tour);
+    rows.map(|chapter| row(chapter, progress)).collect()
+}
+
+fn row(chapter: Chapter, progress: &Progress) -> Row {
+    let lessons = lessons(chapter.lessons(), progress);
+    let done = lessons.iter().filter(|lesson| progress.is_done(lesson.entry)).count();
+    let says = match (done, lessons.len()) {
+        (0, all) if chapter == Chapter::Challenges => format!("{all} challenges"),
+        (0, all) => format!("{all} lessons"),
+        (done, all) if done == all => "Done".to_owned(),
+        (done, all) => format!("{done} of {all}"),
+    };
+    let is_here = lessons.iter().any(|lesson| lesson.state == State::Here);
+    Row { chapter, says, lessons, is_here }
+}
+
+/// These lessons, each with how far somebody is.
+fn lessons(all: impl Iterator<Item = &'static Entry>, progress: &Progress) -> Vec<Lesson> {
+    let here = resume(progress).map(|resume| resume.entry.name);
+    let state = |entry: &Entry| match here == Some(entry.name) {
+        true => State::Here,
+        false if progress.is_done(entry) => State::Done,
+        false => State::New,
+    };
+    all.map(|entry| Lesson { entry, state: state(entry) }).collect()
+}
+
+/// The lessons in which every word of a search stands, or another word for it; those in whose titles
+/// all of them stand come first. Before them come the lessons on a term of the paper that it names.
+pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
+    let wanted = Wanted::new(search);
+    let on_term = glossary::lessons_on(search);
+    let ranked = LIBRARY.iter().filter_map(|entry| {
+        let also = [entry.words, " ", entry.chapter.name()].concat();
+        let place = on_term.iter().position(|it| it.name == entry.name);
+        let by_words = || Some(on_term.len() + rank([entry.title, entry.summary, &also], &wanted)?);
+        Some((place.or_else(by_words)?, entry))
+    });
+    let mut found: Vec<(usize, &Entry)> = ranked.collect();
+    shared_sort::sort_by_key(&mut found, |(rank, _)| *rank);
+    lessons(found.into_iter().map(|(_, entry)| entry), progress)
+}
+
+pub fn finds_lab(search: &str) -> bool {
+    rank(["Log lab", "", glossary::LAB_KEYWORDS], &Wanted::new(search)).is_some()
+}

@@ -1,0 +1,106 @@
+//! The course as somebody sees it who has read some of it.
+
+use super::progress::Progress;
+use super::*;
+use crate::scenario::library::{LIBRARY, TOUR, find};
+use crate::scenario::{Scenario, prepare_lesson};
+use crate::ui::features::sidebar::reader::{Reader, Source};
+
+fn entry(name: &str) -> &'static Entry {
+    find(name).expect("it is in the library")
+}
+
+fn titles(search: &str) -> Vec<&'static str> {
+    found(&Progress::default(), search).iter().map(|lesson| lesson.entry.title).collect()
+}
+
+#[test]
+fn who_is_new_is_offered_the_tour_and_all_chapters() {
+    let progress = Progress::default();
+    assert_eq!(resume(&progress).map(|it| it.entry.name), Some(TOUR));
+    let rows = chapters(&progress);
+    assert_eq!(rows.len(), 7);
+    assert_eq!(rows.iter().map(|row| row.lessons.len()).sum::<usize>(), LIBRARY.len() - 1);
+    assert_eq!(rows[0].says, "3 lessons");
+}
+
+#[test]
+fn a_lesson_that_was_left_is_the_one_to_go_on_with() {
+    let mut progress = Progress::default();
+    let lesson = entry("two_leaders_at_once");
+    assert!(progress.note(lesson, 2, 4, false));
+    assert!(!progress.note(lesson, 2, 4, false), "that is no news");
+    let resumed = resume(&progress).expect("there is one");
+    assert_eq!((resumed.why, resumed.says.as_str()), ("Continue", "Step 3 of 4"));
+    let rows = chapters(&progress);
+    let here: Vec<_> = rows.iter().filter(|row| row.is_here).map(|row| row.chapter).collect();
+    assert_eq!(here, [Chapter::Failures]);
+}
+
+#[test]
+fn after_a_lesson_comes_the_next_that_is_new() {
+    let mut progress = Progress::default();
+    for lesson in Chapter::Idea.lessons() {
+        progress.note(lesson, 0, 3, true);
+    }
+    let next = resume(&progress).expect("there is one");
+    assert_eq!((next.why, next.entry.chapter), ("Next", Chapter::Elections));
+    assert_eq!(chapters(&progress)[0].says, "Done");
+    // What was read stays read while somebody reads it again.
+    progress.note(entry("why_more_than_half"), 1, 3, false);
+    assert_eq!(chapters(&progress)[0].says, "Done");
+    assert_eq!(resume(&progress).map(|it| it.why), Some("Continue"));
+}
+
+#[test]
+fn progress_is_read_as_it_was_written() {
+    let mut progress = Progress::default();
+    progress.note(entry("terms"), 0, 5, true);
+    progress.note(entry("a_full_disk"), 2, 3, false);
+    assert_eq!(Progress::parse(&progress.to_text()), progress);
+    let with_others = format!("no_such_lesson 1 2\n{}rubbish\nterms x\n", progress.to_text());
+    assert_eq!(Progress::parse(&with_others), progress);
+}
+
+#[test]
+fn progress_from_a_lesson_with_other_steps_still_opens() {
+    for lesson in LIBRARY.iter().filter(|it| it.chapter == Chapter::Idea) {
+        let scenario = Scenario::parse(lesson.text()).unwrap();
+        let prepared = Rc::new(prepare_lesson(&scenario).unwrap());
+        for (stored, opens) in [(1, 1), (40, prepared.step_count())] {
+            let progress = Progress::parse(&format!("{} {stored} 41 done\n", lesson.name));
+            let begun = progress.of(lesson).expect("it is kept");
+            assert!(begun.is_done);
+            assert_eq!(
+                Reader::new(prepared.clone(), Source::Course(lesson), begun.step).place(),
+                opens
+            );
+        }
+    }
+}
+
+#[test]
+fn lessons_are_found_by_the_names_in_the_paper() {
+    for (name, title) in [
+        ("RequestVote", "Nobody is in charge"),
+        ("votedFor", "One vote per term"),
+        ("lastLogTerm", "Who may lead"),
+        ("commitIndex", "A payment's journey"),
+        ("nextIndex", "Repairing a chain"),
+        ("prevLogIndex", "Repairing a chain"),
+        ("InstallSnapshot", "Snapshots"),
+        ("joint consensus", "Changing the members"),
+    ] {
+        assert!(titles(name).contains(&title), "{name}: {:?}", titles(name));
+    }
+}
+
+#[test]
+fn lessons_are_found_by_the_words_of_the_field_and_of_the_street() {
+    assert_eq!(titles("FIGURE 8")[0], "Old blocks do not count");
+    assert_eq!(titles("leader crashes")[0], "The leader crashes");
+    assert_eq!(titles("split brain")[0], "Two leaders at once");
+    assert!(titles("kill leader").contains(&"The leader crashes"));
+    assert!(titles("challenges").len() >= 8);
+    assert_eq!(titles("no such thing"), [""; 0]);
+}

@@ -1,0 +1,113 @@
+//! The words beside each server: what it is doing, its full name, and its file.
+
+use super::{cite, harness};
+use crate::base::ServerId;
+use crate::logs::{Detail, Log, Moment, Position, ServerFacts};
+use crate::raft::Role;
+use crate::ui::text::prose::number;
+use crate::ui::text::words::list;
+use crate::view::ServerView;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Card {
+    pub caption: String,
+    /// True if something is undecided or missing.
+    pub is_open: bool,
+    /// `27 rounds, no answer logged`.
+    pub remark: Option<String>,
+    /// Its full name, if its label is shorter.
+    pub name: Option<String>,
+    /// Its file, if the log has several.
+    pub file: Option<String>,
+    pub log_end: Option<Position>,
+}
+
+impl Card {
+    /// `moment` has the servers' labels for their names.
+    pub fn of(log: &Log, moment: &Moment, place: usize, name: &str) -> Self {
+        let (server, facts) = (&moment.view.servers[place], &moment.facts[place]);
+        let file = facts.latest.or(facts.last).and_then(|it| log.locate(log.events[it].line));
+        let labels =
+            |ids: &[ServerId]| list(&ids.iter().map(|id| label(moment, *id)).collect::<Vec<_>>());
+        let is_candidate = server.role == Some(Role::Candidate);
+        let remark = if is_candidate && facts.unanswered_rounds > 1 {
+            Some(format!("{} rounds, no answer logged", facts.unanswered_rounds))
+        } else if !facts.unreachable.is_empty() {
+            Some(format!("cannot reach {}", labels(&facts.unreachable)))
+        } else {
+            hearsay(moment, server).or_else(|| client_remark(log, facts))
+        };
+        Self {
+            caption: caption(log, moment, server, facts),
+            is_open: is_candidate || server.leader == Some(None),
+            remark,
+            name: (name != server.name).then(|| name.to_owned()),
+            file: file.filter(|_| log.files().len() > 1).map(|(file, _)| file.name.clone()),
+            log_end: facts.log_end,
+        }
+    }
+
+    /// All of it in one line, for those who cannot see the picture.
+    pub fn summary(&self, label: &str) -> String {
+        let more = [&self.remark, &self.name, &self.file].into_iter().flatten();
+        more.fold(format!("{label}: {}", self.caption), |text, part| text + ", " + part)
+    }
+}
+
+fn label(moment: &Moment, id: ServerId) -> &str {
+    moment.view.server(id).map_or("", |server| &server.name)
+}
+
+fn caption(log: &Log, moment: &Moment, server: &ServerView, facts: &ServerFacts) -> String {
+    if let Some(event) = facts.silent_since {
+        return format!("Unknown since {}", cite::time(log, event));
+    }
+    if let Some(event) = facts.stopped {
+        let how = match log.contexts()[event].detail {
+            Some(Detail::Shutdown) => "Shut down",
+            Some(Detail::Panic) => "Failed",
+            _ => "Stopped",
+        };
+        return format!("{how} at {}", cite::time(log, event));
+    }
+    match (server.role, server.leader, server.vote) {
+        (None, ..) if facts.last.is_none() => "No lines of its own".to_owned(),
+        (None, ..) if facts.latest.is_none() => "Nothing logged yet".to_owned(),
+        (None, ..) => "Role unknown".to_owned(),
+        (Some(Role::Leader), ..) => {
+            server.term.map_or("Leads".to_owned(), |term| format!("Leads term {term}"))
+        }
+        (Some(Role::Candidate), ..) => campaign(server.votes.len(), facts),
+        (_, Some(Some(leader)), _) => format!("Follows {}", label(moment, leader)),
+        (.., Some(vote)) if vote != server.id => format!("Voted for {}", label(moment, vote)),
+        (_, Some(None), _) => "Has no leader".to_owned(),
+        _ => "Follower".to_owned(),
+    }
+}
+
+fn campaign(votes: usize, facts: &ServerFacts) -> String {
+    let vote = if facts.is_pre_candidate { "pre-vote" } else { "vote" };
+    match (votes, facts.quorum) {
+        (..=1, None) => format!("Asks for {vote}s"),
+        (..=1, Some(needed @ 2..)) => format!("Only its own {vote}, needs {}", number(needed)),
+        (_, Some(needed)) => format!("Has {votes} of {needed} {vote}s"),
+        (_, None) => format!("Has {} {vote}s", number(votes)),
+    }
+}
+
+fn client_remark(log: &Log, facts: &ServerFacts) -> Option<String> {
+    let event = facts.client_event.filter(|_| facts.stopped.is_none())?;
+    let text = harness::client_text(log, event);
+    match log.contexts()[event].detail? {
+        Detail::Request { client } => Some(format!("c{client} asks: {text}")),
+        Detail::Answer { client } => Some(format!("told c{client}: {text}")),
+        _ => None,
+    }
+}
+
+/// What others say of a server whose role is not known.
+fn hearsay(moment: &Moment, server: &ServerView) -> Option<String> {
+    let mut followers = moment.view.up().filter(|it| it.leader == Some(Some(server.id)));
+    let follower = followers.next().filter(|_| server.status.is_none())?;
+    Some(format!("{} takes it for the leader", follower.name))
+}

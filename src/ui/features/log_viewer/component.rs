@@ -1,0 +1,315 @@
+//! The page of logs from elsewhere: first where to put them, then their picture and what they show.
+
+mod desk;
+mod file;
+mod log;
+mod player;
+mod sidebar;
+mod wording;
+
+use super::OwnLog;
+use super::sidebar::Column;
+use crate::logs::Analysis;
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::Pane;
+use crate::ui::platform::address::Display;
+use crate::ui::platform::browser;
+use crate::ui::platform::screen_size::ScreenSize;
+use file::{Initial, Input, News, Worker};
+use gloo_timers::future::TimeoutFuture;
+use log::Tab;
+use player::Player;
+use raftbank_log_worker::Failure;
+use sidebar::Report;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
+use yew::prelude::*;
+
+const NOT_KEPT: &str =
+    "The logs are too large for the browser to keep. After a reload, open them again.";
+
+/// How many lines are searched before the page may draw.
+const SEARCHED_AT_ONCE: u32 = 50_000;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub send: Callback<Command>,
+}
+
+#[derive(Default)]
+pub struct OwnRaft {
+    /// What is open. Its wording outlasts its files, for the next log of the same program.
+    input: Input,
+    log: Option<OwnLog>,
+    /// A log without events, in the place of `log`.
+    unread: Option<(Rc<Analysis>, Rc<Column>)>,
+    reading: Option<Reading>,
+    notice: Option<String>,
+    rejection: wording::Rejection,
+    tab: Option<Tab>,
+    pane: Pane,
+    searches: bool,
+    player: Player,
+    /// The helper that is shown, by its place, and whether it was copied.
+    helper: Option<(usize, bool)>,
+    /// The line that was last brought into view, and whether it stood among the key lines.
+    revealed: Option<(u32, bool)>,
+    /// It stays the same, so that the column is not drawn again with each frame.
+    send: Callback<Message>,
+}
+
+struct Reading {
+    input: Input,
+    reason: Reason,
+    /// How much is done, from 0 to 1. A log that is read quickly never says.
+    done: Option<f64>,
+    _worker: Worker,
+}
+
+/// Why files are read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reason {
+    Opened,
+    Restored,
+    Reworded,
+}
+
+pub enum Message {
+    Initial(Initial),
+    /// Lets somebody choose files, beside those that are open or in their place.
+    Pick {
+        adds: bool,
+    },
+    Open(Vec<File>),
+    Add(Vec<File>),
+    Reword(wording::Edit),
+    Worker(News),
+    Cancel,
+    Close,
+    NotKept,
+    Helper(Option<(usize, bool)>),
+    Log(log::Change),
+    Tab(Option<Tab>),
+    Resized(Pane),
+    Play(bool),
+    /// The next frame is due, at this time.
+    Frame(f64),
+    /// Another speed, by its place among those on offer.
+    Speed(usize),
+    SearchOn,
+}
+
+impl OwnRaft {
+    /// Has files read. What is open stays until that has succeeded.
+    fn read(&mut self, input: Input, reason: Reason) {
+        self.player.pause();
+        (self.reading, self.notice, self.rejection) = (None, None, None);
+        let send = self.send.clone();
+        match Worker::start(&input, move |news| send.emit(Message::Worker(news))) {
+            Ok(_worker) => self.reading = Some(Reading { input, reason, done: None, _worker }),
+            Err(failure) => self.notice = Some(failure.to_string()),
+        }
+    }
+
+    fn finish(&mut self, result: Result<Box<Analysis>, Failure>) {
+        let Some(Reading { input, reason, .. }) = self.reading.take() else { return };
+        let analysis: Rc<Analysis> = match result {
+            Ok(analysis) => analysis.into(),
+            Err(Failure::Pattern { pattern, reason: why }) if reason == Reason::Reworded => {
+                return self.rejection = Some((pattern, why));
+            }
+            Err(failure) => return self.notice = Some(failure.to_string()),
+        };
+        self.log = OwnLog::new(analysis.clone());
+        self.unread = (self.log.is_none())
+            .then(|| (analysis.clone(), Rc::new(Column::without_run(&analysis))));
+        if let Some(log) = &self.log {
+            // On a phone a view takes the picture's place.
+            let suited = is_wide().then(|| Tab::suited(log));
+            let can_go_on = wording::has_questions(log.log(), &input.wording);
+            self.tab =
+                if reason == Reason::Reworded && can_go_on { Some(Tab::Unread) } else { suited };
+            self.player.speed = log.speed();
+        }
+        (self.input, self.revealed) = (input, None);
+        if reason != Reason::Restored {
+            self.keep();
+        }
+    }
+
+    fn keep(&self) {
+        let (input, send) = (self.input.clone(), self.send.clone());
+        spawn_local(async move {
+            if !input.keep().await && !input.files.is_empty() {
+                send.emit(Message::NotKept);
+            }
+        });
+    }
+
+    /// Searches another part of the log, and goes on once the page has drawn.
+    fn search_on(&mut self, link: &html::Scope<Self>) {
+        let Some(log) = &mut self.log else { return self.searches = false };
+        self.searches = !log.search.advance(&log.analysis.report.log, SEARCHED_AT_ONCE);
+        if self.searches {
+            let link = link.clone();
+            spawn_local(async move {
+                TimeoutFuture::new(0).await;
+                link.send_message(Message::SearchOn);
+            });
+        }
+    }
+}
+
+impl Component for OwnRaft {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(context: &Context<Self>) -> Self {
+        context.link().send_future(async { Message::Initial(file::initial().await) });
+        Self { send: context.link().callback(|message| message), ..Self::default() }
+    }
+
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
+        let link = context.link();
+        match message {
+            // Somebody was quicker than the storage.
+            Message::Initial(_) if !self.input.files.is_empty() || self.reading.is_some() => {}
+            Message::Initial(Initial::Nothing) => {}
+            Message::Initial(Initial::Kept(input)) => self.read(input, Reason::Restored),
+            Message::Initial(Initial::Fetched(input)) => self.read(input, Reason::Opened),
+            Message::Initial(Initial::Failed(why)) => self.notice = Some(why),
+            Message::Pick { adds } => {
+                let open = self.send.reform(if adds { Message::Add } else { Message::Open });
+                browser::pick_files(move |files| open.emit(files));
+            }
+            Message::Open(files) => {
+                self.read(Input { files, ..self.input.clone() }, Reason::Opened)
+            }
+            Message::Add(files) => {
+                let mut input = self.input.clone();
+                input.add(files);
+                self.read(input, Reason::Opened);
+            }
+            Message::Reword(edit) => {
+                // An earlier edit is only in the reading until that has succeeded.
+                let earlier = self.reading.as_ref().filter(|it| it.reason == Reason::Reworded);
+                let mut input = earlier.map_or(&self.input, |it| &it.input).clone();
+                edit.apply(&mut input.wording);
+                self.read(input, Reason::Reworded);
+            }
+            Message::Worker(News::Progress(done)) => {
+                self.reading.iter_mut().for_each(|reading| reading.done = Some(done));
+            }
+            Message::Worker(News::Done(result)) => self.finish(result),
+            Message::Cancel => self.reading = None,
+            Message::Close => {
+                self.player.pause();
+                (self.log, self.unread, self.reading, self.notice) = (None, None, None, None);
+                self.input.files.clear();
+                self.keep();
+            }
+            Message::NotKept => self.notice = Some(NOT_KEPT.to_owned()),
+            Message::Tab(tab) => (self.tab, self.revealed) = (tab, None),
+            Message::Resized(pane) => self.pane = pane,
+            Message::Helper(helper) => self.helper = helper,
+            Message::Log(change) => {
+                self.player.pause();
+                if let Some(log) = &mut self.log {
+                    change(log);
+                }
+                if !self.searches {
+                    self.search_on(link);
+                }
+            }
+            Message::Play(true) => {
+                self.log.iter_mut().for_each(OwnLog::rewind_at_end);
+                self.player.go_on(link);
+            }
+            Message::Play(false) => self.player.pause(),
+            Message::Frame(at) if self.player.is_playing() => {
+                let passed = self.player.passed(at);
+                match self.log.as_mut().is_some_and(|log| log.play(passed)) {
+                    true => self.player.go_on(link),
+                    false => self.player.pause(),
+                }
+            }
+            // It was on its way when somebody paused.
+            Message::Frame(_) => {}
+            Message::Speed(speed) => self.player.speed = speed,
+            Message::SearchOn => self.search_on(link),
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+        // On a phone the keyboard would cover the page.
+        if is_first && is_wide() {
+            browser::focus("own-log");
+        }
+        let line = self.log.as_ref().filter(|log| !log.search.is_on());
+        let line = line.map(|log| (log.current_line(), log.key_lines_only));
+        if std::mem::replace(&mut self.revealed, line) != line {
+            browser::reveal("own-line");
+        }
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        let link = context.link();
+        let ondrop = link.batch_callback(|event: DragEvent| {
+            event.prevent_default();
+            event.stop_propagation();
+            browser::files(event.data_transfer()?.files()).map(Message::Open)
+        });
+        let unread = |analysis: &Analysis| {
+            let (log, reword) = (&analysis.report.log, link.callback(Message::Reword));
+            wording::view(log, &self.input.wording, &self.rejection, &reword)
+        };
+        let (main, column) = match (&self.log, &self.unread) {
+            (Some(log), _) => {
+                let has_questions = wording::has_questions(log.log(), &self.input.wording);
+                let is_open = self.tab == Some(Tab::Unread);
+                let unread = has_questions
+                    .then(|| if is_open { unread(&log.analysis) } else { Html::default() });
+                let main = html! {
+                    <>
+                        { log::picture(log, self.pane, link) }
+                        { log::dock(log, self.tab, unread, link) }
+                        { log::timeline(log, &self.player, self.tab == Some(Tab::SpaceTime), link) }
+                    </>
+                };
+                (main, Some(&log.column))
+            }
+            (_, Some((analysis, column))) => {
+                let main = html! {
+                    <section id="cluster" class="unread" aria-label="Unread lines" tabindex="0"><h2>{ "Unread lines" }</h2>{ unread(analysis) }</section>
+                };
+                (main, Some(column))
+            }
+            _ => (desk::desk(link), None),
+        };
+        // A quick change of wording leaves the column in place.
+        let is_slow = |it: &&Reading| it.reason != Reason::Reworded || it.done.is_some();
+        html! {
+            <div class="own-parts" {ondrop}>
+                <section class={classes!("story", column.is_some().then_some("report"))} aria-label="Story">
+                    if let Some(notice) = &self.notice {
+                        <p class="notice" role="alert">{ notice }</p>
+                    }
+                    if let Some(reading) = self.reading.as_ref().filter(is_slow) {
+                        { desk::progress(reading, link) }
+                    } else if let Some(column) = column {
+                        <Report column={column.clone()} send={&self.send} />
+                    } else {
+                        { desk::welcome(self, context) }
+                    }
+                </section>
+                { main }
+            </div>
+        }
+    }
+}
+
+fn is_wide() -> bool {
+    browser::form(Display::Page) == ScreenSize::Wide
+}

@@ -1,0 +1,97 @@
+//! What stands there while no log is open: where to put one, and what it may consist of.
+
+use super::{Message, OwnRaft, Reading, file};
+use crate::ui::features::log_viewer::{EXAMPLE, HELPERS, LINES};
+use crate::ui::model::command::Command;
+use crate::ui::platform::address::Display;
+use crate::ui::platform::browser;
+use crate::ui::text::decimal::whole;
+use crate::ui::text::words::count;
+use crate::ui::widgets::press::{on, press};
+use crate::ui::widgets::{Icon, choices, close_button, deed};
+use web_sys::HtmlTextAreaElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+pub fn desk(link: &Scope<OwnRaft>) -> Html {
+    let onpaste = link.batch_callback(|event: Event| {
+        // A log may be longer than a field can bear.
+        let text = browser::pasted_text(&event)?;
+        event.prevent_default();
+        let copied = browser::files(browser::pasted(&event)?.files());
+        copied.or_else(|| file::of_text(&text, "pasted log")).map(Message::Open)
+    });
+    let onchange = link.batch_callback(|event: Event| {
+        let text = event.target_dyn_into::<HtmlTextAreaElement>()?.value();
+        file::of_text(&text, "typed log").filter(|_| !text.trim().is_empty()).map(Message::Open)
+    });
+    html! {
+        <section id="cluster" class="desk" aria-label="Log">
+            <textarea id="own-log" aria-label="Your log" aria-describedby="own-lines" spellcheck="false" placeholder=" " {onpaste} {onchange} />
+            <div id="own-lines">
+                <h2>{ "Paste a log, or drop files here" }</h2>
+                <p>{ "Logs of etcd, Consul, Vault, Nomad, TiKV and Kafka are read as they are, also in gzip. Your own Raft can print one event a line: when, what, who." }</p>
+                <dl>{ for LINES.iter().map(|(line, means)| html! { <div key={*line}><dt>{ *line }</dt><dd>{ *means }</dd></div> }) }</dl>
+                <p>{ "Other lines are skipped. If your log has other wording, say so once you have pasted it." }</p>
+            </div>
+        </section>
+    }
+}
+
+pub fn welcome(page: &OwnRaft, context: &Context<OwnRaft>) -> Html {
+    let link = context.link();
+    let example = link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::Open));
+    let choose = link.callback(|_| Message::Pick { adds: false });
+    let helper = page.helper.map_or(Some((0, false)), |_| None);
+    let print = link.callback(move |_| Message::Helper(helper));
+    html! {
+        <>
+            <p class="who"><b>{ "Your own Raft" }</b>{ close_button(press(&context.props().send, Command::Display(Display::Page))) }</p>
+            <h1 class="say">{ "Have logs of a Raft? See who led, why nobody did, and which promise broke." }</h1>
+            <ul class="verbs">
+                { deed(Icon::Run, "Try the example", "a Raft that forgets its votes", None, example) }
+                { deed(Icon::File, "Open files", "or drop them on the page", None, choose) }
+                { deed(Icon::Code, "Print these lines", "from Go, Rust, Java or Python", None, print) }
+            </ul>
+            if let Some((place, is_copied)) = page.helper {
+                { helper_code(place, is_copied, link) }
+            }
+            <p class="foot"><span>{ "Your logs stay in this browser." }</span></p>
+        </>
+    }
+}
+
+fn helper_code(place: usize, is_copied: bool, link: &Scope<OwnRaft>) -> Html {
+    let languages: Vec<(usize, &str)> =
+        HELPERS.iter().enumerate().map(|(place, (name, _))| (place, *name)).collect();
+    let code = HELPERS[place].1;
+    let copy = on(link.clone(), move |link, _: MouseEvent| {
+        let link = link.clone();
+        browser::copy(code.to_owned(), move |is_copied| {
+            link.send_message(Message::Helper(Some((place, is_copied))));
+        });
+    });
+    html! {
+        <div class="helper">
+            { choices("Language", &languages, place, &link.callback(|place| Message::Helper(Some((place, false))))) }
+            <button class="button" onclick={copy}>{ if is_copied { "Copied" } else { "Copy" } }</button>
+            <pre tabindex="0" aria-label="Code">{ code }</pre>
+        </div>
+    }
+}
+
+pub fn progress(reading: &Reading, link: &Scope<OwnRaft>) -> Html {
+    let percent = reading.done.map(|done| whole(done * 100.0).to_string());
+    let what = match &reading.input.files[..] {
+        [file] => file.name(),
+        files => count(files.len(), "file"),
+    };
+    html! {
+        <>
+            <p class="who"><b>{ "Your own Raft" }</b></p>
+            <h1 class="say">{ format!("Reading {what} …") }</h1>
+            <progress aria-label="Progress" max="100" value={percent}></progress>
+            <div class="deeds"><button class="button" onclick={link.callback(|_| Message::Cancel)}>{ "Cancel" }</button></div>
+        </>
+    }
+}

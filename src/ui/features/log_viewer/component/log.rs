@@ -1,0 +1,304 @@
+//! A log with events: its picture, the dock below that, and its film.
+
+use super::player::Player;
+use super::{Message, OwnRaft};
+use crate::logs::{Format, Outcome};
+use crate::ui::features::log_viewer::{OwnLog, Row, SHOWN_MAX, Search};
+use crate::ui::features::timeline::Seek;
+use crate::ui::features::timeline::component::{FilmView, speeds};
+use crate::ui::features::workspace::axis::component::view;
+use crate::ui::features::workspace::axis::drawing::{Picture, Room};
+use crate::ui::features::workspace::axis::svg::svg;
+use crate::ui::features::workspace::component::keys;
+use crate::ui::features::workspace::ledger::Ledger;
+use crate::ui::features::workspace::ledger::component::line;
+use crate::ui::features::workspace::spacetime::Kind;
+use crate::ui::model::selection::Pane;
+use crate::ui::platform::browser;
+use crate::ui::text::words::{count, thousands};
+use crate::ui::widgets::press::value_of;
+use crate::ui::widgets::size::use_size;
+use crate::ui::widgets::{Icon, icon_button};
+use crate::view::ClusterView;
+use std::rc::Rc;
+use web_sys::HtmlSelectElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+const HATCH: &str = r#"<pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="6" height="6"/><path d="M3 0v6"/></pattern>"#;
+
+const UNKNOWN: &str = r#"<svg viewBox="0 0 14 14"><rect class="hatched" width="14" height="14" rx="3"/></svg>the logs don’t say"#;
+
+const LEDGER_KEY: &str = concat!(
+    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="upto" d="M1 13h12"/></svg>committed</em>"#,
+    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
+    r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
+);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tab {
+    Text,
+    Ledger,
+    SpaceTime,
+    Unread,
+}
+
+impl Tab {
+    const ALL: [(Self, &str); 4] = [
+        (Self::Text, "Log text"),
+        (Self::Ledger, "Ledger"),
+        (Self::SpaceTime, "Space-time"),
+        (Self::Unread, "Unread lines"),
+    ];
+
+    /// Where a log says the most at first sight.
+    pub fn suited(log: &OwnLog) -> Self {
+        let lacks_meanings =
+            log.analysis.outcome == Outcome::CannotTell && !log.log().unread_shapes().is_empty();
+        let is_own =
+            log.log().contexts().iter().all(|it| matches!(it.format, Format::Own | Format::Trace));
+        let has_messages = !log.analysis.report.diagram.messages.is_empty();
+        match (lacks_meanings, is_own && (has_messages || log.has_clients())) {
+            (true, _) => Self::Unread,
+            (_, true) => Self::SpaceTime,
+            _ => Self::Text,
+        }
+    }
+}
+
+/// The size of a diagram that is saved, in pixels. With many lanes it gets higher.
+const SAVED: Room = Room { width: 1280.0, height: 640.0 };
+
+/// What changes a log that is looked at.
+pub type Change = Box<dyn FnOnce(&mut OwnLog)>;
+
+fn change<E: 'static>(link: &Scope<OwnRaft>, act: fn(&mut OwnLog, E)) -> Callback<E> {
+    link.callback(move |event: E| Message::Log(Box::new(move |log| act(log, event))))
+}
+
+/// Saves the picture. A browser that refuses says so itself.
+fn save(log: &mut OwnLog, _: MouseEvent) {
+    let drawing = svg(&log.diagram().draw(SAVED, None), &log.column.says);
+    let _ = browser::download(&format!("{}.svg", log.column.about), &drawing);
+}
+
+/// The film of the whole log, and the time at which it stands.
+pub fn timeline(log: &OwnLog, player: &Player, shows_window: bool, link: &Scope<OwnRaft>) -> Html {
+    let send = change(link, OwnLog::seek);
+    let seek = |seek| send.reform(move |_: MouseEvent| seek);
+    let is_playing = player.is_playing();
+    let (icon, name) = if is_playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
+    let play = link.callback(move |_: MouseEvent| Message::Play(!is_playing));
+    let speed = link.batch_callback(|event: Event| {
+        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        usize::try_from(place).ok().map(Message::Speed)
+    });
+    let (now, unit) = log.clock();
+    let axis = log.axis();
+    let window = (shows_window && !axis.is_whole()).then_some(axis.window);
+    html! {
+        <section class="time" aria-label="Timeline">
+            { icon_button("play", icon, name, play) }
+            <span class="nudge">
+                { icon_button("", Icon::StepBack, "Previous line", seek(Seek::StepBack)) }
+                { icon_button("", Icon::Step, "Next line", seek(Seek::Step)) }
+            </span>
+            <output class="clock" aria-label="Time in the log">{ now }{ " " }<small>{ unit }</small></output>
+            <FilmView film={log.film()} labels={log.film_labels.clone()} {window} {send} />
+            <select class="speed" aria-label="Speed" onchange={speed}>{ for speeds(player.speed) }</select>
+        </section>
+    }
+}
+
+pub fn picture(log: &OwnLog, pane: Pane, link: &Scope<OwnRaft>) -> Html {
+    let cluster = log.cluster(pane);
+    let raw = |svg: String| Html::from_html_unchecked(svg.into());
+    html! {
+        <Stage resized={link.callback(Message::Resized)}>
+            <svg aria-hidden="true"><defs>{ raw(HATCH.to_owned()) }</defs><g>{ raw(cluster.svg) }</g></svg>
+            <ul class="sr" aria-label="Servers">{ for cluster.summaries.iter().map(|it| html! { <li>{ it }</li> }) }</ul>
+            if cluster.has_unknowns {
+                <ul class="key" aria-hidden="true"><li>{ raw(UNKNOWN.to_owned()) }</li></ul>
+            }
+        </Stage>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct StageProps {
+    resized: Callback<Pane>,
+    children: Html,
+}
+
+#[component]
+fn Stage(StageProps { resized, children }: &StageProps) -> Html {
+    let resized = resized.clone();
+    let frame = use_size(move |width, height| resized.emit(Pane::new(width as u32, height as u32)));
+    html! { <section ref={frame} id="cluster" class="stage" aria-label="Cluster of the logs">{ children }</section> }
+}
+
+/// The tabs, and the view of the open one. `unread` is the view of the unread lines, if there are any.
+pub fn dock(log: &OwnLog, open: Option<Tab>, unread: Option<Html>, link: &Scope<OwnRaft>) -> Html {
+    let tabs: Vec<_> =
+        Tab::ALL.into_iter().filter(|it| it.0 != Tab::Unread || unread.is_some()).collect();
+    let place = tabs.iter().position(|(tab, _)| Some(*tab) == open);
+    let onkeydown = {
+        let tabs = tabs.clone();
+        link.batch_callback(move |event: KeyboardEvent| {
+            let step = match event.key().as_str() {
+                "ArrowRight" => 1,
+                "ArrowLeft" => tabs.len() - 1,
+                _ => return None,
+            };
+            let next = (place.unwrap_or_default() + step) % tabs.len();
+            browser::focus(&format!("own-tab-{next}"));
+            Some(Message::Tab(Some(tabs[next].0)))
+        })
+    };
+    let tab = |(at, (tab, name)): (usize, &(Tab, &'static str))| {
+        let tab = *tab;
+        html! {
+            <button id={format!("own-tab-{at}")} role="tab" aria-selected={(place == Some(at)).to_string()}
+                tabindex={if at == place.unwrap_or_default() { "0" } else { "-1" }}
+                onclick={link.callback(move |_| Message::Tab(Some(tab)))}>{ *name }</button>
+        }
+    };
+    let pane = place.map(|place| {
+        let (class, inside) = match tabs[place].0 {
+            Tab::Text => ("log-text", text(log, link)),
+            Tab::Ledger => ("", html! { <Entries view={log.moment().view} /> }),
+            Tab::SpaceTime => ("timeline", space_time(log, link)),
+            Tab::Unread => ("", unread.unwrap_or_default()),
+        };
+        html! { <div key={tabs[place].1} class={classes!("pane", class)} role="tabpanel" aria-label={tabs[place].1}>{ inside }</div> }
+    });
+    html! {
+        <section class={classes!("dock", pane.is_some().then_some("open"))} aria-label="Views">
+            <div class="tabs">
+                <div role="tablist" aria-label="Views" {onkeydown}>{ for tabs.iter().enumerate().map(tab) }</div>
+                if pane.is_some() {
+                    { icon_button("shut", Icon::Close, "Hide this view", link.callback(|_| Message::Tab(None))) }
+                }
+            </div>
+            <div class="panes">{ pane }</div>
+        </section>
+    }
+}
+
+fn space_time(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
+    let kinds = [(Kind::Block, "Entries"), (Kind::Vote, "Votes"), (Kind::Heartbeat, "Heartbeats")];
+    let toggle = change(link, |log, kind: Kind| log.hidden[kind as usize] ^= true);
+    let key = keys::kinds(&kinds, &log.hidden, &toggle);
+    let save = html! {
+        <button title="Save the picture as a drawing (SVG)" onclick={change(link, save)}>{ "Save" }</button>
+    };
+    view(key, Rc::new(log.diagram()), "Whole log", save, change(link, OwnLog::on_axis))
+}
+
+#[derive(Properties, PartialEq)]
+struct EntriesProps {
+    view: ClusterView,
+}
+
+#[component]
+fn Entries(EntriesProps { view }: &EntriesProps) -> Html {
+    let size = use_state_eq(|| (800, 200));
+    let frame = use_size({
+        let size = size.setter();
+        move |width, height| size.set((width as u32, height as u32))
+    });
+    let ledger = Ledger::draw_partial(view, *size);
+    let has_long_names = view.servers.iter().any(|it| it.name.chars().count() > 3);
+    html! {
+        <>
+            <div class="sift">
+                if ledger.heights.iter().next().is_some() {
+                    <div class="signs-of" aria-hidden="true">
+                        { Html::from_html_unchecked(format!("{LEDGER_KEY}<em class=\"always\">{UNKNOWN}</em>").into()) }
+                    </div>
+                } else {
+                    <span>{ "The logs don’t say which entries there are at this moment." }</span>
+                }
+            </div>
+            <div ref={frame} class={classes!("blocks", has_long_names.then_some("long-names"))}>
+                <svg class="plot" role="grid" tabindex="0" aria-readonly="true" aria-label="All logs, aligned by index" height={ledger.high.to_string()}>
+                    { for ledger.lines.iter().enumerate().map(line) }
+                </svg>
+            </div>
+        </>
+    }
+}
+
+/// The lines, below a field that looks for words in the whole log. Enter goes to the next line found.
+fn text(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
+    let oninput = change(link, |log, event: InputEvent| {
+        log.search = Search::new(value_of(&event));
+    });
+    let onkeydown = change(link, |log, event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            log.next_found();
+        }
+    });
+    let onclick = change(link, |log, event: MouseEvent| {
+        let line = browser::hit_value(&event, "button").and_then(|line| line.parse().ok());
+        line.into_iter().for_each(|line| log.choose(line));
+    });
+    let found = log.search.count;
+    let says = match found {
+        0 => "No line has these words.".to_owned(),
+        SHOWN_MAX.. => format!("{}, the first {SHOWN_MAX} are shown", count(found, "line")),
+        _ => count(found, "line"),
+    };
+    let placeholder = format!("Find in {} lines", thousands(log.log().line_count() as u64));
+    let rows = log.rows();
+    let stop = rows.iter().position(|row| row.is_current).unwrap_or_default();
+    html! {
+        <>
+            <div class="sift">
+                <label class="find">
+                    { Icon::Search.view() }
+                    <input id="own-find" type="search" value={log.search.text.clone()} {oninput} {onkeydown} aria-label="Find in the log"
+                        autocomplete="off" spellcheck="false" {placeholder} />
+                </label>
+                if log.search.is_on() {
+                    <p role="status">{ says }</p>
+                } else {
+                    if log.log().files().len() > 1 {
+                        <em>{ "Times come from each server’s own clock." }</em>
+                    }
+                    <button aria-pressed={log.key_lines_only.to_string()} onclick={change(link, |log, _| log.key_lines_only ^= true)}>{ "Key lines only" }</button>
+                }
+            </div>
+            <ol class="lines-of-log" aria-label="Lines" {onclick} onkeydown={link.batch_callback(neighbour)}>
+                { for rows.iter().enumerate().map(|(place, it)| row(it, place == stop)) }
+            </ol>
+        </>
+    }
+}
+
+/// The lines are one stop for the Tab key. The arrow keys go from one to the next.
+fn neighbour(event: KeyboardEvent) -> Option<Message> {
+    let item = event.target_dyn_into::<web_sys::Element>()?.parent_element()?;
+    let item = match event.key().as_str() {
+        "ArrowDown" => item.next_element_sibling(),
+        "ArrowUp" => item.previous_element_sibling(),
+        _ => return None,
+    };
+    event.prevent_default();
+    let button = item?.first_element_child()?;
+    browser::focus_on(&button);
+    let line = button.get_attribute("data-line")?.parse().ok()?;
+    Some(Message::Log(Box::new(move |log| log.choose(line))))
+}
+
+fn row(row: &Row, is_tab_stop: bool) -> Html {
+    html! {
+        <li key={row.line} id={row.is_current.then_some("own-line")} class={classes!(row.role, row.is_current.then_some("here"))}>
+            <button value={row.line.to_string()} data-line={row.line.to_string()} title={row.text.clone()}
+                tabindex={if is_tab_stop { "0" } else { "-1" }} aria-current={row.is_current.then_some("true")}>
+                <i>{ &row.time }</i><i>{ &row.place }</i>
+                <span>{ &row.text } if row.ends_file { <em>{ "last line of this file" }</em> }</span>
+            </button>
+        </li>
+    }
+}

@@ -1,0 +1,147 @@
+//! The column beside a log. It is drawn again only when the run or the broken promise changes.
+
+use super::Message;
+use crate::logs::Outcome;
+use crate::ui::features::log_viewer::OwnLog;
+use crate::ui::features::log_viewer::sidebar::{Check, Column, Evidence, Section, Tester};
+use crate::ui::text::typeset::typeset;
+use crate::ui::widgets::press::value_of;
+use crate::ui::widgets::{Icon, icon_button};
+use std::rc::Rc;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub column: Rc<Column>,
+    pub send: Callback<Message>,
+}
+
+#[component]
+pub fn Report(Props { column, send }: &Props) -> Html {
+    // Once somebody has chosen an option, a list no longer follows its attributes.
+    let list = use_node_ref();
+    use_effect_with((list.clone(), column.run), |(list, run)| {
+        if let Some((list, run)) = list.cast::<HtmlSelectElement>().zip(*run) {
+            list.set_value(&run.to_string());
+        }
+    });
+    let next = send.reform(|_| Message::Log(Box::new(OwnLog::next_finding)));
+    html! {
+        <>
+            <p class="who">
+                <b>{ "Your own Raft" }</b><span>{ &column.about }</span>
+                { icon_button("out", Icon::Close, format!("Close {}", column.about), send.reform(|_| Message::Close)) }
+            </p>
+            { for column.tester.iter().map(tester) }
+            { runs(column, list, send) }
+            if let Some((outcome, words)) = &column.outcome {
+                <p class={classes!("outcome", (*outcome == Outcome::Broken).then_some("bad"))}>{ words }</p>
+            }
+            <h1 class="say" aria-live="polite">{ typeset(&column.says) }</h1>
+            if column.has_other_finding {
+                <div class="deeds"><button class="button" onclick={next}>{ "Next broken promise" }</button></div>
+            }
+            { for column.sections.iter().map(|it| section(it, send)) }
+            if !column.notices.is_empty() {
+                <h2>{ "How it was read" }</h2>
+                { for column.notices.iter().map(|notice| html! { <p class="prose">{ notice }</p> }) }
+            }
+            <div class="coverage">
+                { checks("These logs are enough to check", &column.checked, true) }
+                { checks(if column.checked.is_empty() { "These logs are not enough to check" } else { "They are not enough to check" }, &column.unchecked, false) }
+                if column.unchecked.iter().any(|it| !it.needs.is_empty()) {
+                    <details>
+                        <summary class="why">{ "What to print" }</summary>
+                        { for column.unchecked.iter().filter(|it| !it.needs.is_empty()).map(|it| html! {
+                            <p class="prose"><b>{ it.name }</b>{ " " }{ it.needs.join(" ") }</p>
+                        }) }
+                    </details>
+                }
+                <p class="prose">{ &column.coverage }</p>
+            </div>
+            <p class="foot">
+                <span>{ "Your logs stay in this browser." }</span>
+                <button class="button" onclick={send.reform(|_| Message::Pick { adds: true })}>{ "Add a file" }</button>
+            </p>
+        </>
+    }
+}
+
+fn tester(tester: &Tester) -> Html {
+    html! {
+        <div class={classes!("tester", tester.has_failed.then_some("failed"))} role="group" aria-label="The tester’s verdict">
+            <b>{ &tester.verdict }</b>
+            { for tester.lines.iter().map(|line| html! { <code>{ line }</code> }) }
+        </div>
+    }
+}
+
+fn runs(column: &Column, list: NodeRef, send: &Callback<Message>) -> Html {
+    let choose = send.reform(|event: Event| {
+        let run = value_of(&event).parse().unwrap_or(usize::MAX);
+        Message::Log(Box::new(move |log| log.show_run(run)))
+    });
+    html! {
+        if !column.runs.is_empty() {
+            <select ref={list} class="runs" aria-label="Run" onchange={choose}>
+                { for column.runs.iter().map(|(run, name)| html! {
+                    <option value={run.to_string()} selected={column.run == Some(*run)}>{ name }</option>
+                }) }
+            </select>
+        }
+    }
+}
+
+fn section(section: &Section, send: &Callback<Message>) -> Html {
+    html! {
+        <>
+            <h2>{ section.title }</h2>
+            if let Some(text) = &section.text {
+                <p class="prose">{ typeset(text) }</p>
+            }
+            if !section.evidence.is_empty() {
+                <ol class="evidence" aria-label={section.title}>{ for section.evidence.iter().map(|it| evidence(it, send)) }</ol>
+            }
+        </>
+    }
+}
+
+fn evidence(evidence: &Evidence, send: &Callback<Message>) -> Html {
+    let text = html! { <p class={evidence.is_quote.then_some("quote")}>{ &evidence.text }</p> };
+    let Some(source) = &evidence.source else { return html! { <li>{ text }</li> } };
+    let event = source.event;
+    let onclick = send.reform(move |_| Message::Log(Box::new(move |log| log.go_to(event))));
+    html! {
+        <li>
+            <button class="at" aria-label={format!("{}, {}", source.time, source.place)} {onclick}>{ &source.time }</button>
+            { text }
+            <small><code>{ &source.place }</code>{ " read as: " }{ &source.reading }</small>
+        </li>
+    }
+}
+
+fn checks(title: &'static str, checks: &[Check], is_checked: bool) -> Html {
+    let check = |check: &Check| {
+        let (class, sign) = match (is_checked, check.is_broken) {
+            (_, true) => ("broken", html! { "!" }),
+            (true, _) => ("kept", Icon::Tick.view()),
+            (false, _) => ("open", html! { "?" }),
+        };
+        html! {
+            <li {class} title={check.meaning}>
+                <i aria-hidden="true">{ sign }</i>
+                <b>{ check.name }</b>
+                if is_checked {
+                    <span>{ if check.is_broken { "Broken: " } else { "Held: " } }{ check.meaning }</span>
+                }
+            </li>
+        }
+    };
+    html! {
+        if !checks.is_empty() {
+            <h2>{ title }</h2>
+            <ul aria-label={title}>{ for checks.iter().map(check) }</ul>
+        }
+    }
+}

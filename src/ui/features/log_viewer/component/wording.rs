@@ -1,0 +1,155 @@
+//! The lines that were not understood, and the words and patterns that give them a meaning.
+
+use crate::logs::{KINDS, Log};
+use crate::ui::features::log_viewer::cite;
+use crate::ui::text::words::count;
+use crate::ui::widgets::press::value_of;
+use raftbank_log_worker::Wording;
+use yew::prelude::*;
+
+/// The most words, and the most shapes, that are asked about.
+const ASKED_MAX: usize = 8;
+
+/// A pattern that the worker refused, and why.
+pub type Rejection = Option<(String, String)>;
+
+pub fn has_questions(log: &Log, wording: &Wording) -> bool {
+    !log.unknown_words.is_empty()
+        || !log.unread_shapes().is_empty()
+        || *wording != Wording::default()
+}
+
+/// A change of the wording.
+pub enum Edit {
+    /// Gives a word a kind, or removes it if the kind is empty.
+    Word { word: String, kind: String },
+    /// Replaces a pattern. Without `old` it adds one, and without `new` it removes one.
+    Pattern { old: Option<String>, new: Option<String> },
+}
+
+impl Edit {
+    pub fn apply(self, Wording { words, patterns }: &mut Wording) {
+        match self {
+            Self::Word { word, kind } => {
+                words.retain(|(known, _)| *known != word);
+                words.extend((!kind.is_empty()).then_some((word, kind)));
+            }
+            Self::Pattern { old, new } => {
+                let replaced = old.as_ref().or(new.as_ref());
+                match patterns.iter().position(|it| Some(it) == replaced) {
+                    Some(place) => drop(patterns.splice(place..=place, new)),
+                    None => patterns.extend(new),
+                }
+            }
+        }
+    }
+}
+
+pub fn view(log: &Log, wording: &Wording, rejection: &Rejection, send: &Callback<Edit>) -> Html {
+    let mean = send.reform(|(word, kind)| Edit::Word { word, kind });
+    let apply =
+        |old: Option<String>| send.reform(move |new| Edit::Pattern { old: old.clone(), new });
+    let known = wording.words.iter().map(|(word, kind)| choice(word, kind, String::new(), &mean));
+    let unknown = log.unknown_words.iter().take(ASKED_MAX);
+    let unknown = unknown.filter(|(word, _)| wording.words.iter().all(|(known, _)| known != word));
+    let unknown = unknown.map(|(word, lines)| choice(word, "", count(*lines, "line"), &mean));
+    let patterns = wording.patterns.iter().enumerate().map(|(place, pattern)| {
+        let (kind, template) = pattern.split_once('=').unwrap_or(("", pattern));
+        html! {
+            <PatternForm key={format!("pattern {place} {pattern}")} name={format!("Pattern {}", place + 1)} about="Your pattern"
+                kind={kind.to_owned()} template={template.to_owned()} rejection={rejection.clone()} apply={apply(Some(pattern.clone()))} />
+        }
+    });
+    let shapes = log.unread_shapes().iter().take(ASKED_MAX).enumerate().map(|(place, shape)| html! {
+        <PatternForm key={format!("shape {}", shape.line)} name={format!("Shape {}", place + 1)}
+            about={format!("{} like", count(shape.count, "line"))} example={cite::line(log, shape.line)}
+            kind="" template={shape.template.clone()} rejection={rejection.clone()} apply={apply(None)} />
+    });
+    html! {
+        <div class="wording">
+            <p>
+                { "Say what a line means: choose its kind, and mark its parts, as in " }
+                <code>{ "node {server} won term {term}" }</code>{ ". There are also " }
+                <code>{ "{peer} {index} {value} {last} {lastterm} {time}" }</code>{ ", and " }
+                <code>{ "{_}" }</code>{ " for anything." }
+            </p>
+            <div class="own-words">{ for known.chain(unknown) }</div>
+            <div>{ for patterns.chain(shapes) }</div>
+        </div>
+    }
+}
+
+/// A word, and the kinds of lines that it may stand for.
+fn choice(word: &str, chosen: &str, about: String, send: &Callback<(String, String)>) -> Html {
+    let onchange = {
+        let word = word.to_owned();
+        send.reform(move |event: Event| (word.clone(), value_of(&event)))
+    };
+    html! {
+        <label key={word.to_owned()}>
+            <b>{ word.to_owned() }</b>
+            <select aria-label={word.to_owned()} {onchange}>{ kinds(chosen) }</select>
+            <span>{ about }</span>
+        </label>
+    }
+}
+
+fn kinds(chosen: &str) -> Html {
+    html! {
+        <>
+            <option value="" selected={chosen.is_empty()}>{ "nothing" }</option>
+            { for KINDS.iter().map(|(kind, example)| html! {
+                <option value={*kind} selected={chosen.eq_ignore_ascii_case(kind)}>{ example.split_once(' ').map(|it| it.1) }</option>
+            }) }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    name: AttrValue,
+    about: AttrValue,
+    #[prop_or_default]
+    example: AttrValue,
+    /// Empty for a shape that has no meaning yet.
+    kind: AttrValue,
+    template: AttrValue,
+    rejection: Rejection,
+    /// Gets the pattern, or `None` to remove it.
+    apply: Callback<Option<String>>,
+}
+
+#[component]
+fn PatternForm(props: &Props) -> Html {
+    let kind = use_state(|| props.kind.to_string());
+    let template = use_state(|| props.template.to_string());
+    let pattern = format!("{}={}", *kind, *template);
+    let error = props.rejection.as_ref().filter(|(rejected, _)| *rejected == pattern);
+    let is_removal = kind.is_empty() && !props.kind.is_empty();
+    let onsubmit = {
+        let (kind, template, exists) = (kind.clone(), template.clone(), !props.kind.is_empty());
+        props.apply.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            (!kind.is_empty() || !exists).then(|| format!("{}={}", *kind, *template))
+        })
+    };
+    let set = |state: &UseStateHandle<String>| {
+        let state = state.setter();
+        move |event: &Event| state.set(value_of(event))
+    };
+    let (set_kind, set_template) = (set(&kind), set(&template));
+    html! {
+        <form class="shape" role="group" aria-label={&props.name} {onsubmit}>
+            <p>{ &props.about }{ " " }<code>{ &props.example }</code></p>
+            <select aria-label="Kind" onchange={move |event: Event| set_kind(&event)}>{ kinds(&kind) }</select>
+            <input aria-label="Pattern" value={(*template).clone()} oninput={move |event: InputEvent| set_template(&event)}
+                aria-invalid={error.is_some().to_string()} spellcheck="false" autocomplete="off" autocapitalize="off" />
+            if is_removal || !kind.is_empty() {
+                <button class="button">{ if is_removal { "Remove" } else { "Apply" } }</button>
+            }
+            if let Some((_, reason)) = error {
+                <p class="refused" role="alert">{ reason }</p>
+            }
+        </form>
+    }
+}

@@ -1,0 +1,309 @@
+//! Your own Raft: logs from elsewhere, played in the picture, with a diagnosis and what they broke.
+//!
+//! It has the page to itself while it is open, and knows nothing of the bank. A worker reads and judges
+//! the files (`raftbank_log_worker`), so nothing here may call a parser of [`crate::logs`]: that
+//! would link it into the page. An [`OwnLog`] holds the result, and the run, the moment, the line and
+//! the broken promise that somebody looks at.
+
+mod cards;
+pub mod cite;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+mod harness;
+mod lines;
+mod names;
+pub mod picture;
+pub mod sidebar;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod timeline;
+mod view_model;
+
+pub use lines::{Row, SHOWN_MAX, Search};
+
+use crate::base::{Span, Time, shared_sort};
+use crate::logs::{Analysis, Finding, Log, Moment, Replay, Run, Server, TestFailure};
+use crate::ui::features::timeline::{Film, Label, Seek};
+use crate::ui::features::workspace::axis::drawing::Target;
+use crate::ui::features::workspace::axis::{Axis, AxisCommand, Horizon, View};
+use crate::ui::features::workspace::spacetime::Kind;
+use harness::Harness;
+use sidebar::{Column, Focus};
+use std::rc::Rc;
+
+/// A log of a Raft that forgets its votes.
+pub const EXAMPLE: &str = include_str!("../../../../docs/log-samples/example.log");
+
+/// What prints such lines: a language, and the few lines to copy.
+pub const HELPERS: [(&str, &str); 4] = [
+    ("Go", include_str!("../../../../docs/log-samples/say.go")),
+    ("Rust", include_str!("../../../../docs/log-samples/say.rs")),
+    ("Java", include_str!("../../../../docs/log-samples/Say.java")),
+    ("Python", include_str!("../../../../docs/log-samples/say.py")),
+];
+
+/// The lines that are explained to whoever has no log yet.
+pub const LINES: [(&str, &str); 8] = [
+    ("000412 VOTE S1 -> S2 term=4", "S1 asks S2 for its vote"),
+    ("000424 GRANT S2 -> S1 term=4", "S2 gives it"),
+    ("000425 LEAD S1 term=4", "S1 becomes leader"),
+    ("000431 APPEND S1 -> S2 term=4 index=7", "S1 sends entries up to 7"),
+    ("000443 ACK S2 -> S1 term=4 index=7", "S2 has stored them"),
+    ("000444 COMMIT S1 index=7", "S1 counts 7 as committed"),
+    ("000502 CRASH S1", "S1 stops"),
+    ("000688 START S1 term=4", "it is back"),
+];
+
+/// The shortest stretch that is shown until somebody zooms.
+const USUAL_MIN: Span = Span::ms(40);
+
+/// Of a longer run, the diagram shows about so many events until somebody zooms.
+const USUAL_EVENTS_MAX: usize = 2_000;
+
+/// The part of the width that a proof takes.
+const PROOF_PART: f64 = 0.6;
+
+pub struct OwnLog {
+    pub analysis: Rc<Analysis>,
+    pub column: Rc<Column>,
+    /// The kinds of messages that are hidden, by their place in [`Kind::ALL`].
+    pub hidden: [bool; Kind::ALL.len()],
+    pub search: Search,
+    /// True if the text shows only the lines that were read as events, merged by time.
+    pub key_lines_only: bool,
+    /// The run that is shown, by its position in [`Log::run_details`].
+    run: usize,
+    replay: Replay,
+    harness: Harness,
+    /// The short names of the replay's servers.
+    labels: Vec<String>,
+    /// The broken promise that is shown, by its place among the findings.
+    finding: Option<usize>,
+    /// The run of each finding.
+    finding_runs: Vec<usize>,
+    /// The line that was chosen, if any.
+    line: Option<u32>,
+    pub now: Time,
+    /// The last event by then that is looked at, by its place.
+    at: usize,
+    /// How much is shown until somebody zooms: all of a short run that broke nothing.
+    usual: Option<Span>,
+    view: View,
+    timing: view_model::Timing,
+    film: Film,
+    pub film_labels: Rc<[Label]>,
+    /// The events in the order of their lines.
+    by_line: Vec<u32>,
+}
+
+impl OwnLog {
+    /// The run that matters most, at its first broken promise or else at its end. `None` if the log
+    /// has no events.
+    pub fn new(analysis: Rc<Analysis>) -> Option<Self> {
+        let (run, log) = (analysis.main_run()?, &analysis.report.log);
+        let mut by_line: Vec<u32> = (0..log.events.len() as u32).collect();
+        shared_sort::sort_by_key(&mut by_line, |place| log.events[*place as usize].line);
+        let is_production = log.contexts().iter().any(|it| it.format.is_production());
+        let mut own = Self {
+            key_lines_only: is_production || log.files().len() > 1,
+            replay: Replay::new(log, run),
+            harness: Harness::default(),
+            timing: view_model::Timing::of(&analysis.report.diagram),
+            analysis: analysis.clone(),
+            column: Rc::default(),
+            hidden: Default::default(),
+            search: Search::default(),
+            run,
+            labels: Vec::new(),
+            finding: None,
+            finding_runs: Vec::new(),
+            line: None,
+            now: Time::ZERO,
+            at: 0,
+            usual: None,
+            view: View::Usual,
+            film: Film::default(),
+            film_labels: Rc::default(),
+            by_line,
+        };
+        let findings = analysis.report.findings.iter();
+        own.finding_runs = findings.map(|it| own.run_of(own.event_of(it.line))).collect();
+        own.show_run(run);
+        Some(own)
+    }
+
+    pub fn log(&self) -> &Log {
+        &self.analysis.report.log
+    }
+
+    fn run(&self) -> &Run {
+        &self.log().run_details()[self.run]
+    }
+
+    fn run_of(&self, event: usize) -> usize {
+        self.log().run_details().partition_point(|run| run.events.end <= event)
+    }
+
+    /// The full names of the servers that are shown.
+    fn names(&self) -> Vec<&str> {
+        self.replay.servers().map(|server| self.log().name_in(self.run(), server)).collect()
+    }
+
+    /// A server's place in the picture, if it has one.
+    fn lane(&self, server: Server) -> Option<u8> {
+        self.replay.servers().position(|it| it == server).map(|place| place as u8)
+    }
+
+    fn label(&self, server: Server) -> &str {
+        let full = || self.log().name_in(self.run(), server);
+        self.lane(server).map_or_else(full, |lane| &self.labels[usize::from(lane)])
+    }
+
+    /// The cluster now, with the servers' short names.
+    pub fn moment(&self) -> Moment {
+        let mut moment = self.replay.moment(self.log(), self.at + 1, self.now.0);
+        let servers = moment.view.servers.iter_mut().zip(&self.labels);
+        servers.for_each(|(server, label)| server.name.clone_from(label));
+        moment
+    }
+
+    pub fn finding(&self) -> Option<&Finding> {
+        self.analysis.report.findings.get(self.finding?)
+    }
+
+    fn test_failure(&self) -> Option<&TestFailure> {
+        self.analysis.test_failures.iter().find(|it| Some(it.test) == self.run().test)
+    }
+
+    /// The line at which a promise is broken or the test fails, and all lines that prove it.
+    fn proof(&self) -> Option<(u32, &[u32])> {
+        let finding = self.finding().map(|it| (it.line, &it.proof[..]));
+        let failure = self.test_failure().map(|it| &it.proof[..]);
+        finding.or_else(|| Some((*failure?.last()?, failure?)))
+    }
+
+    /// True for the chosen line, or without one for the lines of the proof.
+    fn is_selected(&self, line: u32) -> bool {
+        match self.line {
+            Some(chosen) => line == chosen,
+            None => self.proof().is_some_and(|(_, proof)| proof.contains(&line)),
+        }
+    }
+
+    /// Shows a run at its first broken promise, or else at its end.
+    pub fn show_run(&mut self, run: usize) {
+        if run >= self.log().run_details().len() {
+            return;
+        }
+        self.enter(run, self.finding_runs.iter().position(|it| *it == run));
+    }
+
+    /// Goes to the next broken promise, and from the last one to the first.
+    pub fn next_finding(&mut self) {
+        let next = self.finding.map_or(0, |place| place + 1);
+        if let Some(place) = next.checked_rem(self.finding_runs.len()) {
+            self.show_finding(place);
+        }
+    }
+
+    fn show_finding(&mut self, place: usize) {
+        self.search = Search::default();
+        self.enter(self.finding_runs[place], Some(place));
+    }
+
+    fn enter(&mut self, run: usize, finding: Option<usize>) {
+        if run != self.run {
+            (self.run, self.replay) = (run, Replay::new(self.log(), run));
+        }
+        (self.finding, self.line, self.view, self.usual) = (finding, None, View::Usual, None);
+        self.labels = names::labels(&self.names());
+        self.harness = Harness::of(self.log(), self.run().events.clone());
+        (self.film, self.film_labels) = self.make_film();
+        let (names, labels) = (&self.names(), &self.labels);
+        let (finding_runs, failure) = (&self.finding_runs, self.test_failure());
+        let focus = Focus { run, finding, failure, finding_runs, names, labels };
+        self.column = Rc::new(Column::of(&self.analysis, &focus));
+
+        let Some((line, proof)) = self.proof().map(|(line, proof)| (line, proof.to_vec())) else {
+            let events = self.run().events.clone();
+            self.stand_at(events.end - 1);
+            if events.len() > USUAL_EVENTS_MAX {
+                let first = Time(self.log().events[events.end - USUAL_EVENTS_MAX].at_us);
+                self.usual = Some(self.now.since(first).max(USUAL_MIN));
+            }
+            return;
+        };
+        self.stand_at(self.event_of(line));
+        let (begin, end) = self.span();
+        let first = proof.iter().map(|line| self.time_of(*line)).min().unwrap_or(begin);
+        let span = self.now.since(first.min(self.now)).0 as f64 / PROOF_PART;
+        // A skeleton's log has only requests, which need no room for travelling.
+        let has_messages = !self.analysis.report.diagram.messages.is_empty();
+        let least = if self.has_clients() && !has_messages { Span::ms(2) } else { USUAL_MIN };
+        self.usual = Some(Span(span as u64).max(least).min(end.since(begin).max(Span(1))));
+    }
+
+    /// Chooses a line, in the text or in the diagram.
+    pub fn choose(&mut self, line: u32) {
+        self.go_to(self.event_of(line));
+        self.line = Some(line);
+    }
+
+    /// Goes to an event of any run. If it is in sight, the diagram stays.
+    pub fn go_to(&mut self, event: usize) {
+        match self.run_of(event) {
+            run if run == self.run => {
+                self.view = View::Fixed { window: self.axis().window, at: self.now };
+            }
+            run => self.show_run(run),
+        }
+        self.line = Some(self.log().events[event].line);
+        self.stand_at(event);
+    }
+
+    fn stand_at(&mut self, place: usize) {
+        (self.at, self.now) = (place, Time(self.log().events[place].at_us));
+    }
+
+    /// The line that the text shows in its middle.
+    pub fn current_line(&self) -> u32 {
+        self.line.unwrap_or(self.log().events[self.at].line)
+    }
+
+    pub fn on_axis(&mut self, command: AxisCommand) {
+        let target = match command {
+            AxisCommand::Show(view) => return self.view = view,
+            AxisCommand::Press(target) => target,
+        };
+        let window = self.axis().window;
+        match target {
+            Target::Event(line) => self.choose(line as u32),
+            Target::Moment(time) => self.seek(Seek::To(time)),
+            Target::Request(_) => return,
+        }
+        // The picture does not move under the pointer.
+        self.view = View::Fixed { window, at: self.now };
+    }
+
+    pub fn axis(&self) -> Axis {
+        let (begin, end) = self.span();
+        let horizon = Horizon { begin, end, moment: self.now, past: true };
+        Axis::new(self.view, horizon, self.usual)
+    }
+
+    fn span(&self) -> (Time, Time) {
+        (self.film.begin, self.film.scale)
+    }
+
+    /// When a line was printed, or the last one before it that says what happened.
+    fn time_of(&self, line: u32) -> Time {
+        Time(self.log().events[self.event_of(line)].at_us)
+    }
+
+    /// The event of a line, or of the last one before it that has any.
+    fn event_of(&self, line: u32) -> usize {
+        let events = &self.log().events;
+        let after = self.by_line.partition_point(|place| events[*place as usize].line <= line);
+        self.by_line[after.saturating_sub(1)] as usize
+    }
+}

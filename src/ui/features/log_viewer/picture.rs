@@ -1,0 +1,236 @@
+//! The cluster at one moment, in the shapes of the bank's picture. What is unknown is hatched.
+//!
+//! Where there is room, servers stand in rows of two with a [`Card`] on their outer sides. A crowd, or a
+//! phone, gets the bank's ring with its short captions.
+
+use super::OwnLog;
+use super::cards::Card;
+use crate::base::ServerId;
+use crate::logs::{Moment, Position};
+use crate::ui::features::diagram::{LinkMark, Moving, Picture, Way, figure};
+use crate::ui::model::queries::Condition;
+use crate::ui::model::selection::{Emphasis, Pane, ViewState};
+use crate::ui::text::decimal::tenths;
+use crate::ui::text::words::escaped;
+use crate::ui::widgets::entry::{index_text, term_text, term_tint};
+use crate::ui::widgets::geometry::Point;
+use crate::view::LogView;
+use std::f64::consts::PI;
+
+/// The narrowest pane, and the lowest row, that have room for cards.
+const WIDTH_MIN: f64 = 600.0;
+const ROW_MIN: f64 = 52.0;
+
+/// How high a line of a card is, and its last entry.
+const LINE: f64 = 18.0;
+const ENTRY: f64 = 38.0;
+
+const EDGE: f64 = 12.0;
+
+pub struct Cluster {
+    pub svg: String,
+    /// A line for each server.
+    pub summaries: Vec<String>,
+    pub has_unknowns: bool,
+}
+
+impl OwnLog {
+    pub fn cluster(&self, pane: Pane) -> Cluster {
+        let (log, moment) = (self.log(), self.moment());
+        let names = self.names();
+        let cards: Vec<Card> =
+            names.iter().enumerate().map(|(at, name)| Card::of(log, &moment, at, name)).collect();
+        let mut picture = picture(&moment, pane);
+        let row = arrange(&mut picture, pane);
+        let longest = self.labels.iter().map(|it| it.chars().count()).max().unwrap_or(1);
+        let sizes = &mut picture.layout.sizes;
+        sizes.name = sizes.name.min(2.6 * sizes.radius / longest as f64);
+
+        let mut svg = requests(&moment, &picture);
+        svg += &figure::inside(&picture, &Moving::draw(&moment.view.messages, &picture));
+        let has_entries = cards.iter().any(|card| card.log_end.is_some());
+        if let Some(row) = row {
+            for (card, spot) in cards.iter().zip(&picture.layout.servers) {
+                let gap = 1.45 * picture.layout.sizes.radius + EDGE;
+                svg += &draw_card(card, spot.at, (gap, row), f64::from(pane.width), has_entries);
+            }
+        }
+        let lacks_entry =
+            row.is_some() && has_entries && cards.iter().any(|it| it.log_end.is_none());
+        Cluster {
+            svg,
+            summaries: cards
+                .iter()
+                .zip(&self.labels)
+                .map(|(it, label)| it.summary(label))
+                .collect(),
+            has_unknowns: lacks_entry || moment.view.servers.iter().any(|it| it.status.is_none()),
+        }
+    }
+}
+
+/// The servers' shapes. Their entries are left to the cards and the Ledger, which can say "unknown".
+fn picture(moment: &Moment, pane: Pane) -> Picture {
+    let mut view = moment.view.clone();
+    view.servers.iter_mut().for_each(|it| (it.log, it.commit) = (LogView::default(), None));
+    let look = ViewState { pane, ..ViewState::default() };
+    let mut picture = Picture::draw(&view, None, &look, &Emphasis::default(), None);
+    // Common ground would say that the servers reach each other.
+    picture.groups.clear();
+    for (place, (server, facts)) in view.servers.iter().zip(&moment.facts).enumerate() {
+        let mark = &mut picture.servers[place];
+        if let (Some(won), Some(quorum)) = (&mut mark.won, facts.quorum) {
+            *won = (server.votes.len() as f64 / quorum.max(1) as f64).min(1.0);
+        }
+        mark.note = Some(match server.term {
+            _ if mark.condition == Condition::Down => "stopped".to_owned(),
+            Some(term) if term.0 > 999 => format!("t{term}"),
+            Some(term) => format!("term {term}"),
+            None => "term ?".to_owned(),
+        });
+        let cut = facts.unreachable.iter().chain(&facts.cut).map(|peer| (peer, Way::Cut));
+        let faulty = cut.chain(facts.degraded.iter().map(|peer| (peer, Way::Own)));
+        picture.links.extend(faulty.map(|(peer, way)| LinkMark {
+            ends: (place, place_of(*peer)),
+            ways: [way, Way::Open],
+            is_selected: false,
+        }));
+    }
+    picture
+}
+
+fn place_of(id: ServerId) -> usize {
+    usize::from(id.number()) - 1
+}
+
+/// Puts the servers clockwise into rows, if there is room for cards. Returns the height of a row.
+fn arrange(picture: &mut Picture, pane: Pane) -> Option<f64> {
+    let (width, height) = (f64::from(pane.width), f64::from(pane.height) - 2.0 * EDGE);
+    let count = picture.servers.len();
+    let rows = count.div_ceil(2);
+    let row = (height / rows as f64).min(210.0);
+    let has_cards = width >= WIDTH_MIN && row >= ROW_MIN;
+    let sizes = &mut picture.layout.sizes;
+    if has_cards {
+        sizes.radius = (row / 2.9).min(40.0);
+        (sizes.name, sizes.term) =
+            ((sizes.radius * 0.5).max(12.0), (sizes.radius * 0.32).max(10.5));
+        picture.servers.iter_mut().for_each(|mark| mark.caption = None);
+    }
+    for mark in &mut picture.servers {
+        mark.note.take_if(|note| note.len() as f64 * sizes.term * 0.5 > 1.7 * sizes.radius);
+    }
+    if !has_cards {
+        return None;
+    }
+    let spread = (width / 2.0 - 330.0).clamp(2.0 * sizes.radius, 190.0);
+    let (top, odd) = (EDGE + (height - row * rows as f64) / 2.0, count % 2);
+    for (place, spot) in picture.layout.servers.iter_mut().enumerate() {
+        let (side, level) =
+            if place < rows { (1.0, place) } else { (-1.0, count - 1 + odd - place) };
+        let turn = (level as f64 + 0.5 * (1 - odd) as f64) / count as f64;
+        let out = (2.0 * PI * turn).sin();
+        let x = if out < 0.01 { 0.0 } else { side * (spread * out).max(1.6 * sizes.radius) };
+        spot.at = Point::new(width / 2.0 + x, top + (level as f64 + 0.5) * row);
+    }
+    Some(row)
+}
+
+/// A dotted line to each server that a candidate has asked without an answer, and up to the arrow of a
+/// link that is cut.
+fn requests(moment: &Moment, picture: &Picture) -> String {
+    let (spots, rim) = (&picture.layout.servers, 1.2 * picture.layout.sizes.radius);
+    let asked = moment.facts.iter().enumerate().flat_map(|(place, facts)| {
+        let open = facts.asked.iter().filter(|peer| !facts.unreachable.contains(peer));
+        let faulty = facts.unreachable.iter().chain(&facts.cut).chain(&facts.degraded);
+        let peers = open.map(|it| (it, false)).chain(faulty.map(|it| (it, true)));
+        peers.map(move |(peer, is_cut)| (spots[place].at, spots[place_of(*peer)].at, is_cut))
+    });
+    let line = |(from, to, is_cut): (Point, Point, bool)| {
+        let part = rim / from.distance(to).max(2.0 * rim);
+        let (from, to) =
+            (from.towards(to, part), to.towards(from, if is_cut { 0.5 } else { part }));
+        format!("M{} {}L{} {}", tenths(from.x), tenths(from.y), tenths(to.x), tenths(to.y))
+    };
+    format!("<path class=\"asked\" d=\"{}\"/>", asked.map(line).collect::<String>())
+}
+
+/// A card `gap` beside its server, with as many lines as its row has room for.
+fn draw_card(
+    card: &Card,
+    at: Point,
+    (gap, row): (f64, f64),
+    width: f64,
+    has_entry: bool,
+) -> String {
+    let is_left = at.x < width / 2.0 - 1.0;
+    let x = if is_left { at.x - gap } else { at.x + gap };
+    let room = if is_left { x } else { width - x } - EDGE;
+    let caption = if card.is_open { "caption open" } else { "caption" };
+    let lines = [
+        (caption, Some(&card.caption), 8.2),
+        ("remark", card.remark.as_ref(), 6.4),
+        ("full-name", card.name.as_ref(), 7.3),
+        ("file-name", card.file.as_ref(), 6.4),
+    ];
+    let lines = lines.into_iter().filter_map(|(class, text, letter)| Some((class, text?, letter)));
+    let lines: Vec<_> = lines.take(((row - 6.0) / LINE) as usize).collect();
+    let text_height = lines.len() as f64 * LINE;
+    let has_entry = has_entry && text_height + ENTRY + 6.0 <= row;
+    let top = at.y - (text_height + if has_entry { ENTRY } else { 0.0 }) / 2.0;
+
+    let mut svg = format!(
+        "<g class=\"beside{}\" transform=\"translate({} {})\">",
+        if is_left { " left" } else { "" },
+        tenths(x),
+        tenths(top)
+    );
+    for (place, (class, text, letter)) in lines.into_iter().enumerate() {
+        let (y, text) = (13 + place * LINE as usize, fitted(text, (room / letter) as usize));
+        svg += &format!("<text class=\"{class}\" y=\"{y}\">{}</text>", escaped(&text));
+    }
+    if has_entry {
+        svg += &last_entry(card.log_end, is_left, text_height);
+    }
+    svg + "</g>"
+}
+
+fn fitted(text: &str, length: usize) -> String {
+    match text.chars().count() > length {
+        true => text.chars().take(length.saturating_sub(1)).chain(['…']).collect(),
+        false => text.to_owned(),
+    }
+}
+
+/// The end of a server's log, at a card's left or right edge.
+fn last_entry(end: Option<Position>, is_left: bool, y: f64) -> String {
+    const LABEL: f64 = 64.0;
+    let digits = end.map_or(0, |end| end.term.checked_ilog10().unwrap_or(0) + 1);
+    let width = (f64::from(digits) * 7.5 + 16.0).max(38.0);
+    let middle = LABEL + width / 2.0;
+    let words = |y: u8, text: &str| {
+        format!("<text class=\"entry-t\" x=\"{}\" y=\"{y}\">{text}</text>", tenths(middle))
+    };
+    let entry = |class: &str| {
+        let width = tenths(width);
+        format!(
+            "<rect class=\"{class}\" x=\"64\" y=\"15\" width=\"{width}\" height=\"22\" rx=\"5\"/>"
+        )
+    };
+    let index = |index| index_text(index, middle, 11.0, 12.0, false);
+    let inside = match end {
+        Some(Position { index: 0, term: 0 }) => words(30, "none"),
+        Some(end @ Position { term: 0, .. }) => {
+            entry("hatched") + &words(30, "t?") + &index(end.index)
+        }
+        Some(end) => {
+            let term = end.term.into();
+            entry(&format!("last {}", term_tint(term)))
+                + &term_text(term, middle, 30.0, 12.0)
+                + &index(end.index)
+        }
+        None => entry("hatched") + &words(30, "t?") + &words(11, "?"),
+    };
+    let (x, y) = (tenths(if is_left { -LABEL - width } else { 0.0 }), tenths(y));
+    format!("<g transform=\"translate({x} {y})\"><text y=\"30\">last entry</text>{inside}</g>")
+}

@@ -1,0 +1,314 @@
+//! What the column says of a log: the tester's verdict, a broken promise or the diagnosis, the
+//! evidence, and what could be checked.
+
+use super::{cite, names};
+use crate::base::shared_sort;
+use crate::logs::{
+    Analysis, Diagnosis, Health, Log, Outcome, Property, Statement, Test, TestFailure, Verdict,
+};
+use crate::ui::text::words::{count, list, thousands};
+
+/// The most runs that are offered. Those in trouble come first.
+const RUNS_MAX: usize = 5_000;
+
+/// The most that is shown of each longer list.
+const SUSPICIONS_MAX: usize = 3;
+const TESTER_LINES_MAX: usize = 4;
+const FAULTS_MAX: usize = 3;
+const NOTICES_MAX: usize = 20;
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Column {
+    /// `3 etcd logs`.
+    pub about: String,
+    /// The runs to choose from, by their positions. Empty if there is only one.
+    pub runs: Vec<(usize, String)>,
+    pub run: Option<usize>,
+    pub tester: Option<Tester>,
+    pub outcome: Option<(Outcome, String)>,
+    pub says: String,
+    pub sections: Vec<Section>,
+    /// True if there is a broken promise besides the one that is shown.
+    pub has_other_finding: bool,
+    pub notices: Vec<String>,
+    pub checked: Vec<Check>,
+    pub unchecked: Vec<Check>,
+    pub coverage: String,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Tester {
+    pub verdict: String,
+    pub has_failed: bool,
+    pub lines: Vec<String>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Section {
+    pub title: &'static str,
+    pub text: Option<String>,
+    pub evidence: Vec<Evidence>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Evidence {
+    pub text: String,
+    /// True if the text is the line itself.
+    pub is_quote: bool,
+    pub source: Option<Source>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Source {
+    pub event: usize,
+    pub time: String,
+    pub place: String,
+    /// How the line was read.
+    pub reading: String,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Check {
+    pub name: &'static str,
+    pub meaning: &'static str,
+    pub is_broken: bool,
+    /// What the log would need, if its author can change what it prints.
+    pub needs: Vec<String>,
+}
+
+/// The run that is looked at, and its broken promise by its position among the findings.
+pub(super) struct Focus<'a> {
+    pub run: usize,
+    pub finding: Option<usize>,
+    pub failure: Option<&'a TestFailure>,
+    /// The run of each finding.
+    pub finding_runs: &'a [usize],
+    pub names: &'a [&'a str],
+    pub labels: &'a [String],
+}
+
+impl Column {
+    /// What can be said without a run. For a log without events, that is all.
+    pub fn without_run(analysis: &Analysis) -> Self {
+        let log = &analysis.report.log;
+        let is_production = log.formats().iter().any(|format| format.is_production());
+        let (checked, unchecked): (Vec<_>, Vec<_>) = (analysis.report.verdicts.iter())
+            .partition(|it| it.broken > 0 || it.is_checked() && it.checks > 0);
+        let checks = |verdicts: Vec<&Verdict>| {
+            verdicts.into_iter().map(|it| check(it, is_production)).collect()
+        };
+        let cannot_tell = "Cannot tell whether it is safe".to_owned();
+        Self {
+            about: about(log),
+            tester: tester(log, None),
+            outcome: (analysis.outcome == Outcome::CannotTell)
+                .then_some((Outcome::CannotTell, cannot_tell)),
+            says: "No line says what a server did in words that are known here.".to_owned(),
+            notices: notices(log),
+            checked: checks(checked),
+            unchecked: checks(unchecked),
+            coverage: coverage(log),
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn of(analysis: &Analysis, focus: &Focus) -> Self {
+        let (log, findings) = (&analysis.report.log, &analysis.report.findings);
+        let (run, diagnosis) = (&log.run_details()[focus.run], &analysis.diagnoses[focus.run]);
+        let mut column = Self {
+            runs: runs(analysis, focus),
+            run: Some(focus.run),
+            tester: tester(log, run.test),
+            says: diagnosis.headline.clone(),
+            has_other_finding: findings.len() > usize::from(focus.finding.is_some()),
+            ..Self::without_run(analysis)
+        };
+        if let Some(tester) = column.tester.as_mut().filter(|_| focus.failure.is_some()) {
+            // The heading says it.
+            tester.lines.clear();
+        }
+        if let Some(place) = focus.finding {
+            let label = match place {
+                0 => "The first broken promise".to_owned(),
+                _ => format!("Broken promise {} of {}", place + 1, findings.len()),
+            };
+            column.outcome = Some((Outcome::Broken, label));
+            column.says.clone_from(&findings[place].text);
+            column.add("Proof", None, proof(log, &findings[place].proof));
+        } else if let Some(failure) = focus.failure {
+            column.outcome = Some((Outcome::Broken, "The test’s failure".to_owned()));
+            column.says.clone_from(&failure.text);
+            column.add("Proof", None, proof(log, &failure.proof));
+        } else if analysis.outcome == Outcome::Broken {
+            column.outcome = Some((Outcome::Broken, "Another run broke a promise".to_owned()));
+        } else if analysis.outcome == Outcome::CannotTell && diagnosis.health == Health::Unknown {
+            column.says = "These lines are not enough to check any promise.".to_owned();
+        }
+        column.add_diagnosis(log, diagnosis, focus.failure.is_some());
+        for suspicion in analysis.suspicions.iter().take(SUSPICIONS_MAX) {
+            let text =
+                format!("{} This is no proof: {}.", suspicion.finding.text, suspicion.reason);
+            column.add("Suspected, not proven", Some(text), proof(log, &suspicion.finding.proof));
+        }
+        if let Some(more @ 1..) = analysis.suspicions.len().checked_sub(SUSPICIONS_MAX) {
+            column.notices.push(format!("Not shown: {}.", count(more, "more suspicion")));
+        }
+        column.abbreviate(focus);
+        column
+    }
+
+    fn add(&mut self, title: &'static str, text: Option<String>, evidence: Vec<Evidence>) {
+        if text.is_some() || !evidence.is_empty() {
+            self.sections.push(Section { title, text, evidence });
+        }
+    }
+
+    /// Faults that `raftbank test` has injected need no looking into.
+    fn add_diagnosis(&mut self, log: &Log, diagnosis: &Diagnosis, is_injected: bool) {
+        let evidence = |statements: &[Statement]| {
+            let evidence = statements.iter().map(|statement| Evidence {
+                text: statement.text.clone(),
+                is_quote: false,
+                source: statement.events.first().map(|event| source(log, *event)),
+            });
+            evidence.collect()
+        };
+        for (place, cause) in diagnosis.causes.iter().enumerate() {
+            let title = if place == 0 { "The logs show" } else { "They also show" };
+            self.add(title, None, evidence(&cause.shown));
+            self.add("That suggests", cause.suggests.clone(), Vec::new());
+            let next_step = (!is_injected).then(|| cause.next_step.clone());
+            self.add("What to look at next", next_step, Vec::new());
+        }
+        let is_news = diagnosis.health != Health::Unknown && diagnosis.headline != self.says;
+        let headline = is_news.then(|| diagnosis.headline.clone());
+        self.add("What happened", headline, evidence(&diagnosis.account));
+    }
+
+    /// Calls servers what the picture calls them. Quoted lines stay as they are.
+    fn abbreviate(&mut self, focus: &Focus) {
+        let shorten =
+            |text: &mut String| *text = names::abbreviate(text, focus.names, focus.labels);
+        shorten(&mut self.says);
+        for section in &mut self.sections {
+            section.text.iter_mut().for_each(shorten);
+            for evidence in &mut section.evidence {
+                evidence.source.iter_mut().for_each(|source| shorten(&mut source.reading));
+                if !evidence.is_quote {
+                    shorten(&mut evidence.text);
+                }
+            }
+        }
+    }
+}
+
+fn source(log: &Log, event: usize) -> Source {
+    let place = cite::place(log, log.events[event].line);
+    Source { event, time: cite::time(log, event), place, reading: log.reading(event) }
+}
+
+fn proof(log: &Log, lines: &[u32]) -> Vec<Evidence> {
+    let evidence = lines.iter().map(|line| {
+        let event = log.event_of_line(*line);
+        let text =
+            event.map_or_else(|| cite::line(log, *line), |it| cite::excerpt(&log.message(it)));
+        Evidence { text, is_quote: true, source: event.map(|event| source(log, event)) }
+    });
+    evidence.collect()
+}
+
+fn about(log: &Log) -> String {
+    match (log.files(), log.formats().into_iter().find(|format| format.is_production())) {
+        ([file], _) => file.name.clone(),
+        (files, Some(format)) => format!("{} {} logs", files.len(), format.name()),
+        (files, None) => count(files.len(), "log"),
+    }
+}
+
+fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
+    let log = &analysis.report.log;
+    let trouble = |run: usize| match analysis.diagnoses[run].health {
+        _ if focus.finding_runs.contains(&run) => Some("broken promise"),
+        _ if log.run_details()[run]
+            .test
+            .is_some_and(|it| log.tests()[it].passed == Some(false)) =>
+        {
+            Some("failed")
+        }
+        health => (health > Health::Recovered).then(|| health.name()),
+    };
+    let mut runs: Vec<usize> = (0..log.run_details().len()).collect();
+    if runs.len() == 1 {
+        return Vec::new();
+    }
+    shared_sort::sort_by_key(&mut runs, |run| trouble(*run).is_none());
+    let offered = runs.into_iter().enumerate().filter(|it| it.0 < RUNS_MAX || it.1 == focus.run);
+    let named = offered.map(|(_, run)| {
+        let name = log.run_details()[run].name.as_deref().map(cite::excerpt);
+        let name = name.unwrap_or_else(|| format!("Run {}", run + 1));
+        (run, trouble(run).map_or(name.clone(), |trouble| format!("{name} ({trouble})")))
+    });
+    named.collect()
+}
+
+/// The verdict on the run's own test if that failed, or else on the first test that did.
+fn tester(log: &Log, own: Option<usize>) -> Option<Tester> {
+    let has_failed = |test: &&Test| test.passed == Some(false);
+    let failures = log.tests().iter().filter(has_failed).count();
+    let own = own.map(|test| &log.tests()[test]);
+    let failed = own.filter(has_failed).or_else(|| log.tests().iter().find(has_failed));
+    let test = failed.or(own).or(log.tests().last())?;
+    let name = if test.name.is_empty() { "the test".to_owned() } else { cite::excerpt(&test.name) };
+    let verdict = match (test.passed, failures) {
+        (Some(false), 1) => format!("Failed: {name}"),
+        (Some(false), _) => format!("Failed: {name}, and {}", count(failures - 1, "other test")),
+        (Some(true), _) => format!("Passed: {name}"),
+        (None, _) => format!("No verdict: {name}"),
+    };
+    let lines = failed.into_iter().flat_map(|test| test.lines.iter().take(TESTER_LINES_MAX));
+    let lines = lines.map(|line| cite::line(log, *line)).collect();
+    Some(Tester { verdict, has_failed: failed.is_some(), lines })
+}
+
+fn notices(log: &Log) -> Vec<String> {
+    let mut notices: Vec<String> = log.notices().iter().take(NOTICES_MAX).cloned().collect();
+    if let Some(more @ 1..) = log.notices().len().checked_sub(NOTICES_MAX) {
+        notices.push(format!("Not shown: {}.", count(more, "more notice")));
+    }
+    if log.is_cut {
+        notices.push("The log is too long. Only its start was read.".to_owned());
+    }
+    let faults = log.faults.iter().take(FAULTS_MAX);
+    notices.extend(faults.map(|fault| format!("{}: {}.", cite::place(log, fault.line), fault.why)));
+    if let Some(more @ 1..) = log.fault_count.checked_sub(FAULTS_MAX) {
+        notices.push(format!("Not shown: {} that almost fit.", count(more, "more line")));
+    }
+    notices
+}
+
+fn coverage(log: &Log) -> String {
+    let formats: Vec<_> = log.formats().into_iter().map(|format| format.name()).collect();
+    let (lines, skipped) = (thousands(log.line_count() as u64), thousands(log.skipped as u64));
+    let formats = if formats.is_empty() { "none".to_owned() } else { list(&formats) };
+    format!("Lines: {lines}, of which {skipped} were skipped. Format: {formats}.")
+}
+
+fn check(verdict: &Verdict, is_production: bool) -> Check {
+    let name = match verdict.promise {
+        Property::OneLeader => "Election Safety",
+        Property::LogMatching => "Log Matching",
+        Property::LeaderKeeps => "Leader Append-Only",
+        Property::CommittedAgree => "State Machine Safety",
+        Property::LeaderHasCommitted => "Leader Completeness",
+        Property::OneVote => "One Vote per Term",
+        Property::NothingGoesBack => "Rising Terms and Commits",
+        Property::CompleteLogWins => "Election Restriction",
+    };
+    let needs = verdict.missing.iter().filter(|_| !is_production);
+    Check {
+        name,
+        meaning: verdict.promise.meaning(),
+        is_broken: verdict.broken > 0,
+        needs: needs.map(|need| format!("Print {}.", need.print())).collect(),
+    }
+}

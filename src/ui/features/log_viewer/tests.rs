@@ -1,0 +1,315 @@
+use super::*;
+use crate::logs::{Examination, FileSet, Options, Outcome};
+use crate::ui::features::timeline::{Seek, Sign};
+use crate::ui::features::workspace::axis::drawing::{Picture, Room};
+use crate::ui::features::workspace::ledger::Ledger;
+use crate::ui::features::workspace::spacetime::MarkKind;
+use crate::ui::model::selection::Pane;
+
+const DESK: Pane = Pane::new(1000, 400);
+
+fn analyze(files: &[(&str, &str)]) -> Rc<Analysis> {
+    let mut set = FileSet::new(&Options::default());
+    for (name, text) in files {
+        set.begin_file(name);
+        set.push(text.as_bytes());
+    }
+    Rc::new(Examination::new(set.finish().expect("it has text")).analyze())
+}
+
+fn open(text: &str) -> OwnLog {
+    OwnLog::new(analyze(&[("raft.log", text)])).expect("it has events")
+}
+
+/// The label above the headline, and the lines of the first section.
+fn told(log: &OwnLog) -> (&str, Vec<u32>) {
+    let sources = log.column.sections[0].evidence.iter().filter_map(|it| it.source.as_ref());
+    let label = log.column.outcome.as_ref().map_or("", |(_, label)| label);
+    (label, sources.map(|it| log.log().events[it.event].line).collect())
+}
+
+/// Two members of etcd. The leader's file ends, and the other asks for pre-votes in vain.
+fn outage() -> OwnLog {
+    let (a, b, c) = ("a1b2c3d4e5f60718", "b7e1f00d12345678", "c0ffee0011223344");
+    let line =
+        |second: u32, text: String| format!("raft2031/05/06 09:10:{second:02} INFO: {text}\n");
+    let one = line(1, format!("{a} became leader at term 2"));
+    let mut two = line(1, format!("raft.node: {b} elected leader {a} at term 2"));
+    for second in (10..50).step_by(5) {
+        two += &line(second, format!("{b} became pre-candidate at term 2"));
+        for peer in [a, c] {
+            let asks =
+                format!("{b} [logterm: 2, index: 61] sent MsgPreVote request to {peer} at term 2");
+            two += &line(second, asks);
+        }
+    }
+    OwnLog::new(analyze(&[("one.log", &one), ("two.log", &two)])).expect("it has events")
+}
+
+#[test]
+fn an_outage_is_drawn_with_its_unknowns() {
+    let log = outage();
+    let cluster = log.cluster(DESK);
+    assert_eq!(
+        cluster.summaries,
+        [
+            "a1b2: Unknown since 09:10:01, a1b2c3d4e5f60718, one.log",
+            "b7e1: Asks for pre-votes, 8 rounds, no answer logged, b7e1f00d12345678, two.log",
+            "c0ff: No lines of its own, c0ffee0011223344",
+        ]
+    );
+    assert_eq!(cluster.svg.matches(" unknown\"").count(), 2);
+    assert_eq!(log.clock().0, "09:10:45");
+    assert!(log.film().reigns[0].name.as_ref().is_some_and(|name| name.starts_with("a1b2")));
+    assert!(!log.film().leaderless.is_empty());
+}
+
+#[test]
+fn the_ledger_tells_unknown_entries_from_missing_ones() {
+    let log = open("1 STORE S1 index=2 term=1\n2 STORE S2 index=1 term=1\n3 FOLLOW S3 term=1\n");
+    let ledger = Ledger::draw_partial(&log.moment().view, (900, 250));
+    let hatched = ledger.lines[1..].iter().map(|line| {
+        line.cells.iter().map(|(_, cell)| cell.contains("hatched")).collect::<Vec<_>>()
+    });
+    assert_eq!(hatched.collect::<Vec<_>>(), [vec![true, false], vec![false], vec![true, true]]);
+}
+
+#[test]
+fn evidence_names_its_line_and_leads_there() {
+    let mut log = outage();
+    let column = log.column.clone();
+    assert_eq!(column.about, "2 etcd logs");
+    let evidence = column.sections.iter().flat_map(|it| &it.evidence);
+    let mut sources = evidence.filter_map(|it| it.source.as_ref());
+    let source = sources.find(|it| it.place == "one.log:1").expect("the election is cited");
+    assert_eq!((&*source.time, &*source.reading), ("09:10:01", "a1b2 becomes leader in term 2"));
+    log.go_to(source.event);
+    assert!(log.cluster(DESK).summaries[0].starts_with("a1b2: Leads term 2"));
+    let row = log.rows().into_iter().find(|row| row.is_current).expect("the text follows");
+    assert_eq!((&*row.place, row.role, row.ends_file), ("one.log:1", Some("cited"), true));
+}
+
+#[test]
+fn the_tester_comes_first_and_nothing_checked_is_no_all_clear() {
+    let failed =
+        "--- FAIL: TestElect (4.20s)\n    config.go:9: expected one leader, got none\nFAIL\n";
+    let log = open(&format!("=== RUN   TestElect\n1 NOTE S1 waiting\n{failed}"));
+    let without_events = Column::without_run(&analyze(&[("raft.log", failed)]));
+    for column in [&*log.column, &without_events] {
+        let tester = column.tester.as_ref().expect("there is a verdict");
+        assert!(tester.has_failed && tester.verdict.contains("TestElect"), "{tester:?}");
+        assert_eq!(column.outcome.as_ref().map(|it| it.0), Some(Outcome::CannotTell));
+        assert_eq!((column.checked.len(), column.unchecked.len()), (0, 8));
+    }
+}
+
+#[test]
+fn it_begins_at_the_run_in_trouble_and_offers_the_others() {
+    let mut log = open(
+        "Test (3A): calm ...\n1 LEAD S1 term=1\n2 FOLLOW S5 term=1\n  ... Passed\n\
+         Test (3A): split ...\n7 LEAD S1 term=1\n8 LEAD S2 term=1\n",
+    );
+    let runs: Vec<_> = log.column.runs.iter().map(|(run, _)| *run).collect();
+    assert_eq!((log.column.run, runs), (Some(1), vec![1, 0]));
+    assert_eq!(log.labels, ["S1", "S2"]);
+    log.show_run(0);
+    assert_eq!(log.labels, ["S1", "S5"]);
+    assert_eq!(log.column.outcome.as_ref().map(|it| it.0), Some(Outcome::Broken));
+    assert!(log.film().signs.is_empty() && log.diagram().lanes.len() == 2);
+    log.seek(Seek::Step);
+    assert_eq!(log.column.run, Some(0), "a step stays in its run");
+    log.next_finding();
+    assert_eq!(told(&log), ("The first broken promise", vec![6, 7]));
+}
+
+#[test]
+fn servers_stay_apart_and_in_view() {
+    for servers in 1..=25 {
+        let text: String = (1..=servers).map(|it| format!("{it} FOLLOW S{it} term=1\n")).collect();
+        let log = open(&text);
+        for pane in [DESK, Pane::new(944, 325), Pane::new(390, 320)] {
+            let svg = log.cluster(pane).svg;
+            let places = svg.split("class=\"server ").skip(1).map(|server| {
+                let place = server.split(['(', ')']).nth(1).expect("it is translated");
+                let (x, y) = place.split_once(' ').expect("it has two coordinates");
+                (x.parse::<f64>().expect("a number"), y.parse::<f64>().expect("a number"))
+            });
+            let places: Vec<_> = places.collect();
+            assert_eq!(places.len(), servers);
+            for (at, (x, y)) in places.iter().enumerate() {
+                assert!((12.0..f64::from(pane.width - 12)).contains(x), "{servers} in {pane:?}");
+                assert!((12.0..f64::from(pane.height - 12)).contains(y), "{servers} in {pane:?}");
+                let nearest = places[..at].iter().map(|it| (it.0 - x).hypot(it.1 - y));
+                assert!(nearest.fold(99.0, f64::min) > 20.0, "{servers} in {pane:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn countless_reigns_leave_no_gap_in_the_film() {
+    let lead = |term: usize| format!("{} LEAD S{} term={term}\n", term * 10, term % 3 + 1);
+    let reigns = open(&(1..5_000).map(lead).collect::<String>()).film().reigns;
+    let covered: f64 = reigns.iter().map(|it| (it.until - it.from) / it.rows as f64).sum();
+    assert!(reigns.len() < 1_000 && covered > 0.99, "{} cover {covered}", reigns.len());
+}
+
+#[test]
+fn a_file_name_stays_text() {
+    let files = [("<img src=x>", "1 LEAD S1 term=1\n"), ("b", "1 FOLLOW S2 term=1\n")];
+    let svg = OwnLog::new(analyze(&files)).expect("it has events").cluster(DESK).svg;
+    assert!(svg.contains("&lt;img") && !svg.contains("<img"));
+}
+
+#[test]
+fn the_first_broken_promise_is_selected_and_in_sight() {
+    let log = open(EXAMPLE);
+    let finding = log.finding().expect("the example breaks promises");
+    assert!(finding.text.contains("S2 forgot its vote"), "{}", finding.text);
+    assert_eq!(told(&log), ("The first broken promise", finding.proof.clone()));
+    for line in &finding.proof {
+        assert!(log.axis().window.holds(log.time_of(*line)), "line {line} is in sight");
+    }
+    assert!(log.diagram().messages.iter().any(|message| message.is_selected));
+}
+
+#[test]
+fn after_the_last_broken_promise_comes_the_first() {
+    let mut log = open(
+        "1 LEAD S1 term=1\n2 LEAD S2 term=1\n3 GRANT S3 -> S1 term=2\n4 GRANT S3 -> S2 term=2\n",
+    );
+    assert_eq!(told(&log), ("The first broken promise", vec![1, 2]));
+    log.next_finding();
+    assert_eq!(told(&log), ("Broken promise 2 of 2", vec![3, 4]));
+    log.next_finding();
+    assert_eq!(told(&log).1, [1, 2]);
+}
+
+#[test]
+fn text_and_picture_lead_to_each_other() {
+    let mut log = open(EXAMPLE);
+    let window = log.axis().window;
+    let drawing = log.diagram().draw(Room { width: 1000.0, height: 600.0 }, None);
+    let spot = drawing.spots.first().expect("there are messages");
+    let Target::Event(line) = spot.target else { panic!("{spot:?}") };
+    log.on_axis(AxisCommand::Press(spot.target));
+    assert_eq!(log.axis().window, window, "what was pressed stays where it is");
+    let chosen = log.rows().into_iter().find(|row| row.is_current);
+    assert_eq!(chosen.map(|row| u64::from(row.line)), Some(line));
+
+    log.choose(1);
+    assert!(log.axis().window.holds(Time::ZERO), "the picture follows the text");
+    assert_eq!(log.rows()[0].line, 1);
+}
+
+#[test]
+fn a_log_without_a_broken_promise_is_shown_whole() {
+    let log =
+        open("1 LEAD S1 term=1\n2 APPEND S1 -> S2 term=1 index=1\n5 ACK S2 -> S1 term=1 index=1\n");
+    assert_eq!(log.finding(), None);
+    assert!(log.axis().is_whole());
+    assert_eq!(log.rows().len(), 3, "the log is there to read");
+    let diagram = log.diagram();
+    let fates: Vec<_> = diagram.messages.iter().map(|it| (it.kind, it.is_loose)).collect();
+    assert_eq!(
+        fates,
+        [(Kind::Block, false), (Kind::Block, true)],
+        "nobody says that the answer came"
+    );
+}
+
+#[test]
+fn the_film_shows_the_whole_log_and_leads_to_its_lines() {
+    let mut log = open(EXAMPLE);
+    let film = log.film();
+    let broken = film.signs.iter().find(|(_, sign)| *sign == Sign::BrokenPromise);
+    let (at, _) = broken.expect("its sign is there");
+    assert!((film.head - at).abs() < 1e-6, "the film stands at the first broken promise");
+    assert!(film.reigns.iter().any(|reign| reign.rows == 2), "two led at once: {film:?}");
+    assert!(film.reigns.windows(2).all(|pair| pair[0].from <= pair[1].from));
+    let begin = film.time_at(0.0).expect("it has a beginning");
+    log.seek(Seek::To(begin));
+    assert_eq!((log.film().head, log.now), (0.0, begin));
+    assert!(log.axis().window.holds(begin), "the picture follows the film");
+    let first = log.line;
+    log.seek(Seek::Step);
+    assert!(log.line > first);
+    log.seek(Seek::StepBack);
+    assert_eq!(log.line, first);
+    log.seek(Seek::NextMark);
+    assert_eq!((log.line, log.film().head), (None, film.head), "its proof is shown again");
+    log.seek(Seek::End);
+    log.seek(Seek::Step);
+    assert_eq!(log.film().head, 1.0);
+}
+
+#[test]
+fn the_film_plays_to_its_end() {
+    let mut log = open("1 LEAD S1 term=1\n3 CRASH S1\n5 LEAD S2 term=2\n");
+    log.rewind_at_end();
+    assert!(log.play(Span::ms(1)));
+    assert_eq!((log.line, log.film().head), (Some(1), 0.25), "it stands between two events");
+    assert!(log.play(Span::ms(1)));
+    assert_eq!(log.line, Some(2));
+    assert!(!log.play(Span::ms(9)), "there is no more");
+    assert_eq!((log.line, log.film().head), (Some(3), 1.0));
+}
+
+#[test]
+fn lines_are_found_by_their_words() {
+    let mut log =
+        open("1 LEAD S1 term=1\nprose\n2 GRANT S2 -> S1 term=10\n3 grant S2 -> S3 term=1\n");
+    let mut find = |text: &str| {
+        log.search = Search::new(text.to_owned());
+        while !log.search.advance(&log.analysis.report.log, 1) {}
+        log.search.found.clone()
+    };
+    assert_eq!(find("s2 Grant"), [3, 4], "in any order, in capitals or not");
+    assert_eq!(find("term=1"), [1, 4], "10 is not 1");
+    assert_eq!(find("prose"), [2]);
+    assert!(find("S4").is_empty() && find(" ").is_empty());
+    find("grant");
+    log.choose(1);
+    log.next_found();
+    let lines: Vec<u32> = log.rows().iter().map(|row| row.line).collect();
+    assert_eq!((log.line, lines), (Some(3), vec![3, 4]));
+    log.next_found();
+    log.next_found();
+    assert_eq!(log.line, Some(3), "after the last comes the first");
+}
+
+#[test]
+fn a_long_log_is_drawn_as_far_as_it_is_seen() {
+    let beat = |at: u64| {
+        format!("{at} APPEND S1 -> S2 term=1 n=0\n{} ACK S2 -> S1 term=1 index=0\n", at + 2)
+    };
+    let text: String = (0..20_000).map(|place| beat(place * 50)).collect();
+    let mut log = open(&("0 LEAD S1 term=1\n".to_owned() + &text));
+    let room = Room { width: 960.0, height: 352.0 };
+    assert!(!log.diagram().is_crowded, "it begins at a stretch that can be drawn");
+    log.on_axis(AxisCommand::Show(log.axis().toggled()));
+    let drawing = log.diagram().draw(room, None);
+    assert!(drawing.spots.is_empty(), "nobody could tell them apart");
+    assert!(drawing.words.iter().any(|words| words.text.starts_with("Zoom in")));
+    log.on_axis(AxisCommand::Show(log.axis().zoomed(0.001)));
+    let diagram = log.diagram();
+    assert!(!diagram.is_crowded);
+    assert!((10..100).contains(&diagram.messages.len()), "{}", diagram.messages.len());
+    assert!(diagram.messages.iter().all(|it| it.kind == Kind::Heartbeat));
+    assert!(diagram.draw(room, None).paths.len() < 20, "what is drawn alike is one path");
+}
+
+/// n2 leads, is cut off at 350 ms, and answers a read after n0 has taken a write.
+#[test]
+fn a_tests_failure_is_shown_with_its_clients_and_faults() {
+    let log = open(include_str!("../../../../tests/data/tester/stale_read.log"));
+    assert_eq!(told(&log), ("The test’s failure", vec![41, 52, 120, 133, 134, 143]));
+    let diagram = log.diagram();
+    let lanes: Vec<_> = diagram.lanes.iter().map(|lane| &*lane.name).collect();
+    assert_eq!(lanes, ["n0", "n1", "n2", "c1"]);
+    let [cut] = &diagram.faults.faults[..] else { panic!("four links are one cut") };
+    assert_eq!((&*cut.server, cut.from, cut.to), ("n2", Time(350_000), Time(750_000)));
+    let broken = diagram.marks.iter().find(|mark| mark.kind == MarkKind::BrokenPromise);
+    assert_eq!(broken.map(|mark| &*mark.text), Some("read key=0: value 1"));
+    assert_eq!(diagram.messages.iter().filter(|message| message.is_lost).count(), 25);
+}

@@ -1,0 +1,195 @@
+//! The film of a run: over its whole length who led, what was committed, and what was broken.
+
+use super::{OwnLog, cite};
+use crate::base::{Span, Time, shared_sort};
+use crate::logs::{self, Property, Role, Server};
+use crate::ui::features::timeline::{
+    Film, Label, LeaderSpan, SPEED_DEFAULT, Seek, Sign, in_rows, nearest_speed,
+};
+use crate::ui::features::workspace::axis::View;
+use std::rc::Rc;
+
+const REIGNS_MAX: usize = 400;
+
+/// How near to each other two ticks, or two signs, may stand.
+const NEAR: f64 = 0.004;
+
+/// From these parts of the film on, a reign has room for more than its leader's name.
+const NAMED_SHORT: f64 = 0.13;
+const NAMED_IN_FULL: f64 = 0.2;
+
+/// So many times are written below the film.
+const TIMES: u64 = 5;
+
+/// At the first speed a run takes about this long to play, in milliseconds.
+const PLAYING_MS: u64 = 60_000;
+
+impl OwnLog {
+    /// The film, with its head at the moment that is looked at.
+    pub fn film(&self) -> Film {
+        let says = format!("{} of {}", self.printed(self.now), self.printed(self.film.scale));
+        let head = self.part(self.now.0);
+        Film { head, says, ..self.film.clone() }
+    }
+
+    /// The present time as the latest server printed it, and its unit or zone.
+    pub fn clock(&self) -> (String, String) {
+        let text = cite::time_after(self.log(), self.at, self.now);
+        let is_utc =
+            cite::timestamp(self.log(), self.at, self.now).is_some_and(|time| time.is_utc());
+        let (time, unit) = text.split_once(' ').unwrap_or((&text, if is_utc { "UTC" } else { "" }));
+        (time.to_owned(), unit.to_owned())
+    }
+
+    /// The speed that suits the run's length, by its place among those on offer.
+    pub fn speed(&self) -> usize {
+        nearest_speed(self.film.scale.since(self.film.begin).0 / PLAYING_MS).max(SPEED_DEFAULT)
+    }
+
+    fn printed(&self, at: Time) -> String {
+        cite::time_after(self.log(), self.event_at(at), at)
+    }
+
+    /// The run's last event by a time, or its first.
+    fn event_at(&self, at: Time) -> usize {
+        let events = self.run().events.clone();
+        let later = self.log().events[events.clone()].partition_point(|it| it.at_us <= at.0);
+        events.start + later.saturating_sub(1)
+    }
+
+    fn times_us(&self) -> (u64, u64) {
+        let (events, run) = (&self.log().events, &self.run().events);
+        (events[run.start].at_us, events[run.end - 1].at_us)
+    }
+
+    /// Where a time stands on the film, from 0 to 1.
+    fn part(&self, at_us: u64) -> f64 {
+        let (begin, end) = self.times_us();
+        (at_us.saturating_sub(begin) as f64 / (end - begin).max(1) as f64).min(1.0)
+    }
+
+    /// Goes somewhere on the film: to a time, from event to event, or from one broken promise to
+    /// another.
+    pub fn seek(&mut self, seek: Seek) {
+        let events = self.run().events.clone();
+        let place = match seek {
+            Seek::To(time) => {
+                self.go_to(self.event_at(time));
+                return self.now = time.clamp(self.film.begin, self.film.scale);
+            }
+            Seek::End => events.end,
+            Seek::StepBack => self.at.saturating_sub(1),
+            Seek::Step => self.at + 1,
+            Seek::PreviousMark | Seek::NextMark => {
+                let mut findings = self.analysis.report.findings.iter();
+                let next = match seek {
+                    Seek::NextMark => findings.position(|it| it.at_us > self.now.0),
+                    _ => findings.rposition(|it| it.at_us < self.now.0),
+                };
+                return next.into_iter().for_each(|place| self.show_finding(place));
+            }
+        };
+        self.go_to(place.clamp(events.start, events.end - 1));
+    }
+
+    /// Goes to the beginning if the film has ended.
+    pub fn rewind_at_end(&mut self) {
+        if self.at + 1 == self.run().events.end {
+            self.seek(Seek::To(self.film.begin));
+        }
+    }
+
+    /// Lets the film go on by so much, with the text and the picture. False at its end.
+    pub fn play(&mut self, span: Span) -> bool {
+        self.view = View::Latest(self.axis().window.span());
+        self.now = Time(self.now.0.saturating_add(span.0)).min(self.film.scale);
+        self.at = self.event_at(self.now);
+        self.line = Some(self.log().events[self.at].line);
+        self.now < self.film.scale
+    }
+
+    pub(super) fn make_film(&self) -> (Film, Rc<[Label]>) {
+        let report = &self.analysis.report;
+        let (begin, end) = self.times_us();
+        let is_own = |line: u32| self.run().events.contains(&self.event_of(line));
+        let parts = |points: &mut dyn Iterator<Item = logs::Point>| {
+            let own = points.filter(|it| (begin..=end).contains(&it.at_us) && is_own(it.line));
+            thinned(own.map(|it| self.part(it.at_us)).collect())
+        };
+        let downs = report.diagram.lanes.iter().flatten().filter(|it| it.role == Role::Down);
+        let crashes = parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, Sign::Crash));
+        let findings = report.findings.iter();
+        let broken = parts(&mut findings.map(|it| logs::Point { at_us: it.at_us, line: it.line }));
+
+        let periods = &self.analysis.diagnoses[self.run].periods;
+        let outages = periods.iter().filter(|it| it.leader.is_none());
+        let outages = outages.map(|it| (self.part(it.from_us), self.part(it.until_us), it));
+        let outages: Vec<_> = outages.filter(|(from, until, _)| until - from >= NEAR).collect();
+        let lengths = outages.iter().map(|(from, until, it)| {
+            let length = logs::Span(it.until_us.saturating_sub(it.from_us));
+            Label::Outage { from: *from, until: *until, text: format!("no leader for {length}") }
+        });
+        let times = (0..TIMES).map(|step| begin + (end - begin) / TIMES * step);
+        let mut times: Vec<_> = times.map(|at| (self.part(at), self.printed(Time(at)))).collect();
+        times.dedup_by(|next, kept| next.1 == kept.1);
+        let times = times.into_iter().map(|(at, text)| Label::Time { at, text });
+
+        let film = Film {
+            leaderless: outages.iter().map(|(from, until, _)| (*from, *until)).collect(),
+            reigns: in_rows(&joined(self.reigns(&is_own))),
+            commits: parts(&mut report.diagram.commits.iter().copied()),
+            signs: crashes.chain(broken.into_iter().map(|at| (at, Sign::BrokenPromise))).collect(),
+            end: 1.0,
+            begin: Time(begin),
+            scale: Time(end.max(begin.saturating_add(1))),
+            ..Film::default()
+        };
+        (film, lengths.chain(times).collect())
+    }
+
+    /// The diagnosis has one leader at a time. Where two led a term, each server's own word counts.
+    fn reigns(&self, is_own: &dyn Fn(u32) -> bool) -> Vec<LeaderSpan> {
+        let reign = |(leader, term): (Server, u32), from_us, until_us| {
+            let (from, until, label) =
+                (self.part(from_us), self.part(until_us), self.label(leader));
+            let name = match until - from {
+                ..NAMED_SHORT => label.to_owned(),
+                length if length < NAMED_IN_FULL || term == 0 => format!("{label} leads"),
+                _ => format!("{label} leads term {term}"),
+            };
+            LeaderSpan::whole(from, until, term.into(), name)
+        };
+        let (report, periods) = (&self.analysis.report, &self.analysis.diagnoses[self.run].periods);
+        let mut findings = report.findings.iter().zip(&self.finding_runs);
+        let has_two =
+            findings.any(|(it, run)| it.promise == Property::OneLeader && *run == self.run);
+        if has_two || periods.is_empty() {
+            let own = report.diagram.reigns().into_iter().filter(|it| is_own(it.from.line));
+            let until_us = |it: &logs::LeaderSpan| it.until_us.unwrap_or(u64::MAX);
+            return own
+                .map(|it| reign((it.leader, it.term), it.from.at_us, until_us(&it)))
+                .collect();
+        }
+        periods.iter().filter_map(|it| Some(reign(it.leader?, it.from_us, it.until_us))).collect()
+    }
+}
+
+/// Of many reigns, those that are too short to be seen are joined, so that they leave no false gap.
+fn joined(mut reigns: Vec<LeaderSpan>) -> Vec<LeaderSpan> {
+    if reigns.len() > REIGNS_MAX {
+        reigns.dedup_by(|next, kept| {
+            let is_joined = next.until - kept.from < 1.0 / REIGNS_MAX as f64;
+            if is_joined {
+                kept.until = kept.until.max(next.until);
+            }
+            is_joined
+        });
+    }
+    reigns
+}
+
+fn thinned(mut places: Vec<f64>) -> Vec<f64> {
+    shared_sort::sort_by(&mut places, f64::total_cmp);
+    places.dedup_by(|next, kept| *next - *kept < NEAR);
+    places
+}

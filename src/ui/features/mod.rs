@@ -1,0 +1,15 @@
+//! The parts of the page, each with its view models and its components.
+
+pub mod branches;
+pub mod diagram;
+pub mod inspector;
+pub mod lab;
+pub mod learn;
+pub mod log_viewer;
+pub mod palette;
+pub mod search;
+pub mod settings;
+pub mod share;
+pub mod sidebar;
+pub mod timeline;
+pub mod workspace;

@@ -1,0 +1,139 @@
+//! Find anything, and do it: deeds, lessons and views, found by their words in any order.
+//!
+//! Whoever types what the scenario language understands, such as `crash S1` or `S1 S2; S3`, finds
+//! that first. The paper's terms lead to their lessons and to the glossary.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod view_model;
+
+use crate::base::shared_sort;
+use crate::sim::World;
+use crate::ui::model::command::Command;
+use crate::ui::text::word_search::{Wanted, Word};
+use crate::ui::widgets::Icon;
+use view_model::entries;
+
+/// The open palette: what was typed, what that finds, and which of it is chosen.
+pub struct Search {
+    /// The world as it was when the palette was opened, so that the list holds still.
+    world: World,
+    /// Whether there is a previous bank to restore.
+    has_previous: bool,
+    pub typed: String,
+    pub found: Vec<Found>,
+    pub chosen: usize,
+}
+
+impl Search {
+    pub fn new(world: World, has_previous: bool) -> Self {
+        let found = search(&entries(&world, has_previous, ""), "");
+        Self { world, has_previous, typed: String::new(), found, chosen: 0 }
+    }
+
+    /// Replaces the text, and chooses the best match.
+    pub fn set_text(&mut self, typed: String) {
+        self.found = search(&entries(&self.world, self.has_previous, &typed), &typed);
+        (self.typed, self.chosen) = (typed, 0);
+    }
+
+    /// Moves the choice down the list, or up; it wraps around at the ends.
+    pub fn move_by(&mut self, lines: isize) {
+        let count = self.found.len().max(1) as isize;
+        self.chosen = (self.chosen as isize + lines).rem_euclid(count) as usize;
+    }
+}
+
+/// What entries are about, in the order in which they are listed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Group {
+    Do,
+    Learn,
+    Show,
+    Log,
+}
+
+impl Group {
+    pub const ALL: [Self; 4] = [Self::Do, Self::Learn, Self::Show, Self::Log];
+
+    pub fn name(self) -> &'static str {
+        ["Do", "Learn", "Show", "Log"][self as usize]
+    }
+
+    fn limit(self) -> usize {
+        [5, 4, 4, 1][self as usize]
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Entry {
+    pub group: Group,
+    pub icon: Icon,
+    pub name: String,
+    pub about: String,
+    /// Other words under which it is found.
+    pub also: &'static str,
+    pub key: Option<&'static str>,
+    /// True if it is about a term of the paper that was typed. Then it comes first, whatever its words.
+    pub is_on_term: bool,
+    pub command: Command,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Found {
+    pub entry: Entry,
+    /// The name in parts, of which those that were searched for are marked.
+    pub name: Vec<(String, bool)>,
+    pub about: Vec<(String, bool)>,
+}
+
+/// The entries in which every word of the text stands, in any order; those in whose names all of
+/// them stand come first. Without a text, all that fit.
+fn search(entries: &[Entry], text: &str) -> Vec<Found> {
+    let wanted = Wanted::new(text);
+    let mut found = Vec::new();
+    for group in Group::ALL {
+        let in_group = entries.iter().filter(|entry| entry.group == group);
+        let described = |entry: &Entry| match entry.is_on_term {
+            true => Some(0),
+            false => rank([&entry.name, &entry.about, entry.also], &wanted).map(|rank| rank + 1),
+        };
+        let mut ranked: Vec<(usize, &Entry)> =
+            in_group.filter_map(|entry| Some((described(entry)?, entry))).collect();
+        shared_sort::sort_by_key(&mut ranked, |(rank, _)| *rank);
+        found.extend(ranked.into_iter().take(group.limit()).map(|(_, entry)| Found {
+            name: marked(&entry.name, &wanted),
+            about: marked(&entry.about, &wanted),
+            entry: entry.clone(),
+        }));
+    }
+    found
+}
+
+/// How good an answer something is that is described by a name, a sentence and other words; 0 is the
+/// best. Nothing if some word stands nowhere in them.
+pub fn rank(described: [&str; 3], wanted: &Wanted) -> Option<usize> {
+    let rank_of = |word| described.iter().position(|text| Word::find(word, text).is_some());
+    wanted.words().iter().map(rank_of).sum()
+}
+
+/// The text in parts, with the words that were searched for marked.
+fn marked(text: &str, wanted: &Wanted) -> Vec<(String, bool)> {
+    let mut places: Vec<_> = wanted.words().iter().filter_map(|word| word.find(text)).collect();
+    shared_sort::sort_by_key(&mut places, |place| place.start);
+    let mut parts = Vec::new();
+    let mut done = 0;
+    for place in places {
+        if place.start < done {
+            continue;
+        }
+        parts.push((text[done..place.start].to_owned(), false));
+        done = place.end;
+        parts.push((text[place].to_owned(), true));
+    }
+    parts.push((text[done..].to_owned(), false));
+    parts.retain(|(part, _)| !part.is_empty());
+    parts
+}

@@ -1,0 +1,87 @@
+//! A search in the column.
+
+use super::{Meter, Step, View};
+use crate::base::Time;
+use crate::ui::features::sidebar::component::foot;
+use crate::ui::model::command::{Command, SearchCommand, Travel};
+use crate::ui::model::queries::rules::label;
+use crate::ui::text::time::{bare, exact};
+use crate::ui::widgets::press::press;
+use crate::ui::widgets::{Icon, close_button};
+use yew::prelude::*;
+
+/// `now` is the moment that is shown.
+pub fn column(view: &View, now: Time, send: &Callback<Command>) -> Html {
+    let close = close_button(press(send, Command::Search(SearchCommand::Close)));
+    html! {
+        <>
+            <p class="who"><b>{ "Find a failure" }</b>{ close }</p>
+            <div class="search">
+                <h1 class="say">{ &view.says }</h1>
+                { rules(view, send) }
+                { view.meter.as_ref().map(meter).unwrap_or_default() }
+                if !view.text.is_empty() {
+                    <p class="because">{ &view.text }</p>
+                }
+                if !view.heading.is_empty() {
+                    <h2 id="recipe">{ &view.heading }</h2>
+                    <ol class="recipe" aria-labelledby="recipe">{ lines(view, now, send) }</ol>
+                }
+                <p class="barred">{ &view.note }</p>
+            </div>
+            { foot(&view.foot, send) }
+        </>
+    }
+}
+
+fn rules(view: &View, send: &Callback<Command>) -> Html {
+    let Some(first) = view.rules_off.first() else { return Html::default() };
+    html! {
+        <div class="rule">
+            if let Some(command) = &view.switch_on {
+                <p id="rule-off">{ "This rule is off:" }</p>
+                <button type="button" role="switch" aria-checked="false" aria-describedby="rule-off" onclick={press(send, command.clone())}>
+                    <b>{ label(*first) }</b><i></i>
+                </button>
+            } else {
+                <p>{ "These rules are off:" }</p>
+                { view.rules_off.iter().map(|rule| html! { <div><b>{ label(*rule) }</b></div> }).collect::<Html>() }
+            }
+        </div>
+    }
+}
+
+fn meter(meter: &Meter) -> Html {
+    html! {
+        <>
+            <p class="search-count"><b>{ &meter.says }</b>{ &meter.time_left }</p>
+            <progress aria-label="Search" max="100" value={meter.percent.to_string()}></progress>
+        </>
+    }
+}
+
+fn lines(view: &View, now: Time, send: &Callback<Command>) -> Html {
+    let all = || view.steps.iter().chain(&view.broken);
+    let current = all().filter(|step| step.at <= now).count();
+    let line = |(step, number): (&Step, usize)| {
+        let is_broken = number > view.steps.len();
+        let class = if is_broken {
+            "bad"
+        } else if step.is_skipped {
+            "skipped"
+        } else {
+            ""
+        };
+        html! {
+            <li {class}>
+                { if is_broken { Icon::Warning.view() } else { html! { <i aria-hidden="true">{ number }</i> } } }
+                <b>{ &step.says }</b>
+                <button type="button" class="at" aria-label={format!("Go to {}", exact(step.at))}
+                    aria-current={(number == current).then_some("step")}
+                    onclick={press(send, Command::Travel(Travel::To(step.at)))}>{ bare(step.at) }</button>
+                <span>{ &step.about }</span>
+            </li>
+        }
+    };
+    all().zip(1..).map(line).collect()
+}

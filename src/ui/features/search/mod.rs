@@ -1,0 +1,198 @@
+//! *Find a failure*: the swarm searches the visitor's settings for a broken promise.
+//!
+//! A Web Worker runs [`work`] and posts [`Message`]s, so the page keeps its frame rate. A [`Search`]
+//! holds what they said, and makes the [`View`] for the column. A failure is replayed twice, as it
+//! was found and with all rules on. Each replay opens as a guest, with a tab beside the visitor's
+//! own run.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+mod retry;
+mod steps;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod view;
+
+pub use retry::Retry;
+pub use steps::Step;
+pub use view::{Meter, View};
+
+use crate::base::Time;
+use crate::sim::history::History;
+use crate::sim::run::{InitialView, VERSION};
+use crate::sim::swarm::search::{Progress, search};
+use crate::sim::{Config, Disks, Run, World};
+use crate::ui::model::command::SearchTab;
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+/// How many seeds one search tries.
+pub const RUNS: u64 = 2_000;
+
+/// What the worker posts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Message {
+    Status(Status),
+    /// The seed that failed, its actions before shrinking, and the shrunk run as JSON.
+    Found(u64, usize, String),
+}
+
+/// How a search stands while it has no failure to show.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Status {
+    /// The runs tried so far.
+    Searching(u64),
+    /// The actions that are left, and the percentage of the work that is done.
+    Shrinking(usize, u64),
+    /// No run failed. So many were cut short.
+    Nothing(u64),
+    /// The engine's error.
+    Bug(String),
+    /// The worker could not be loaded, or the browser ended it.
+    NoWorker,
+}
+
+impl Message {
+    pub fn to_text(&self) -> String {
+        serde_json::to_string(self).expect("a message has only numbers and strings")
+    }
+
+    pub fn parse(text: &str) -> Option<Self> {
+        serde_json::from_str(text).ok()
+    }
+}
+
+impl Status {
+    pub fn is_running(&self) -> bool {
+        matches!(self, Self::Searching(_) | Self::Shrinking(..))
+    }
+}
+
+/// Answers a [`Search::request`]. The last message is the result.
+pub fn work(request: &str, post: &mut dyn FnMut(Message)) {
+    let bug = |error: &dyn ToString| Message::Status(Status::Bug(error.to_string()));
+    let Run { config, seed, .. } = match Run::from_json(request) {
+        Ok(run) => run,
+        Err(error) => return post(bug(&error)),
+    };
+    let outcome =
+        search(&config, seed..seed.saturating_add(RUNS), &mut |progress| match progress {
+            Progress::Searching { tried } => post(Message::Status(Status::Searching(tried))),
+            Progress::Shrinking { actions, percent } => {
+                post(Message::Status(Status::Shrinking(actions, percent)));
+            }
+            _ => {}
+        });
+    post(match outcome.map(|outcome| (outcome.found, outcome.cut_short)) {
+        Ok((Some(found), _)) => {
+            Message::Found(found.seed, found.actions_before, found.run.to_json())
+        }
+        Ok((None, cut_short)) => Message::Status(Status::Nothing(cut_short)),
+        Err(error) => bug(&error),
+    });
+}
+
+/// The settings that a world has now.
+pub fn settings(world: &World) -> Config {
+    Config { network: *world.channel().settings(), ..world.config().clone() }
+}
+
+pub struct Search {
+    pub config: Config,
+    pub first_seed: u64,
+    pub status: Status,
+    /// The real time from its start to its latest status.
+    pub elapsed_ms: f64,
+    pub failure: Option<Failure>,
+}
+
+/// A failure that was found, ready to be shown.
+pub struct Failure {
+    found: Replayed,
+    /// The same actions with all rules on, unless they were all on anyway.
+    retried: Option<Replayed>,
+    /// True once the visitor has asked for that.
+    has_retry_tab: bool,
+}
+
+pub struct Replayed {
+    pub name: &'static str,
+    pub history: History,
+    pub view: Rc<View>,
+}
+
+impl Search {
+    pub fn new(config: Config, first_seed: u64) -> Self {
+        Self { config, first_seed, status: Status::Searching(0), elapsed_ms: 0.0, failure: None }
+    }
+
+    /// What the worker is asked: an empty run with the settings and the first seed.
+    pub fn request(&self) -> String {
+        let run = Run {
+            version: VERSION,
+            name: None,
+            config: self.config.clone(),
+            seed: self.first_seed,
+            disks: Disks::default(),
+            actions: Vec::new(),
+            until: Time::ZERO,
+            steps: 0,
+            look: InitialView::default(),
+            seal: None,
+        };
+        run.to_json()
+    }
+
+    /// Records the failure of this seed, once both replays have ended.
+    pub fn finish(
+        &mut self,
+        seed: u64,
+        actions_before: usize,
+        found: History,
+        retry: Option<Retry>,
+    ) {
+        let retried = retry.map(|retry| {
+            let view = Rc::new(self.view_of_retry(&retry));
+            let name =
+                ["With the rule on", "With the rules on"][usize::from(self.has_several_off())];
+            Replayed { name, history: retry.history, view }
+        });
+        let view = Rc::new(self.view_of_failure(seed, actions_before, &found));
+        let found = Replayed { name: "The failure", history: found, view };
+        self.failure = Some(Failure { found, retried, has_retry_tab: false });
+    }
+
+    fn has_several_off(&self) -> bool {
+        self.config.rules.off().count() > 1
+    }
+}
+
+impl Failure {
+    /// The replay of a tab. From now on that tab is among the [`Failure::tabs`].
+    pub fn open(&mut self, tab: SearchTab) -> Option<&Replayed> {
+        self.has_retry_tab |= tab == SearchTab::Retry;
+        self.get(tab)
+    }
+
+    pub fn get(&self, tab: SearchTab) -> Option<&Replayed> {
+        match tab {
+            SearchTab::Own => None,
+            SearchTab::Failure => Some(&self.found),
+            SearchTab::Retry => self.retried.as_ref().filter(|_| self.has_retry_tab),
+        }
+    }
+
+    pub fn tabs(&self) -> impl Iterator<Item = (SearchTab, &'static str)> {
+        let replays = [SearchTab::Failure, SearchTab::Retry].into_iter();
+        let replays = replays.filter_map(|tab| Some((tab, self.get(tab)?.name)));
+        [(SearchTab::Own, "Your run")].into_iter().chain(replays)
+    }
+}
+
+impl Replayed {
+    /// False once somebody has acted in this world or changed its rules: the view is then untrue.
+    pub fn describes(&self, world: &World) -> bool {
+        let own = self.history.tip().world();
+        (own.seed(), own.config(), own.actions()) == (world.seed(), world.config(), world.actions())
+    }
+}

@@ -1,0 +1,114 @@
+//! The actions of a run in plain words, each with what followed it.
+
+use crate::base::random::percent;
+use crate::base::{Span, Time};
+use crate::sim::history::{History, MarkKind};
+use crate::sim::{ActError, ActionKind, Stamped};
+use crate::trace::MessageId;
+use crate::ui::features::sidebar::moves::describe;
+use crate::ui::model::queries::messages;
+use crate::ui::text::prose::{NBSP, block};
+use crate::ui::text::words::{capital, list};
+
+/// A line of the list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    pub at: Time,
+    pub says: String,
+    /// Its details and what followed, as sentences.
+    pub about: String,
+    pub is_skipped: bool,
+}
+
+/// `results` says what came of each action. Those beyond its end were not reached.
+pub fn steps(
+    history: &History,
+    actions: &[Stamped],
+    results: &[Result<(), ActError>],
+) -> Vec<Step> {
+    let step = |(place, stamped): (usize, &Stamped)| {
+        let about = match results.get(place) {
+            Some(Ok(())) => {
+                let until = actions.get(place + 1).map_or(Time(u64::MAX), |next| next.at);
+                let parts = [details(history, stamped), sequel(history, stamped.at, until)];
+                parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
+            }
+            Some(Err(error)) => {
+                // What follows the semicolon is advice for somebody who acts by hand.
+                let error = error.to_string();
+                format!("Not possible now: {}.", error.split(';').next().unwrap_or_default())
+            }
+            None => "The replay took too long, and ended before this.".to_owned(),
+        };
+        let is_skipped = results.get(place) != Some(&Ok(()));
+        Step { at: stamped.at, says: describe(&stamped.action), about, is_skipped }
+    };
+    actions.iter().enumerate().map(step).collect()
+}
+
+/// What the action's name leaves out.
+fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<String> {
+    match action.kind() {
+        ActionKind::Crash { server }
+        | ActionKind::Isolate { server }
+        | ActionKind::Pause { server }
+        | ActionKind::Stop { server }
+        | ActionKind::FillDisk { server } => {
+            let mut reigns = history.reigns().iter().filter(|reign| reign.leader == server);
+            let leads =
+                reigns.any(|it| it.span.from <= *at && it.span.until.is_none_or(|end| end >= *at));
+            leads.then(|| "It was leading.".to_owned())
+        }
+        ActionKind::Members { membership } => {
+            Some(format!("Only {} should vote.", list(&Vec::from_iter(membership.voters()))))
+        }
+        ActionKind::Tamper { from, to } => Some(format!("It is the next one from {from} to {to}.")),
+        ActionKind::Clock { rate, .. } => Some(format!("It runs at {} speed.", percent(rate))),
+        ActionKind::Link { settings: None, .. } => Some("It uses the default again.".to_owned()),
+        ActionKind::Link { settings: Some(link), .. } => {
+            Some(format!("Messages take up to {}.", milliseconds(link.delay_max)))
+        }
+        ActionKind::Drop { message } | ActionKind::Duplicate { message } => {
+            Some(format!("{}.", name(history, message)?))
+        }
+        ActionKind::Delay { message, by } => {
+            Some(format!("{}, by {}.", name(history, message)?, milliseconds(by)))
+        }
+        _ => None,
+    }
+}
+
+fn milliseconds(span: Span) -> String {
+    format!("{}{NBSP}ms", span.0 / 1000)
+}
+
+/// `A heartbeat from S1 to S2`.
+fn name(history: &History, message: MessageId) -> Option<String> {
+    let mut passages = history.tip().trace().iter().filter_map(|event| event.what.passage());
+    let passage = passages.find(|passage| passage.message == message)?;
+    let what = messages::with_article(&messages::name(&passage.packet));
+    Some(format!("{} from {} to {}", capital(&what), passage.from, passage.to))
+}
+
+/// The last election and the last commit before the next action, in their order.
+fn sequel(history: &History, from: Time, until: Time) -> Option<String> {
+    let (mut elected, mut committed) = (None, None);
+    for mark in history.marks().iter().filter(|mark| from < mark.at && mark.at <= until) {
+        match mark.kind {
+            MarkKind::Elected(server, _) => {
+                elected = Some((mark.turn, format!("{server} is elected")));
+            }
+            MarkKind::Committed(height) => {
+                committed = Some((mark.turn, format!("{} becomes final", block(height))));
+            }
+            _ => {}
+        }
+    }
+    match (elected, committed) {
+        (Some(one), Some(other)) => {
+            let (first, second) = if one.0 <= other.0 { (one, other) } else { (other, one) };
+            Some(format!("Then {}, and {}.", first.1, second.1))
+        }
+        (one, other) => one.or(other).map(|(_, says)| format!("Then {says}.")),
+    }
+}

@@ -1,0 +1,52 @@
+//! What there is to share of a lesson or a challenge: itself, one of its steps, or a solution.
+
+use super::ShareOptions;
+use crate::scenario::Submission;
+use crate::ui::features::sidebar::reader::Reader;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LessonShare {
+    /// Its name, if it is the course's. Otherwise the link holds its text.
+    pub name: Option<&'static str>,
+    /// The number of the step that is read, unless that is the first.
+    pub step: Option<usize>,
+    pub is_challenge: bool,
+    /// The solution that is shown, the reader's own or one from a link.
+    pub solution: Option<Submission>,
+    /// Of a challenge that is not the course's.
+    pub fingerprint: Option<String>,
+}
+
+impl LessonShare {
+    pub fn of(reader: &Reader) -> Self {
+        let is_challenge = reader.prepared().challenge().is_some();
+        Self {
+            name: reader.source().course().map(|entry| entry.name),
+            step: reader.step().map(|_| reader.place() + 1).filter(|number| *number > 1),
+            is_challenge,
+            solution: reader.submission(),
+            fingerprint: reader.source().fingerprint().filter(|_| is_challenge).map(str::to_owned),
+        }
+    }
+
+    /// The step that the link names.
+    pub fn linked_step(&self, options: &ShareOptions) -> Option<usize> {
+        self.step.filter(|_| options.opens_at_step)
+    }
+
+    /// The solution that the link holds.
+    pub fn linked_solution(&self, options: &ShareOptions) -> Option<&Submission> {
+        self.solution.as_ref().filter(|_| options.has_solution)
+    }
+
+    /// What whoever opens the link gets.
+    pub fn says(&self, options: &ShareOptions) -> String {
+        let gets = match (self.linked_solution(options), self.linked_step(options)) {
+            (Some(_), _) => "sees this solution replayed and graded again".to_owned(),
+            (None, Some(step)) => format!("can take this lesson, from step\u{a0}{step}"),
+            (None, None) if self.is_challenge => "can try this challenge".to_owned(),
+            (None, None) => "can take this lesson, from its first step".to_owned(),
+        };
+        format!("Whoever opens this link {gets}.")
+    }
+}

@@ -1,0 +1,298 @@
+//! Share: the run as a link, as a frame for another page, or as a file, and the moment as a picture.
+//!
+//! The clock picks the moment that others see first. The picture's pane shows what they will see.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod lesson;
+#[cfg(target_arch = "wasm32")]
+pub mod picture;
+pub mod print;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use crate::ui::model::share_options as options;
+pub use crate::ui::model::share_options::{Form, SHAPES, Shape, ShareEdit, ShareOptions, Theme};
+
+use crate::action::ActionKind;
+use crate::base::{Rules, Span, Time};
+use crate::sim::history::Branches;
+use crate::sim::run::link::{LONGEST, SHORT};
+use crate::sim::{Run, Simulation, Stamped};
+use crate::ui::features::diagram::figure::Figure;
+use crate::ui::features::sidebar::Voice;
+use crate::ui::model::selection::{Emphasis, Pane, ViewState};
+use crate::ui::platform::address::{self, Beside, Display, Wanted};
+use crate::ui::text::time::clock;
+use crate::ui::text::words::{escaped, thousands};
+use lesson::LessonShare;
+use std::rc::Rc;
+
+/// What the column and the picture's pane show.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Share {
+    pub options: ShareOptions,
+    pub link: Link,
+    /// True once what the form offers was copied.
+    pub is_copied: bool,
+    /// A lesson is shown: a link leads to the lesson itself.
+    pub lesson: Option<LessonShare>,
+    /// The moments at which the run can open, with the time at which the clock stands then.
+    pub openings: Vec<(&'static str, Time)>,
+    /// The one at which the clock stands, by its place.
+    pub opening: Option<usize>,
+    /// The moment that is shown: `2.841 s`.
+    pub moment: String,
+    /// A phone has no room for it.
+    pub preview: Option<Preview>,
+}
+
+/// The run on its way into a link.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Link {
+    /// Time passes: the link is made once it stands still.
+    Waiting,
+    /// The run is replayed, to seal it; so much of it is done, from 0 to 1.
+    Sealing(f64),
+    Ready(LinkReady),
+}
+
+/// A link, if the run is short enough for one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LinkReady {
+    pub address: Option<String>,
+    /// How many characters it has, or would have.
+    pub characters: usize,
+    pub file_bytes: usize,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Preview {
+    pub title: String,
+    pub width: u32,
+    pub height: u32,
+    pub picture: Rc<str>,
+    pub has_clock: bool,
+    /// The story beside the picture, and how wide it is.
+    pub story: Option<(Rc<Voice>, u32)>,
+}
+
+impl LinkReady {
+    /// The link that shares a run, or the lesson that it belongs to.
+    pub fn at(link: String, run: &Run) -> Self {
+        let characters = link.len();
+        let address = Some(link).filter(|_| characters <= LONGEST);
+        Self { address, characters, file_bytes: run.to_json().len() }
+    }
+
+    /// What there is to say of the link's length.
+    pub fn says(&self) -> String {
+        let characters = thousands(self.characters as u64);
+        match self.address {
+            None => format!(
+                "This run is too long for a link: it takes {characters} characters, and most apps \
+                 carry {} at most. Send it as a file.",
+                thousands(LONGEST as u64)
+            ),
+            Some(_) if self.characters > SHORT => format!(
+                "{characters} characters. Some apps cut links beyond {}; a file is safer.",
+                thousands(SHORT as u64)
+            ),
+            Some(_) => format!("{characters} characters: short enough for any app."),
+        }
+    }
+
+    /// The HTML of a frame that shows the run in another page.
+    pub fn frame(&self, options: &ShareOptions) -> Option<String> {
+        let link = self.address.as_ref()?;
+        let ShareOptions { beside, height, frame_theme, .. } = options;
+        let mut source = address::write(link, Wanted::of(link), Display::Embed);
+        // A lesson's step or solution follows the link's first pair.
+        let fragment = &link[address::base(link).len()..];
+        source += fragment.find('&').map_or("", |rest| &fragment[rest..]);
+        source += &format!("&with={}", beside.word());
+        source += &frame_theme.map_or(String::new(), |theme| format!("&theme={theme}"));
+        let name = options.name.trim();
+        let title = escaped(if name.is_empty() { "A run in Raftbank" } else { name });
+        let width = options.width.to_string();
+        let width = if options.fills_page { "100%" } else { &width };
+        Some(format!(
+            "<iframe width=\"{width}\" height=\"{height}\" title=\"{title}\" src=\"{}\" \
+             style=\"border:0;max-width:100%\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>",
+            escaped(&source)
+        ))
+    }
+}
+
+/// What a file of a run is called: by its name, and with the rules that it goes without.
+pub fn file_name(name: Option<&str>, rules: Rules) -> String {
+    // Other letters keep their case: the tables of all of Unicode weigh more than this page's pictures.
+    let is_kept = |it: char| it.is_ascii_alphanumeric() || (!it.is_ascii() && !it.is_whitespace());
+    let letters = name.unwrap_or("run").chars().map(|it| it.to_ascii_lowercase());
+    let plain: String = letters.map(|it| if is_kept(it) { it } else { '-' }).collect();
+    let words: Vec<&str> = plain.split('-').filter(|word| !word.is_empty()).collect();
+    let slug: String = words.join("-").chars().take(60).collect();
+    let slug = if slug.is_empty() { "run" } else { &slug };
+    let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
+    match off.as_slice() {
+        [] => format!("raftbank-{slug}.json"),
+        few @ ([_] | [_, _]) => format!("raftbank-{slug}-without-{}.json", few.join("-and-")),
+        many => format!("raftbank-{slug}-without-{}-rules.json", many.len()),
+    }
+}
+
+/// The window's title: what is shown, and the rules that it goes without.
+pub fn window_title(name: Option<&str>, rules: Rules) -> String {
+    let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
+    let mark = match off.as_slice() {
+        [] => String::new(),
+        [one] => format!("[without {one}] "),
+        many => format!("[without {} rules] ", many.len()),
+    };
+    match name {
+        Some(name) => format!("{mark}{name} · Raftbank"),
+        None => format!("{mark}Raftbank: a bank to break"),
+    }
+}
+
+/// A file's size: `1,250 bytes`, `123 KB`.
+pub fn bytes(count: usize) -> String {
+    match count {
+        0..10_000 => format!("{} bytes", thousands(count as u64)),
+        10_000..1_000_000 => format!("{} KB", count / 1000),
+        _ => format!("{}.{} MB", count / 1_000_000, count / 100_000 % 10),
+    }
+}
+
+/// How high the preview's clock is, and how wide its story.
+const CLOCK: u32 = 64;
+const STORY: u32 = 308;
+
+/// What a page needs around a frame, and what the pane needs around a preview, in CSS pixels.
+const AROUND_FRAME: (u32, u32) = (48, 168);
+const AROUND: (u32, u32) = (64, 96);
+
+impl Share {
+    /// What there is to share of the moment that is shown. `says` is the column's sentence for it,
+    /// and `pane` the room for a preview, if there is any.
+    pub fn of(
+        options: &ShareOptions,
+        link: Link,
+        branches: &Branches,
+        says: &str,
+        pane: Option<Pane>,
+    ) -> Self {
+        let shown = branches.shown();
+        let openings = openings(branches);
+        let now = shown.world().now();
+        Self {
+            opening: openings.iter().position(|(_, at)| *at == now),
+            openings,
+            moment: clock(now).replace(' ', "\u{a0}"),
+            preview: pane.map(|pane| Preview::of(options, shown, says, pane)),
+            options: options.clone(),
+            link,
+            is_copied: false,
+            lesson: None,
+        }
+    }
+
+    /// The same while a lesson is shown.
+    pub fn in_lesson(mut self, lesson: LessonShare) -> Self {
+        let who = if lesson.is_challenge { "Challenge" } else { "Lesson" };
+        self.lesson = Some(lesson);
+        let preview = self.preview.as_mut().filter(|_| self.options.form != Form::File);
+        if let Some((voice, _)) = preview.and_then(|preview| preview.story.as_mut()) {
+            Rc::make_mut(voice).who = who.to_owned();
+        }
+        self
+    }
+}
+
+/// The moments to open at that have a name: the start, the last fault, and now.
+fn openings(branches: &Branches) -> Vec<(&'static str, Time)> {
+    let tip = branches.viewed().history().tip().world();
+    let fault = tip.actions().iter().rev().find_map(|done: &Stamped| {
+        let name = match done.action.kind() {
+            ActionKind::Crash { .. } => "At the crash",
+            ActionKind::Isolate { .. } | ActionKind::Partition { .. } | ActionKind::Cut { .. } => {
+                "At the cut"
+            }
+            _ => return None,
+        };
+        // It has happened by then.
+        Some((name, done.at + Span::us(1)))
+    });
+    let mut openings = vec![("At the start", Time::ZERO)];
+    openings.extend(fault.filter(|(_, at)| *at < tip.now()));
+    openings.push(("Now", tip.now()));
+    openings
+}
+
+impl Preview {
+    fn of(options: &ShareOptions, shown: &Simulation, says: &str, pane: Pane) -> Self {
+        let room = |wide: u32, high: u32| {
+            (pane.width.saturating_sub(wide).max(1), pane.height.saturating_sub(high).max(1))
+        };
+        let (most_wide, most_high) = room(AROUND.0, AROUND.1);
+        let (title, width, height, beside) = match options.form {
+            Form::Picture => return Self::of_picture(options, shown, says, (most_wide, most_high)),
+            Form::Embed => {
+                let (wide, high) = room(AROUND.0 + AROUND_FRAME.0, AROUND.1 + AROUND_FRAME.1);
+                let width = if options.fills_page { wide } else { options.width };
+                ("On your page", width.min(wide), options.height.min(high), options.beside)
+            }
+            Form::Paper => ("The lesson", most_wide.min(960), most_high.min(576), Beside::Nothing),
+            Form::Link | Form::File => {
+                ("What they will see", most_wide.min(960), most_high.min(576), Beside::Story)
+            }
+        };
+        let story = (beside == Beside::Story).then(|| {
+            let voice = Voice::cover("A shared run", &options.name, &options.caption, says);
+            (Rc::new(voice), STORY.min(width / 2))
+        });
+        let has_clock = beside != Beside::Nothing;
+        let stage = Pane::new(
+            width - story.as_ref().map_or(0, |(_, wide)| *wide),
+            height.saturating_sub(if has_clock { CLOCK } else { 0 }),
+        );
+        let look = ViewState { pane: stage, ..ViewState::default() };
+        let picture = Figure { look, ..Figure::default() }.svg(shown).into();
+        Self { title: title.to_owned(), width, height, picture, has_clock, story }
+    }
+
+    /// A picture at its true shape.
+    fn of_picture(
+        options: &ShareOptions,
+        shown: &Simulation,
+        says: &str,
+        (most_wide, most_high): (u32, u32),
+    ) -> Self {
+        let Shape { name, width, height, .. } = SHAPES[options.shape];
+        let part = (f64::from(most_wide.min(960)) / f64::from(width))
+            .min(f64::from(most_high) / f64::from(height));
+        let scaled = |length: u32| (f64::from(length) * part) as u32;
+        Self {
+            title: format!("{name}, {width} by {height}"),
+            width: scaled(width),
+            height: scaled(height),
+            picture: options.figure(says).svg(shown).into(),
+            has_clock: false,
+            story: None,
+        }
+    }
+}
+
+impl ShareOptions {
+    /// The picture that was chosen; `says` may be its caption.
+    pub fn figure(&self, says: &str) -> Figure {
+        let Shape { width, height, laid_out, .. } = SHAPES[self.shape];
+        let pane = Pane::new(width, height).enlarged(laid_out);
+        Figure {
+            look: ViewState { pane, ..ViewState::default() },
+            emphasis: Emphasis { is_without_clients: !self.has_clients, ..Emphasis::default() },
+            has_key: self.has_key,
+            caption: if self.has_caption { says.to_owned() } else { String::new() },
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! The picture as a file that needs no stylesheet: a drawing, or a photograph of it.
+//!
+//! The stylesheet is applied once more, out of sight, and every element is given the styles that the
+//! browser computed for it.
+
+use super::{SHAPES, Shape, ShareOptions};
+use crate::ui::platform::browser::window;
+use crate::ui::text::words::escaped;
+use js_sys::{Array, Function, Object, Promise, Reflect};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{
+    Blob, CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement,
+    HtmlImageElement,
+};
+
+const STYLES: &str = "fill fill-opacity stroke stroke-width stroke-opacity stroke-dasharray \
+    stroke-dashoffset stroke-linecap stroke-linejoin paint-order font-size font-weight text-anchor";
+
+/// A figure as a drawing (SVG) that stands by itself.
+pub fn drawing(figure: &str, options: &ShareOptions, title: &str) -> Option<String> {
+    let document = window().document()?;
+    let page = document.create_element("div").ok()?;
+    page.set_class_name(&format!("figure unseen {}", options.picture_theme.unwrap_or_default()));
+    page.set_inner_html(figure);
+    document.body()?.append_child(&page).ok()?;
+    let drawing = dressed(&page, options, title);
+    page.remove();
+    drawing
+}
+
+fn dressed(page: &Element, options: &ShareOptions, title: &str) -> Option<String> {
+    let original = page.first_element_child()?;
+    let copy: Element = original.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
+    dress_children(&original, &copy, &computed(&original)?);
+    let styles = computed(page)?;
+    let style = |name: &str| escaped(&styles.get_property_value(name).unwrap_or_default());
+    let Shape { width, height, .. } = SHAPES[options.shape];
+    // The one name that HTML has and XML has not.
+    let inside = copy.inner_html().replace("&nbsp;", "&#160;");
+    Some(format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{}\" width=\"{width}\" height=\"{height}\" \
+         font-family=\"{}\" font-size=\"{}\"><title>{}</title><rect width=\"100%\" height=\"100%\" fill=\"{}\"/>{inside}</svg>\n",
+        original.get_attribute("viewBox")?,
+        style("font-family"),
+        style("font-size"),
+        escaped(title),
+        style("background-color"),
+    ))
+}
+
+pub async fn photograph(drawing: String) -> Result<Blob, JsValue> {
+    let image = HtmlImageElement::new()?;
+    let text = String::from(js_sys::encode_uri_component(&drawing));
+    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{text}"));
+    JsFuture::from(image.decode()).await?;
+    let document = window().document().ok_or(JsValue::NULL)?;
+    let canvas: HtmlCanvasElement = document.create_element("canvas")?.dyn_into()?;
+    canvas.set_width(image.width());
+    canvas.set_height(image.height());
+    let context: CanvasRenderingContext2d =
+        canvas.get_context("2d")?.ok_or(JsValue::NULL)?.dyn_into()?;
+    context.draw_image_with_html_image_element(&image, 0.0, 0.0)?;
+    let blob = Promise::new(&mut |done, _| drop(canvas.to_blob(&done)));
+    JsFuture::from(blob).await?.dyn_into()
+}
+
+/// Copies a photograph of a drawing.
+pub async fn copy(drawing: String) -> Result<(), JsValue> {
+    if !crate::ui::platform::browser::navigator_has("clipboard") {
+        return Err("there is no clipboard".into());
+    }
+    let blob = photograph(drawing).await?;
+    let forms = Object::new();
+    Reflect::set(&forms, &"image/png".into(), &blob)?;
+    // Not every browser has it.
+    let item: Function = Reflect::get(&window(), &"ClipboardItem".into())?.dyn_into()?;
+    let item = Reflect::construct(&item, &Array::of1(&forms))?;
+    JsFuture::from(window().navigator().clipboard().write(&Array::of1(&item))).await?;
+    Ok(())
+}
+
+fn computed(element: &Element) -> Option<CssStyleDeclaration> {
+    window().get_computed_style(element).ok()?
+}
+
+fn dress_children(original: &Element, copy: &Element, above: &CssStyleDeclaration) {
+    let (mut one, mut other) = (original.first_element_child(), copy.first_element_child());
+    while let (Some(original), Some(copy)) = (one, other) {
+        (one, other) = (original.next_element_sibling(), copy.next_element_sibling());
+        set_display_class(&original, &copy, above);
+    }
+}
+
+/// Gives a copy the styles that differ from those above it: all of them are inherited.
+fn set_display_class(original: &Element, copy: &Element, above: &CssStyleDeclaration) {
+    let Some(styles) = computed(original) else { return };
+    let style = |name: &str| styles.get_property_value(name).unwrap_or_default();
+    let inherits =
+        |name: &str, value: &str| above.get_property_value(name).is_ok_and(|it| it == value);
+    if style("display") == "none" {
+        copy.remove();
+        return;
+    }
+    for name in STYLES.split(' ') {
+        let value = style(name);
+        if !inherits(name, &value) {
+            let _ = copy.set_attribute(name, &value);
+        }
+    }
+    for name in ["class", "aria-hidden"] {
+        let _ = copy.remove_attribute(name);
+    }
+    dress_children(original, copy, &styles);
+}

@@ -1,0 +1,149 @@
+//! What is printed: a moment, with what led to it, or a lesson, as a worksheet or with its answers.
+
+use crate::scenario::{LessonStep, PreparedLesson};
+use crate::sim::history::{Branches, Mark, MarkKind};
+use crate::ui::features::diagram::Emphasis;
+use crate::ui::features::diagram::figure::Figure;
+use crate::ui::features::inspector::{Cause, Inspector};
+use crate::ui::features::timeline::deed_name;
+use crate::ui::model::selection::{Pane, ViewState};
+use crate::ui::text::time::{clock, exact};
+use crate::ui::text::typeset::typeset;
+use crate::ui::text::words::sentence;
+use std::rc::Rc;
+
+const TOLD: usize = 10;
+
+/// The picture's size. A page is as wide as that, whatever its paper.
+const PANE: Pane = Pane::new(960, 620);
+
+/// The size of a lesson's pictures, which stand beside what is said of them.
+const SMALL_PANE: Pane = Pane::new(600, 390);
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Paper {
+    /// The moment and the run: `At 2.841 s, seed 42`; or the lesson's title.
+    pub about: String,
+    pub says: String,
+    pub scenes: Vec<PrintContext>,
+    /// When, and what happened, the earliest first.
+    pub led_here: Vec<(String, String)>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct PrintContext {
+    pub picture: Rc<str>,
+    /// `Step 2 of 5`.
+    pub step: String,
+    pub says: String,
+    pub asks: Option<Quiz>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Quiz {
+    pub question: String,
+    pub answers: Vec<String>,
+    /// The index of the right answer, and why. A worksheet has neither.
+    pub solution: Option<(usize, String)>,
+}
+
+impl Paper {
+    /// The moment that is shown. What is selected is explained, or else what the story says.
+    pub fn of(
+        branches: &Branches,
+        look: &ViewState,
+        says: &str,
+        inspector: Option<&Inspector>,
+    ) -> Self {
+        let shown = branches.shown();
+        let world = shown.world();
+        let look = ViewState { pane: PANE, paying: None, ..*look };
+        let causes = inspector.map_or(&[][..], |it| &it.causes);
+        let led_here = match causes {
+            [] => marks(branches),
+            causes => causes.iter().map(told).collect(),
+        };
+        Self {
+            about: format!("At {}, seed {}", clock(world.now()), world.seed()),
+            says: inspector.map_or(says, |it| &it.say).to_owned(),
+            scenes: vec![PrintContext {
+                picture: Figure { look, has_key: true, ..Figure::default() }.svg(shown).into(),
+                ..PrintContext::default()
+            }],
+            led_here,
+        }
+    }
+
+    /// A lesson with all its steps and answers, or as a worksheet. That leaves out the conclusion and
+    /// the steps that only tell what came of a question. A challenge is not printed as a lesson.
+    pub fn of_lesson(lesson: &PreparedLesson, has_answers: bool) -> Option<Self> {
+        if lesson.challenge().is_some() {
+            return None;
+        }
+        let asks = |it: &LessonStep<'_>| it.step.question.is_some();
+        let first_question = lesson.steps().position(|it| asks(&it)).unwrap_or(usize::MAX);
+        let steps = lesson.steps().enumerate();
+        let printed =
+            steps.filter(|(index, it)| has_answers || *index < first_question || asks(it));
+        let scenes = printed.map(|(index, step)| {
+            let step_name = format!("Step {} of {}", index + 1, lesson.step_count());
+            Some(PrintContext { step: step_name, ..scene(step, has_answers)? })
+        });
+        let conclusion = lesson.know().unwrap_or(lesson.claim());
+        let (about, says) = match has_answers {
+            true => (lesson.title(), conclusion),
+            false => ("Worksheet", lesson.title()),
+        };
+        let scenes = scenes.collect::<Option<_>>()?;
+        Some(Self { about: typeset(about), says: typeset(says), scenes, led_here: Vec::new() })
+    }
+}
+
+/// A step where its sentence is read, or with answers where its question is decided.
+fn scene(
+    LessonStep { step, playback, .. }: LessonStep<'_>,
+    has_answers: bool,
+) -> Option<PrintContext> {
+    let moment = if has_answers && step.question.is_some() { step.stop } else { step.from };
+    let mut replay = moment.part_of(&playback.run).replay().ok()?;
+    while !replay.advance(u64::MAX).ok()? {}
+    let emphasis = Emphasis { lit: step.spotlight.clone(), ..Emphasis::default() };
+    let look = ViewState { pane: SMALL_PANE, ..ViewState::default() };
+    let figure = Figure { look, emphasis, ..Figure::default() };
+    let asks = step.question.as_ref().map(|question| {
+        let because = question.answers[question.right].because.as_deref().unwrap_or_default();
+        Quiz {
+            question: typeset(&question.text),
+            answers: question.answers.iter().map(|answer| typeset(&answer.text)).collect(),
+            solution: has_answers.then(|| (question.right, typeset(because))),
+        }
+    });
+    Some(PrintContext {
+        picture: figure.svg(&replay.into_simulation()).into(),
+        step: String::new(),
+        says: typeset(&step.sentence),
+        asks,
+    })
+}
+
+fn told(cause: &Cause) -> (String, String) {
+    let when = cause.at.as_ref().map_or(String::new(), |at| format!("{}\u{a0}s", at.when));
+    (when, cause.text.clone())
+}
+
+/// What happened last before the moment that is shown.
+fn marks(branches: &Branches) -> Vec<(String, String)> {
+    let turn = branches.shown().world().turn();
+    let marks = branches.viewed().history().marks().iter().rev();
+    let before = marks.skip_while(|mark| mark.turn > turn).take(TOLD);
+    let told = |mark: &Mark| {
+        let words = match &mark.kind {
+            MarkKind::Network(action) => deed_name(action),
+            _ => mark.words.to_string(),
+        };
+        (exact(mark.at), sentence(&words))
+    };
+    let mut led_here: Vec<_> = before.map(told).collect();
+    led_here.reverse();
+    led_here
+}

@@ -1,0 +1,45 @@
+//! What is said aloud of the things that happen, in the words of the column.
+
+use super::violation;
+use super::words::by;
+use crate::server::Fact;
+use crate::sim::Simulation;
+use crate::trace::{Event, EventId, EventKind, StopReason};
+
+const SAID_MAX: usize = 3;
+
+/// What is said of everything that has happened after an event; nothing if it is not worth it.
+pub fn since(simulation: &Simulation, heard: EventId) -> Option<String> {
+    let mut news: Vec<String> = simulation.trace().after(heard).filter_map(of).collect();
+    let fresh = simulation.checkers().violations().filter(|found| found.event > heard).count();
+    if fresh > 0 {
+        let found = violation::first(simulation).filter(|found| found.event > heard);
+        let broken = by(fresh, "A promise is broken.", "Several promises are broken.");
+        news.push(match found {
+            Some(found) => format!("A promise is broken. {}", violation::says(simulation, found)),
+            None => broken.to_owned(),
+        });
+    }
+    let newest = &news[news.len().saturating_sub(SAID_MAX)..];
+    (!newest.is_empty()).then(|| newest.join(" "))
+}
+
+fn of(event: &Event) -> Option<String> {
+    Some(match &event.what {
+        EventKind::Server(id, Fact::BecameLeader(term)) => format!("{id} leads term {term}."),
+        EventKind::Server(id, Fact::Recovered { .. }) if event.cause.is_some() => {
+            format!("{id} is back.")
+        }
+        EventKind::Crashed { server, .. } => format!("{server} has crashed."),
+        EventKind::Stopped(server, why) => match why {
+            StopReason::Planned => format!("{server} is shut down."),
+            StopReason::DiskFull { .. } => {
+                format!("{server} has stopped, because there is no room on disk.")
+            }
+            StopReason::Unreadable(_) => {
+                format!("{server} has stopped, because the disk can’t be trusted.")
+            }
+        },
+        _ => return None,
+    })
+}

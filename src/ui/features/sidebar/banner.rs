@@ -1,0 +1,337 @@
+//! What the page itself has to say: that nothing is kept, that a run cannot be opened, that there is a
+//! newer version. What cannot wait speaks before the bank does; the rest stands at the column's foot.
+
+use super::{Foot, Suggestion, Tone, Voice, Way, WayLook};
+use crate::base::ServerId;
+use crate::scenario::library::Entry;
+use crate::sim::Action;
+use crate::ui::features::settings::NOT_SAVED;
+use crate::ui::model::command::{Command, Download, RESTORE};
+use crate::ui::model::queries::repair::REPAIR;
+use crate::ui::model::selection::Selection;
+use crate::ui::widgets::Icon;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Banner {
+    /// The browser keeps nothing for this page.
+    Blocked,
+    /// Another tab keeps the bank, and this one shows a copy.
+    Elsewhere,
+    /// There is no room for a new bank.
+    NoRoom,
+    /// Somebody deleted what was kept while the bank is open.
+    Emptied,
+    /// What the browser had not written in time cannot be put back.
+    NotRestored { why: String },
+    /// What the browser had not written in time is lost.
+    Older { why: String },
+    /// Somebody removed these keys while no page was open.
+    Removed { keys: Vec<String> },
+    /// What is kept under this key cannot be read.
+    Unreadable { key: String, why: String },
+    /// A client's session could not be read. `copy` is the key under which it is kept now.
+    LostSession { client: String, key: String, why: String, copy: Option<String> },
+    /// Servers stopped, because their bank has filled the browser's storage.
+    Full,
+    /// A server does not start from what is on its disk.
+    Damaged { server: ServerId, can_repair: bool },
+    /// The server has a newer version of the page than the one that is shown.
+    NewVersion,
+    /// The lesson that was wanted could not be fetched, or there is none of this name.
+    NoLesson { lesson: Option<&'static Entry> },
+    /// A link or a file could not be opened.
+    NotOpened { why: String },
+    /// Another tab has taken the bank over from this one.
+    Superseded,
+    /// IndexedDB is blocked or has failed.
+    NoJournal,
+    /// A newer Raftbank wrote the saved bank.
+    NewerFormat,
+    /// Servers stopped, because other data of the site has filled the storage.
+    FullOfOtherData,
+    /// Servers stopped for lack of room, of which the previous bank takes much.
+    FullWithPrevious,
+    /// The shown bank does not fit beside the saved one. With `can_delete`, it would fit in its place.
+    NoRoomToReplace { can_delete: bool },
+    /// The storage refused a write in the middle of a replacement.
+    Unfinished,
+    /// Somebody deleted the saved bank while another one was shown.
+    OldBankDeleted,
+    /// The reminder that stays after the reason why the bank is not saved was dismissed.
+    NotSaved,
+}
+
+/// The first thing that cannot wait.
+pub fn urgent(banners: &[Banner]) -> Option<Voice> {
+    let mut voices = banners.iter().enumerate();
+    voices.find_map(|(place, banner)| banner.voice(Command::Dismiss(place)))
+}
+
+/// Why something that was asked for is not shown. That is said at once, even in a lesson.
+pub fn refused(banners: &[Banner]) -> Option<Voice> {
+    let place = banners.iter().position(Banner::is_refusal)?;
+    banners[place].voice(Command::Dismiss(place))
+}
+
+/// What can wait, as the column's foot.
+pub fn news(banners: &[Banner]) -> Option<Foot> {
+    let repairable =
+        banners.iter().filter(|it| matches!(it, Banner::Damaged { can_repair: true, .. }));
+    let news = repairable.chain(banners).find_map(|banner| match banner {
+        Banner::Damaged { server, can_repair } => {
+            let says = format!("The disk of {server} is damaged, so it doesn’t start.");
+            Some(match can_repair {
+                true => (says, REPAIR, Command::Act(Action::repair(*server))),
+                false => (says, "Show it", Command::Select(Some(Selection::Server(*server)))),
+            })
+        }
+        Banner::NewVersion => Some((
+            "A new version of Raftbank is ready. Your bank stays.".to_owned(),
+            "Load it",
+            Command::LoadNewVersion,
+        )),
+        Banner::Full => Some((
+            "The browser’s storage is full. Download this run, then start again to make room."
+                .to_owned(),
+            "Download",
+            Command::Download(Download::Run),
+        )),
+        Banner::FullOfOtherData => Some((
+            "The browser’s storage is full of other data of this site. Remove some, then restart \
+             the servers."
+                .to_owned(),
+            "Download",
+            Command::Download(Download::Run),
+        )),
+        Banner::FullWithPrevious => Some((
+            "The browser’s storage is full. Deleting the previous bank makes room.".to_owned(),
+            "Delete the previous bank",
+            Command::DeletePrevious,
+        )),
+        Banner::NotSaved => Some((NOT_SAVED.to_owned(), "Show why", Command::ExplainUnsaved)),
+        _ => None,
+    });
+    let (says, name, command) = news?;
+    Some(Foot::new(says, vec![Way::new(name, WayLook::Button, command)]))
+}
+
+impl Banner {
+    /// Returns whether it stays when another bank replaces the one that is shown.
+    pub fn is_of_the_browser(&self) -> bool {
+        matches!(self, Self::NoJournal | Self::NewVersion)
+    }
+
+    pub fn is_refusal(&self) -> bool {
+        matches!(self, Self::NoLesson { .. } | Self::NotOpened { .. })
+    }
+
+    fn voice(&self, dismiss: Command) -> Option<Voice> {
+        let (who, says, because) = self.words()?;
+        let ways = match self {
+            Self::NoLesson { lesson } => {
+                let other = match lesson {
+                    Some(lesson) => ("Try again", Command::Lesson(lesson.name)),
+                    None => ("See all lessons", Command::Learn),
+                };
+                let go_on = Way::new("Go on", WayLook::Button, dismiss);
+                vec![go_on, Way::new(other.0, WayLook::Main, other.1)]
+            }
+            Self::Superseded => vec![Way::new("Continue here", WayLook::Main, Command::Reload)],
+            _ => vec![Way::new("Go on", WayLook::Main, dismiss)],
+        };
+        Some(Voice {
+            comes_first: *self == Self::Superseded,
+            who: who.to_owned(),
+            tone: Tone::Name,
+            says: says.to_owned(),
+            because: Some(("", because)),
+            deeds: self.deeds(),
+            foot: Foot::new("", ways),
+            ..Voice::default()
+        })
+    }
+
+    /// What it is about, what happened, and what that means. Nothing if it can wait.
+    fn words(&self) -> Option<(&'static str, &'static str, String)> {
+        const KEPT: &str = "Your saved bank";
+        Some(match self {
+            Self::Full
+            | Self::FullOfOtherData
+            | Self::FullWithPrevious
+            | Self::NotSaved
+            | Self::Damaged { .. }
+            | Self::NewVersion => return None,
+            Self::Blocked => (
+                "Nothing is kept",
+                "Your bank won’t be saved. This browser blocks storage for this page.",
+                "Allow site data, or your bank is gone when you reload.".into(),
+            ),
+            Self::Elsewhere => (
+                "Open twice",
+                "Your bank is open in another tab. This is a copy, and it won’t be saved.",
+                "To go on here, close the other tab and reload.".into(),
+            ),
+            Self::Superseded => (
+                "Open twice",
+                "Your bank is now open in another tab, so this tab has stopped.",
+                "Continue here to load the saved bank. The other tab then stops instead.".into(),
+            ),
+            Self::NoJournal => (
+                KEPT,
+                "Your bank is saved, but a browser crash can lose the last few minutes.",
+                "This browser blocks IndexedDB, or has no room in it. Reloading or closing the tab \
+                 loses nothing.".into(),
+            ),
+            Self::NewerFormat => (
+                KEPT,
+                "A newer Raftbank saved your bank. Nothing was changed.",
+                "Reload to get the newer version. Until then you see another bank, which is not saved.".into(),
+            ),
+            Self::NoRoom => (
+                KEPT,
+                "Your bank won’t be saved. This site’s storage is full.",
+                "Remove other data of this site to save it. Until then a reload starts a new bank."
+                    .into(),
+            ),
+            Self::NoRoomToReplace { can_delete: true } => (
+                KEPT,
+                "This bank is not saved. There is no room for it beside your old one.",
+                "Your old bank is still saved, and a reload brings it back.".into(),
+            ),
+            Self::NoRoomToReplace { can_delete: false } => (
+                KEPT,
+                "This bank is not saved. This site’s storage is full.",
+                "Your old bank is still saved, and a reload brings it back. To save this one, remove \
+                 other data of this site."
+                    .into(),
+            ),
+            Self::Unfinished => (
+                KEPT,
+                "Changes are not saved. The storage filled up while your bank was being replaced.",
+                "Remove other data of this site and reload. The replacement then completes.".into(),
+            ),
+            Self::OldBankDeleted => (
+                KEPT,
+                "Your old bank was deleted, and this one is not saved.",
+                "Until it is saved, a reload starts a new bank.".into(),
+            ),
+            Self::Emptied => (
+                KEPT,
+                "Your saved bank was deleted. This tab still has all of it.",
+                "Until it is saved again, a reload starts a new bank.".into(),
+            ),
+            Self::NotRestored { why } => (
+                KEPT,
+                "Your newest payments are safe, but there is no room for them.",
+                format!(
+                    "The browser closed before it had written them to its storage: {why}. Remove \
+                     other data of this site and reload. Until then you see another bank, which is \
+                     not saved."
+                ),
+            ),
+            Self::Older { why } => (
+                KEPT,
+                "Your newest payments are missing.",
+                format!(
+                    "The browser closed before it had written them, and its journal can’t be read: \
+                     {why}. This is the bank as it was before."
+                ),
+            ),
+            Self::Removed { keys } => (KEPT, "Part of your saved bank is gone.", removed(keys)),
+            Self::Unreadable { key, why } => (
+                KEPT,
+                "Your saved bank can’t be read. Nothing was changed.",
+                format!("{key}: {why}."),
+            ),
+            Self::LostSession { client, key, why, copy } => {
+                let copy = copy
+                    .as_ref()
+                    .map_or(String::new(), |copy| format!(" What was there is now under {copy}."));
+                let because = format!(
+                    "{key}: {why}. {client} starts a new session. A payment that had no answer yet \
+                     may have been made or not.{copy}"
+                );
+                (KEPT, "What a client had asked for can’t be read. The bank is whole.", because)
+            }
+            Self::NoLesson { lesson: Some(_) } => (
+                "Learn",
+                "This lesson can’t be loaded. Your bank hasn’t changed.",
+                "Check your connection, then try again.".into(),
+            ),
+            Self::NoLesson { lesson: None } => (
+                "Learn",
+                "There is no such lesson. Your bank hasn’t changed.",
+                "Part of its link may be missing, or it has another name now.".into(),
+            ),
+            Self::NotOpened { why } => {
+                ("A shared run", "This can’t be opened. Your bank hasn’t changed.", why.clone())
+            }
+        })
+    }
+
+    fn deeds(&self) -> Vec<Suggestion> {
+        let download = |about: &str, key: &String| {
+            let command = Command::Download(Download::Key(key.clone()));
+            Suggestion::new(Icon::File, "Download a copy", about, command)
+        };
+        let save = || {
+            Suggestion::new(Icon::File, "Save this bank", "if there is room", Command::KeepAgain)
+        };
+        match self {
+            Self::Emptied => {
+                vec![Suggestion::new(
+                    Icon::File,
+                    "Save it again",
+                    "as it is now",
+                    Command::KeepAgain,
+                )]
+            }
+            Self::NoRoom | Self::OldBankDeleted => vec![save()],
+            Self::NoRoomToReplace { can_delete } => {
+                let about = "and leave this one";
+                let restore =
+                    Suggestion::new(Icon::Restart, RESTORE, about, Command::RestorePrevious);
+                let (name, about) = ("Delete the old bank", "and save this one in its place");
+                let delete = Suggestion::new(Icon::Crash, name, about, Command::SaveOverCurrent);
+                vec![restore, if *can_delete { delete } else { save() }]
+            }
+            Self::LostSession { copy: Some(copy), .. } => vec![download("of what was there", copy)],
+            Self::Unreadable { key, .. } => {
+                let about = "and delete the unreadable one";
+                let start =
+                    Suggestion::new(Icon::Restart, "Start a new bank", about, Command::StartAnew);
+                vec![download("before you do anything else", key), start]
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+/// Names a few of the keys, and counts the others.
+fn removed(keys: &[String]) -> String {
+    const NAMED: usize = 3;
+    let more = match keys.len().saturating_sub(NAMED) {
+        0 => String::new(),
+        more => format!(" and {more} more"),
+    };
+    let named = keys[..keys.len().min(NAMED)].join(", ");
+    format!(
+        "While the page was closed, somebody removed {named}{more}. A server that lost blocks doesn’t vote until it has them again."
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_few_keys_are_named_and_the_others_counted() {
+        let keys: Vec<String> = (1..=9).map(|height| format!("S1/block/{height}")).collect();
+        for (count, says) in [
+            (1, "removed S1/block/1. A server"),
+            (3, "block/2, S1/block/3. A server"),
+            (9, "block/3 and 6 more. A server"),
+        ] {
+            let told = super::removed(&keys[..count]);
+            assert!(told.contains(says), "{told}");
+        }
+    }
+}

@@ -1,0 +1,451 @@
+//! What the column can claim of a world, and how it says that.
+//!
+//! A claim is data: names and numbers that can be held against the world. Its sentences are made
+//! from nothing else, so what is true of the claim is true of what people read.
+
+use super::repair;
+use super::words::{block, by, count, moment, more_copies, number, share};
+use crate::bank::RequestId;
+use crate::base::{AccountId, Endpoint, Index, ServerId, Time};
+use crate::sim::RepairStage;
+use crate::ui::model::queries::repair::repair_sentence;
+use crate::ui::text::words::{capital, list};
+use crate::why::Question;
+
+/// Something that is so at a moment. What each means stands in its sentence: see [`Claim::now`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Claim {
+    // While a majority is missing, or nobody leads it.
+    AllDown { servers: usize, needed: usize },
+    FewUp { up: Vec<ServerId>, needed: usize, of: usize },
+    NoGroup { needed: usize, of: usize },
+    Stuck,
+    TooDamaged { servers: Vec<ServerId> },
+    Abstain { servers: Vec<ServerId> },
+    Rivals { candidates: Vec<ServerId>, open: Option<ServerId>, nobody_leads: bool },
+    SplitVote { candidates: Vec<ServerId> },
+    Candidate { server: ServerId, share: Option<(usize, usize)>, nobody_leads: bool },
+    Asks { server: ServerId },
+    Stranded { leader: ServerId, company: Vec<ServerId>, of: usize },
+    Paused { server: ServerId, leads: bool },
+    LeaderLost { leader: ServerId },
+    Timers { first: ServerId, gone: Gone },
+    Leaderless,
+    Unanswered { leader: ServerId },
+    Outdated { leader: ServerId },
+    // The leader's work, step by step.
+    HandsOver { from: ServerId, to: ServerId },
+    Elected { leader: ServerId, votes: usize, of: usize },
+    Paid { payment: Payment, height: Index },
+    Refused { payment: Payment, balance: u64 },
+    Told { request: RequestId, balance: u64 },
+    Snapshot { from: ServerId, to: ServerId },
+    MembersChange,
+    Refill { server: ServerId, leader: ServerId },
+    Repair { server: ServerId, stage: RepairStage },
+    // So many copies are missing until the block is final.
+    Copying { leader: ServerId, height: Index, cargo: Cargo, missing: Option<usize> },
+    Mining { leader: ServerId, height: Index, cargo: Cargo },
+    Request { payment: Payment, to: ServerId, then: Then },
+    Relay { payment: Payment, from: ServerId, to: ServerId },
+    Busy { leader: ServerId, rate: u64, cut_off: Vec<ServerId> },
+    // What stays so for a while.
+    TwoLeaders { new: ServerId, old: ServerId, apart: bool },
+    Behind { server: ServerId, leader: ServerId, blocks: u64 },
+    CutOff { leader: ServerId, servers: Vec<ServerId> },
+    // If the leader leads all the other members, `left` is how many they are.
+    Without { leader: ServerId, servers: Vec<ServerId>, why: Why, left: Option<usize> },
+    Lossy { leader: ServerId, percent: u32 },
+    Learner { server: ServerId },
+    Unheard { leader: ServerId, by: ServerId },
+    Alone { server: ServerId },
+    Calm { leader: ServerId },
+}
+
+/// Why nobody leads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Gone {
+    NotYet,
+    Crashed(ServerId),
+    Otherwise,
+}
+
+/// Why a server is down.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Why {
+    Crashed,
+    DiskFull,
+    Unreadable,
+    Stopped,
+}
+
+/// What a server will do with a payment that reaches it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Then {
+    Writes,
+    PassesOn(ServerId),
+    Keeps,
+    Nothing,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Payment {
+    pub id: RequestId,
+    pub to: AccountId,
+    pub amount: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cargo {
+    /// Nothing: it opens a term.
+    Nothing,
+    Members,
+    Payment(Payment),
+    Refusal(Payment),
+    Payments(usize),
+}
+
+impl Claim {
+    /// The claim in one or two sentences, for now.
+    pub fn now(&self) -> String {
+        match self {
+            Self::AllDown { servers: 1, .. } => {
+                "The only server is down, so the bank is closed.".to_owned()
+            }
+            Self::AllDown { servers, needed } => format!(
+                "All {} servers are down. It takes {} of them to open the bank again.",
+                number(*servers),
+                number(*needed)
+            ),
+            Self::FewUp { up, needed, of } => format!(
+                "Only {} {} up. It takes {} servers to decide anything.",
+                list(up),
+                by(up.len(), "is", "are"),
+                share(*needed, *of)
+            ),
+            Self::NoGroup { needed, of } => format!(
+                "The cut leaves no group with {} servers, so nobody can lead.",
+                share(*needed, *of)
+            ),
+            Self::Stuck => "Too few servers can talk with each other, so nobody can lead.".to_owned(),
+            Self::TooDamaged { servers } => repair::too_damaged(servers),
+            Self::Abstain { servers } => repair::abstain(servers),
+            Self::Repair { server, stage } => repair_sentence(*server, *stage),
+            Self::Refill { server, leader } => {
+                format!("{server} has lost blocks. {leader} sends them again.")
+            }
+            Self::Rivals { candidates, open, nobody_leads } => {
+                let (who, both) = (list(candidates), by(candidates.len() - 1, "both", "all"));
+                let nobody = if *nobody_leads { "Nobody leads: " } else { "" };
+                let open = open.map_or(String::new(), |voter| {
+                    format!(" {voter} votes for whoever asks it first.")
+                });
+                format!("{nobody}{who} {both} ask for votes.{open}")
+            }
+            Self::SplitVote { candidates } => format!(
+                "{} have split the votes, so {} can win. The next timer starts another election.",
+                list(candidates),
+                by(candidates.len() - 1, "neither", "none of them")
+            ),
+            Self::Candidate { server, share: of, nobody_leads } => {
+                let nobody = if *nobody_leads { "Nobody leads, so " } else { "" };
+                let wins = of.map_or(String::new(), |(needed, all)| {
+                    format!(" With {}, it leads.", share(needed, all))
+                });
+                format!("{nobody}{server} asks the others for their votes.{wins}")
+            }
+            Self::Asks { server } => {
+                format!("{server} wants to lead. First it asks who would vote for it: a pre-vote, an extension of Raft.")
+            }
+            Self::Stranded { leader, company, of } => {
+                let left = match company.as_slice() {
+                    [] => "alone".to_owned(),
+                    _ => format!("only {}", list(company)),
+                };
+                let few = capital(&share(company.len() + 1, *of));
+                format!(
+                    "{leader} still leads, but the cut leaves it {left}. {few} servers can’t decide \
+                     anything."
+                )
+            }
+            Self::Paused { server, leads: true } => {
+                format!("{server} leads, but it is paused. The others hear nothing from it.")
+            }
+            Self::Paused { server, leads: false } => {
+                format!("{server} is paused. It neither sends nor answers until it goes on.")
+            }
+            Self::LeaderLost { leader } => format!(
+                "{leader} has crashed, so nobody leads. The others find out when a timer runs out."
+            ),
+            Self::Timers { first, gone } => {
+                let timer = format!("{first}’s timer will run out first");
+                match gone {
+                    Gone::Crashed(leader) => {
+                        format!("{leader} has crashed, so nobody leads. {timer}.")
+                    }
+                    _ => {
+                        let yet = if *gone == Gone::NotYet { " yet" } else { "" };
+                        format!("Nobody leads{yet}. {timer}, and then it asks for votes.")
+                    }
+                }
+            }
+            Self::Leaderless => "Nobody leads. The servers are choosing a new leader.".to_owned(),
+            Self::Unanswered { leader } => {
+                format!("{leader} leads, but too few servers answer it to decide anything.")
+            }
+            Self::Outdated { leader } => {
+                format!("{leader} leads, but too many servers are in a later term. It can’t decide anything.")
+            }
+            Self::HandsOver { from, to } => {
+                format!("{from} is handing the lead to {to}. New payments wait during this leadership transfer, an extension of Raft.")
+            }
+            Self::Elected { leader, votes, of } if votes == of => {
+                format!("All {} servers voted for {leader}, so it leads now.", number(*of))
+            }
+            Self::Elected { leader, votes, of } => format!(
+                "{} servers voted for {leader}, so it leads now.",
+                capital(&share(*votes, *of))
+            ),
+            Self::Paid { payment, height } => format!(
+                "The leader has confirmed {}, so {} is final.",
+                block(*height),
+                payment.of_whom_to_whom()
+            ),
+            Self::Refused { payment, balance } => format!(
+                "{} can’t pay {} {}, because the account holds only {balance}.",
+                payment.id.client, payment.to, payment.amount
+            ),
+            Self::Told { request, balance } => {
+                format!("{} asked for the balance, and the bank says {balance}.", request.client)
+            }
+            Self::Snapshot { from, to } => format!(
+                "{to} needs blocks that {from} no longer keeps. So {from} sends it a snapshot of \
+                 all balances instead."
+            ),
+            Self::MembersChange => {
+                "The bank’s members are changing. For now, the old and the new ones must both agree."
+                    .to_owned()
+            }
+            Self::Copying { leader, height, cargo, missing } => {
+                let copying = format!("{leader} is copying {} to the other servers.", block(*height));
+                let is_final = cargo.is_final();
+                match missing {
+                    None => copying,
+                    Some(0) => format!(
+                        "Most servers have {} now. Once {leader} knows that, {is_final}.",
+                        block(*height)
+                    ),
+                    Some(missing) => {
+                        format!("{copying} {} and {is_final}.", capital(&more_copies(*missing)))
+                    }
+                }
+            }
+            Self::Mining { leader, height, cargo } => format!(
+                "{leader} is looking for the number that seals {}. {}.",
+                block(*height),
+                cargo.inside()
+            ),
+            Self::Request { payment, to, then } => {
+                let then = match then {
+                    Then::Writes => format!("{to} leads, so it writes the block."),
+                    Then::PassesOn(leader) => format!("{to} passes that on to {leader}, the leader."),
+                    Then::Keeps => format!("{to} keeps that until it knows a leader."),
+                    Then::Nothing => format!("{to} is down, so {} asks again later.", payment.id.client),
+                };
+                let Payment { id, to: payee, amount } = payment;
+                format!("{} asks {to} to pay {payee}\u{a0}{amount}. {then}", id.client)
+            }
+            Self::Relay { payment, from, to } => format!(
+                "{from} passes {} on to {to}. Only the leader writes blocks.",
+                payment.of_whom()
+            ),
+            Self::TwoLeaders { new, old, apart: true } => {
+                format!("{old} still leads, but only {new} can move money.")
+            }
+            Self::TwoLeaders { new, old, apart: false } => {
+                format!("{new} leads now. {old} hasn’t heard that yet and still thinks that it leads.")
+            }
+            Self::Behind { server, leader, blocks } => format!(
+                "{server} has missed {}, so {leader} sends what is missing.",
+                count(usize::try_from(*blocks).unwrap_or(usize::MAX), "block")
+            ),
+            Self::Busy { leader, rate, cut_off } => {
+                let payments = by(usize::try_from(*rate).unwrap_or(usize::MAX), "payment", "payments");
+                let busy = format!("{leader} carries out {rate}\u{a0}{payments} a second.");
+                match cut_off.as_slice() {
+                    [] => busy,
+                    some => format!("{busy} {}.", fall_behind(some)),
+                }
+            }
+            Self::CutOff { leader, servers } => {
+                format!("{leader} leads, but {}.", fall_behind(servers))
+            }
+            Self::Without { leader, servers, why, left } => {
+                let away = format!("{} {}", list(servers), why.happened(servers.len()));
+                match left {
+                    None => format!("{away}, and {leader} leads a majority."),
+                    Some(1) => format!("{away}, and {leader} goes on alone."),
+                    Some(left) => {
+                        format!("{away}, and {leader} leads the other {}.", number(*left))
+                    }
+                }
+            }
+            Self::Lossy { leader, percent } => format!(
+                "The network loses {percent}\u{a0}% of all messages, but {leader} still leads. What gets \
+                 lost is sent again."
+            ),
+            Self::Learner { server } => {
+                format!("{server} is new and has no vote yet. It copies the chain first.")
+            }
+            Self::Unheard { leader, by } => format!("{leader} leads, but {by} hasn’t heard that yet."),
+            Self::Alone { server } => format!(
+                "{server} is the only server, so it decides alone. If it crashes, the bank is closed."
+            ),
+            Self::Calm { leader } => format!(
+                "{leader} leads, and the others follow. Whenever they hear from it, their timers start \
+                 again."
+            ),
+        }
+    }
+
+    /// The claim in a sentence, for a moment of the past.
+    pub fn at(&self, time: Time) -> String {
+        let then = match self {
+            Self::Copying { leader, height, cargo, .. } => {
+                format!("{leader} was copying {}{}", block(*height), cargo.with())
+            }
+            Self::Mining { leader, height, cargo } => {
+                format!("{leader} was mining {}{}", block(*height), cargo.with())
+            }
+            _ => past(&self.now()),
+        };
+        format!("At {}, {then}.", moment(time))
+    }
+
+    /// What 'Why?' asks beside the sentence.
+    pub fn question(&self) -> Question {
+        match self {
+            Self::Candidate { server, .. }
+            | Self::Asks { server }
+            | Self::Paused { server, .. }
+            | Self::Behind { server, .. }
+            | Self::Learner { server }
+            | Self::Refill { server, .. }
+            | Self::Repair { server, .. }
+            | Self::Alone { server }
+            | Self::Stranded { leader: server, .. }
+            | Self::Unanswered { leader: server }
+            | Self::Outdated { leader: server }
+            | Self::Elected { leader: server, .. }
+            | Self::Busy { leader: server, .. }
+            | Self::Lossy { leader: server, .. }
+            | Self::Calm { leader: server }
+            | Self::HandsOver { from: server, .. }
+            | Self::Snapshot { to: server, .. }
+            | Self::TwoLeaders { old: server, .. }
+            | Self::Unheard { by: server, .. } => Question::Server(*server),
+            Self::CutOff { servers, .. } | Self::Without { servers, .. } => {
+                Question::Server(servers[0])
+            }
+            Self::Paid { payment, .. }
+            | Self::Refused { payment, .. }
+            | Self::Request { payment, .. }
+            | Self::Relay { payment, .. } => Question::Request(payment.id),
+            Self::Told { request, .. } => Question::Request(*request),
+            Self::Copying { leader, height, .. } | Self::Mining { leader, height, .. } => {
+                Question::Block { server: *leader, height: *height }
+            }
+            _ => Question::NoLeader,
+        }
+    }
+}
+
+/// The verbs of the sentences above, each with its past.
+const PAST: &str = "is was, are were, has had, have had, hasn’t hadn’t, can could, can’t couldn’t, \
+    leads led, leaves left, ask asked, asks asked, wants wanted, answer answered, follow followed, \
+    holds held, says said, needs needed, keeps kept, passes passed, thinks thought, sends sent, \
+    carries carried, voted had voted, loses lost, decides decided, fall fell, falls fell, gets got, waits waited, \
+    now then";
+
+/// The first sentence of a text in the past tense, to stand within another one.
+fn past(text: &str) -> String {
+    let sentence = text.split_once(". ").map_or(text.trim_end_matches('.'), |(first, _)| first);
+    let in_past = |word: &str| {
+        let verb = word.trim_end_matches([',', ':']);
+        let pairs = PAST.split(", ").filter_map(|pair| pair.split_once(' '));
+        let found = pairs.into_iter().find(|(now, _)| *now == verb);
+        found.map_or(word.to_owned(), |(_, then)| then.to_owned() + &word[verb.len()..])
+    };
+    let mut words: Vec<String> = sentence.split(' ').map(in_past).collect();
+    if words[0].trim_end_matches(',').parse::<Endpoint>().is_err() {
+        words[0].make_ascii_lowercase();
+    }
+    words.join(" ")
+}
+
+fn fall_behind(servers: &[ServerId]) -> String {
+    format!(
+        "{} {} behind",
+        list(servers),
+        by(servers.len(), "is cut off and falls", "are cut off and fall")
+    )
+}
+
+impl Why {
+    fn happened(self, number: usize) -> String {
+        let (have, are) = (by(number, "has", "have"), by(number, "is", "are"));
+        match self {
+            Self::Crashed => format!("{have} crashed"),
+            Self::DiskFull => format!("{have} stopped, because there is no room on disk"),
+            Self::Unreadable => format!("{have} stopped, because the disk can’t be trusted"),
+            Self::Stopped => format!("{are} shut down"),
+        }
+    }
+}
+
+impl Payment {
+    fn of_whom(&self) -> String {
+        format!("{}’s payment", self.id.client)
+    }
+
+    fn of_whom_to_whom(&self) -> String {
+        format!("{} to {}", self.of_whom(), self.to)
+    }
+}
+
+impl Cargo {
+    /// What becomes final with the block.
+    fn is_final(&self) -> String {
+        match self {
+            Self::Nothing => "it is final".to_owned(),
+            Self::Members => "the new members are final".to_owned(),
+            Self::Payment(payment) => format!("{} is final", payment.of_whom()),
+            Self::Refusal(payment) => format!("{} is refused for good", payment.of_whom()),
+            Self::Payments(number) => format!("its {} are final", count(*number, "payment")),
+        }
+    }
+
+    /// What is inside, as a sentence.
+    fn inside(&self) -> String {
+        match self {
+            Self::Nothing => "It is the first block of a new term".to_owned(),
+            Self::Payment(_) | Self::Refusal(_) => format!("Inside is {}", self.contents()),
+            Self::Members | Self::Payments(_) => format!("Inside are {}", self.contents()),
+        }
+    }
+
+    /// The same at the end of a sentence.
+    fn with(&self) -> String {
+        let with = if *self == Self::Nothing { ", " } else { " with " };
+        format!("{with}{}", self.contents())
+    }
+
+    fn contents(&self) -> String {
+        match self {
+            Self::Nothing => "the first block of a new term".to_owned(),
+            Self::Members => "the bank’s new members".to_owned(),
+            Self::Payment(payment) | Self::Refusal(payment) => payment.of_whom_to_whom(),
+            Self::Payments(number) => count(*number, "payment"),
+        }
+    }
+}

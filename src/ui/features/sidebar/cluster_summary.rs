@@ -1,0 +1,67 @@
+//! What the column looks at in a world: who is up, who leads, who can talk with whom.
+
+use crate::base::{Membership, ServerId, majority};
+use crate::server::Server;
+use crate::sim::World;
+use crate::ui::model::queries;
+use crate::view::ClusterView;
+
+pub struct ClusterSummary<'a> {
+    pub world: &'a World,
+    pub view: ClusterView,
+    pub members: Membership,
+    pub up: Vec<&'a Server>,
+    /// The leader of the latest term.
+    pub leader: Option<&'a Server>,
+}
+
+impl<'a> ClusterSummary<'a> {
+    pub fn of(world: &'a World) -> Self {
+        let leader = queries::leader(world);
+        Self {
+            world,
+            view: world.view(),
+            members: queries::members(world),
+            up: queries::voters_up(world),
+            leader,
+        }
+    }
+
+    pub fn voters(&self) -> usize {
+        self.members.voters().len()
+    }
+
+    /// How many of them decide.
+    pub fn needed(&self) -> usize {
+        majority(self.voters())
+    }
+
+    /// True if the server is up and does not stand still.
+    pub fn runs(&self, id: ServerId) -> bool {
+        self.view.is_running(id)
+    }
+
+    /// True if messages pass between two servers, both ways.
+    pub fn talk(&self, one: ServerId, other: ServerId) -> bool {
+        !self.view.is_cut(one, other)
+    }
+
+    pub fn decides(&self, leader: &Server) -> bool {
+        self.view.can_commit(leader.id())
+    }
+
+    /// The other voters that a server reaches.
+    pub fn company(&self, id: ServerId) -> Vec<ServerId> {
+        self.view.reach(id).map(|reach| reach.others(id)).unwrap_or_default()
+    }
+
+    pub fn down(&self) -> Vec<ServerId> {
+        self.members.all().filter(|id| self.world.server(*id).is_none()).collect()
+    }
+
+    /// The members that are up, but cannot talk with this one.
+    pub fn cut_off_from(&self, id: ServerId) -> Vec<ServerId> {
+        let up = self.members.all().filter(|other| self.world.server(*other).is_some());
+        up.filter(|other| !self.talk(id, *other)).collect()
+    }
+}

@@ -1,0 +1,205 @@
+//! The column as elements of the page.
+
+use super::{Bet, BetState, Check, Foot, Signed, Suggestion, Tone, Voice, Way, WayLook};
+use crate::scenario::prose;
+use crate::ui::model::command::{Command, LessonCommand};
+use crate::ui::model::queries::rules;
+use crate::ui::widgets::press::press;
+use crate::ui::widgets::{self, Icon};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub voice: Rc<Voice>,
+    pub send: Callback<Command>,
+}
+
+#[component]
+pub fn Speaker(props: &Props) -> Html {
+    let (voice, send) = (&*props.voice, &props.send);
+    html! {
+        <>
+            { who(voice, send) }
+            <h1 class="say">
+                { words(&voice.says) }
+                if let Some(question) = &voice.why {
+                    { " " }<button type="button" class="why" onclick={press(send, Command::Why(Some(question.clone())))}>{ "Why?" }</button>
+                }
+            </h1>
+            if let Some((rule, again)) = &voice.rule {
+                <div class="rule">
+                    <p id="rule-off">{ "This rule is still off:" }</p>
+                    <button type="button" role="switch" aria-checked="false" aria-describedby="rule-off" onclick={press(send, again.clone())}>
+                        <b>{ rules::label(*rule) }</b><i></i>
+                    </button>
+                </div>
+            }
+            if !voice.signed.is_empty() {
+                { proof(&voice.signed) }
+            }
+            if let Some((question, bets)) = &voice.ask {
+                <p class="ask" id="question">{ question }</p>
+                <ul class="bets" aria-labelledby="question">
+                    { for bets.iter().enumerate().map(|(place, bet)| view_bet(place, bet, send)) }
+                </ul>
+            }
+            if let Some((verdict, why)) = &voice.because {
+                <p class="because" role="status">
+                    if !verdict.is_empty() {
+                        <b class={classes!((*verdict != "Right.").then_some("not"))}>{ *verdict }</b>{ " " }
+                    }
+                    { words(why) }
+                </p>
+            }
+            if !voice.deeds.is_empty() {
+                <ul class={classes!("verbs", voice.acts_in_picture().then_some("means"))}>{ for voice.deeds.iter().map(|deed| verb(deed, send)) }</ul>
+            }
+            if let Some((heading, moves)) = &voice.moves {
+                <p class="ask" id="moves">{ *heading }</p>
+                <ol class="moves" aria-labelledby="moves">
+                    { for moves.iter().map(|(when, what)| html! { <li><span>{ when }</span><span>{ what }</span></li> }) }
+                </ol>
+            }
+            if !voice.note.is_empty() {
+                <p class="barred">{ &voice.note }</p>
+            }
+            if !voice.tries.is_empty() {
+                <p class="ask" id="tries">{ "Your attempts" }</p>
+                <ol class="tries" aria-labelledby="tries">
+                    { for voice.tries.iter().enumerate().map(|(place, says)| html! { <li><span>{ place + 1 }</span><span>{ says }</span></li> }) }
+                </ol>
+            }
+            { foot(&voice.foot, send) }
+        </>
+    }
+}
+
+fn who(voice: &Voice, send: &Callback<Command>) -> Html {
+    let name = html! { <b>{ &voice.who }</b> };
+    let (class, name) = match voice.tone {
+        Tone::Plain => ("who plain", html! { &voice.who }),
+        Tone::Live => ("who plain live", html! { &voice.who }),
+        Tone::Name => ("who", name),
+        Tone::Done => ("who", html! { <><i class="won-sign">{ Icon::Tick.view() }</i>{ name }</> }),
+        Tone::Alarm => ("who bad", html! { <>{ Icon::Warning.view() }{ name }</> }),
+    };
+    html! {
+        <p {class}>
+            { name }
+            if let Some((name, command)) = &voice.leave {
+                if *name == "Close" {
+                    { widgets::close_button(press(send, command.clone())) }
+                } else {
+                    <button type="button" class="out" onclick={press(send, command.clone())}>{ *name }</button>
+                }
+            }
+        </p>
+    }
+}
+
+fn proof(texts: &[Signed]) -> Html {
+    let differs = |row: &(&'static str, String)| !texts.iter().all(|text| text.rows.contains(row));
+    let card = |text: &Signed| {
+        html! {
+            <li class={classes!((text.check == Check::Now).then_some("on"))}>
+                <p>{ &text.to }</p>
+                <b>{ &text.says }</b>
+                <dl>{ for text.rows.iter().map(|row| html! {
+                    <><dt>{ row.0 }</dt><dd class={classes!(differs(row).then_some("bad"))}>{ &row.1 }</dd></>
+                }) }</dl>
+                if text.check == Check::Waits {
+                    <p class="signer waits">{ "not checked yet" }</p>
+                } else if text.check == Check::Failed {
+                    <p class="signer waits">{ format!("not signed by {}", text.signer) }</p>
+                } else {
+                    <p class="signer">{ Icon::Tick.view() }{ format!("signed by {}", text.signer) }</p>
+                }
+            </li>
+        }
+    };
+    html! { <ul class="proof" aria-label="The proof">{ for texts.iter().map(card) }</ul> }
+}
+
+fn view_bet(place: usize, bet: &Bet, send: &Callback<Command>) -> Html {
+    let state = match bet.state {
+        BetState::Open => None,
+        BetState::Right => Some("right"),
+        BetState::Past => Some("past"),
+    };
+    let chosen = bet.is_chosen.then_some("chosen");
+    html! {
+        <li key={bet.words.clone()}>
+            <button type="button" class={classes!("bet", state, chosen)} aria-pressed={bet.is_chosen.to_string()}
+                aria-disabled={(bet.state != BetState::Open).to_string()} onclick={press(send, Command::Story(LessonCommand::Answer(place)))}>
+                <i>{ if bet.state == BetState::Right { Icon::Tick.view() } else { Html::default() } }</i>{ &bet.words }
+            </button>
+        </li>
+    }
+}
+
+fn verb(deed: &Suggestion, send: &Callback<Command>) -> Html {
+    let Suggestion { icon, name, about, key, command } = deed;
+    if let Some(command) = command {
+        return widgets::deed(*icon, name, about, *key, press(send, command.clone()));
+    }
+    html! {
+        <li class="verb">
+            { icon.view() }
+            <b>{ name }</b>
+            if let Some(key) = key {
+                <kbd aria-hidden="true">{ *key }</kbd>
+            }
+            <span>{ about }</span>
+        </li>
+    }
+}
+
+/// A sentence; terms of art that it introduces lean.
+fn words(text: &str) -> Html {
+    let part = |(part, is_term): (&str, bool)| match is_term {
+        true => html! { <em>{ part.to_owned() }</em> },
+        false => html! { part.to_owned() },
+    };
+    prose::parts(text).map(part).collect()
+}
+
+pub fn foot(foot: &Foot, send: &Callback<Command>) -> Html {
+    if foot.says.is_empty() && foot.ways.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <div class="foot">
+            if let Some((done, of)) = foot.steps {
+                { steps(done, of) }
+            } else if !foot.says.is_empty() {
+                <span>{ &foot.says }</span>
+            }
+            { for foot.ways.iter().map(|way| view_way(way, send)) }
+        </div>
+    }
+}
+
+fn steps(done: usize, of: usize) -> Html {
+    let dot = |place: usize| match place {
+        _ if place < done => html! { <i class="done"></i> },
+        _ if place == done => html! { <i class="here"></i> },
+        _ => html! { <i></i> },
+    };
+    let label = format!("Step {} of {of}", (done + 1).min(of));
+    html! { <span class="steps" role="img" aria-label={label}>{ for (0..of).map(dot) }</span> }
+}
+
+fn view_way(way: &Way, send: &Callback<Command>) -> Html {
+    let class = match way.look {
+        WayLook::Main => "button go",
+        WayLook::Button => "button",
+        WayLook::Bare => "button bare",
+        WayLook::Link => "why",
+    };
+    html! {
+        <button type="button" key={way.name.clone()} {class} onclick={press(send, way.command.clone())}>
+            { &way.name }
+        </button>
+    }
+}

@@ -1,0 +1,79 @@
+//! What stands in the place of the visitor's own bank.
+//!
+//! A run from a link or a file, a scenario, a lesson: each is a guest. It lives in memory, while
+//! the visitor's own bank waits as it was, in the browser's storage and on the page.
+
+use crate::sim::run::Finding;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ImportedRun {
+    pub origin: Origin,
+    pub name: Option<Rc<str>>,
+    /// A sentence that it brings along.
+    pub caption: Option<Rc<str>>,
+    /// What must be said if it is not what it was where it was made.
+    pub warning: Option<Rc<str>>,
+    /// The turn at which it opened, if it is announced before anything happens in it.
+    pub cover_until: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    Link,
+    File,
+    Lesson,
+    /// The logs of the Log lab.
+    Lab,
+    /// A bug, before which the visitor went back.
+    Bug,
+    /// A search for a failure.
+    Search,
+}
+
+impl ImportedRun {
+    pub fn what(&self) -> &'static str {
+        match self.origin {
+            Origin::Link => "A shared run",
+            Origin::File => "A run from a file",
+            Origin::Lesson => "A lesson",
+            Origin::Lab => "Log lab",
+            Origin::Bug => "The run before the bug",
+            Origin::Search => "From the search",
+        }
+    }
+}
+
+/// What must be said of a run, after a replay, if it is not what it was.
+pub fn warning(finding: &Finding) -> Option<String> {
+    let Finding::Differs { said, seen, skipped } = finding else { return None };
+    let said = said.map_or_else(|| "carries no seal".to_owned(), |said| format!("had {said}"));
+    let skipped = match skipped {
+        0 => String::new(),
+        1 => " 1 of its actions was not possible here.".to_owned(),
+        more => format!(" {more} of its actions were not possible here."),
+    };
+    Some(format!(
+        "Another version of Raftbank made it, or it was altered: it {said}; here it has \
+         {seen}.{skipped}"
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::Hash;
+    use crate::sim::run::ReplayChecksum;
+
+    #[test]
+    fn another_engine_is_told_of_with_what_differs() {
+        let seal = |events, text: &[u8]| ReplayChecksum { events, hash: Hash::of(text) };
+        let (said, seen) = (seal(812, b"one"), seal(811, b"other"));
+        let says = warning(&Finding::Differs { said: Some(said), seen, skipped: 1 }).unwrap();
+        assert!(says.contains("Another version of Raftbank"), "{says}");
+        assert!(says.contains(&format!("had {said}; here it has {seen}.")), "{says}");
+        assert!(says.ends_with("1 of its actions was not possible here."), "{says}");
+        assert_eq!(warning(&Finding::Same(said)), None);
+        assert_eq!(warning(&Finding::Unsealed), None);
+    }
+}

@@ -1,0 +1,301 @@
+//! Who speaks, and what stands below the sentence.
+
+use super::banner::{self, Banner};
+use super::claim::Claim;
+use super::imported_run::{ImportedRun, Origin};
+use super::now::{Tempo, claims};
+use super::reader::Reader;
+use super::steady::Steady;
+use super::words::count;
+use super::{Foot, Tone, Voice, Way, WayLook, lesson, lie, rules, suggestions, violation};
+use crate::base::Set;
+use crate::check::Trial;
+use crate::scenario::library;
+use crate::sim::Simulation;
+use crate::trace::EventId;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::lies::is_accused;
+use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::text::typeset::typeset;
+use crate::ui::text::words::capital;
+
+/// The first screen's introduction.
+const WHAT_RAFT_IS_FOR: &str =
+    "New here? Raft lets several servers act as one, even when some of them fail.";
+
+/// How many requests must wait before the column points at them.
+const WAITING_MIN: usize = 4;
+
+/// How many deeds somebody does before he is not new any more.
+const DEEDS_OF_THE_NEW: usize = 3;
+
+/// How long, in milliseconds, the column offers to undo something.
+const UNDO_MS: f64 = 12_000.0;
+
+pub struct NarrationInput<'a> {
+    pub simulation: &'a Simulation,
+    /// True if that is a moment of the past.
+    pub looks_back: bool,
+    pub tempo: Tempo,
+    pub at_ms: f64,
+    pub lesson: Option<&'a Reader>,
+    /// True where only a few words can be read, from ten metres.
+    pub is_projector: bool,
+    pub banners: &'a [Banner],
+    /// What takes a while before it can be shown, and how far it is.
+    pub opening: Option<String>,
+    pub guest: Option<&'a ImportedRun>,
+    /// What was done last, if it can be undone.
+    pub undone: Option<&'static str>,
+    /// True within another page, where no other bank waits.
+    pub is_frame: bool,
+    pub offers_tour: bool,
+}
+
+impl NarrationInput<'_> {
+    fn is_from_lab(&self) -> bool {
+        self.guest.is_some_and(|guest| guest.origin == Origin::Lab)
+    }
+
+    fn teaches(&self) -> bool {
+        self.lesson.is_some() || self.is_from_lab()
+    }
+}
+
+/// Decides who speaks, and remembers what has been said.
+#[derive(Clone, Debug, Default)]
+pub struct Narrator {
+    steady: Steady,
+    /// The broken promises and proved lies that somebody has read of.
+    heard: Set<EventId>,
+    /// At which step somebody checks the signatures that prove a lie.
+    pub checked: Option<usize>,
+    /// What is said of a receipt that somebody lets the page check.
+    pub receipt: Option<Voice>,
+    /// What can be undone, how many deeds there were when that was said first, and when.
+    undone: Option<(&'static str, usize, f64)>,
+}
+
+impl Narrator {
+    /// Somebody has read of the promise that this event broke, or of the lie that it proved.
+    pub fn hear(&mut self, event: EventId) {
+        self.heard.insert(event);
+        self.checked = None;
+    }
+
+    pub fn voice(&mut self, scene: &NarrationInput) -> Voice {
+        let on = scene.simulation.world().config().rules;
+        Voice { rules_off: rules::count_off(on, scene.teaches()), ..self.speak(scene) }
+    }
+
+    fn speak(&mut self, scene: &NarrationInput) -> Voice {
+        if let Some(says) = &scene.opening {
+            return on_its_way(says);
+        }
+        if let Some(receipt) = &self.receipt {
+            return receipt.clone();
+        }
+        if let Some(voice) = self.alarm(scene).or_else(|| banner::refused(scene.banners)) {
+            return voice;
+        }
+        let told = if scene.is_projector { lesson::caption } else { lesson::voice };
+        if let Some(mut voice) = scene.lesson.and_then(|reader| told(reader, scene.simulation)) {
+            let has_acted = scene
+                .lesson
+                .and_then(Reader::trial)
+                .is_some_and(|it| it.has_acted() && !it.is_on_other_branch);
+            let waits = has_acted && voice.acts_in_picture() && scene.tempo.us_per_ms == 0;
+            if let Some(attempt) = voice.tries.last_mut().filter(|_| waits) {
+                attempt.push_str(" Press Play to go on.");
+            }
+            // In a frame there is nothing to go back to.
+            let leave = voice.leave.clone().filter(|_| !scene.is_frame);
+            return Voice { leave, ..voice };
+        }
+        banner::urgent(scene.banners).unwrap_or_else(|| self.now(scene))
+    }
+
+    /// A proved lie or a broken promise of which nobody has read yet.
+    fn alarm(&self, scene: &NarrationInput) -> Option<Voice> {
+        let simulation = scene.simulation;
+        let trial = simulation.checkers().trial();
+        let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
+        let all_well = all_honest && rules::are_safe(simulation.world().config().rules);
+        // A lesson that switches a safety rule off, or has liars, tells itself what becomes of it.
+        if scene.lesson.is_some() && !all_well {
+            return None;
+        }
+        let lies = trial.into_iter().flat_map(Trial::convictions);
+        let lies = lies.filter(|(event, found)| {
+            !self.heard.contains(event) && is_accused(simulation.world(), found.lie.liar)
+        });
+        if let Some((event, found)) = lies.min_by_key(|(event, _)| *event) {
+            let checked = self.checked;
+            let checked = checked.and_then(|step| lie::checked(simulation.world(), found, step));
+            return checked.or_else(|| Some(lie::voice(simulation, event, found)));
+        }
+        let broken = violation::first(simulation).filter(|it| !self.heard.contains(&it.event));
+        broken.map(|found| violation::voice(simulation, found))
+    }
+
+    /// What was done a moment ago and can be undone.
+    fn undone(&mut self, scene: &NarrationInput) -> Option<Foot> {
+        let says = scene.undone?;
+        let deeds = scene.simulation.world().actions().len();
+        if self.undone.is_none_or(|(said, ..)| said != says) {
+            self.undone = Some((says, deeds, scene.at_ms));
+        }
+        // Who has done something since has moved on.
+        let is_new = self.undone.is_some_and(|(_, deeds_then, since)| {
+            deeds == deeds_then && scene.at_ms - since < UNDO_MS
+        });
+        let undo = Way::new("Undo", WayLook::Main, Command::Undo);
+        is_new.then(|| Foot::new(says, vec![undo]))
+    }
+
+    fn now(&mut self, scene: &NarrationInput) -> Voice {
+        let (world, passes) = (scene.simulation.world(), scene.tempo != Tempo::STILL);
+        let claims = claims(scene.simulation, scene.tempo);
+        let claim = self.steady.choose(claims, world, scene.at_ms, passes);
+        let (who, tone, says) = match scene.looks_back {
+            true => ("Looking back", Tone::Plain, claim.at(world.now())),
+            false => ("Now", Tone::Live, claim.now()),
+        };
+        let voice = Voice {
+            who: who.to_owned(),
+            tone,
+            says,
+            why: Some(claim.question()),
+            deeds: suggestions::of(world, &claim, scene.looks_back),
+            foot: foot(scene, &claim),
+            ..Voice::default()
+        };
+        let voice = match scene.guest {
+            Some(guest) if !scene.looks_back => of_guest(voice, guest, scene),
+            _ => voice,
+        };
+        let has_way_back = voice.comes_first || scene.lesson.is_some() || scene.is_frame;
+        match self.undone(scene).filter(|_| !has_way_back) {
+            Some(foot) => Voice { foot, ..voice },
+            None => voice,
+        }
+    }
+}
+
+impl Voice {
+    /// What a shared run is announced with, until somebody lets time pass. Without a name it is the
+    /// sentence of its moment.
+    pub fn cover(who: &str, name: &str, caption: &str, says: &str) -> Self {
+        let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
+        let watch = Way::new("Watch", WayLook::Main, Command::Play(true));
+        Self {
+            comes_first: true,
+            who: who.to_owned(),
+            tone: Tone::Name,
+            says: filled(name).unwrap_or_else(|| says.to_owned()),
+            because: filled(caption).map(|caption| ("", caption)),
+            foot: Foot::new("", vec![watch]),
+            ..Self::default()
+        }
+    }
+}
+
+fn on_its_way(says: &str) -> Voice {
+    let cancel = Way::new("Cancel", WayLook::Button, Command::Abandon);
+    Voice {
+        who: "One moment".to_owned(),
+        says: says.to_owned(),
+        foot: Foot::new("", vec![cancel]),
+        ..Voice::default()
+    }
+}
+
+/// The same in a run that is not the visitor's own bank.
+fn of_guest(voice: Voice, guest: &ImportedRun, scene: &NarrationInput) -> Voice {
+    let (name, caption) = (guest.name.as_deref(), guest.caption.as_deref());
+    let foot = match scene.lesson {
+        _ if scene.is_frame => Foot::default(),
+        Some(_) => lesson::way_back(),
+        None if scene.is_from_lab() => Foot::new(
+            "",
+            vec![Way::new("Back to the Log lab", WayLook::Button, Command::Lab(None))],
+        ),
+        None => Foot::new(
+            "Your own bank waits as you left it.",
+            vec![Way::new("Keep this one", WayLook::Button, Command::Adopt)],
+        ),
+    };
+    let leave = (!scene.is_frame).then_some(("Leave", Command::Return));
+    let what = guest.what();
+    let warning = guest.warning.as_ref().map(|why| ("Careful.", why.to_string()));
+    if guest.cover_until == Some(scene.simulation.world().turn()) && warning.is_none() {
+        let (name, caption) = (name.unwrap_or_default(), caption.unwrap_or_default());
+        return Voice { leave, ..Voice::cover(what, name, caption, &voice.says) };
+    }
+    Voice {
+        who: name.map_or(what.to_owned(), |name| format!("{what}: {name}")),
+        tone: Tone::Name,
+        leave,
+        because: warning.or(caption.map(|caption| ("", caption.to_owned()))),
+        foot,
+        ..voice
+    }
+}
+
+fn foot(scene: &NarrationInput, claim: &Claim) -> Foot {
+    let world = scene.simulation.world();
+    if scene.looks_back {
+        return Foot::new("What you do here begins a new branch. This one stays as it is.", vec![]);
+    }
+    if let Some(foot) = banner::news(scene.banners) {
+        return foot;
+    }
+    if scene.offers_tour && world.actions().len() < DEEDS_OF_THE_NEW {
+        let way = Way::new("Take the tour", WayLook::Main, Command::Lesson(library::TOUR));
+        return Foot::new(WHAT_RAFT_IS_FOR, vec![way]);
+    }
+    let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
+    if waiting >= WAITING_MIN {
+        let says = format!("{} are waiting for an answer.", capital(&count(waiting, "request")));
+        let show = Command::Dock(Ask::Open(Tab::History));
+        return Foot::new(says, vec![Way::new("Show them", WayLook::Button, show)]);
+    }
+    suggestion(claim).unwrap_or_default()
+}
+
+/// A lesson that answers what somebody may ask at this moment.
+fn suggestion(claim: &Claim) -> Option<Foot> {
+    let (question, file) = match claim {
+        Claim::Rivals { .. } => ("What if nobody gets enough votes?", "why_the_timers_are_random"),
+        Claim::SplitVote { .. } | Claim::Timers { .. } | Claim::Candidate { .. } => {
+            ("How do the servers choose a leader?", "nobody_is_in_charge")
+        }
+        Claim::Stranded { .. } | Claim::TwoLeaders { .. } => {
+            ("What becomes of the old leader’s payments?", "two_leaders_at_once")
+        }
+        Claim::FewUp { .. } | Claim::AllDown { .. } => {
+            ("Why does it take a majority?", "the_majority_is_lost")
+        }
+        Claim::NoGroup { .. } | Claim::CutOff { .. } => {
+            ("What if the network breaks into two halves?", "an_even_split")
+        }
+        Claim::LeaderLost { .. } => ("Does a payment get lost in a crash?", "the_leader_crashes"),
+        Claim::Without { .. } | Claim::Behind { .. } => {
+            ("How does a server catch up?", "a_follower_catches_up")
+        }
+        Claim::TooDamaged { .. }
+        | Claim::Abstain { .. }
+        | Claim::Refill { .. }
+        | Claim::Repair { .. } => ("Why can’t a damaged server vote?", "a_damaged_disk"),
+        Claim::Lossy { .. } => ("What if a payment is sent twice?", "paid_twice"),
+        Claim::Copying { .. } | Claim::Mining { .. } | Claim::Paid { .. } => {
+            ("Follow one payment from the click to the end.", "a_payments_journey")
+        }
+        Claim::Refused { .. } => ("Why does a refusal take a block, too?", "receipts_in_log"),
+        Claim::Calm { .. } => ("What if the leader crashes in the middle?", "the_leader_crashes"),
+        _ => return None,
+    };
+    let entry = library::find(file)?;
+    let way = Way::new(typeset(entry.title), WayLook::Button, Command::Lesson(entry.name));
+    Some(Foot::new(question, vec![way]))
+}

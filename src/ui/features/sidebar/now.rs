@@ -1,0 +1,332 @@
+//! What happens now: everything that the column could claim, the most important first.
+//!
+//! While a majority is missing, or nobody leads it, that comes first. Otherwise it is the leader's
+//! work, step by step; and where time passes too quickly to follow steps, how much is done.
+
+use super::claim::{Claim, Gone, Why};
+use super::cluster_summary::ClusterSummary;
+use super::repair;
+use super::work;
+use crate::base::{Endpoint, ServerId, Span, Term};
+use crate::raft::{Flow, Role};
+use crate::server::{PacketKind, Server};
+use crate::sim::{Down, Node, Simulation, World};
+use crate::trace::StopReason;
+use crate::view::{Obstacle, Tally};
+
+/// How quickly time passes for who watches.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Tempo {
+    /// Virtual microseconds that pass in a real millisecond; 0 while time stands still.
+    pub us_per_ms: u64,
+}
+
+/// The least time, in real milliseconds, that a message must take so that steps can be followed.
+const STEP_MS: u64 = 600;
+
+/// How long, in real milliseconds, something counts as new.
+const NEW_MS: u64 = 3_000;
+
+/// The same in virtual time while time stands still.
+const NEW: Span = Span::ms(20);
+
+impl Tempo {
+    pub const STILL: Self = Self { us_per_ms: 0 };
+
+    /// True if a message is on its way long enough to be seen.
+    fn shows_steps(self, world: &World) -> bool {
+        let network = world.channel().settings();
+        let delay = (network.delay_min.0 + network.delay_max.0) / 2;
+        self.us_per_ms * STEP_MS <= delay
+    }
+
+    /// For how long something is news, in virtual time.
+    pub fn news(self) -> Span {
+        if self == Self::STILL { NEW } else { Span::us(self.us_per_ms * NEW_MS) }
+    }
+}
+
+/// Everything that is so and worth a sentence, the most important first. There is always something.
+pub fn claims(simulation: &Simulation, tempo: Tempo) -> Vec<Claim> {
+    let sight = ClusterSummary::of(simulation.world());
+    match sight.leader.filter(|leader| sight.decides(leader)) {
+        Some(leader) => led(simulation, &sight, leader, tempo),
+        None => not_led(&sight, tempo.shows_steps(sight.world)),
+    }
+}
+
+/// What is so while no server leads a majority.
+fn not_led(sight: &ClusterSummary, steps: bool) -> Vec<Claim> {
+    let (needed, of) = (sight.needed(), sight.voters());
+    // A majority is one number only if no change of members is in progress or unknown to a server.
+    let mut servers = sight.world.nodes().filter_map(|(_, node)| node.server());
+    let has_one_majority =
+        !sight.members.is_joint() && servers.all(|it| *it.raft().membership() == sight.members);
+    if let Some(claim) = repair::no_election(sight) {
+        return vec![claim];
+    }
+    if sight.world.nodes().all(|(_, node)| node.server().is_none()) {
+        return vec![Claim::AllDown { servers: of, needed }];
+    }
+    let all_up = sight.world.nodes().filter(|(_, node)| node.server().is_some()).count();
+    if sight.up.len() < needed
+        && has_one_majority
+        && !sight.up.is_empty()
+        && sight.up.len() == all_up
+    {
+        let up = sight.up.iter().map(|server| server.id()).collect();
+        return vec![Claim::FewUp { up, needed, of }];
+    }
+    let mut claims = Vec::new();
+    if steps {
+        claims.extend(election(sight));
+    }
+    claims.extend(stranded(sight));
+    if let Some(leader) = sight.leader.filter(|leader| !sight.runs(leader.id())) {
+        claims.push(Claim::Paused { server: leader.id(), leads: true });
+    }
+    if let Some(leader) = sight.leader {
+        claims.push(match sight.view.authority(leader.id()).and_then(|it| it.obstacle) {
+            Some(Obstacle::Outdated) => Claim::Outdated { leader: leader.id() },
+            _ => Claim::Unanswered { leader: leader.id() },
+        });
+    } else if !sight.view.connected_voters().is_empty() {
+        if steps {
+            claims.extend(timers(sight));
+        }
+        claims.push(Claim::Leaderless);
+    } else {
+        let is_paused = sight.world.nodes().any(|(_, node)| node.is_paused());
+        let plain = has_one_majority && !is_paused && !sight.up.is_empty();
+        claims.push(if plain { Claim::NoGroup { needed, of } } else { Claim::Stuck });
+    }
+    claims
+}
+
+/// A leader that cannot talk with a majority, because links are cut.
+fn stranded(sight: &ClusterSummary) -> Option<Claim> {
+    let leader = sight.leader.filter(|leader| sight.runs(leader.id()))?.id();
+    let company = sight.company(leader);
+    let is_cut_off = sight.up.iter().any(|it| !sight.talk(leader, it.id()))
+        && !sight.view.reach(leader)?.is_quorum();
+    let of = sight.voters();
+    (is_cut_off && !sight.members.is_joint() && sight.members.is_voter(leader))
+        .then_some(Claim::Stranded { leader, company, of })
+}
+
+fn election(sight: &ClusterSummary) -> Option<Claim> {
+    let nobody_leads = sight.leader.is_none();
+    let running = || sight.up.iter().copied().filter(|server| sight.runs(server.id()));
+    let of_role = |role| running().filter(move |server| server.raft().role() == role);
+    let Some(term) = of_role(Role::Candidate).map(|server| server.raft().term()).max() else {
+        let asks = of_role(Role::PreCandidate).next()?;
+        return Some(Claim::Asks { server: asks.id() });
+    };
+    let candidates: Vec<&Server> =
+        of_role(Role::Candidate).filter(|server| server.raft().term() == term).collect();
+    if let [only] = candidates.as_slice() {
+        let share = match sight.view.votes(only.id())?.shares()[..] {
+            [share] if share.voters > 1 => Some((share.needed, share.voters)),
+            _ => None,
+        };
+        return Some(Claim::Candidate { server: only.id(), share, nobody_leads });
+    }
+    let ids = candidates.iter().map(|server| server.id()).collect();
+    if !candidates.iter().any(|candidate| may_win(sight, candidate)) {
+        return Some(Claim::SplitVote { candidates: ids });
+    }
+    let open = running()
+        .filter(|server| is_free(server, term))
+        .find(|voter| candidates.iter().all(|candidate| would_choose(sight, voter, candidate)));
+    Some(Claim::Rivals { candidates: ids, open: open.map(Server::id), nobody_leads })
+}
+
+/// True if the votes that a candidate has, or can still get, are enough.
+fn may_win(sight: &ClusterSummary, candidate: &Server) -> bool {
+    let (id, raft) = (candidate.id(), candidate.raft());
+    let answers = |voter: ServerId| {
+        let way = (Endpoint::Server(voter), Endpoint::Server(id));
+        sight.world.in_flight().any(|(_, flight)| (flight.from, flight.to) == way)
+    };
+    let may_vote = |server: &Server| {
+        server.raft().vote() == Some(id)
+            || (is_free(server, raft.term())
+                && sight.talk(server.id(), id)
+                && accepts_log(server, candidate))
+    };
+    Tally::of(raft.membership(), |voter| {
+        raft.votes().get(&voter) == Some(&true)
+            || answers(voter)
+            || sight.world.server(voter).is_some_and(may_vote)
+    })
+    .is_quorum()
+}
+
+/// True if a server still has its vote of a term.
+fn is_free(server: &Server, term: Term) -> bool {
+    let raft = server.raft();
+    let may_vote = !raft.is_abstaining() || raft.vote_threshold().is_some();
+    may_vote && (raft.term() < term || (raft.term() == term && raft.vote().is_none()))
+}
+
+/// True if a server that has its vote gives it to this candidate, if it is asked.
+fn would_choose(sight: &ClusterSummary, voter: &Server, candidate: &Server) -> bool {
+    let (raft, config) = (voter.raft(), voter.raft().config());
+    let waited = raft.election_timer().is_some_and(|timer| {
+        timer.armed + config.election_timeout_min <= sight.world.local_time(voter.id())
+    });
+    let is_loyal = raft.role() == Role::Leader || (raft.leader().is_some() && !waited);
+    !is_loyal && accepts_log(voter, candidate) && sight.talk(voter.id(), candidate.id())
+}
+
+/// True if a candidate's log is as up to date as the voter's, and as any that the voter has lost.
+fn accepts_log(voter: &Server, candidate: &Server) -> bool {
+    let last = candidate.raft().log().last();
+    last >= voter.raft().log().last() && !voter.raft().withholds_vote_from(last)
+}
+
+/// Whose timer runs out first, while nobody leads or asks for votes.
+fn timers(sight: &ClusterSummary) -> Option<Claim> {
+    let world = sight.world;
+    // Whoever thinks that it belongs to the bank may ask, whatever the others think.
+    let up = || world.nodes().filter_map(|(_, node)| node.server());
+    let running = || up().filter(|server| sight.runs(server.id()));
+    if running().any(|server| server.raft().role() != Role::Follower) {
+        return None;
+    }
+    let ends = running().filter_map(|server| {
+        let clock = world.node(server.id())?.clock();
+        Some((clock.world(server.raft().election_timer()?.deadline), server.id()))
+    });
+    let (_, first) = ends.min()?;
+    let latest = running().max_by_key(|server| server.raft().term())?;
+    let last = latest.raft().leader().filter(|leader| world.server(*leader).is_none());
+    // What the last leader has sent starts timers again. So does a vote.
+    use PacketKind::{Append, Heartbeat, Snapshot, TimeoutNow, VoteRequest};
+    let moves = [Append, Heartbeat, Snapshot, VoteRequest, TimeoutNow];
+    if world.in_flight().any(|(_, flight)| moves.contains(&flight.packet.kind())) {
+        return last.map(|leader| Claim::LeaderLost { leader });
+    }
+    let gone = match last {
+        Some(leader) => Gone::Crashed(leader),
+        None if latest.raft().term() == Term::default() => Gone::NotYet,
+        None => Gone::Otherwise,
+    };
+    Some(Claim::Timers { first, gone })
+}
+
+/// What is so while a server leads a majority.
+fn led(
+    simulation: &Simulation,
+    sight: &ClusterSummary,
+    leader: &Server,
+    tempo: Tempo,
+) -> Vec<Claim> {
+    let (id, steps) = (leader.id(), tempo.shows_steps(sight.world));
+    let mut claims = Vec::new();
+    if let Some(to) = leader.raft().transferee() {
+        claims.push(Claim::HandsOver { from: id, to });
+    }
+    claims.extend(repair::progress(sight, id));
+    claims.extend(work::elected(simulation, sight, leader, tempo));
+    let is_busy = sight.world.load().is_on();
+    if steps || !is_busy {
+        claims.extend(work::answered(sight, Span::ZERO));
+    }
+    if sight.members.is_joint() {
+        claims.push(Claim::MembersChange);
+    }
+    if steps {
+        claims.extend(snapshot(sight, leader));
+        claims.extend(work::copying(simulation, sight, leader));
+        claims.extend(work::mining(leader));
+        claims.extend(work::asked(sight));
+    }
+    if steps || !is_busy {
+        claims.extend(work::answered(sight, tempo.news()));
+    } else {
+        claims.extend(work::rate(simulation, sight, leader, tempo));
+    }
+    claims.extend(old_leader(sight, leader));
+    claims.extend(behind(sight, leader));
+    claims.extend(lasting(sight, leader));
+    claims
+}
+
+fn snapshot(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
+    let is_sent = |to: &ServerId| {
+        let flow = leader.raft().progress(*to).map(|progress| progress.flow());
+        let has = sight.world.server(*to).map(|server| server.raft().last_index());
+        matches!(flow, Some(Flow::Snapshot { .. })) && has < Some(leader.base())
+    };
+    let from = leader.id();
+    let reached = |to: &ServerId| sight.runs(*to) && sight.talk(from, *to);
+    sight.members.all().filter(reached).find(is_sent).map(|to| Claim::Snapshot { from, to })
+}
+
+fn old_leader(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
+    let (new, term) = (leader.id(), leader.raft().term());
+    let old = sight.world.leaders().find(|other| other.raft().term() < term)?.id();
+    Some(Claim::TwoLeaders { new, old, apart: !sight.talk(new, old) })
+}
+
+/// How many final blocks a server must lack at least to have missed them.
+const MISSED: u64 = 2;
+
+fn behind(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
+    let (id, commit) = (leader.id(), leader.raft().commit());
+    let lacks = |server: &Server| commit.0.saturating_sub(server.raft().last_index().0);
+    let others = sight.members.all().filter_map(|id| sight.world.server(id));
+    let reached = others.filter(|it| sight.runs(it.id()) && sight.talk(id, it.id()));
+    let most = reached.max_by_key(|server| lacks(server))?;
+    let blocks = lacks(most);
+    (blocks >= MISSED).then(|| Claim::Behind { server: most.id(), leader: id, blocks })
+}
+
+/// What stays so for a while.
+fn lasting(sight: &ClusterSummary, leader: &Server) -> Vec<Claim> {
+    let (id, world) = (leader.id(), sight.world);
+    let mut claims = Vec::new();
+    let cut_off = sight.cut_off_from(id);
+    if !cut_off.is_empty() {
+        claims.push(Claim::CutOff { leader: id, servers: cut_off });
+    }
+    claims.extend(without(sight, leader));
+    let paused = sight.members.all().find(|it| world.node(*it).is_some_and(Node::is_paused));
+    claims.extend(paused.map(|server| Claim::Paused { server, leads: false }));
+    let learner = sight.members.learners().iter().copied().find(|id| sight.runs(*id));
+    claims.extend(learner.map(|server| Claim::Learner { server }));
+    let percent = world.channel().settings().loss / 10_000;
+    if percent > 0 {
+        claims.push(Claim::Lossy { leader: id, percent });
+    }
+    let ignores =
+        |other: &ServerId| world.server(*other).is_some_and(|it| it.raft().leader() != Some(id));
+    claims.push(match sight.members.all().find(ignores) {
+        Some(by) => Claim::Unheard { leader: id, by },
+        None if sight.members.all().all(|member| member == id) => Claim::Alone { server: id },
+        None => Claim::Calm { leader: id },
+    });
+    claims
+}
+
+/// Which servers are down, for one and the same reason.
+fn without(sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
+    let down = sight.down();
+    let why = |id: &ServerId| sight.world.node(*id).and_then(Node::down).map(why);
+    let first = down.first().and_then(why)?;
+    let servers: Vec<ServerId> = down.iter().copied().filter(|id| why(id) == Some(first)).collect();
+    let others = sight.company(leader.id()).len() + 1;
+    let is_rest = others + servers.len() == sight.members.all().count();
+    let left = is_rest.then_some(others);
+    Some(Claim::Without { leader: leader.id(), servers, why: first, left })
+}
+
+pub fn why(down: &Down) -> Why {
+    match down {
+        Down::Crashed => Why::Crashed,
+        Down::Stopped(StopReason::DiskFull { .. }) => Why::DiskFull,
+        Down::Stopped(StopReason::Unreadable(_)) => Why::Unreadable,
+        Down::Stopped(StopReason::Planned) => Why::Stopped,
+    }
+}

@@ -1,0 +1,78 @@
+//! What the column says and offers while disks are damaged.
+
+use super::Suggestion;
+use super::claim::Claim;
+use super::cluster_summary::ClusterSummary;
+use super::words::by;
+use crate::base::ServerId;
+use crate::sim::{Action, RepairStage};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::repair::{REPAIR, needs_repair};
+use crate::ui::text::words::list;
+use crate::ui::widgets::Icon;
+use crate::view::Status;
+
+/// Why damage keeps the servers from electing a leader, if it does.
+pub fn no_election(sight: &ClusterSummary) -> Option<Claim> {
+    let sound = sight.view.sound_voters().filter(|_| sight.leader.is_none())?;
+    if !sound.is_quorum() {
+        return Some(Claim::TooDamaged { servers: sound.absent().into_iter().collect() });
+    }
+    let servers = sight.view.blocking_abstainers();
+    (!servers.is_empty()).then_some(Claim::Abstain { servers })
+}
+
+/// The first repair that a leader is carrying out.
+pub fn progress(sight: &ClusterSummary, leader: ServerId) -> Option<Claim> {
+    sight.world.nodes().find_map(|(server, node)| {
+        let is_reached = sight.runs(server) && sight.talk(leader, server);
+        match sight.world.repair_stage(server) {
+            Some(stage @ RepairStage::Leaving) => Some(Claim::Repair { server, stage }),
+            Some(stage) if is_reached => Some(Claim::Repair { server, stage }),
+            _ if needs_repair(sight.world, server) || !sight.members.contains(server) => None,
+            _ => (is_reached && node.server()?.raft().is_abstaining())
+                .then_some(Claim::Refill { server, leader }),
+        }
+    })
+}
+
+pub fn too_damaged(servers: &[ServerId]) -> String {
+    let disks = by(servers.len(), "has a damaged disk", "have damaged disks");
+    format!("{} {disks}. Too few servers can vote, so the bank stays closed.", list(servers))
+}
+
+pub fn abstain(servers: &[ServerId]) -> String {
+    let have = by(servers.len(), "has", "have");
+    format!("{} {have} lost blocks, and no candidate can get enough votes.", list(servers))
+}
+
+/// A repair to ask for; or a new start, once nothing else can open the bank.
+pub fn deed(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+    let world = sight.world;
+    let ids = world.nodes().map(|(id, _)| id);
+    let damaged: Vec<ServerId> = ids.filter(|id| needs_repair(world, *id)).collect();
+    // A voter that is merely down may have the complete copy.
+    let may_open = sight.view.servers.iter().any(|it| {
+        it.status == Some(Status::Down)
+            && sight.members.is_voter(it.id)
+            && world.repair_stage(it.id).is_none()
+    });
+    if damaged.is_empty() && !may_open && matches!(claim, Claim::TooDamaged { .. }) {
+        let reset = Command::Reset { seed: world.seed() };
+        return Some(Suggestion::new(
+            Icon::Restart,
+            "Start a new bank",
+            "you can undo that",
+            reset,
+        ));
+    }
+    // The banner offers the repair of a server that is down.
+    let server = damaged.into_iter().find(|id| world.server(*id).is_some())?;
+    let command = Command::Act(Action::repair(server));
+    Some(Suggestion::new(
+        Icon::Restart,
+        REPAIR,
+        format!("and give {server} the real chain"),
+        command,
+    ))
+}

@@ -1,0 +1,58 @@
+//! Somebody's solution of a challenge, from a link, after it was graded again.
+
+use super::challenge::listed;
+use super::lesson::wish;
+use super::reader::{Phase, Reader, Source};
+use super::{Foot, Tone, Voice, WayLook};
+use crate::scenario::{Goal, Grade};
+use crate::ui::model::command::LessonCommand;
+use crate::ui::text::typeset::typeset;
+
+/// The verdict. Its headline is fixed text, so that no title or sentence from the link can imitate it.
+pub(super) fn voice(reader: &Reader, grade: &Grade, goal: &Goal) -> Voice {
+    let task = format!("The task: {}", goal.sentence);
+    let (tone, says, because) = match (reader.source(), &grade.result) {
+        (Source::Altered(difference, _), result) => (
+            Tone::Name,
+            "This is not the course’s challenge.",
+            format!(
+                "It has the same name, but {difference}. By its own rules, it is {}solved.",
+                if result.is_ok() { "" } else { "not " }
+            ),
+        ),
+        (_, Err(why)) => (Tone::Name, "This link does not solve the challenge.", why.clone()),
+        (Source::Course(_), Ok(_)) => {
+            (Tone::Done, "This link solves the course’s challenge.", task)
+        }
+        (Source::Text(_), Ok(_)) => {
+            (Tone::Name, "This link solves a challenge that is not in the course.", task)
+        }
+    };
+    let note = match reader.source().fingerprint() {
+        None => {
+            "Raftbank replayed the moves and graded them again, by the course’s rules.".to_owned()
+        }
+        Some(fingerprint) => format!(
+            "The link brings its own rules, with the fingerprint {fingerprint}. If you wrote the \
+             challenge, compare that with the one in Share."
+        ),
+    };
+    let watch = match reader.phase() {
+        Phase::Watching => wish("Skip", WayLook::Button, LessonCommand::Next),
+        _ => wish("Watch it", WayLook::Main, LessonCommand::Back),
+    };
+    Voice {
+        comes_first: true,
+        who: typeset(reader.prepared().title()),
+        tone,
+        says: says.to_owned(),
+        because: Some(("", typeset(&because))),
+        moves: listed("The moves", &reader.solution_moves()),
+        note,
+        foot: Foot::new(
+            "",
+            vec![wish("Try it yourself", WayLook::Button, LessonCommand::Again), watch],
+        ),
+        ..Voice::default()
+    }
+}

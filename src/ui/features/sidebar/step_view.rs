@@ -1,0 +1,104 @@
+//! Opens the view of the workspace that a step asks for, and closes it afterwards.
+
+use crate::ui::model::workspace::{Open, Tab};
+
+/// What a lesson has done to the workspace.
+#[derive(Clone, Debug, Default)]
+pub struct StepView {
+    /// The step that was last followed, and its view.
+    step: Option<(usize, Tab)>,
+    borrowed: Option<Borrowed>,
+}
+
+/// The workspace before the lesson changed it, and the views that the lesson left open.
+#[derive(Clone, Debug)]
+struct Borrowed {
+    was_open: bool,
+    before: String,
+    after: String,
+}
+
+impl StepView {
+    /// Makes the workspace fit `step`; true if that may have changed it. Once the reader closes the
+    /// workspace or chooses other views, it is theirs and stays as they left it.
+    pub fn follow(
+        &mut self,
+        step: Option<(usize, Tab)>,
+        is_open: &mut bool,
+        views: &mut Open,
+    ) -> bool {
+        self.borrowed.take_if(|borrowed| !*is_open || borrowed.after != views.names());
+        if std::mem::replace(&mut self.step, step) == step {
+            return false;
+        }
+        if let Some(borrowed) = self.borrowed.take() {
+            *is_open = borrowed.was_open;
+            set(views, &borrowed.before);
+        }
+        if let Some((_, tab)) = step {
+            let (was_open, before) = (std::mem::replace(is_open, true), views.names());
+            if was_open {
+                views.show(tab)
+            } else {
+                set(views, tab.name())
+            }
+            self.borrowed = Some(Borrowed { was_open, before, after: views.names() });
+        }
+        true
+    }
+}
+
+fn set(views: &mut Open, names: &str) {
+    let room = views.room;
+    *views = Open::named(names);
+    views.room = room;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    struct Page(StepView, bool, Open);
+
+    impl Page {
+        fn new(is_open: bool) -> Self {
+            Self(StepView::default(), is_open, Open::named("charts"))
+        }
+
+        /// The views in sight at a step.
+        fn at(&mut self, step: Option<(usize, Tab)>) -> Vec<Tab> {
+            self.0.follow(step, &mut self.1, &mut self.2);
+            if self.1 { self.2.shown() } else { Vec::new() }
+        }
+    }
+
+    #[test]
+    fn a_view_is_open_for_its_step_only() {
+        let mut page = Page::new(false);
+        assert_eq!(page.at(Some((0, Tab::Ledger))), [Tab::Ledger]);
+        assert_eq!(page.at(Some((1, Tab::Chain))), [Tab::Chain]);
+        assert_eq!(page.at(None), []);
+        assert_eq!(page.2.names(), "charts");
+    }
+
+    #[test]
+    fn a_workspace_that_the_reader_opened_stays_open() {
+        let mut page = Page::new(true);
+        assert_eq!(page.at(Some((0, Tab::Ledger))), [Tab::Ledger, Tab::Charts]);
+        assert_eq!(page.at(None), [Tab::Charts]);
+
+        let mut page = Page::new(false);
+        page.at(Some((0, Tab::Ledger)));
+        page.2.toggle(Tab::Log);
+        assert_eq!(page.at(None), [Tab::Ledger, Tab::Log]);
+    }
+
+    #[test]
+    fn a_view_that_the_reader_closed_stays_closed_until_the_next_step() {
+        let mut page = Page::new(false);
+        page.at(Some((0, Tab::Ledger)));
+        page.1 = false;
+        assert_eq!(page.at(Some((0, Tab::Ledger))), []);
+        assert_eq!(page.at(Some((1, Tab::Ledger))), [Tab::Ledger]);
+    }
+}

@@ -1,0 +1,199 @@
+//! What is most worth trying at this moment. Each deed is possible and changes something.
+
+use super::Suggestion;
+use super::claim::{Claim, Why};
+use super::cluster_summary::ClusterSummary;
+use super::words::{by, number};
+use crate::base::{Endpoint, ServerId, Span, shared_sort};
+use crate::raft::Role;
+use crate::server::{PacketKind, Server};
+use crate::sim::{Action, ActionKind, Chaos, LoadRate, World};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::actions::{cut_in_two, is_cut, pay};
+use crate::ui::text::words::list;
+use crate::ui::widgets::Icon;
+use std::cmp::Reverse;
+
+pub const DEEDS_MAX: usize = 3;
+
+/// The deeds that suit a moment and what is said of it, the best first.
+pub fn of(world: &World, claim: &Claim, looks_back: bool) -> Vec<Suggestion> {
+    let sight = ClusterSummary::of(world);
+    let sight = &sight;
+    let is_closed = matches!(
+        claim,
+        Claim::AllDown { .. }
+            | Claim::FewUp { .. }
+            | Claim::TooDamaged { .. }
+            | Claim::Abstain { .. }
+    );
+    let mut deeds: Vec<Suggestion> = hold_back(sight, claim).into_iter().collect();
+    deeds.extend(super::repair::deed(sight, claim));
+    deeds.extend(heal(sight));
+    deeds.extend(restart(sight).into_iter().take(if is_closed { DEEDS_MAX } else { 1 }));
+    deeds.extend(resume(sight));
+    let pay = pay_somebody(sight, is_closed).filter(|_| !world.load().is_on());
+    let crash = crash(sight, claim);
+    let cut = cut(world);
+    let ways = match looks_back {
+        true => [crash, cut, pay],
+        false => [pay, crash, cut],
+    };
+    let (first, rest) = ways.split_at(2);
+    deeds.extend(first.iter().flatten().cloned());
+    deeds.extend(quiet(world));
+    deeds.extend(rest.iter().flatten().cloned());
+    deeds.extend(nudge(sight, claim));
+    deeds.truncate(DEEDS_MAX);
+    deeds
+}
+
+fn deed(
+    icon: Icon,
+    name: impl Into<String>,
+    about: impl Into<String>,
+    action: Action,
+) -> Suggestion {
+    Suggestion::new(icon, name, about, Command::Act(action))
+}
+
+impl Suggestion {
+    fn on_key(self, key: &'static str) -> Self {
+        Self { key: Some(key), ..self }
+    }
+}
+
+fn pay_somebody(sight: &ClusterSummary, is_closed: bool) -> Option<Suggestion> {
+    let (name, action) = pay(sight.world)?;
+    let ActionKind::Submit { client, via, .. } = action.kind() else { return None };
+    sight.world.client(client)?.may_submit(via).ok()?;
+    let about = match sight.leader {
+        _ if is_closed => "and see it wait".to_owned(),
+        None => "and see it wait for a leader".to_owned(),
+        Some(leader) if !sight.decides(leader) => "and see it wait".to_owned(),
+        Some(_) => format!("from {client}"),
+    };
+    Some(deed(Icon::Pay, name, about, action).on_key("P"))
+}
+
+fn crash(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+    let leader = sight.leader?;
+    let server = leader.id();
+    let left = sight.company(server).len();
+    let about = match claim {
+        Claim::Copying { height, .. } | Claim::Mining { height, .. } => {
+            format!("before {} is final", super::words::block(*height))
+        }
+        _ if sight.voters() == 1 || !sight.decides(leader) => "and restart it later".to_owned(),
+        _ if left < sight.needed() => "and see the bank stop".to_owned(),
+        _ => "and see who takes over".to_owned(),
+    };
+    Some(deed(Icon::Crash, "Crash the leader", about, Action::Crash { server }).on_key("C"))
+}
+
+fn cut(world: &World) -> Option<Suggestion> {
+    let groups = cut_in_two(world)?;
+    let mut sizes: Vec<usize> = groups.iter().map(|group| group.len()).collect();
+    shared_sort::sort_by_key(&mut sizes, |size| Reverse(*size));
+    let [many, few] = sizes.as_slice() else { return None };
+    let about =
+        format!("into {} {} and {}", number(*many), by(*many, "server", "servers"), number(*few));
+    Some(deed(Icon::Cut, "Cut the network", about, Action::Partition { groups }).on_key("X"))
+}
+
+fn heal(sight: &ClusterSummary) -> Option<Suggestion> {
+    if !is_cut(sight.world) {
+        return None;
+    }
+    let cut_off = sight.leader.map(|leader| sight.cut_off_from(leader.id())).unwrap_or_default();
+    let decides = sight.leader.is_some_and(|leader| sight.decides(leader));
+    let about = match cut_off.len() {
+        1..=3 if decides => {
+            format!("{} {} up", list(&cut_off), by(cut_off.len(), "catches", "catch"))
+        }
+        _ => "and see them agree again".to_owned(),
+    };
+    Some(deed(Icon::Heal, "Heal the network", about, Action::Heal).on_key("H"))
+}
+
+/// The servers that can come back.
+fn restart(sight: &ClusterSummary) -> Vec<Suggestion> {
+    let is_readable = |id: &ServerId| {
+        let down = sight.world.node(*id).and_then(|node| node.down());
+        down.is_some_and(|down| super::now::why(down) != Why::Unreadable)
+    };
+    let deeds = sight.down().into_iter().filter(is_readable).enumerate().map(|(place, server)| {
+        let about = match sight.leader {
+            Some(leader) if sight.decides(leader) => "it copies what it has missed",
+            _ if sight.up.is_empty() => "it comes back with what is on its disk",
+            _ => "it can vote, too",
+        };
+        let name = format!("Restart {server}");
+        let restart = deed(Icon::Restart, name, about, Action::Restart { server });
+        // The key restarts a server only while there is no leader to crash.
+        if sight.leader.is_none() && place == 0 { restart.on_key("C") } else { restart }
+    });
+    deeds.collect()
+}
+
+fn resume(sight: &ClusterSummary) -> Option<Suggestion> {
+    let paused = sight.world.nodes().find(|(_, node)| node.is_paused() && node.server().is_some());
+    let (server, _) = paused?;
+    let (name, about) = (format!("Resume {server}"), "it goes on where it stopped");
+    Some(deed(Icon::Run, name, about, Action::Resume { server }))
+}
+
+/// Stops what happens by itself.
+fn quiet(world: &World) -> Option<Suggestion> {
+    let (load, chaos) = (world.load(), world.chaos());
+    if load.is_on() {
+        let rate = load.0.div_ceil(1000) as usize;
+        let about = format!("{rate}\u{a0}{} a second", by(rate, "payment", "payments"));
+        let off = Action::Load { rate: LoadRate::OFF };
+        return Some(deed(Icon::Load, "Stop the load", about, off));
+    }
+    let off = Action::Chaos { strength: Chaos::Off };
+    let about = "they come and go by themselves";
+    (chaos != Chaos::Off).then(|| deed(Icon::Load, "Stop the random faults", about, off))
+}
+
+/// While nobody asks for votes: another server than the first begins.
+fn nudge(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+    let Claim::Timers { first, .. } = claim else { return None };
+    let may = |server: ServerId| server != *first && sight.runs(server);
+    let voting = sight.up.iter().filter(|server| !server.raft().is_abstaining());
+    let server = voting.map(|server| server.id()).find(|id| may(*id))?;
+    let about = format!("before {first}’s timer runs out");
+    let name = format!("Let {server} ask for votes");
+    Some(deed(Icon::Lead, name, about, Action::Nudge { server }))
+}
+
+/// While two servers want the same vote: the one whose request would come first is held back.
+fn hold_back(sight: &ClusterSummary, claim: &Claim) -> Option<Suggestion> {
+    let Claim::Rivals { candidates, open: Some(voter), .. } = claim else { return None };
+    let requests = sight.world.in_flight().filter_map(|(message, flight)| {
+        let asks = (flight.packet.kind(), flight.to);
+        match flight.from {
+            Endpoint::Server(from)
+                if asks == (PacketKind::VoteRequest, Endpoint::Server(*voter))
+                    && candidates.contains(&from) =>
+            {
+                Some((flight.arrives_at, message, from))
+            }
+            _ => None,
+        }
+    });
+    let mut requests: Vec<_> = requests.collect();
+    shared_sort::sort(&mut requests);
+    let [(soon, message, first), .., (late, _, second)] = requests.as_slice() else { return None };
+    let by = late.since(*soon) + MARGIN;
+    let is_open = |server: &Server| server.raft().role() == Role::Candidate;
+    (first != second && sight.world.server(*first).is_some_and(is_open)).then(|| {
+        let name = format!("Hold back {first}’s request");
+        let about = format!("so that {second} reaches {voter} first");
+        deed(Icon::Hold, name, about, Action::Delay { message: *message, by })
+    })
+}
+
+/// By how much a message that is held back comes after the other one.
+const MARGIN: Span = Span::ms(5);

@@ -1,0 +1,100 @@
+//! Every deed is possible and changes something.
+
+use super::super::now::{Tempo, claims};
+use super::super::{Suggestion, suggestions};
+use crate::sim::{Action, Simulation};
+use crate::ui::model::command::Command;
+use crate::ui::testing::{act, fresh, pass, watch};
+
+/// What a deed does.
+fn action(deed: &Suggestion) -> &Action {
+    match &deed.command {
+        Some(Command::Act(action)) => action,
+        other => panic!("{other:?} is no deed in the world"),
+    }
+}
+
+/// The parts of a world that somebody sees.
+fn seen(simulation: &Simulation) -> String {
+    let world = simulation.world();
+    let state = |(id, it): (_, &crate::sim::Node)| {
+        (it.server().is_some(), it.is_paused(), it.down().cloned(), world.can_repair(id))
+    };
+    let up: Vec<_> = world.nodes().map(state).collect();
+    let timers: Vec<_> = world
+        .nodes()
+        .filter_map(|(_, it)| {
+            Some((it.server()?.raft().role(), it.server()?.raft().election_timer()))
+        })
+        .collect();
+    let flights: Vec<_> = world.in_flight().map(|(id, flight)| (id, flight.arrives_at)).collect();
+    let waiting: usize = world.clients().map(|client| client.unanswered()).sum();
+    let channel =
+        (world.channel().groups(), world.channel().cuts().count(), world.channel().has_own_links());
+    format!(
+        "{up:?} {timers:?} {flights:?} {waiting} {channel:?} {:?} {:?}",
+        world.load(),
+        world.chaos()
+    )
+}
+
+fn offered(simulation: &Simulation) -> Vec<Suggestion> {
+    let claim = &claims(simulation, Tempo::STILL)[0];
+    suggestions::of(simulation.world(), claim, false)
+}
+
+fn names(simulation: &Simulation) -> Vec<String> {
+    offered(simulation).into_iter().map(|deed| deed.name).collect()
+}
+
+#[test]
+fn each_deed_is_possible_and_changes_something() {
+    let mut tried = 0;
+    for seed in 100..130 {
+        watch(seed, 90, |simulation| {
+            let deeds = offered(simulation);
+            assert!(deeds.len() <= suggestions::DEEDS_MAX);
+            for deed in deeds.iter().filter(|it| !matches!(it.command, Some(Command::Reset { .. })))
+            {
+                let mut copy = simulation.clone();
+                let done = copy.act(action(deed).clone());
+                assert_eq!(done, Ok(()), "seed {seed}: {}", deed.name);
+                assert_ne!(seen(&copy), seen(simulation), "seed {seed}: {}", deed.name);
+                tried += 1;
+            }
+        });
+    }
+    assert!(tried > 1_000, "{tried}");
+}
+
+#[test]
+fn deeds_change_with_the_moment() {
+    let mut simulation = fresh(5);
+    assert_eq!(names(&simulation), ["Pay Bob 10", "Cut the network", "Let S1 ask for votes"]);
+    pass(&mut simulation, 2_000);
+    assert_eq!(names(&simulation), ["Pay Bob 10", "Crash the leader", "Cut the network"]);
+    let cut = offered(&simulation).remove(2);
+    assert_eq!(cut.about, "into three servers and two");
+    simulation.act(action(&cut).clone()).expect("it is possible");
+    assert_eq!(names(&simulation), ["Heal the network", "Pay Bob 10", "Crash the leader"]);
+    act(&mut simulation, "heal");
+    act(&mut simulation, "load 20/s");
+    assert_eq!(names(&simulation), ["Crash the leader", "Stop the load", "Cut the network"]);
+    act(&mut simulation, "load off");
+    for server in 1..=5 {
+        act(&mut simulation, &format!("crash S{server}"));
+    }
+    assert_eq!(names(&simulation), ["Restart S1", "Restart S2", "Restart S3"]);
+}
+
+#[test]
+fn the_cut_leaves_the_leader_in_the_minority() {
+    for servers in 3..=9 {
+        let mut simulation = fresh(servers);
+        pass(&mut simulation, 3_000);
+        let cut = offered(&simulation).into_iter().find(|deed| deed.key == Some("X"));
+        simulation.act(action(&cut.expect("nothing is cut")).clone()).expect("it is possible");
+        let says = claims(&simulation, Tempo::STILL)[0].now();
+        assert!(says.contains("still leads, but the cut leaves it"), "{servers}: {says}");
+    }
+}

@@ -1,0 +1,76 @@
+//! Broken promises, in people's words.
+
+use super::super::violation;
+use crate::base::Rule;
+use crate::scenario::{Scenario, prepare_exactly};
+use crate::sim::Simulation;
+use crate::trace::EventId;
+use crate::ui::model::command::Command;
+use expect_test::expect;
+
+/// The end of a scenario in which a promise breaks.
+pub fn broken(text: &str) -> Simulation {
+    let told =
+        prepare_exactly(&Scenario::parse(text).expect("it can be read")).expect("it can be played");
+    let mut replay = told.run.replay().expect("it can be repeated");
+    while !replay.advance(1_000).expect("it is repeated") {}
+    replay.into_simulation()
+}
+
+/// What is said of the promise that breaks without a rule, and of the way to the moment that did it.
+fn told(rule: Rule) -> String {
+    let name = rule.name().replace('-', "_");
+    let text =
+        std::fs::read_to_string(format!("tests/data/rules/{name}.txt")).expect("it has a run");
+    let simulation = broken(&text);
+    let found = violation::first(&simulation).expect("a promise is broken");
+    let voice = violation::voice(&simulation, found);
+    assert_eq!(voice.rule.as_ref().map(|(rule, _)| *rule), Some(rule));
+    let [go, again] = voice.deeds.as_slice() else { panic!("{:?}", voice.deeds) };
+    assert_eq!(again.name, "Run it again with the rule on");
+    let Some(Command::Jump(event)) = go.command else { panic!("{go:?}") };
+    assert!(simulation.trace().get(EventId(event)).is_some(), "the run has forgotten it");
+    format!("{}\n- {}: {}\n  {}\n", voice.says, go.name, go.about, voice.foot.says)
+}
+
+#[test]
+fn a_broken_promise_names_whom_it_concerns_and_leads_to_its_moment() {
+    let rules = [
+        Rule::ElectionRestriction,
+        Rule::PersistentVote,
+        Rule::ExactlyOnce,
+        Rule::ReadConfirmation,
+        Rule::Verification,
+        Rule::CommitCurrentTerm,
+        Rule::StepDown,
+        Rule::AppendConsistency,
+    ];
+    let told: String = rules.into_iter().map(told).collect();
+    expect![[r#"
+        Bob’s 4 are gone. S3 became leader without block 2 and wrote another in its place.
+        - Go to the vote that did it: S2 voted for S3 at 0.885 s
+          15 of 19 promises still hold.
+        S3 voted twice in term 1: for S1 and for S2.
+        - Go to the moment: at 0.33 s
+          17 of 19 promises still hold.
+        Alice paid Bob 4 once, but the bank moved the money twice.
+        - Go to the moment: at 1.087 s
+          15 of 19 promises still hold.
+        S1 told Bob a balance from an outdated chain.
+        - Go one step back: at 0.75 s
+          18 of 19 promises still hold.
+        S2 has taken a block that doesn’t check out.
+        - Go to the moment: at 0.486 s
+          15 of 19 promises still hold.
+        Bob’s 4 are gone. S5 became leader without block 2.
+        - Go to the vote that did it: S2 voted for S5 at 7.359 s
+          18 of 19 promises still hold.
+        S2 and S1 were both elected in term 2.
+        - Go to the moment: at 0.777 s
+          18 of 19 promises still hold.
+        S1 shares a block with another server, but not the blocks before it.
+        - Go to the moment: at 1.268 s
+          13 of 19 promises still hold.
+    "#]]
+    .assert_eq(&told.replace('\u{a0}', " "));
+}

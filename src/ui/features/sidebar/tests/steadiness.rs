@@ -1,0 +1,76 @@
+//! A sentence can be read before it goes, however quickly time passes.
+
+use super::super::now::{Tempo, claims};
+use super::super::steady::Steady;
+use crate::base::Span;
+use crate::sim::Simulation;
+use crate::ui::features::timeline::SPEEDS;
+use crate::ui::testing::{act, fresh, pass};
+
+/// How often the page is made anew.
+const LOOK_MS: u64 = 100;
+
+/// How long each sentence stays at least, whatever happens.
+const LEAST_MS: u64 = 500;
+
+/// The sentences that somebody sees at a speed, and for how many milliseconds each.
+fn seen(simulation: &mut Simulation, us_per_ms: u64, looks: u64) -> Vec<(String, u64)> {
+    let mut steady = Steady::default();
+    let mut seen: Vec<(String, u64)> = Vec::new();
+    for look in 0..looks {
+        let tempo = Tempo { us_per_ms };
+        let (world, at_ms) = (simulation.world(), (look * LOOK_MS) as f64);
+        let says = steady.choose(claims(simulation, tempo), world, at_ms, true).now();
+        match seen.last_mut() {
+            Some((last, time)) if *last == says => *time += LOOK_MS,
+            _ => seen.push((says, LOOK_MS)),
+        }
+        simulation.run_until(simulation.world().now() + Span::us(us_per_ms * LOOK_MS));
+    }
+    seen
+}
+
+#[test]
+fn nothing_flickers_at_any_speed() {
+    for (name, us_per_ms) in SPEEDS {
+        for trouble in ["chaos off", "load 20/s", "crash S2", "partition S1 S2 | S3 S4 S5"] {
+            let mut simulation = fresh(5);
+            pass(&mut simulation, 1_500);
+            act(&mut simulation, trouble);
+            act(&mut simulation, "Alice: transfer Bob 10");
+            let looks = if us_per_ms > 1_000 { 30 } else { 200 };
+            let seen = seen(&mut simulation, us_per_ms, looks);
+            let whole = &seen[..seen.len() - 1];
+            let short = whole.iter().find(|(_, time)| *time < LEAST_MS);
+            assert_eq!(short, None, "{name}, {trouble}: {seen:#?}");
+        }
+    }
+}
+
+#[test]
+fn what_somebody_does_is_told_at_once() {
+    let mut simulation = fresh(5);
+    pass(&mut simulation, 2_000);
+    let mut steady = Steady::default();
+    let mut says = |simulation: &Simulation, at_ms| {
+        let claims = claims(simulation, Tempo { us_per_ms: 20 });
+        steady.choose(claims, simulation.world(), at_ms, true).now()
+    };
+    assert!(says(&simulation, 0.0).contains("the others follow"));
+    act(&mut simulation, "partition S1 S2 | S3 S4 S5");
+    let told = says(&simulation, 100.0);
+    assert!(told.contains("cut"), "{told}");
+}
+
+#[test]
+fn a_moment_has_the_same_sentence_whenever_somebody_comes_to_it() {
+    let mut simulation = fresh(5);
+    pass(&mut simulation, 1_000);
+    let mut steady = Steady::default();
+    for step in 0..200 {
+        let first = claims(&simulation, Tempo::STILL).remove(0);
+        let said = steady.choose(claims(&simulation, Tempo::STILL), simulation.world(), 0.0, false);
+        assert_eq!(said, first, "step {step}");
+        pass(&mut simulation, 7);
+    }
+}

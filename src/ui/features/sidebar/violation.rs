@@ -1,0 +1,270 @@
+//! A broken promise: what happened to whom, the rule that would have prevented it, and the way to the
+//! moment that did it.
+//!
+//! The judges say which promise was broken, and by which event. Whom it concerns is found in that
+//! event, in the run before it, and in what clients were told. What cannot be found is not said.
+
+use super::claim::Payment;
+use super::words::{block, moment};
+use super::{Foot, Suggestion, Tone, Voice, Way, WayLook, work};
+use crate::bank::{RequestId, Verdict};
+use crate::base::{Endpoint, Index, Rule, ServerId, Term};
+use crate::check::{Property, RuleEffect, Violation};
+use crate::client::{self, Status};
+use crate::raft::{Message, Role};
+use crate::server::{Fact, Packet, Server};
+use crate::sim::{Simulation, World};
+use crate::trace::{Event, EventId, EventKind};
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::{leader, lies, most_advanced};
+use crate::ui::model::workspace::{Ask, Tab};
+use crate::ui::text::words::list;
+use crate::ui::widgets::Icon;
+use crate::why::holds;
+
+/// The broken promise to speak of: one that a rule defends which is off, or else the first.
+pub fn first(simulation: &Simulation) -> Option<&Violation> {
+    let off = simulation.world().config().rules.off();
+    let defended: Vec<RuleEffect> = off.map(RuleEffect::of).collect();
+    let is_defended = |found: &Violation| defended.contains(&RuleEffect::Safety(found.property));
+    let found = simulation.checkers().violations();
+    found.min_by_key(|found| (!is_defended(found), found.event))
+}
+
+pub fn voice(simulation: &Simulation, found: &Violation) -> Voice {
+    let rules = simulation.world().config().rules;
+    let rule =
+        culprit(simulation, found.property).map(|off| (off, Command::Rules(rules.with(off))));
+    let again = rule.clone().map(|(_, command)| {
+        let name = "Run it again with the rule on";
+        Suggestion::new(Icon::Fork, name, "everything else as it was", command)
+    });
+    let all = Property::ALL.len();
+    let held = all - simulation.checkers().violations().count();
+    let see = Way::new("See them all", WayLook::Link, Command::Dock(Ask::Open(Tab::Safety)));
+    Voice {
+        comes_first: true,
+        who: "A promise is broken".to_owned(),
+        tone: Tone::Alarm,
+        leave: Some(("Close", Command::HearPromise(found.event))),
+        says: says(simulation, found),
+        because: rule.is_none().then(|| ("", blame(simulation))),
+        rule,
+        deeds: way_there(simulation, found).into_iter().chain(again).collect(),
+        foot: Foot::new(format!("{held} of {all} promises still hold."), vec![see]),
+        ..Voice::default()
+    }
+}
+
+fn blame(simulation: &Simulation) -> String {
+    let liars: Vec<ServerId> = lies::liars(simulation).into_iter().collect();
+    match liars.as_slice() {
+        [] => "All the rules are on.".to_owned(),
+        liars => format!("{} lied. No rule prevents that.", list(liars)),
+    }
+}
+
+/// The rule that is off and would have kept the promise.
+fn culprit(simulation: &Simulation, property: Property) -> Option<Rule> {
+    let off = || simulation.world().config().rules.off();
+    let defends = |rule: &Rule| RuleEffect::of(*rule) == RuleEffect::Safety(property);
+    off().find(defends).or_else(|| off().next())
+}
+
+pub fn says(simulation: &Simulation, found: &Violation) -> String {
+    let world = simulation.world();
+    if let Some(lost) = lost(world) {
+        return lost.says();
+    }
+    let event = simulation.trace().get(found.event);
+    let in_detail = match (found.property, event) {
+        (Property::ElectionSafety, Some(event)) => two_leaders(simulation, event),
+        (Property::OneVote, Some(event)) => two_votes(simulation, event),
+        (Property::Linearizability, Some(event)) => stale(event),
+        (Property::ExactlyOnce, _) => twice(world),
+        (Property::ValidChain, Some(event)) => unasked_members(event),
+        _ => None,
+    };
+    in_detail.unwrap_or_else(|| {
+        let server = event.and_then(|event| subject(&event.what));
+        let who = server.map_or_else(|| "A server".to_owned(), |id| id.to_string());
+        in_general(found.property).replace("{who}", &who)
+    })
+}
+
+/// Blocks are checked when they are appended, and their members when they are committed.
+fn unasked_members(event: &Event) -> Option<String> {
+    matches!(event.what, EventKind::Server(_, Fact::Committed(_) | Fact::Applied { .. }))
+        .then(|| "The members have changed, although nobody asked for that.".to_owned())
+}
+
+/// What it means that a promise is broken, by whom.
+fn in_general(property: Property) -> &'static str {
+    match property {
+        Property::ElectionSafety => "{who} leads without enough votes.",
+        Property::OneVote => "{who} voted twice in one term.",
+        Property::ExactlyOnce => "The bank carried out one payment twice.",
+        Property::Linearizability => "Clients can tell that this isn’t one single bank.",
+        Property::LeaderCompleteness => "{who} can lead without a block that is final.",
+        Property::LeaderAppendOnly => "{who} leads, and yet it changed its own chain.",
+        Property::LogMatching => {
+            "{who} shares a block with another server, but not the blocks before it."
+        }
+        Property::StateMachineSafety => "{who} has another final block than the servers before it.",
+        Property::ValidChain => "{who} has taken a block that doesn’t check out.",
+        Property::Conservation => "Money has appeared or disappeared.",
+        Property::NoOverdraft => "A payment went through without the money for it.",
+        Property::AcknowledgedStays => "What the bank told a client isn’t true any more.",
+        Property::ReplicaAgreement => {
+            "{who} has the same blocks as the others, but other balances."
+        }
+        Property::NothingGoesBack => "{who} went back to an earlier state.",
+        Property::OrderedHeights => "{who} moved money for a block that isn’t final.",
+        Property::TrueSnapshot => "{who} has a snapshot with the wrong balances.",
+        Property::NoPhantoms => "{who} answered a payment before the answer was in a final block.",
+        Property::SoundDisk => "{who} could not start again from what is on its disk.",
+        Property::Durability => "A block is called final, but too few disks have it.",
+    }
+}
+
+/// The server that an event is about, or that sent what it is about.
+fn subject(what: &EventKind) -> Option<ServerId> {
+    let sender = || match what.passage()?.from {
+        Endpoint::Server(server) => Some(server),
+        Endpoint::Client(_) => None,
+    };
+    what.server().or_else(sender)
+}
+
+/// A payment that a client was told is final, and that the chain does not hold any more.
+struct Lost {
+    payment: Payment,
+    height: Index,
+    /// The leader without it, and whether it has written another block there.
+    leader: Option<(ServerId, bool)>,
+}
+
+impl Lost {
+    fn says(&self) -> String {
+        let Payment { to, amount, .. } = self.payment;
+        let gone = format!("{to}’s {amount} are gone.");
+        let Some((leader, wrote)) = self.leader else { return gone };
+        let another = if wrote { " and wrote another in its place" } else { "" };
+        format!("{gone} {leader} became leader without {}{another}.", block(self.height))
+    }
+}
+
+fn lost(world: &World) -> Option<Lost> {
+    let leads = leader(world);
+    let reference = leads.or_else(|| most_advanced(world))?;
+    let requests = world.clients().flat_map(|client| client.requests());
+    let told = requests.filter_map(|state| match state.status {
+        Status::Done { verdict: Verdict::Committed { height }, .. } => {
+            Some((state.request.id, height))
+        }
+        _ => None,
+    });
+    let is_gone = |(id, height): &(RequestId, Index)| {
+        let mut blocks = reference.raft().log().iter();
+        *height > reference.base() && !blocks.any(|(_, block)| holds(block, *id))
+    };
+    let (id, height) = told.filter(is_gone).min_by_key(|(_, height)| *height)?;
+    let wrote = |leader: &Server| {
+        leader.block_at(height).is_some_and(|it| it.term() == leader.raft().term())
+    };
+    let leader = leads.map(|leader| (leader.id(), wrote(leader)));
+    Some(Lost { payment: work::payment(world, id)?, height, leader })
+}
+
+fn twice(world: &World) -> Option<String> {
+    let reference = leader(world).or_else(|| most_advanced(world))?;
+    let blocks = reference.raft().log().iter();
+    let all: Vec<_> = blocks.flat_map(|(_, block)| &block.body().transactions).collect();
+    let place = (1..all.len()).find(|at| all[..*at].iter().any(|other| other.id == all[*at].id))?;
+    let (from, to, amount) = (all[place].from(), all[place].to, all[place].amount);
+    Some(format!("{from} paid {to} {amount} once, but the bank moved the money twice."))
+}
+
+fn two_leaders(simulation: &Simulation, event: &Event) -> Option<String> {
+    let won = |event: &Event| match event.what {
+        EventKind::Server(server, Fact::BecameLeader(term)) => Some((server, term)),
+        _ => None,
+    };
+    let (now, term) = won(event)?;
+    let mut before = simulation.trace().iter().rev().skip_while(|other| other.id >= event.id);
+    let is_other = |(other, of): &(ServerId, Term)| *of == term && *other != now;
+    let (former, _) = before.find_map(|event| won(event).filter(is_other))?;
+    Some(format!("{former} and {now} were both elected in term\u{a0}{term}."))
+}
+
+/// The vote that an event tells of: who gave it, to whom, in which term.
+fn vote(event: &Event) -> Option<(ServerId, ServerId, Term)> {
+    let EventKind::Sent(passage) = &event.what else { return None };
+    match (passage.from, passage.to, &*passage.packet) {
+        (
+            Endpoint::Server(voter),
+            Endpoint::Server(candidate),
+            Packet::Raft(Message::RequestVoteReply(reply), _),
+        ) if reply.granted && !reply.pre_vote => Some((voter, candidate, reply.term)),
+        _ => None,
+    }
+}
+
+fn two_votes(simulation: &Simulation, event: &Event) -> Option<String> {
+    let (voter, other, term) = vote(event)?;
+    let mut before = simulation.trace().iter().filter(|other| other.id < event.id).filter_map(vote);
+    let (_, one, _) = before.find(|(by, to, of)| (*by, *of) == (voter, term) && *to != other)?;
+    Some(format!("{voter} voted twice in term\u{a0}{term}: for {one} and for {other}."))
+}
+
+fn stale(event: &Event) -> Option<String> {
+    use client::Event::Answered;
+    let EventKind::Client(client, Answered { from, verdict: Verdict::Balance { .. }, .. }) =
+        &event.what
+    else {
+        return None;
+    };
+    Some(format!("{from} told {client} a balance from an outdated chain."))
+}
+
+/// The way to the vote that let a leader in without a final block, or else to the event at which the
+/// promise broke.
+fn way_there(simulation: &Simulation, found: &Violation) -> Option<Suggestion> {
+    let go = |name, about, to: EventId| {
+        Some(Suggestion::new(Icon::Restart, name, about, Command::Jump(to.0)))
+    };
+    if let Some((event, voter, leader)) = wrong_vote(simulation) {
+        let about = format!("{voter} voted for {leader} at {}", moment(event.at));
+        return go("Go to the vote that did it", about, event.id);
+    }
+    let trace = simulation.trace();
+    let event = trace.get(found.event)?;
+    match event.cause.filter(|_| trace.last_id() == event.id) {
+        Some(cause) => {
+            go("Go one step back", format!("at {}", moment(trace.get(cause)?.at)), cause)
+        }
+        None => go("Go to the moment", format!("at {}", moment(event.at)), event.id),
+    }
+}
+
+/// The first vote for a leader that lacks a payment, by a server that had it.
+fn wrong_vote(simulation: &Simulation) -> Option<(&Event, ServerId, ServerId)> {
+    let world = simulation.world();
+    let Lost { payment, leader: Some((leader, _)), .. } = lost(world)? else { return None };
+    let leads = world.server(leader).filter(|server| server.raft().role() == Role::Leader)?;
+    let term = leads.raft().term();
+    let trace = simulation.trace();
+    let had = |server: ServerId, by: EventId| {
+        trace.iter().take_while(|event| event.id < by).any(|event| match &event.what {
+            EventKind::Server(who, Fact::Appended(block)) => {
+                *who == server && holds(block, payment.id)
+            }
+            _ => false,
+        })
+    };
+    trace.iter().find_map(|event| {
+        let (voter, candidate, of) = vote(event)?;
+        let is_it = candidate == leader && of == term && had(voter, event.id);
+        is_it.then_some((event, voter, leader))
+    })
+}

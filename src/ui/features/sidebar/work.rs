@@ -1,0 +1,165 @@
+//! What a leader is at work on, and what has just come of it.
+
+use super::claim::{Cargo, Claim, Payment, Then};
+use super::cluster_summary::ClusterSummary;
+use super::now::Tempo;
+use crate::bank::{Operation, Outcome, Refusal, Request, RequestId, Transaction, Verdict};
+use crate::base::{Endpoint, Rule, ServerId, Span, Time};
+use crate::chain::Body;
+use crate::client::Status;
+use crate::server::{Fact, Packet, Server};
+use crate::sim::{Simulation, World};
+use crate::trace::EventKind;
+use crate::ui::model::queries::block_copies;
+
+pub fn elected(
+    simulation: &Simulation,
+    sight: &ClusterSummary,
+    leader: &Server,
+    tempo: Tempo,
+) -> Option<Claim> {
+    let (id, term, of) = (leader.id(), leader.raft().term(), sight.voters());
+    let since = since(sight.world, tempo.news());
+    let won = |what: &EventKind| matches!(what, EventKind::Server(by, Fact::BecameLeader(in_term)) if *by == id && *in_term == term);
+    if of == 1
+        || sight.members.is_joint()
+        || !simulation.trace().since(since).any(|it| won(&it.what))
+    {
+        return None;
+    }
+    let chose =
+        |server: &&&Server| server.raft().term() == term && server.raft().vote() == Some(id);
+    let votes = sight.up.iter().filter(chose).count();
+    (votes >= sight.needed()).then_some(Claim::Elected { leader: id, votes, of })
+}
+
+/// The newest answer that a client has, or that is on its way to one.
+pub fn answered(sight: &ClusterSummary, news: Span) -> Option<Claim> {
+    let since = since(sight.world, news);
+    let on_its_way = sight.world.in_flight().filter_map(|(_, flight)| match &*flight.packet {
+        Packet::Reply(reply, _) => Some((flight.sent_at, reply.id, reply.verdict)),
+        _ => None,
+    });
+    let requests = sight.world.clients().flat_map(|client| client.requests());
+    let arrived = requests.filter_map(|state| match state.status {
+        Status::Done { verdict, at } if at >= since => Some((at, state.request.id, verdict)),
+        _ => None,
+    });
+    let (_, request, verdict) = on_its_way.chain(arrived).max_by_key(|(at, id, _)| (*at, *id))?;
+    let payment = payment(sight.world, request);
+    Some(match verdict {
+        Verdict::Committed { height } => Claim::Paid { payment: payment?, height },
+        Verdict::Refused { refusal: Refusal::InsufficientFunds { balance }, .. } => {
+            Claim::Refused { payment: payment?, balance }
+        }
+        Verdict::Balance { committed: balance, .. } if !sight.world.load().is_on() => {
+            Claim::Told { request, balance }
+        }
+        _ => return None,
+    })
+}
+
+/// The block that is copied: the first of the leader's own term that is not final. With it, what
+/// stands before it is final too (paper §5.4.2).
+pub fn copying(simulation: &Simulation, sight: &ClusterSummary, leader: &Server) -> Option<Claim> {
+    let (id, raft) = (leader.id(), leader.raft());
+    let by_own_term = sight.world.config().rules.is_on(Rule::CommitCurrentTerm);
+    let counts = |term| !by_own_term || term == raft.term();
+    let open = raft.log().between(raft.commit(), raft.last_index());
+    let block = open.iter().find(|block| counts(block.term()))?;
+    if sight.members.all().all(|other| other == id) {
+        return None;
+    }
+    let height = block.height();
+    let missing = block_copies(simulation, block).missing();
+    let missing = (!raft.membership().is_joint()).then_some(missing);
+    Some(Claim::Copying { leader: id, height, cargo: cargo(block.body()), missing })
+}
+
+pub fn mining(leader: &Server) -> Option<Claim> {
+    let mining = leader.mining()?;
+    let cargo = cargo(mining.candidate().body());
+    Some(Claim::Mining { leader: leader.id(), height: mining.height(), cargo })
+}
+
+/// A payment on its way to the leader: the one that was sent first.
+pub fn asked(sight: &ClusterSummary) -> Option<Claim> {
+    let asked = sight.world.in_flight().filter_map(|(_, flight)| {
+        let Endpoint::Server(to) = flight.to else { return None };
+        let claim = match (&*flight.packet, flight.from) {
+            (Packet::Request(request), _) => {
+                let then = then(sight.world, to);
+                Claim::Request { payment: Payment::of(request)?, to, then }
+            }
+            (Packet::Relay { request, .. }, Endpoint::Server(from)) => {
+                Claim::Relay { payment: Payment::of(request)?, from, to }
+            }
+            _ => return None,
+        };
+        Some((flight.sent_at, claim))
+    });
+    asked.min_by_key(|(at, _)| *at).map(|(_, claim)| claim)
+}
+
+/// How much is carried out under load, and who cannot take part.
+pub fn rate(
+    simulation: &Simulation,
+    sight: &ClusterSummary,
+    leader: &Server,
+    tempo: Tempo,
+) -> Option<Claim> {
+    let metrics = simulation.metrics();
+    let width = metrics.width().0.max(1);
+    let wanted = tempo.news().0.max(Span::secs(1).0);
+    let buckets = metrics.buckets().len().saturating_sub(1);
+    let looked_at = usize::try_from(wanted.div_ceil(width)).unwrap_or(usize::MAX).min(buckets);
+    let over = metrics.buckets().skip(buckets - looked_at).take(looked_at);
+    let paid: u64 = over.map(|bucket| u64::from(bucket.committed)).sum();
+    let rate = (paid * Span::secs(1).0 + width / 2).checked_div(width * looked_at as u64)?;
+    let cut_off = sight.cut_off_from(leader.id());
+    (rate > 0).then_some(Claim::Busy { leader: leader.id(), rate, cut_off })
+}
+
+fn then(world: &World, server: ServerId) -> Then {
+    let Some(server) = world.server(server) else { return Then::Nothing };
+    match server.raft().leader() {
+        Some(leader) if leader == server.id() => Then::Writes,
+        Some(leader) => Then::PassesOn(leader),
+        None => Then::Keeps,
+    }
+}
+
+/// What a request of a client is, if it is a payment that the client still knows.
+pub fn payment(world: &World, id: RequestId) -> Option<Payment> {
+    let requests = world.client(id.client)?.requests();
+    Payment::of(&requests.iter().find(|state| state.request.id == id)?.request)
+}
+
+fn since(world: &World, span: Span) -> Time {
+    Time(world.now().0.saturating_sub(span.0))
+}
+
+impl Payment {
+    fn of(request: &Request) -> Option<Self> {
+        match request.operation {
+            Operation::Transfer { to, amount } => Some(Self { id: request.id, to, amount }),
+            Operation::Balance => None,
+        }
+    }
+}
+
+pub fn cargo(body: &Body) -> Cargo {
+    match (body.transactions.as_slice(), body.outcomes.first()) {
+        ([], _) if body.membership.is_some() => Cargo::Members,
+        ([], _) => Cargo::Nothing,
+        ([only], Some(Outcome::Refused(_))) => Cargo::Refusal(only.into()),
+        ([only], _) => Cargo::Payment(only.into()),
+        (several, _) => Cargo::Payments(several.len()),
+    }
+}
+
+impl From<&Transaction> for Payment {
+    fn from(one: &Transaction) -> Self {
+        Self { id: one.id, to: one.to, amount: one.amount }
+    }
+}

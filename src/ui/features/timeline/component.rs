@@ -1,0 +1,138 @@
+//! The clock as it is drawn: play, steps, time, film, speed, and the branches on its upper edge.
+
+mod track;
+
+pub use track::FilmView;
+
+use super::{Clock, RunTab, SPEEDS, Tab};
+use crate::ui::model::command::{Command, SearchCommand, Travel};
+use crate::ui::model::workspace::axis::Window;
+use crate::ui::text::decimal::{tenths, whole};
+use crate::ui::widgets::press::press;
+use crate::ui::widgets::{Icon, icon_button};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// How time passes.
+#[derive(Clone, Copy)]
+pub struct Playback {
+    pub playing: bool,
+    /// An index into [`SPEEDS`]; `None` is automatic speed.
+    pub speed: Option<usize>,
+    /// The speed that is reached, as a multiple of real time, if it is too low.
+    pub reached: Option<f64>,
+}
+
+/// The Timeline region. `window` is the stretch that the workspace shows, unless that is the whole run.
+pub fn clock_bar(
+    clock: &Clock,
+    playback: Playback,
+    window: Option<Window>,
+    send: &Callback<Command>,
+) -> Html {
+    let Playback { playing, speed, reached } = playback;
+    let (icon, name) = if playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
+    let step_back = Command::Travel(Travel::StepBack);
+    html! {
+        <section class="time" aria-label="Timeline">
+            { branches(clock, send) }
+            { icon_button("play", icon, name, press(send, Command::Play(!playing))) }
+            if !playing || clock.is_past {
+                <span class="nudge">
+                    { icon_button("", Icon::StepBack, "Step back", press(send, step_back)) }
+                    { icon_button("", Icon::Step, "Step", press(send, Command::Step)) }
+                </span>
+            }
+            <output class="clock" aria-label="Virtual time">{ &clock.now }{ " " }<small>{ clock.unit }</small></output>
+            <FilmView film={clock.film.clone()} {window} send={send.reform(Command::from)} />
+            if clock.is_past {
+                <button class="button now" onclick={press(send, Command::Travel(Travel::Now))}>{ "Now" }<kbd aria-hidden="true">{ "0" }</kbd></button>
+            }
+            { speed_choice(speed, send) }
+            { for reached.map(lag) }
+        </section>
+    }
+}
+
+fn lag(reached: f64) -> Html {
+    let speed = match reached {
+        ..1.0 => format!("1/{}", tenths(1.0 / reached.max(1e-4))),
+        _ => format!("{}×", whole(reached)),
+    };
+    html! { <small class="lag">{ format!("Can’t keep up: {speed}") }</small> }
+}
+
+fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
+    let tabs = &clock.branches;
+    if !clock.has_tabs() {
+        return Html::default();
+    }
+    let travel = |travel| press(send, Command::Travel(travel));
+    // The one to compare with: the bank that the browser keeps, or else the newest other.
+    let other = tabs.iter().find(|tab| tab.is_live && !tab.is_shown);
+    let other = other.or(tabs.iter().rev().find(|tab| !tab.is_shown)).map(|tab| tab.id);
+    let shown = tabs.iter().find(|tab| tab.is_shown);
+    let branch =
+        |tab: &Tab| view_tab(&tab.name, tab.is_shown, !tab.is_live, travel(Travel::View(tab.id)));
+    // A run that has branches shows them in the place of its own tab.
+    let run = |run: &RunTab| match run.is_shown && !tabs.is_empty() {
+        true => tabs.iter().map(branch).collect(),
+        false => {
+            let open = Command::Search(SearchCommand::Open(run.tab));
+            vec![view_tab(run.name, run.is_shown, false, press(send, open))]
+        }
+    };
+    let all: Html = match clock.runs.is_empty() {
+        true => tabs.iter().map(branch).collect(),
+        false => clock.runs.iter().flat_map(run).collect(),
+    };
+    html! {
+        <div class="branches">
+            <div role="tablist" aria-label="Branches">{ all }</div>
+            if other.is_some() {
+                <button class="beside" onclick={travel(Travel::Compare(other))}>{ "Side by side" }</button>
+            }
+            if let Some(tab) = shown.filter(|tab| !tab.is_live) {
+                <button class="beside" title="The browser keeps this branch from now on" onclick={travel(Travel::GoOn(tab.id))}>{ "Go on with this one" }</button>
+                <button class="beside" onclick={travel(Travel::Delete(tab.id))}>{ "Drop it" }</button>
+            }
+        </div>
+    }
+}
+
+fn view_tab(name: &str, is_shown: bool, is_fork: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button role="tab" aria-selected={is_shown.to_string()} {onclick}>
+            if is_fork {
+                { Icon::Branch.view() }
+            }
+            <span title={name.to_owned()}>{ name.to_owned() }</span>
+        </button>
+    }
+}
+
+/// The speeds. The last choice lets time hurry while nothing happens.
+fn speed_choice(speed: Option<usize>, send: &Callback<Command>) -> Html {
+    let hurries = speed.is_none();
+    let chosen = speed.unwrap_or(SPEEDS.len());
+    let onchange = send.reform(|event: Event| {
+        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        match usize::try_from(place) {
+            Ok(place) if place < SPEEDS.len() => Command::Speed(place),
+            _ => Command::SlowDown(true),
+        }
+    });
+    // The browser leaves a list at what somebody chose in it, whichever option is marked later.
+    html! {
+        <select class="speed" aria-label="Speed" ~selectedIndex={chosen as u32} {onchange}>
+            { for speeds(chosen) }
+            <option key="auto" selected={hurries}>{ "auto speed" }</option>
+        </select>
+    }
+}
+
+pub fn speeds(chosen: usize) -> impl Iterator<Item = Html> {
+    SPEEDS.iter().enumerate().map(move |(place, (words, _))| {
+        html! { <option key={place} selected={place == chosen}>{ format!("{words} speed") }</option> }
+    })
+}

@@ -1,0 +1,177 @@
+//! The film: drawn in the pixels that it has, below a slider that nobody sees but everybody can use.
+
+use crate::ui::features::timeline::{Film, Label, LeaderSpan, Pin, Seek, Sign};
+use crate::ui::model::queries::term_tint;
+use crate::ui::model::workspace::axis::Window;
+use crate::ui::text::decimal::tenths;
+use crate::ui::widgets::size::use_size;
+use std::fmt::Write as _;
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const PLACES: f64 = 100_000.0;
+
+/// Where the reigns begin from the top, and how high they are.
+const TOP: f64 = 8.0;
+const HEIGHT: f64 = 22.0;
+
+/// How wide a letter of a reign's name is at most.
+const LETTER: f64 = 7.5;
+
+/// A narrower film has no room for times.
+const TIMES_WIDTH_MIN: f64 = 400.0;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub film: Film,
+    /// The stretch that the workspace shows, if that is not the whole run.
+    #[prop_or_default]
+    pub window: Option<Window>,
+    #[prop_or_default]
+    pub labels: Rc<[Label]>,
+    pub send: Callback<Seek>,
+}
+
+#[component]
+pub fn FilmView(props: &Props) -> Html {
+    let (film, send) = (&props.film, &props.send);
+    let width = use_state_eq(|| 1000.0_f64);
+    let place = use_size({
+        let width = width.setter();
+        move |wide, _| width.set(wide)
+    });
+    let oninput = {
+        let film = film.clone();
+        send.reform(move |event: InputEvent| {
+            let place = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+            film.time_at(place / PLACES).map_or(Seek::End, Seek::To)
+        })
+    };
+    // From event to event, and from mark to mark: a hundred-thousandth of a run is nothing to look at.
+    let onkeydown = {
+        let send = send.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let seek = match event.key().as_str() {
+                "ArrowLeft" | "ArrowDown" => Seek::StepBack,
+                "ArrowRight" | "ArrowUp" => Seek::Step,
+                "PageDown" => Seek::PreviousMark,
+                "PageUp" => Seek::NextMark,
+                "End" => Seek::End,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            send.emit(seek);
+        })
+    };
+    let at = |part: f64| part * *width;
+    let x = |part: f64| tenths(at(part)).to_string();
+    let pins = film.pin_labels(*width);
+    html! {
+        <div ref={place} class="film">
+            <input type="range" aria-label="Moment" min="0" max={PLACES.to_string()} step="1"
+                value={((film.head * PLACES) as u32).to_string()} aria-valuetext={film.says.clone()} {oninput} {onkeydown} />
+            <svg aria-hidden="true">
+                if let Some((from, to)) = props.window.map(|it| film.stretch(&it)) {
+                    <rect class="window" x={x(from)} y="0" width={x(to - from)} height="52" rx="6" />
+                }
+                <path class="base" d={lines(&film.leaderless, &at, TOP + HEIGHT / 2.0, 6.0)} />
+                { for film.reigns.iter().map(|reign| view_reign(reign, &pins, &at)) }
+                if film.head < film.end {
+                    <rect class="ahead" x={x(film.head)} y={TOP.to_string()} width={x(film.end - film.head)} height={HEIGHT.to_string()} />
+                }
+                { for props.labels.iter().filter_map(|label| view_label(label, &at)) }
+                <path class="tick" d={ticks(&film.commits, &at)} />
+                <path class="cutspan" d={lines(&film.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
+                { for film.signs.iter().map(|(part, sign)| view_sign(*sign, at(*part))) }
+                { pins.iter().map(view_pin).collect::<Html>() }
+                <path class="head-line" d={format!("M{} 2V50", x(film.head))} />
+                <circle class="head" cx={x(film.head)} cy="46" r="6" />
+            </svg>
+        </div>
+    }
+}
+
+fn view_reign(reign: &LeaderSpan, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html {
+    let (from, until) = (at(reign.from), at(reign.until));
+    let wide = (until - from).max(1.0);
+    let high = HEIGHT / reign.rows as f64 - if reign.rows > 1 { 0.5 } else { 0.0 };
+    let y = TOP + reign.row as f64 * HEIGHT / reign.rows as f64;
+    let has_room = |name: &&String| {
+        let needed = LETTER * name.len() as f64 + 18.0;
+        needed < wide && !pins.iter().any(|pin| (from..from + needed).contains(&pin.x))
+    };
+    let px = |length: f64| tenths(length).to_string();
+    html! {
+        <g class={term_tint(reign.term)}>
+            <rect class="reign" x={px(from)} y={px(y)} width={px(wide)} height={px(high)} rx={if wide > 8.0 { "4" } else { "1" }} />
+            if let Some(name) = reign.name.as_ref().filter(has_room) {
+                <text class="reign-name" x={px(from + 9.0)} y="23.5">{ name }</text>
+            }
+        </g>
+    }
+}
+
+fn view_label(label: &Label, at: &dyn Fn(f64) -> f64) -> Option<Html> {
+    let px = |length: f64| tenths(length).to_string();
+    match label {
+        Label::Time { at: part, text } => (at(1.0) > TIMES_WIDTH_MIN).then(|| {
+            html! {
+                <g class="film-time">
+                    <path d={format!("M{} 46v12", px(at(*part)))} />
+                    <text x={px(at(*part) + 5.0)} y="57">{ text }</text>
+                </g>
+            }
+        }),
+        Label::Outage { from, until, text } => {
+            let (wide, middle) = (LETTER * text.len() as f64, at((from + until) / 2.0));
+            (wide < at(until - from)).then(|| html! {
+                <g class="outage">
+                    <rect x={px(middle - wide / 2.0)} y={px(TOP)} width={px(wide)} height={px(HEIGHT)} />
+                    <text x={px(middle)} y="23.5">{ text }</text>
+                </g>
+            })
+        }
+    }
+}
+
+fn view_pin(pin: &Pin) -> Html {
+    let px = |length: f64| tenths(length).to_string();
+    html! {
+        <g class="pin">
+            <rect x={px(pin.x - pin.width() / 2.0)} y={px(TOP)} width={px(pin.width())} height={px(HEIGHT)} rx="11" />
+            <text x={px(pin.x)} y="23.5">{ pin.text() }</text>
+        </g>
+    }
+}
+
+fn view_sign(sign: Sign, at: f64) -> Html {
+    let x = tenths(at);
+    let (class, d) = match sign {
+        Sign::Crash => ("crash", format!("M{x} 14m-5 0 10 10m0-10-10 10")),
+        Sign::BrokenPromise => ("bad-mark", format!("M{x}-8l7 12h-14z")),
+        Sign::Fork => ("forked", format!("M{x} 8v22M{x}-5.5m-3 0h12m-9 0c3 0 2 7 9 7")),
+    };
+    html! { <path {class} {d} /> }
+}
+
+/// Stretches as lines at one height, drawn in one go; each stops short of what follows it.
+fn lines(parts: &[(f64, f64)], at: &dyn Fn(f64) -> f64, y: f64, short: f64) -> String {
+    let mut d = String::new();
+    for (from, until) in parts {
+        let (from, until) = (at(*from) + short / 3.0, at(*until) - short);
+        if until > from {
+            let _ = write!(d, "M{} {}H{}", tenths(from), tenths(y), tenths(until));
+        }
+    }
+    d
+}
+
+fn ticks(commits: &[f64], at: &dyn Fn(f64) -> f64) -> String {
+    let mut d = String::new();
+    for part in commits {
+        let _ = write!(d, "M{} {}v6h3v-6z", tenths(at(*part) - 1.5), TOP + HEIGHT + 5.0);
+    }
+    d
+}

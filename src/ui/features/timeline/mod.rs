@@ -1,0 +1,249 @@
+//! The clock: the moment that is shown, the speed, the film of the run, and its branches.
+//!
+//! The film's chapters are the leaders' reigns. Below them ticks are committed blocks, and dashes
+//! are cuts in the network. Signs stand where a server crashed, where a promise was broken, and
+//! where a branch left another.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod interest;
+pub mod lag;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod view_model;
+
+pub use view_model::{gaps, in_rows};
+
+pub use crate::ui::model::command::Seek;
+
+use crate::bank::Operation;
+use crate::base::{Span, Time};
+use crate::sim::history::BranchId;
+use crate::sim::{Action, ActionKind};
+use crate::ui::model::command::SearchTab;
+use crate::ui::model::workspace::axis::Window;
+use crate::ui::text::link::ms;
+use std::rc::Rc;
+
+/// The speeds on offer, as (words, virtual microseconds for each real millisecond).
+pub const SPEEDS: [(&str, u64); 12] = [
+    ("1/1000", 1),
+    ("1/500", 2),
+    ("1/200", 5),
+    ("1/100", 10),
+    ("1/50", 20),
+    ("1/20", 50),
+    ("1/10", 100),
+    ("1/5", 200),
+    ("1/2", 500),
+    ("1×", 1_000),
+    ("10×", 10_000),
+    ("100×", 100_000),
+];
+
+/// The place of the default speed, 1/50, among [`SPEEDS`].
+pub const SPEED_DEFAULT: usize = 4;
+
+/// The place among [`SPEEDS`] of the speed that comes closest to this many virtual microseconds
+/// for each real millisecond.
+pub fn nearest_speed(speed: u64) -> usize {
+    let ratio = |one: u64| (one.max(1) as f64 / speed.max(1) as f64).ln().abs();
+    let places = 0..SPEEDS.len();
+    let nearest = places.min_by(|a, b| ratio(SPEEDS[*a].1).total_cmp(&ratio(SPEEDS[*b].1)));
+    nearest.unwrap_or(SPEED_DEFAULT)
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Clock {
+    /// The moment that is shown, without its unit: `2.418`.
+    pub now: String,
+    /// `s`, `min` or `h`.
+    pub unit: &'static str,
+    /// True if that is not the end of the branch.
+    pub is_past: bool,
+    pub film: Film,
+    pub branches: Rc<Vec<Tab>>,
+    /// The visitor's own run and a search's results, once there are any.
+    pub runs: Vec<RunTab>,
+    pub is_pair: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunTab {
+    pub tab: SearchTab,
+    pub name: &'static str,
+    pub is_shown: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tab {
+    pub id: BranchId,
+    pub name: Rc<str>,
+    pub is_shown: bool,
+    pub is_live: bool,
+}
+
+/// The run at a glance. Places are parts of the film's width, from 0 to 1.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Film {
+    pub reigns: Vec<LeaderSpan>,
+    pub leaderless: Vec<(f64, f64)>,
+    pub commits: Vec<f64>,
+    pub cuts: Vec<(f64, f64)>,
+    pub signs: Vec<(f64, Sign)>,
+    /// Numbered actions, in order.
+    pub pins: Vec<(f64, usize)>,
+    pub head: f64,
+    pub end: f64,
+    /// The times at the film's left and right edges.
+    pub begin: Time,
+    pub scale: Time,
+    /// The moment in words, for who cannot see the film.
+    pub says: String,
+}
+
+/// A part of a reign. Where several servers led at once, each has a row of its own.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LeaderSpan {
+    pub from: f64,
+    pub until: f64,
+    pub term: u64,
+    /// `S2 leads`, on each part with nobody beside it.
+    pub name: Option<String>,
+    pub row: usize,
+    pub rows: usize,
+}
+
+impl LeaderSpan {
+    /// A reign before it has a row.
+    pub fn whole(from: f64, until: f64, term: u64, name: String) -> Self {
+        Self { from, until, term, name: Some(name), row: 0, rows: 1 }
+    }
+}
+
+/// Words on a film, which are left out where they have no room.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Label {
+    Time {
+        at: f64,
+        text: String,
+    },
+    /// In a stretch without a leader.
+    Outage {
+        from: f64,
+        until: f64,
+        text: String,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sign {
+    Crash,
+    BrokenPromise,
+    /// This branch left another here, or another left it.
+    Fork,
+}
+
+impl Film {
+    /// The time at a place of the film; nothing if that is the end of the run or later.
+    pub fn time_at(&self, place: f64) -> Option<Time> {
+        let after = self.scale.since(self.begin).0 as f64 * place.max(0.0);
+        (place < self.end).then(|| self.begin + Span(after as u64))
+    }
+
+    /// Where a stretch of time stands on the film, as far as it has room there.
+    pub fn stretch(&self, window: &Window) -> (f64, f64) {
+        (self.place(window.from), self.place(window.to))
+    }
+
+    pub fn place(&self, at: Time) -> f64 {
+        let whole = self.scale.since(self.begin).0.max(1) as f64;
+        (at.since(self.begin).0 as f64 / whole).min(1.0)
+    }
+
+    /// The pins on a film of this width, in pixels. Those that would overlap become one, such as `2–4`.
+    pub fn pin_labels(&self, width: f64) -> Vec<Pin> {
+        let mut pins: Vec<Pin> = Vec::new();
+        for (place, number) in &self.pins {
+            let mut pin = Pin { x: place * width, first: *number, last: *number };
+            while let Some(before) =
+                pins.pop_if(|before| pin.x - before.x < (before.width() + pin.width()) / 2.0)
+            {
+                pin = Pin { x: (before.x + pin.x) / 2.0, first: before.first, ..pin };
+            }
+            pins.push(pin);
+        }
+        pins
+    }
+}
+
+/// The numbers of one or more actions on the film.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pin {
+    /// Its middle.
+    pub x: f64,
+    first: usize,
+    last: usize,
+}
+
+impl Pin {
+    pub fn text(&self) -> String {
+        let Self { first, last, .. } = self;
+        if first == last { first.to_string() } else { format!("{first}–{last}") }
+    }
+
+    pub fn width(&self) -> f64 {
+        (8.0 * self.text().chars().count() as f64 + 8.0).max(22.0)
+    }
+}
+
+/// What a branch is called, by what began it: `S2 crashes at 1.2 s`.
+pub fn branch_name(action: &Action, at: Time) -> String {
+    let tenths = at.0 / 100_000;
+    format!("{} at {}.{} s", deed_name(action), tenths / 10, tenths % 10)
+}
+
+/// What somebody did, as a sentence without its stop.
+pub fn deed_name(action: &Action) -> String {
+    match action.kind() {
+        ActionKind::Crash { server } => format!("{server} crashes"),
+        ActionKind::Restart { server } => format!("{server} restarts"),
+        ActionKind::Isolate { server } => format!("{server} is cut off"),
+        ActionKind::Partition { .. } => "The network is cut".to_owned(),
+        ActionKind::Heal | ActionKind::Unite => "The network heals".to_owned(),
+        ActionKind::Cut { from, to } => format!("{from} to {to} is cut"),
+        ActionKind::Mend { from, to } => format!("{from} to {to} is mended"),
+        ActionKind::Submit { client, operation: Operation::Transfer { .. }, .. } => {
+            format!("{client} pays")
+        }
+        ActionKind::Submit { client, .. } => format!("{client} checks the balance"),
+        ActionKind::Load { .. } => "The load changes".to_owned(),
+        ActionKind::Chaos { .. } => "Random faults change".to_owned(),
+        ActionKind::Network { .. } => "The network changes".to_owned(),
+        ActionKind::Link { from, to, .. } => format!("{from} to {to} changes"),
+        ActionKind::Tamper { .. } => "A block is altered".to_owned(),
+        ActionKind::Pause { server } => format!("{server} pauses"),
+        ActionKind::Resume { server } => format!("{server} resumes"),
+        ActionKind::Clock { server, .. } => format!("{server}’s clock changes"),
+        ActionKind::Members { .. } => "The members change".to_owned(),
+        ActionKind::TransferLeadership { to } => format!("{to} is asked to lead"),
+        ActionKind::Stop { server } => format!("{server} shuts down"),
+        ActionKind::Snapshot { server } => format!("{server} takes a snapshot"),
+        ActionKind::Drop { .. } => "A message is lost".to_owned(),
+        ActionKind::Delay { .. } => "A message is late".to_owned(),
+        ActionKind::Duplicate { .. } => "A message comes twice".to_owned(),
+        ActionKind::Nudge { server } => format!("{server} asks for votes"),
+        ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } => {
+            format!("{server} is repaired")
+        }
+        ActionKind::CancelRepair { server } => format!("{server}’s repair is cancelled"),
+        ActionKind::DiskSync { server, sync } => {
+            format!("{server}’s disk syncs in {} ms", ms(sync))
+        }
+        ActionKind::Edit { server, .. } => format!("{server}’s disk is edited"),
+        ActionKind::FillDisk { server } => format!("{server}’s disk is full"),
+        ActionKind::Lie { server, trick: Some(_) } => format!("{server} lies"),
+        ActionKind::Lie { server, trick: None } => format!("{server} stops lying"),
+        _ => action.to_string(),
+    }
+}

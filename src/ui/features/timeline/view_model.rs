@@ -1,0 +1,177 @@
+//! The clock from the branches of a run.
+
+use super::{Clock, Film, LeaderSpan, Sign, Tab};
+use crate::base::{Time, shared_sort};
+use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
+use crate::ui::text::time::{clock, clock_and_unit};
+use std::rc::Rc;
+
+/// How much of the film is free at its right end while the run goes on.
+const AHEAD: f64 = 0.07;
+
+const NEAR: f64 = 0.004;
+
+impl Clock {
+    /// Whether the branches have tabs. Two that are compared are named above their pictures instead.
+    pub fn has_tabs(&self) -> bool {
+        !(self.is_pair || self.branches.is_empty() && self.runs.is_empty())
+    }
+
+    /// Time in the branch that is looked at. On the way to a moment it shows that already.
+    pub fn of(branches: &Branches, goes_to: Option<Time>) -> Self {
+        let (viewed, shown) = (branches.viewed(), branches.shown());
+        let end = viewed.history().tip().world().now();
+        let now = goes_to.unwrap_or(shown.world().now()).min(end);
+        let is_past = viewed.looks_back() || goes_to.is_some();
+        let (words, unit) = clock_and_unit(now);
+        Self {
+            now: words,
+            unit,
+            is_past,
+            film: Film::of(branches, now, is_past),
+            branches: Rc::new(tabs(branches)),
+            runs: Vec::new(),
+            is_pair: branches.compared().is_some(),
+        }
+    }
+}
+
+fn tabs(branches: &Branches) -> Vec<Tab> {
+    if branches.iter().len() == 1 {
+        return Vec::new();
+    }
+    let tab = |branch: &Branch| Tab {
+        id: branch.id(),
+        name: branch.name().into(),
+        is_shown: branch.id() == branches.viewed().id(),
+        is_live: branch.id() == branches.live().id(),
+    };
+    branches.iter().map(tab).collect()
+}
+
+impl Film {
+    fn of(branches: &Branches, now: Time, is_past: bool) -> Self {
+        let viewed = branches.viewed();
+        let run = viewed.history();
+        let end = run.tip().world().now();
+        let room = if is_past { 1.0 } else { 1.0 + AHEAD };
+        let scale = Time(((end.0 as f64 * room) as u64).max(1));
+        let part = |at: Time| at.0 as f64 / scale.0 as f64;
+        let stretch = |span: &Stretch| (part(span.from), part(span.until.unwrap_or(end)));
+        let whole = all_reigns(branches).into_iter().map(|reign| {
+            let (from, until) = stretch(&reign.span);
+            LeaderSpan::whole(from, until, reign.term.0, format!("{} leads", reign.leader))
+        });
+        let reigns = in_rows(&whole.collect::<Vec<_>>());
+        let mut film = Self {
+            leaderless: gaps(&reigns, part(end)),
+            reigns,
+            cuts: run.reigns().cuts().map(stretch).collect(),
+            head: part(now),
+            end: part(end),
+            scale,
+            says: match is_past {
+                true => format!("{} of {}", clock(now), clock(end)),
+                false => format!("{}, now", clock(now)),
+            },
+            ..Self::default()
+        };
+        for mark in run.marks().iter() {
+            let at = part(mark.at);
+            match mark.kind {
+                MarkKind::Committed(..) => {
+                    if film.commits.last().is_none_or(|last| at - last >= NEAR) {
+                        film.commits.push(at);
+                    }
+                }
+                MarkKind::Crashed(..) => film.signs.push((at, Sign::Crash)),
+                MarkKind::Violated(..) | MarkKind::Convicted(..) => {
+                    film.signs.push((at, Sign::BrokenPromise))
+                }
+                MarkKind::Elected(..) | MarkKind::Recovered(..) | MarkKind::Network(..) => {}
+            }
+        }
+        film.signs.extend(forks(branches, viewed).map(|at| (part(at), Sign::Fork)));
+        film
+    }
+}
+
+/// Where the branch left another, or another left it.
+fn forks<'a>(branches: &'a Branches, viewed: &'a Branch) -> impl Iterator<Item = Time> + 'a {
+    let children = branches.iter().filter_map(|branch| branch.fork());
+    let children = children.filter(|fork| fork.parent == viewed.id()).map(|fork| fork.at);
+    children.chain(viewed.fork().map(|fork| fork.at))
+}
+
+/// The reigns of the branches that are shown, in the order in which they began. What two have in
+/// common is there once, as long as in the one where it lasted longer.
+fn all_reigns(branches: &Branches) -> Vec<history::LeaderSpan> {
+    let mut all: Vec<history::LeaderSpan> =
+        branches.viewed().history().reigns().iter().copied().collect();
+    let Some(other) = branches.compared() else { return all };
+    for reign in other.history().reigns().iter() {
+        let is_it = |it: &&mut history::LeaderSpan| {
+            (it.leader, it.term, it.span.from) == (reign.leader, reign.term, reign.span.from)
+        };
+        match all.iter_mut().find(is_it) {
+            Some(same) => {
+                let until = same.span.until.zip(reign.span.until);
+                same.span.until = until.map(|(one, other)| one.max(other));
+            }
+            None => all.push(*reign),
+        }
+    }
+    shared_sort::sort_by_key(&mut all, |reign| reign.span.from);
+    all
+}
+
+/// Reigns beside each other: where several overlap, each gets a row of its own. They come in the order in
+/// which they began, and are cut into parts wherever one begins or ends.
+pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
+    let mut edges: Vec<f64> = all.iter().flat_map(|reign| [reign.from, reign.until]).collect();
+    shared_sort::sort_by(&mut edges, f64::total_cmp);
+    edges.dedup();
+    let mut parts: Vec<LeaderSpan> = Vec::new();
+    // Those that begin later cannot rule yet, and those that ended do no more.
+    let (mut rule, mut next): (Vec<usize>, usize) = (Vec::new(), 0);
+    for edge in edges.windows(2) {
+        let (from, until) = (edge[0], edge[1]);
+        while next < all.len() && all[next].from <= from {
+            rule.push(next);
+            next += 1;
+        }
+        rule.retain(|place| all[*place].until > from);
+        let rows = rule.len();
+        for (row, place) in rule.iter().enumerate() {
+            let LeaderSpan { from: began, term, name, .. } = &all[*place];
+            let is_same = |it: &&mut LeaderSpan| {
+                it.until == from && (it.term, it.row, it.rows) == (*term, row, rows)
+            };
+            let before = parts.iter_mut().rev().take(2 * rows + 2).find(is_same);
+            match before.filter(|_| *began < from) {
+                Some(before) => before.until = until,
+                None => {
+                    // Where several share the height, there is no room for a name.
+                    let name = name.clone().filter(|_| rows == 1);
+                    parts.push(LeaderSpan { from, until, term: *term, name, row, rows });
+                }
+            }
+        }
+    }
+    parts
+}
+
+pub fn gaps(reigns: &[LeaderSpan], end: f64) -> Vec<(f64, f64)> {
+    let mut gaps = Vec::new();
+    let mut ruled = 0.0;
+    for reign in reigns {
+        if reign.from > ruled {
+            gaps.push((ruled, reign.from));
+        }
+        ruled = reign.until.max(ruled);
+    }
+    if end > ruled {
+        gaps.push((ruled, end));
+    }
+    gaps
+}

@@ -1,0 +1,328 @@
+//! What a view along time looks like: lines, words, and places that can be pressed.
+//!
+//! All that is drawn alike is one path in the words of SVG's `d`: so thousands of messages cost the
+//! browser some ten elements. Lengths are CSS pixels at the usual text size.
+
+pub use crate::ui::model::workspace::axis::Target;
+
+use super::style::{Ink, Style};
+use super::{Axis, Window};
+use crate::base::{Time, shared_sort};
+use crate::ui::text::decimal::tenths;
+
+pub trait Picture {
+    fn axis(&self) -> &Axis;
+    fn title(&self) -> &'static str;
+    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing;
+    /// What a target is, in words.
+    fn name_of(&self, target: Target) -> Option<String>;
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Room {
+    pub width: f64,
+    pub height: f64,
+}
+
+/// Where words stand from their place.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Align {
+    #[default]
+    Start,
+    Middle,
+    End,
+}
+
+impl Align {
+    pub fn anchor(self) -> &'static str {
+        ["start", "middle", "end"][self as usize]
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Words {
+    pub x: f64,
+    /// Their baseline.
+    pub y: f64,
+    pub text: String,
+    pub ink: Ink,
+    pub size: f64,
+    pub is_bold: bool,
+    pub has_halo: bool,
+    pub align: Align,
+}
+
+/// The width of a letter, as a part of the text's size.
+fn letter_width(letter: char) -> f64 {
+    match letter {
+        'i' | 'j' | 'l' | 't' | 'f' | 'r' | 'I' | ' ' | '.' | ',' | ':' | '-' => 0.32,
+        'm' | 'w' | 'M' | 'W' => 0.87,
+        'A'..='Z' => 0.7,
+        _ => 0.57,
+    }
+}
+
+impl Words {
+    pub fn new(x: f64, y: f64, text: impl Into<String>, ink: Ink) -> Self {
+        let (size, align, text) = (12.0, Align::Start, text.into());
+        Self { x, y, text, ink, size, is_bold: false, has_halo: false, align }
+    }
+
+    pub fn bold(self) -> Self {
+        Self { is_bold: true, ..self }
+    }
+
+    pub fn aligned(self, align: Align) -> Self {
+        Self { align, ..self }
+    }
+
+    pub fn name(x: f64, y: f64, text: impl Into<String>) -> Self {
+        Self { size: 13.0, ..Self::new(x, y, text, Ink::INK).bold().aligned(Align::End) }
+    }
+
+    /// Set off from the lines that they stand on.
+    pub fn on_lines(self) -> Self {
+        Self { has_halo: true, ..self }
+    }
+
+    /// About how wide they are. System fonts differ, so there is some spare room.
+    pub fn width(&self) -> f64 {
+        let spare = if self.is_bold { 1.08 } else { 1.02 };
+        self.text.chars().map(letter_width).sum::<f64>() * self.size * spare
+    }
+
+    fn left(&self) -> f64 {
+        self.x - [0.0, 0.5, 1.0][self.align as usize] * self.width()
+    }
+
+    /// True if they stand on others.
+    pub fn covers(&self, other: &Self) -> bool {
+        let is_apart = |a: &Self, b: &Self| a.left() + a.width() <= b.left();
+        (self.y - other.y).abs() < self.size && !is_apart(self, other) && !is_apart(other, self)
+    }
+}
+
+/// Where a target is: a way, or a place if both ends are the same.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Spot {
+    pub target: Target,
+    pub from: (f64, f64),
+    pub to: (f64, f64),
+}
+
+/// How near a pointer must come to a spot.
+const REACH: f64 = 10.0;
+
+impl Spot {
+    fn distance(&self, (x, y): (f64, f64)) -> f64 {
+        let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
+        let (x, y) = (x - self.from.0, y - self.from.1);
+        let length = (dx * dx + dy * dy).max(f64::MIN_POSITIVE);
+        let along = ((x * dx + y * dy) / length).clamp(0.0, 1.0);
+        (along * dx - x).hypot(along * dy - y)
+    }
+}
+
+/// A rectangle in which time passes from left to right.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Plot {
+    pub window: Window,
+    pub left: f64,
+    pub right: f64,
+    pub top: f64,
+    pub bottom: f64,
+}
+
+impl Plot {
+    pub fn x(&self, time: Time) -> f64 {
+        self.left + self.window.place(time) * (self.right - self.left)
+    }
+
+    /// The part of a stretch that can be seen; nothing if that is none of it.
+    pub fn stretch(&self, from: Time, to: Time) -> Option<(f64, f64)> {
+        let (from, to) = (self.x(from).max(self.left), self.x(to).min(self.right));
+        (to > from).then_some((from, to))
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Drawing {
+    pub width: f64,
+    pub height: f64,
+    pub plots: Vec<Plot>,
+    pub paths: Vec<(Style, String)>,
+    pub words: Vec<Words>,
+    pub spots: Vec<Spot>,
+    /// The first path of the layer that is being drawn.
+    layer: usize,
+}
+
+impl Drawing {
+    pub fn new(width: f64, height: f64) -> Self {
+        Self { width, height, ..Self::default() }
+    }
+
+    /// What is drawn from now on covers what was drawn before.
+    pub fn next_layer(&mut self) {
+        self.layer = self.paths.len();
+    }
+
+    /// The path of this layer that is drawn like this.
+    pub fn path(&mut self, style: Style) -> Pen<'_> {
+        let own = self.paths[self.layer..].iter().position(|(other, _)| *other == style);
+        let place = own.map_or(self.paths.len(), |place| self.layer + place);
+        if own.is_none() {
+            self.paths.push((style, String::new()));
+        }
+        Pen(&mut self.paths[place].1)
+    }
+
+    pub fn write(&mut self, words: Words) {
+        self.words.push(words);
+    }
+
+    pub fn add_spot(&mut self, target: Target, from: (f64, f64), to: (f64, f64)) {
+        self.spots.push(Spot { target, from, to });
+    }
+
+    /// Writes words if they fit between two places and cover no others.
+    pub fn write_if_free(&mut self, words: Words, (from, to): (f64, f64)) {
+        let fits = words.left() >= from && words.left() + words.width() <= to;
+        if fits && !self.words.iter().any(|other| other.covers(&words)) {
+            self.words.push(words);
+        }
+    }
+
+    /// Adds a plot with its ticks above it, and a line at each.
+    pub fn add_plot(&mut self, plot: Plot) {
+        for (at, words) in plot.window.ticks(((plot.right - plot.left) / 90.0).max(1.0) as u32) {
+            let x = plot.x(at);
+            self.path(Style::line(Ink::LINE, 1.0)).line((x, plot.top), (x, plot.bottom));
+            let words = Words::new(x, plot.top - 8.0, words, Ink::FAINT);
+            self.write_if_free(words.aligned(Align::Middle), (plot.left - 20.0, self.width));
+        }
+        self.plots.push(plot);
+    }
+
+    /// The line at the moment that the page shows.
+    pub fn add_head(&mut self, plot: &Plot, axis: &Axis) {
+        if axis.window.holds(axis.horizon.moment) {
+            let x = plot.x(axis.horizon.moment);
+            self.path(Style::line(Ink::ACCENT, 2.0)).line((x, plot.top), (x, plot.bottom));
+            self.path(Style::fill(Ink::ACCENT)).disc((x, plot.top), 4.5);
+        }
+    }
+
+    pub fn add_focus(&mut self, focus: Option<Target>) {
+        let spot = self.spots.iter().find(|spot| Some(spot.target) == focus).copied();
+        if let Some(Spot { from, to, .. }) = spot {
+            self.next_layer();
+            let mut pen = self.path(Style::line(Ink::ACCENT, 2.0));
+            pen.disc(from, 8.0);
+            if from != to {
+                pen.line(from, to);
+            }
+        }
+    }
+
+    /// What is at a place: the nearest spot, or else the moment, above the rows or in a picture that
+    /// has no spots.
+    pub fn target_at(&self, x: f64, y: f64) -> Option<Target> {
+        let near = self.spots.iter().map(|spot| (spot.distance((x, y)), spot.target));
+        let near = near.filter(|(away, _)| *away < REACH).min_by(|a, b| a.0.total_cmp(&b.0));
+        let plot = self.plot_at(x, y);
+        let part = (x - plot.left) / (plot.right - plot.left).max(1.0);
+        let is_time = (self.spots.is_empty() || y < plot.top) && (0.0..=1.0).contains(&part);
+        let moment = is_time.then(|| Target::Moment(plot.window.at(part)));
+        near.map(|(_, target)| target).or(moment)
+    }
+
+    /// The plot at a place, or the one nearest to it.
+    pub fn plot_at(&self, x: f64, y: f64) -> Plot {
+        let away = |plot: &&Plot| {
+            (x - x.clamp(plot.left, plot.right)).hypot(y - y.clamp(plot.top, plot.bottom))
+        };
+        self.plots.iter().min_by(|a, b| away(a).total_cmp(&away(b))).copied().unwrap_or_default()
+    }
+
+    /// The next target to the right or to the left of one; without one, the first or the last.
+    pub fn next_target(&self, from: Option<Target>, forward: bool) -> Option<Target> {
+        if self.spots.is_empty() {
+            return self.next_moment(from, forward);
+        }
+        let mut order: Vec<&Spot> = self.spots.iter().collect();
+        shared_sort::sort_by(&mut order, |a, b| a.from.0.total_cmp(&b.from.0));
+        let place = order.iter().position(|spot| Some(spot.target) == from);
+        let next = match (place, forward) {
+            (Some(place), true) => place + 1,
+            (Some(place), false) => place.checked_sub(1)?,
+            (None, true) => 0,
+            (None, false) => order.len().checked_sub(1)?,
+        };
+        order.get(next).map(|spot| spot.target)
+    }
+
+    /// A fiftieth of the width further on, or back.
+    fn next_moment(&self, from: Option<Target>, forward: bool) -> Option<Target> {
+        let window = self.plots.first()?.window;
+        let part = match from {
+            Some(Target::Moment(time)) => window.place(time) + if forward { 0.02 } else { -0.02 },
+            _ => f64::from(u8::from(!forward)),
+        };
+        Some(Target::Moment(window.at(part.clamp(0.0, 1.0))))
+    }
+}
+
+/// Signs as paths from their middle.
+pub const SQUARE: &str = "m-4.5-4.5h9v9h-9z";
+pub const DIAMOND: &str = "m0-6 6 6-6 6-6-6z";
+pub const TRIANGLE: &str = "m0-6 5.7 10.2h-11.4z";
+pub const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
+
+/// Draws on one path.
+pub struct Pen<'a>(&'a mut String);
+
+impl Pen<'_> {
+    fn number(&mut self, value: f64) {
+        let _ = tenths(value).put(self.0);
+    }
+
+    fn point(&mut self, letter: char, (x, y): (f64, f64)) {
+        self.0.push(letter);
+        self.number(x);
+        self.0.push(' ');
+        self.number(y);
+    }
+
+    pub fn through(&mut self, places: impl IntoIterator<Item = (f64, f64)>) {
+        for (place, at) in places.into_iter().enumerate() {
+            self.point(if place == 0 { 'M' } else { 'L' }, at);
+        }
+    }
+
+    pub fn line(&mut self, from: (f64, f64), to: (f64, f64)) {
+        self.through([from, to]);
+    }
+
+    pub fn rectangle(&mut self, (left, top): (f64, f64), (right, bottom): (f64, f64)) {
+        self.through([(left, top), (right, top), (right, bottom), (left, bottom)]);
+        self.0.push('Z');
+    }
+
+    /// A sign around a place.
+    pub fn sign(&mut self, at: (f64, f64), sign: &str) {
+        self.point('M', at);
+        self.0.push_str(sign);
+    }
+
+    pub fn disc(&mut self, (x, y): (f64, f64), r: f64) {
+        self.point('M', (x - r, y));
+        for side in [2.0, -2.0] {
+            self.point('a', (r, r));
+            self.0.push_str(" 0 1 0 ");
+            self.number(side * r);
+            self.0.push_str(" 0");
+        }
+        self.0.push('Z');
+    }
+}

@@ -1,0 +1,99 @@
+//! How the parts of a picture are drawn: colours by their meaning, widths, dashes.
+
+/// A colour: its property in the stylesheet, and what it is on a light page, for pictures that leave
+/// the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Ink(pub &'static str, pub &'static str);
+
+impl Ink {
+    pub const INK: Self = Self("var(--ink)", "#1a1b1e");
+    pub const SOFT: Self = Self("var(--ink-2)", "#54545a");
+    pub const FAINT: Self = Self("var(--ink-3)", "#66655f");
+    pub const LINE: Self = Self("var(--line)", "#e2dfd7");
+    pub const MARK: Self = Self("var(--mark)", "#7f7c74");
+    pub const SURFACE: Self = Self("var(--surface)", "#ffffff");
+    pub const GROUND: Self = Self("var(--ground)", "#eeece6");
+    pub const ON_INK: Self = Self("var(--on-ink)", "#ffffff");
+    pub const ACCENT: Self = Self("var(--accent)", "#2450c6");
+    pub const MONEY: Self = Self("var(--money)", "#0b6a49");
+    pub const MONEY_SOFT: Self = Self("var(--money-soft)", "#dcefe4");
+    pub const OPEN: Self = Self("var(--open)", "#8d4c00");
+    pub const OPEN_SOFT: Self = Self("var(--open-soft)", "#fbecd0");
+    pub const BROKEN: Self = Self("var(--broken)", "#b3152e");
+    pub const BROKEN_SOFT: Self = Self("var(--broken-soft)", "#fce8ea");
+    const TERMS: [Self; 6] = [
+        Self("var(--t0)", "#6a6d72"),
+        Self("var(--t1)", "#7b52a8"),
+        Self("var(--t2)", "#16748c"),
+        Self("var(--t3)", "#a83f77"),
+        Self("var(--t4)", "#5f6d10"),
+        Self("var(--t5)", "#4c61a3"),
+    ];
+
+    /// A term's colour. There are six tints, round and round.
+    pub fn of_term(term: u64) -> Self {
+        Self::TERMS[(term % 6) as usize]
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Style {
+    pub fill: Option<Ink>,
+    pub stroke: Option<Ink>,
+    pub width: f64,
+    /// How long the dashes are and the gaps between them: `4 3`.
+    pub dash: &'static str,
+    pub opacity: f64,
+}
+
+impl Style {
+    pub const fn fill(ink: Ink) -> Self {
+        Self { fill: Some(ink), stroke: None, width: 0.0, dash: "", opacity: 1.0 }
+    }
+
+    pub const fn line(ink: Ink, width: f64) -> Self {
+        Self { fill: None, stroke: Some(ink), width, dash: "", opacity: 1.0 }
+    }
+
+    pub const fn dashed(self, dash: &'static str) -> Self {
+        Self { dash, ..self }
+    }
+
+    pub const fn outlined(self, ink: Ink, width: f64) -> Self {
+        Self { stroke: Some(ink), width, ..self }
+    }
+
+    pub const fn pale(self, opacity: f64) -> Self {
+        Self { opacity, ..self }
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+
+    /// What leaves the page has the colours that the page has in light.
+    #[test]
+    fn colours_are_those_of_the_stylesheet() {
+        let sheet = include_str!("../../../../../www/css/tokens.css");
+        let inks = [
+            [Ink::INK, Ink::SOFT, Ink::FAINT, Ink::LINE, Ink::MARK, Ink::SURFACE, Ink::GROUND],
+            [
+                Ink::ON_INK,
+                Ink::ACCENT,
+                Ink::MONEY,
+                Ink::MONEY_SOFT,
+                Ink::OPEN,
+                Ink::OPEN_SOFT,
+                Ink::BROKEN,
+            ],
+        ];
+        let all = inks.into_iter().flatten().chain([Ink::BROKEN_SOFT]).chain(Ink::TERMS);
+        for Ink(property, light) in all {
+            let name = property.trim_start_matches("var(").trim_end_matches(')');
+            let line = sheet.split(&format!("{name}:")).nth(1).unwrap_or_default().trim_start();
+            let wanted = format!("light-dark({light},");
+            assert!(line.starts_with(&wanted), "the stylesheet has no `{name}: {wanted}`");
+        }
+    }
+}

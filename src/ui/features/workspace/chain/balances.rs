@@ -1,0 +1,92 @@
+//! The accounts after a block.
+
+use crate::bank::Outcome;
+use crate::base::{AccountId, Index, Map};
+use crate::chain::Block;
+use crate::ui::model::queries::logs::Logs;
+use crate::ui::model::queries::most_advanced;
+use crate::ui::model::tamper::{Tampering, execute};
+
+/// The accounts after a block: as agreed, and on a disk that somebody edits.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Balances {
+    pub height: u64,
+    pub accounts: Vec<AccountId>,
+    pub rows: Vec<Row>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// `On S5's disk`.
+    pub name: String,
+    /// Each balance, and whether it differs from the agreed one.
+    pub balances: Vec<(u64, bool)>,
+    pub total: u64,
+}
+
+/// The balances after a block, or after the last committed one. There are none for a block that is
+/// pruned or while no server is up.
+pub fn after(
+    logs: &Logs,
+    height: Option<Index>,
+    committed: Index,
+    edit: Option<&Tampering>,
+) -> Balances {
+    let height = height.unwrap_or(committed);
+    let Some(agreed) = agreed_after(logs, height) else {
+        return Balances { height: height.0, ..Balances::default() };
+    };
+    let name = if height <= committed { "Agreed" } else { "If committed" };
+    let edited = edit.and_then(|edit| {
+        let balances = edited_after(logs, edit, height)?;
+        Some(row(format!("On {}’s disk", edit.server), &balances, &agreed))
+    });
+    Balances {
+        height: height.0,
+        accounts: agreed.keys().copied().collect(),
+        rows: std::iter::once(row(name.to_owned(), &agreed, &agreed)).chain(edited).collect(),
+    }
+}
+
+fn row(name: String, balances: &Map<AccountId, u64>, agreed: &Map<AccountId, u64>) -> Row {
+    let each = balances.iter().map(|(account, held)| (*held, agreed.get(account) != Some(held)));
+    Row { name, balances: each.collect(), total: balances.values().sum() }
+}
+
+/// What is committed, with later payments taken back, or those made that are not committed yet.
+fn agreed_after(logs: &Logs, height: Index) -> Option<Map<AccountId, u64>> {
+    let server = logs.reference.or_else(|| most_advanced(logs.world))?;
+    let applied = server.applied();
+    let mut balances = server.committed_ledger().balances().clone();
+    for later in (height.0 + 1..=applied.0).rev() {
+        pay(&mut balances, &logs.agreed(Index(later))?, true);
+    }
+    for next in applied.0 + 1..=height.0 {
+        pay(&mut balances, &logs.agreed(Index(next))?, false);
+    }
+    Some(balances)
+}
+
+/// Makes the payments of a block that took effect, or takes them back.
+fn pay(balances: &mut Map<AccountId, u64>, block: &Block, back: bool) {
+    for (payment, _) in block.receipts().filter(|(_, outcome)| *outcome == Outcome::Applied) {
+        let (from, to) = (payment.from(), payment.to);
+        let (less, more) = if back { (to, from) } else { (from, to) };
+        // With rules switched off, an account may have paid more than it had.
+        for (account, change) in [(less, payment.amount.wrapping_neg()), (more, payment.amount)] {
+            if let Some(balance) = balances.get_mut(&account) {
+                *balance = balance.wrapping_add(change);
+            }
+        }
+    }
+}
+
+/// The accounts after a block of the edited disk, if it comes after the edit.
+fn edited_after(logs: &Logs, edit: &Tampering, height: Index) -> Option<Map<AccountId, u64>> {
+    (height >= edit.height()).then_some(())?;
+    let mut ledger = edit.before.1.clone();
+    let links = edit.links(logs);
+    let blocks = links.iter().map(|(block, _)| block).filter(|block| block.height() <= height);
+    blocks.for_each(|block| execute(&mut ledger, block));
+    Some(ledger.balances().clone())
+}

@@ -1,0 +1,138 @@
+//! Chain on the page: the search, the chains, the balances and the dropped blocks. Each chain is one
+//! stop for the Tab key; the arrow keys select its blocks.
+
+use super::balances::Balances;
+use super::draw;
+use super::dropped::Branch;
+use super::{Chain, Row};
+use crate::ui::features::workspace::component::heights;
+use crate::ui::features::workspace::heights::{block_at, block_id};
+use crate::ui::features::workspace::{Ask, Tab};
+use crate::ui::model::command::Command;
+use crate::ui::platform::browser;
+use crate::ui::widgets::Icon;
+use crate::ui::widgets::entry::{EntryState, entry};
+use crate::ui::widgets::press::{on, press, value_of};
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) -> Html {
+    let onclick = on((chain.clone(), send.clone()), move |(chain, send), event: MouseEvent| {
+        let hit = browser::hit(&event, "[role=option]").and_then(|id| block_at(&id));
+        let block = hit.and_then(|(row, height)| {
+            chain.rows.get(row)?.blocks.iter().find(|block| block.height == height)
+        });
+        if let Some(block) = block {
+            send.emit(block.select());
+        }
+    });
+    html! {
+        <>
+            <div class="sift">
+                { search(chain, send) }
+                { heights(Tab::Chain, &chain.heights, send) }
+            </div>
+            <div ref={pane} class="chains" {onclick}>
+                { for chain.rows.iter().enumerate().map(|(place, row)| view_row(chain, place, row, send)) }
+                <div class="after">
+                    { balances(&chain.balances) }
+                    { dropped(&chain.dropped, send) }
+                </div>
+            </div>
+        </>
+    }
+}
+
+fn search(chain: &Chain, send: &Callback<Command>) -> Html {
+    let send = send.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            let text = value_of(&event);
+            send.emit(Command::Dock(Ask::Find(text)));
+        }
+    });
+    html! {
+        <>
+            <label class="find">
+                { Icon::Search.view() }
+                <input type="search" aria-label="Find in the chain" placeholder="Find a payment, a block or a hash" {onkeydown} />
+            </label>
+            <output>{ &chain.answer }</output>
+        </>
+    }
+}
+
+fn view_row(chain: &Rc<Chain>, place: usize, row: &Row, send: &Callback<Command>) -> Html {
+    let onkeydown =
+        on((chain.clone(), send.clone()), move |(chain, send), event: KeyboardEvent| {
+            let row = chain.rows.get(place);
+            if let Some(command) = row.and_then(|row| row.after_key(&event.key(), &chain.heights)) {
+                event.prevent_default();
+                send.emit(command);
+            }
+        });
+    let selected = row.blocks.iter().find(|block| block.is_selected);
+    html! {
+        <>
+            <h3>{ &row.name }{ " " }<span>{ row.note }</span></h3>
+            <svg class={classes!("plot", (place == 0).then_some("ruled"))} height="66" role="listbox" tabindex="0" aria-label={row.name.clone()}
+                aria-activedescendant={selected.map(|block| block_id("chain", place, block.height))} {onkeydown}>
+                { Html::from_html_unchecked(draw(chain, place, row).into()) }
+            </svg>
+        </>
+    }
+}
+
+fn balances(balances: &Balances) -> Html {
+    let cell = |(held, differs): &(u64, bool)| html! { <td class={differs.then_some("bad")}>{ held }</td> };
+    html! {
+        <section>
+            <h3>{ format!("Balances after block {}", balances.height) }</h3>
+            if balances.rows.is_empty() {
+                <p>{ "No server that is up can tell them." }</p>
+            } else {
+                <table>
+                    <thead><tr>
+                        <td></td>
+                        { for balances.accounts.iter().map(|account| html! { <th scope="col">{ account.to_string() }</th> }) }
+                        <th scope="col">{ "Together" }</th>
+                    </tr></thead>
+                    <tbody>
+                        { for balances.rows.iter().map(|row| html! {
+                            <tr>
+                                <th scope="row">{ &row.name }</th>
+                                { for row.balances.iter().map(cell) }
+                                <td>{ row.total }</td>
+                            </tr>
+                        }) }
+                    </tbody>
+                </table>
+            }
+        </section>
+    }
+}
+
+fn dropped(branches: &[Branch], send: &Callback<Command>) -> Html {
+    if branches.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <section>
+            <h3>{ "Blocks beside the chain" }</h3>
+            { for branches.iter().map(|branch| html! {
+                <>
+                    <ol class="row">
+                        { for branch.blocks.iter().map(|block| html! {
+                            <li>
+                                <button type="button" aria-label={format!("Block {}, term {}", block.height, block.term)} aria-pressed={block.is_selected.to_string()} onclick={press(send, block.select())}>
+                                    { entry(block.height, block.term, EntryState::Uncommitted) }
+                                </button>
+                            </li>
+                        }) }
+                    </ol>
+                    <p>{ &branch.note }</p>
+                </>
+            }) }
+        </section>
+    }
+}

@@ -1,0 +1,139 @@
+//! Blocks in whose place the chain has others: those that were dropped, and those that may be.
+
+use super::{ChainBlock, Selected};
+use crate::base::{Index, ServerId, Set, Term};
+use crate::chain::Block;
+use crate::sim::history::{Branches, Loss};
+use crate::ui::model::queries::logs::{Held, Logs};
+use crate::ui::text::words::list;
+use crate::why::will_or_may;
+
+/// How far the end of a log is searched for such blocks.
+const DEPTH_MAX: u64 = 64;
+
+/// How many branches are shown, and how many blocks of each: the newest.
+const BRANCHES_MAX: usize = 6;
+const BLOCKS_MAX: usize = 6;
+
+/// Blocks that follow each other beside the chain.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Branch {
+    pub blocks: Vec<ChainBlock>,
+    pub note: String,
+}
+
+/// A block beside the chain.
+struct Dropped {
+    block: Block,
+    holders: Vec<ServerId>,
+    lost: Set<ServerId>,
+    /// True if a crash took it, before it was on a disk.
+    by_crash: bool,
+}
+
+/// All branches, the newest first, without those of a server whose disk has a row of its own.
+pub fn branches(
+    branches: &Branches,
+    logs: &Logs,
+    apart: Option<ServerId>,
+    selected: Selected,
+) -> Vec<Branch> {
+    let mut found: Vec<Dropped> = Vec::new();
+    let turn = branches.shown().world().turn();
+    for dropped in branches.viewed().history().dropped().up_to(turn) {
+        if logs.agreed(dropped.block.height()).is_none_or(|agreed| agreed != dropped.block) {
+            let entry = entry(&mut found, &dropped.block);
+            entry.lost.insert(dropped.server);
+            entry.by_crash = dropped.why == Loss::Crashed;
+        }
+    }
+    add_held(logs, apart, &mut found);
+    let mut chains: Vec<Vec<Dropped>> = Vec::new();
+    for next in found {
+        let parent = next.block.header().parent;
+        let fits = |chain: &&mut Vec<Dropped>| {
+            chain.last().is_some_and(|last| last.block.hash() == parent)
+        };
+        match chains.iter_mut().find(fits) {
+            Some(chain) => chain.push(next),
+            None => chains.push(vec![next]),
+        }
+    }
+    let leader_of = |term: Term| {
+        let mut reigns = branches.viewed().history().reigns().iter();
+        reigns.find(|reign| reign.term == term).map(|reign| reign.leader)
+    };
+    let chains = chains.iter().rev().take(BRANCHES_MAX);
+    chains.map(|chain| branch(logs, chain, selected, &leader_of)).collect()
+}
+
+/// Adds the ends of logs that have left the chain. Below the block where one meets it, both are
+/// the same.
+fn add_held(logs: &Logs, apart: Option<ServerId>, found: &mut Vec<Dropped>) {
+    for log in logs.all.iter().filter(|log| Some(log.id) != apart) {
+        let lowest = log.base.0.max(log.last.0.saturating_sub(DEPTH_MAX));
+        for height in (lowest + 1..=log.last.0).rev().map(Index) {
+            let Held::Block(block) = logs.at(log, height) else { continue };
+            match logs.agreed(height) {
+                Some(agreed) if agreed == block => break,
+                // Nothing is agreed here, and this server may be the next leader.
+                None => {}
+                Some(_) => entry(found, &block).holders.push(log.id),
+            }
+        }
+    }
+}
+
+/// The entry of a block. They stand in the order of their heights.
+fn entry<'a>(found: &'a mut Vec<Dropped>, block: &Block) -> &'a mut Dropped {
+    let key = |block: &Block| (block.height(), block.hash());
+    let place = found.partition_point(|it| key(&it.block) < key(block));
+    if found.get(place).is_none_or(|it| it.block != *block) {
+        let (block, holders, lost) = (block.clone(), Vec::new(), Set::new());
+        found.insert(place, Dropped { block, holders, lost, by_crash: false });
+    }
+    &mut found[place]
+}
+
+fn branch(
+    logs: &Logs,
+    chain: &[Dropped],
+    selected: Selected,
+    leader_of: &dyn Fn(Term) -> Option<ServerId>,
+) -> Branch {
+    let blocks = chain.iter().rev().take(BLOCKS_MAX).rev().map(|dropped| {
+        let is_selected = selected.is_some_and(|(server, height)| {
+            height == dropped.block.height() && dropped.holders.contains(&server)
+        });
+        let holder = selected.filter(|_| is_selected).map(|(server, _)| server);
+        let holder = holder.or(dropped.holders.first().copied());
+        ChainBlock::new(&dropped.block, "p", holder, is_selected)
+    });
+    Branch { blocks: blocks.collect(), note: note(logs, chain, leader_of) }
+}
+
+/// `Mined by S2 in term 1. S4's blocks 8 and 9 took their place.`
+fn note(logs: &Logs, chain: &[Dropped], leader_of: &dyn Fn(Term) -> Option<ServerId>) -> String {
+    let Some(first) = chain.first() else { return String::new() };
+    let term = first.block.term();
+    let by = leader_of(term).map_or(String::new(), |leader| format!(" by {leader}"));
+    let (it, its) = if chain.len() == 1 { ("it", "its") } else { ("them", "their") };
+    let holders = &first.holders;
+    let others = chain.iter().filter_map(|dropped| logs.agreed(dropped.block.height()));
+    let others: Vec<Block> = others.collect();
+    let fate = if !holders.is_empty() {
+        let verb = will_or_may(logs.world, &first.block);
+        format!("{} {verb} drop {it}.", list(holders))
+    } else if first.by_crash {
+        let lost: Vec<ServerId> = first.lost.iter().copied().collect();
+        format!("Lost when {} crashed.", list(&lost))
+    } else if let Some(other) = others.first() {
+        let heights: Vec<Index> = others.iter().map(Block::height).collect();
+        let blocks = if heights.len() == 1 { "block" } else { "blocks" };
+        let whose = leader_of(other.term()).map_or("The".to_owned(), |it| format!("{it}’s"));
+        format!("{whose} {blocks} {} took {its} place.", list(&heights))
+    } else {
+        format!("Nothing has taken {its} place yet.")
+    };
+    format!("Mined{by} in term {term}. {fate}")
+}

@@ -1,0 +1,296 @@
+//! Chain: the chain that the servers agree on, below it the one on a disk that somebody edits or that
+//! has another block, the accounts after any block, and the blocks that were dropped.
+
+pub mod balances;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod damaged;
+pub mod dropped;
+pub mod search;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use search::Search;
+
+use super::heights::Heights;
+use crate::base::{Hash, Index, ServerId};
+use crate::chain::{Block, forge};
+use crate::sim::Simulation;
+use crate::sim::history::Branches;
+use crate::ui::features::workspace::heights::block_id;
+use crate::ui::features::workspace::ledger::gems;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::logs::Logs;
+use crate::ui::model::queries::term_tint;
+use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::model::tamper::{Link, Tampering};
+use crate::ui::widgets::entry::{index_text, term_text};
+use crate::view::ClusterView;
+use crate::why::Question;
+use balances::Balances;
+use dropped::Branch;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Chain {
+    pub heights: Heights,
+    /// The agreed chain, and the one on a disk that somebody edits or whose selected block differs.
+    pub rows: Vec<Row>,
+    pub balances: Balances,
+    pub dropped: Vec<Branch>,
+    pub answer: String,
+}
+
+/// One chain, as far as it is in sight.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// `On S5's disk`.
+    pub name: String,
+    /// `edited, not written yet`.
+    pub note: &'static str,
+    pub blocks: Vec<ChainBlock>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChainBlock {
+    pub height: u64,
+    pub term: u64,
+    pub hash: Hash,
+    pub payments: usize,
+    /// A server that has it, if one still does.
+    pub holder: Option<ServerId>,
+    /// Its class: one that is not known to be committed is `p`, one that was changed and no longer
+    /// fits `wrong`, one that follows a block that is gone `loose`.
+    pub state: &'static str,
+    /// What is odd about it, if anything: `no longer fits`.
+    pub note: String,
+    pub is_selected: bool,
+}
+
+/// The block that is selected: a server's, at a height.
+type Selected = Option<(ServerId, Index)>;
+
+/// The chains at the moment that is looked at.
+pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
+    let pane = watch.dock.chain;
+    let logs = Logs::with_commits(branches.shown());
+    let selected = match watch.look.selection {
+        Some(Selection::Block(server, height)) => Some((server, height)),
+        _ => None,
+    };
+    let (lowest, newest) = ends(branches.shown(), &logs);
+    // A selected block is shown even if the agreed chain ends before it.
+    let held = selected.filter(|(id, height)| logs.get(*id).is_some_and(|log| *height <= log.last));
+    let newest = newest.max(held.map_or(0, |(_, height)| height.0));
+    let height = selected.map(|(_, height)| height.0).filter(|height| *height <= newest);
+    let heights = pane.position.heights((lowest, newest), columns(pane.size.0), height);
+    let view = branches.shown().view(|_| heights.first..=heights.last);
+    let edit = watch.tampering.as_deref();
+    let edited = edit.and_then(|edit| edited_row(&logs, edit, &heights, selected));
+    let edit = edit.filter(|_| edited.is_some());
+    let differs = selected.filter(|_| edit.is_none());
+    let differs = differs.and_then(|selected| differing_row(&logs, &heights, selected));
+    let apart =
+        edit.map(|edit| edit.server).or(selected.filter(|_| differs.is_some()).map(|it| it.0));
+    // A block that is edited is marked where it is edited.
+    let agreed = selected.filter(|(server, _)| edit.is_none_or(|edit| edit.server != *server));
+    let on_disk = edited.or_else(|| damaged::row(&logs, &heights));
+    Chain {
+        balances: balances::after(&logs, height.map(Index), view.commit_index(), edit),
+        rows: [Some(agreed_row(&view, &logs, &heights, agreed)), on_disk, differs]
+            .into_iter()
+            .flatten()
+            .collect(),
+        dropped: dropped::branches(branches, &logs, apart, selected),
+        answer: watch.dock.search.answer.clone(),
+        heights,
+    }
+}
+
+/// The lowest block that is kept, and the leader's last one. Without a leader, the last committed one.
+fn ends(simulation: &Simulation, logs: &Logs) -> (u64, u64) {
+    let newest = logs
+        .reference
+        .map_or_else(|| simulation.view(|_| 0..=0).commit_index(), |it| it.raft().last_index());
+    (logs.lowest().0.max(1), newest.0)
+}
+
+/// A server that has this block: the wanted one, the leader, or any.
+fn holder(logs: &Logs, block: &Block, wanted: Option<ServerId>) -> Option<ServerId> {
+    let has = |id: &ServerId| {
+        let log = logs.get(*id);
+        log.is_some_and(|log| logs.at(log, block.height()).block().as_ref() == Some(block))
+    };
+    let leader = logs.reference.map(|server| server.id());
+    wanted.into_iter().chain(leader).chain(logs.all.iter().map(|log| log.id)).find(has)
+}
+
+fn agreed_row(view: &ClusterView, logs: &Logs, heights: &Heights, selected: Selected) -> Row {
+    let blocks = heights.iter().filter_map(|height| {
+        let block = logs.agreed(Index(height))?;
+        let wanted = selected.filter(|(_, at)| at.0 == height).map(|(server, _)| server);
+        let holder = holder(logs, &block, wanted);
+        let state = if view.is_committed(block.height(), (&block).into()) { "" } else { "p" };
+        let is_selected = wanted.is_some() && holder == wanted;
+        Some(ChainBlock::new(&block, state, holder, is_selected))
+    });
+    let blocks: Vec<ChainBlock> = blocks.collect();
+    let is_open = blocks.iter().any(|block| block.state == "p");
+    let note = if is_open { "and the leader’s uncommitted blocks" } else { "" };
+    Row { name: "The agreed chain".to_owned(), note, blocks }
+}
+
+/// The log of the selected block's server, if the agreed chain has another block there.
+fn differing_row(
+    logs: &Logs,
+    heights: &Heights,
+    (server, selected): (ServerId, Index),
+) -> Option<Row> {
+    let log = logs.get(server)?;
+    let is_agreed = |block: &Block| logs.agreed(block.height()).as_ref() == Some(block);
+    let own = logs.at(log, selected).block()?;
+    let blocks = heights.iter().filter_map(|height| {
+        let block = logs.at(log, Index(height)).block()?;
+        let state = if is_agreed(&block) { "" } else { "p" };
+        Some(ChainBlock::new(&block, state, Some(server), block.height() == selected))
+    });
+    let name = format!("On {server}’s disk");
+    let note = logs.agreed(selected).map_or("not committed", |_| "differs from the agreed chain");
+    (!is_agreed(&own)).then(|| Row { name, note, blocks: blocks.collect() })
+}
+
+/// The chain on the disk that somebody edits.
+fn edited_row(logs: &Logs, edit: &Tampering, heights: &Heights, selected: Selected) -> Option<Row> {
+    let (server, log) = (edit.server, logs.get(edit.server)?);
+    let links = edit.links(logs);
+    let before = heights.iter().take_while(|height| *height < edit.height().0);
+    let before = before.map_while(|at| Some((logs.at(log, Index(at)).block()?, Link::Fits)));
+    let changed = links.iter().filter(|(block, _)| heights.contains(block.height().0)).cloned();
+    let blocks = before.chain(changed).map(|(block, link)| {
+        let (state, note) = match link {
+            Link::Fits => ("", String::new()),
+            Link::MinedAgain => ("", "mined again".to_owned()),
+            Link::Changed => ("wrong", "no longer fits".to_owned()),
+            Link::ParentGone => ("loose", "its parent is gone".to_owned()),
+            Link::After(height) => ("loose", format!("after block {height}")),
+        };
+        let is_selected = selected == Some((server, block.height()));
+        let shown = ChainBlock::new(&block, state, Some(server), is_selected);
+        ChainBlock { note, hash: forge::mend(&block).hash(), ..shown }
+    });
+    let blocks = blocks.collect();
+    let note = if edit.is_written() { "edited" } else { "edited, not written yet" };
+    (!links.is_empty()).then(|| Row { name: format!("On {server}’s disk"), note, blocks })
+}
+
+impl ChainBlock {
+    fn new(
+        block: &Block,
+        state: &'static str,
+        holder: Option<ServerId>,
+        is_selected: bool,
+    ) -> Self {
+        Self {
+            height: block.height().0,
+            term: block.term().0,
+            hash: block.hash(),
+            payments: block.body().transactions.len(),
+            holder,
+            state,
+            note: String::new(),
+            is_selected,
+        }
+    }
+
+    /// Selects it. A block that nobody has any more is explained instead.
+    pub fn select(&self) -> Command {
+        match self.holder {
+            Some(server) => Command::Select(Some(Selection::Block(server, Index(self.height)))),
+            None => Command::Why(Some(Question::Hash(self.hash.to_string()[..16].to_owned()))),
+        }
+    }
+}
+
+impl Row {
+    /// The block that a key leads to from the selected one.
+    pub fn after_key(&self, key: &str, heights: &Heights) -> Option<Command> {
+        let selected = self.blocks.iter().find(|block| block.is_selected);
+        let from = selected.or(self.blocks.last())?;
+        let height = match key {
+            "ArrowLeft" => from.height.saturating_sub(1).max(heights.lowest),
+            "ArrowRight" => (from.height + 1).min(heights.newest),
+            "Home" => heights.lowest,
+            "End" => heights.newest,
+            _ => return None,
+        };
+        let height = if selected.is_none() { from.height } else { height };
+        Some(ChainBlock { height, ..from.clone() }.select())
+    }
+}
+
+/// A block's width and height, and the way from one to the next, in CSS pixels.
+const BLOCK: (u64, u64) = (130, 62);
+const STEP: u64 = 146;
+
+pub fn columns(width: u32) -> u64 {
+    ((u64::from(width) + STEP - BLOCK.0) / STEP).max(1)
+}
+
+/// The blocks of a row. Those of all rows stand below each other.
+pub fn draw(chain: &Chain, place: usize, row: &Row) -> String {
+    let mut svg = String::new();
+    let left = |height: u64| 1 + (height - chain.heights.first) * STEP;
+    let x = |block: &ChainBlock| left(block.height);
+    // All rows share the ruler above the first.
+    for height in chain.heights.iter().filter(|_| place == 0) {
+        let mut blocks = chain.rows.iter().flat_map(|row| &row.blocks);
+        let is_selected = blocks.any(|block| block.is_selected && block.height == height);
+        svg += &index_text(height, (left(height) + BLOCK.0 / 2) as f64, -4.0, 12.0, is_selected);
+    }
+    for pair in row.blocks.windows(2) {
+        link(&mut svg, x(&pair[1]), &pair[0], &pair[1]);
+    }
+    for block in &row.blocks {
+        draw_block(&mut svg, x(block), place, block);
+    }
+    svg
+}
+
+fn link(svg: &mut String, x: u64, before: &ChainBlock, block: &ChainBlock) {
+    let holds = !matches!(block.state, "wrong" | "loose");
+    let (from, y) = (x + BLOCK.0 - STEP, 1 + BLOCK.1 / 2);
+    let class = if holds { "join" } else { "join snap" };
+    *svg += &format!("<path class=\"{class}\" d=\"M{from} {y}H{x}\"/>");
+    if before.state != "loose" && block.state == "loose" {
+        *svg += &format!("<path class=\"cross\" d=\"M{} {}l8 8m0-8-8 8\"/>", from + 4, y - 4);
+    }
+}
+
+fn draw_block(svg: &mut String, x: u64, place: usize, block: &ChainBlock) {
+    let ChainBlock { height, term, payments, note, state: class, is_selected, .. } = block;
+    let wrong = if *class == "wrong" { " bad" } else { "" };
+    let selected = if *is_selected { " sel" } else { "" };
+    let (hash, (width, high)) = (block.hash.to_string(), BLOCK);
+    let state = if *class == "p" { ", not known to be committed" } else { "" };
+    let odd = if note.is_empty() { String::new() } else { format!("{note}, ") };
+    let says = crate::ui::text::words::count(*payments, "payment");
+    *svg += &format!(
+        "<g id=\"{}\" role=\"option\" class=\"{}\" aria-selected=\"{is_selected}\" \
+         aria-label=\"Block {height}: term {term}, {odd}{says}{state}\">\
+         <rect class=\"blk {class}{selected}\" x=\"{x}\" y=\"2\" width=\"{width}\" height=\"{high}\" rx=\"8\"/>",
+        block_id("chain", place, *height),
+        term_tint(*term),
+    );
+    let x = x + 12;
+    let half = 3 * u64::from(term.checked_ilog10().unwrap_or(0)) + 6;
+    *svg += &term_text(*term, (x + half) as f64, 22.0, 12.0);
+    *svg += &format!(
+        "<text class=\"hash{wrong}\" x=\"{x}\" y=\"39\">{}</text>\
+         <text class=\"role{wrong}\" x=\"{x}\" y=\"55\">{note}</text>",
+        &hash[..8],
+    );
+    if *payments > 0 {
+        let shown = if *payments <= 2 { *payments as u64 } else { 2 };
+        gems(svg, x + width - 16 - shown * 10, 17, *payments, 2);
+    }
+    svg.push_str("</g>");
+}

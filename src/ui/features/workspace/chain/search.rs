@@ -1,0 +1,65 @@
+//! Finding a block: by a payment in it, its height or its hash.
+
+pub use crate::ui::model::workspace::Search;
+
+use super::{ChainBlock, dropped, ends, holder};
+use crate::bank::Transaction;
+use crate::base::Index;
+use crate::chain::Block;
+use crate::sim::history::Branches;
+use crate::ui::model::queries::logs::Logs;
+
+/// How far back the chain is searched.
+const BLOCKS_MAX: u64 = 10_000;
+
+/// How many digits of a hash are needed. Fewer are a height.
+const DIGITS_MIN: usize = 4;
+
+/// Finds the newest block that fits a text. If that was found last, finds the one before.
+pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<ChainBlock>) {
+    let text = text.trim().to_ascii_lowercase();
+    if text.is_empty() {
+        return (Search::default(), None);
+    }
+    let logs = &Logs::with_commits(branches.shown());
+    let (lowest, newest) = ends(branches.shown(), logs);
+    let heights = (lowest.max(newest.saturating_sub(BLOCKS_MAX))..=newest).rev();
+    let found = heights.filter_map(|height| {
+        let block = logs.agreed(Index(height)).filter(|block| fits(block, &text))?;
+        let holder = holder(logs, &block, None);
+        Some(ChainBlock::new(&block, "", holder, false))
+    });
+    let dropped = dropped::branches(branches, logs, None, None);
+    let beside = dropped.into_iter().flat_map(|branch| branch.blocks);
+    let beside = beside.filter(|block| is_hash(&text, &block.hash.to_string()));
+    let mut found: Vec<ChainBlock> = found.chain(beside).collect();
+    if found.is_empty() {
+        let answer = "Nothing found. Try Alice, Alice Bob 10, a height, or a hash.".to_owned();
+        return (Search { text, place: 0, answer }, None);
+    }
+    let place = if text == last.text { (last.place + 1) % found.len() } else { 0 };
+    let answer = format!("{} of {}", place + 1, found.len());
+    (Search { text, place, answer }, Some(found.swap_remove(place)))
+}
+
+fn fits(block: &Block, text: &str) -> bool {
+    let text = text.trim_start_matches("block ");
+    text == block.height().to_string()
+        || is_hash(text, &block.hash().to_string())
+        // A number alone is a height.
+        || text.parse::<u64>().is_err()
+            && block.body().transactions.iter().any(|payment| is_payment(payment, text))
+}
+
+/// True if a text names a payment: `alice #3`, or some words of `alice pays to bob 10` in order.
+fn is_payment(payment: &Transaction, text: &str) -> bool {
+    let phrase = format!("{} pays to {} {}", payment.from(), payment.to, payment.amount);
+    let phrase = phrase.to_ascii_lowercase();
+    let mut phrase = phrase.split(' ');
+    payment.id.to_string().to_ascii_lowercase() == text
+        || text.split_whitespace().all(|word| phrase.any(|said| said == word))
+}
+
+fn is_hash(text: &str, hash: &str) -> bool {
+    text.len() >= DIGITS_MIN && hash.starts_with(text)
+}

@@ -1,0 +1,270 @@
+//! Charts: how long payments take, how much is done, and what that costs, on one axis of time.
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::base::{Span, Time};
+use crate::sim::history::Branches;
+use crate::sim::metrics::{Bucket, Metrics};
+use crate::ui::features::workspace::axis::drawing::{
+    Align, Drawing, Picture, Plot, Room, Target, Words,
+};
+use crate::ui::features::workspace::axis::style::{Ink, Style};
+use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
+use crate::ui::features::workspace::faults::Faults;
+use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::text::decimal::tenths;
+use crate::ui::text::time::exact;
+
+#[derive(Clone, Debug, Default)]
+pub struct Charts {
+    pub axis: Axis,
+    pub charts: Vec<Chart>,
+    pub faults: Faults,
+    pub selected: Option<Time>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Chart {
+    pub title: &'static str,
+    pub about: &'static str,
+    /// What stands after a value: ` ms`.
+    pub unit: &'static str,
+    pub points: Vec<Point>,
+}
+
+/// What was measured in one stretch of time; nothing if there was nothing to measure.
+#[derive(Clone, Copy, Debug)]
+pub struct Point {
+    pub from: Time,
+    pub to: Time,
+    pub value: Option<f64>,
+}
+
+impl Chart {
+    pub fn at(&self, time: Time) -> Option<f64> {
+        let next = self.points.partition_point(|point| point.from <= time);
+        self.points.get(next.checked_sub(1)?).filter(|point| time <= point.to)?.value
+    }
+
+    /// The same in words; a dash if there is nothing.
+    pub fn words_at(&self, time: Time) -> String {
+        self.at(time).map_or("–".to_owned(), |value| format!("{}{}", value.round(), self.unit))
+    }
+
+    /// The same as a fact: `18 payments a second`.
+    pub fn fact_at(&self, time: Time) -> String {
+        match self.at(time) {
+            None => "nothing to measure".to_owned(),
+            // Which of them it is goes without saying here.
+            Some(_) if matches!(self.title, "Latency" | "Disk") => self.words_at(time),
+            Some(_) => format!("{} {}", self.words_at(time), self.about),
+        }
+    }
+}
+
+/// The least time that a point stands for: a rate over less would jump about.
+const STEP_LEAST: Span = Span::ms(400);
+
+/// The room, in pixels, that a chart's title leaves for its value.
+const VALUE: f64 = 36.0;
+
+const POINTS_MAX: u64 = 128;
+
+/// The shortest stretch that is shown, so that there are some points in it.
+const SHORTEST: Span = Span::secs(4);
+
+pub fn charts(branches: &Branches, watch: &Watch) -> Charts {
+    let run = branches.viewed().history().tip();
+    let horizon = Horizon { end: run.world().now(), ..Horizon::of_run(branches) };
+    let mut axis = Axis::new(watch.dock.axis, horizon, None);
+    if axis.window.span() < SHORTEST && !axis.is_whole() {
+        let from = Time(axis.window.to.0.saturating_sub(SHORTEST.0));
+        axis.window = Window { from, to: from + SHORTEST };
+    }
+    let steps = steps(run.metrics(), &axis.window, horizon.end);
+    let chart = |title, about, unit, read: &dyn Fn(&Step) -> Option<f64>| {
+        let points = steps.iter().map(|it| Point { from: it.from, to: it.to, value: read(it) });
+        Chart { title, about, unit, points: points.collect() }
+    };
+    let charts = vec![
+        chart("Latency", "half of the payments", " ms", &|it| {
+            it.bucket.latency.percentile(50).map(Span::as_ms)
+        }),
+        chart("Committed", "payments a second", "", &|it| it.rate(it.bucket.committed)),
+        chart("Waiting", "payments without an answer", "", &|it| {
+            Some(f64::from(it.bucket.waiting))
+        }),
+        chart("Messages", "a second", "", &|it| it.rate(it.bucket.sent.iter().sum())),
+        chart("Mining", "a block", " ms", &|it| {
+            let mined = it.bucket.mined;
+            (mined > 0).then(|| it.bucket.mining.as_ms() / f64::from(mined))
+        }),
+        chart("Disk", "the fullest", " KB", &|it| {
+            // What is kept has two bytes a letter, as the browser counts it.
+            it.bucket.disk.iter().max().map(|letters| f64::from(*letters) * 2.0 / 1000.0)
+        }),
+    ];
+    let selected = match watch.look.selection {
+        Some(Selection::Moment(time)) => Some(time),
+        _ => None,
+    };
+    Charts { charts, faults: Faults::of(branches, &axis.window), selected, axis }
+}
+
+struct Step {
+    bucket: Bucket,
+    from: Time,
+    to: Time,
+}
+
+impl Step {
+    fn rate(&self, count: u32) -> Option<f64> {
+        let long = self.to.since(self.from).0;
+        (long > 0).then(|| f64::from(count) * 1e6 / long as f64)
+    }
+}
+
+/// The steps of a window, each made of whole buckets.
+fn steps(metrics: &Metrics, window: &Window, end: Time) -> Vec<Step> {
+    let mut long = metrics.width();
+    while long < STEP_LEAST || window.span().0 / long.0 >= POINTS_MAX {
+        long = long.times(2);
+    }
+    let each = (long.0 / metrics.width().0) as usize;
+    let (first, last) = (window.from.0 / long.0, window.to.min(end).0.div_ceil(long.0));
+    let mut buckets = metrics.buckets().skip(first as usize * each);
+    let mut steps: Vec<Step> = Vec::new();
+    for place in first..last {
+        let mut bucket = match (buckets.next(), steps.last()) {
+            (Some(bucket), _) => bucket.clone(),
+            // Nothing has happened since the last bucket began.
+            (None, Some(before)) => before.bucket.following(),
+            (None, None) => Bucket::default(),
+        };
+        buckets.by_ref().take(each - 1).for_each(|later| bucket.add(later));
+        let from = Time(place * long.0);
+        let to = (from + long).min(end);
+        match steps.last_mut() {
+            // One that has only just begun would tell of no rate.
+            Some(last) if to.since(from).0 * 2 < long.0 => {
+                last.bucket.add(&bucket);
+                last.to = to;
+            }
+            _ => steps.push(Step { bucket, from, to }),
+        }
+    }
+    steps
+}
+
+const GAP: f64 = 31.0;
+
+/// What a chart needs besides its plot: its title above, the times below.
+const TITLE: f64 = 30.0;
+const TIMES: f64 = 30.0;
+
+const PLOT: f64 = 62.0;
+/// The room for the values beside a plot.
+const AXIS: f64 = 40.0;
+
+impl Picture for Charts {
+    fn axis(&self) -> &Axis {
+        &self.axis
+    }
+
+    fn title(&self) -> &'static str {
+        "Charts of the run"
+    }
+
+    fn name_of(&self, target: Target) -> Option<String> {
+        let Target::Moment(time) = target else { return None };
+        let values = self.charts.iter().map(|it| format!("{} {}", it.title, it.words_at(time)));
+        Some(format!("{}: {}", exact(time), values.collect::<Vec<_>>().join(", ")))
+    }
+
+    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing {
+        let columns = if room.width < 560.0 { 1 } else { 3 };
+        let rows = self.charts.len().div_ceil(columns);
+        let width = (room.width - GAP * (columns - 1) as f64) / columns as f64;
+        let height = (room.height / rows as f64).max(TITLE + PLOT + TIMES);
+        let mut drawing = Drawing::new(room.width, height * rows as f64);
+        let time = match focus {
+            Some(Target::Moment(time)) => time,
+            _ => self.selected.unwrap_or(self.axis.horizon.moment),
+        };
+        for (place, chart) in self.charts.iter().enumerate() {
+            let left = (place % columns) as f64 * (width + GAP);
+            let top = (place / columns) as f64 * height;
+            let title = Words::name(left, top + 14.0, chart.title).aligned(Align::Start);
+            let about = left + title.width() + 6.0;
+            drawing.write(title);
+            let words = Words::new(about, top + 14.0, chart.about, Ink::FAINT);
+            if about + words.width() + VALUE <= left + width {
+                drawing.write(words);
+            }
+            drawing.write(Words::name(left + width, top + 14.0, chart.words_at(time)));
+            let plot = Plot {
+                window: self.axis.window,
+                left: left + AXIS,
+                right: left + width,
+                top: top + TITLE,
+                bottom: top + height - TIMES,
+            };
+            self.draw_chart(&mut drawing, &plot, chart, time);
+        }
+        drawing
+    }
+}
+
+impl Charts {
+    fn draw_chart(&self, drawing: &mut Drawing, plot: &Plot, chart: &Chart, time: Time) {
+        drawing.next_layer();
+        self.faults.draw_behind(drawing, plot);
+        let values = chart.points.iter().filter_map(|point| point.value);
+        let most = top_value(values.fold(0.0, f64::max));
+        let y = |value: f64| plot.bottom - (plot.bottom - plot.top) * value / most;
+        for value in [0.0, most / 2.0, most] {
+            let (y, words) = (y(value), tenths(value).to_string());
+            drawing.path(Style::line(Ink::LINE, 1.0)).line((plot.left, y), (plot.right, y));
+            let words = Words::new(plot.left - 6.0, y + 4.0, words, Ink::FAINT);
+            drawing.write(words.aligned(Align::End));
+        }
+        let room = (plot.left - 20.0, plot.right + 10.0);
+        for (at, words) in plot.window.ticks(((plot.right - plot.left) / 70.0) as u32) {
+            let words = Words::new(plot.x(at), plot.bottom + 22.0, words, Ink::FAINT);
+            drawing.write_if_free(words.aligned(Align::Middle), room);
+        }
+        drawing.next_layer();
+        draw_curve(drawing, plot, &chart.points, &y);
+        if plot.window.holds(time) {
+            let (x, style) = (plot.x(time), Style::line(Ink::ACCENT, 1.5));
+            drawing.path(style).line((x, plot.top - 4.0), (x, plot.bottom + 8.0));
+        }
+        drawing.plots.push(*plot);
+    }
+}
+
+/// A line through the middles of the stretches. It stops where nothing was measured.
+fn draw_curve(drawing: &mut Drawing, plot: &Plot, points: &[Point], y: &dyn Fn(f64) -> f64) {
+    let middle = |point: &Point| Time(point.from.0.midpoint(point.to.0));
+    let seen: Vec<&Point> = points.iter().filter(|it| plot.window.holds(middle(it))).collect();
+    for part in seen.split(|point| point.value.is_none()) {
+        let places: Vec<(f64, f64)> =
+            part.iter().filter_map(|it| Some((plot.x(middle(it)), y(it.value?)))).collect();
+        match places[..] {
+            [] => {}
+            [alone] => drawing.path(Style::fill(Ink::INK)).disc(alone, 2.0),
+            _ => drawing.path(Style::line(Ink::INK, 2.0)).through(places.iter().copied()),
+        }
+    }
+}
+
+/// A round number that is not below, and whose half is round, too.
+fn top_value(value: f64) -> f64 {
+    let mut power = 1.0;
+    while power * 10.0 < value {
+        power *= 10.0;
+    }
+    let rounds = [2.0, 3.0, 4.0, 6.0, 8.0, 10.0].into_iter().map(|digit| digit * power);
+    rounds.into_iter().find(|round| *round >= value).unwrap_or(power * 10.0)
+}

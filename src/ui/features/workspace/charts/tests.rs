@@ -1,0 +1,47 @@
+use super::*;
+use crate::ui::features::workspace::axis::View;
+use crate::ui::features::workspace::axis::drawing::{Picture, Room, Target};
+use crate::ui::features::workspace::testing::{act, bank, pass};
+use crate::ui::model::selection::Watch;
+use expect_test::expect;
+
+#[test]
+fn a_bank_under_load_and_without_a_leader() {
+    let mut bank = bank();
+    pass(&mut bank, 1000);
+    act(&mut bank, "load 20/s");
+    pass(&mut bank, 4000);
+    act(&mut bank, "partition S1 | S2 | S3");
+    pass(&mut bank, 3000);
+    let charts = charts(&bank, &Watch::default());
+    let at = |ms: u64| charts.name_of(Target::Moment(Time(ms * 1000))).expect("it is a moment");
+    expect![[r#"
+        0.100 s: Latency –, Committed 0, Waiting 0, Messages 23, Mining –, Disk 0 KB
+        3.000 s: Latency 100 ms, Committed 20, Waiting 4, Messages 210, Mining 16 ms, Disk 35 KB
+        7.000 s: Latency –, Committed 0, Waiting 32, Messages 40, Mining –, Disk 67 KB
+        9.000 s: Latency –, Committed –, Waiting –, Messages –, Mining –, Disk –"#]]
+    .assert_eq(&[at(100), at(3000), at(7000), at(9000)].join("\n"));
+    // A line stops where nothing was measured, and a reign ends when it ended.
+    let latency = &charts.charts[0].points;
+    assert!(latency.iter().any(|point| point.value.is_some()));
+    let after = latency.iter().filter(|point| point.from >= Time(5_600_000));
+    assert!(after.clone().count() > 3 && after.clone().all(|point| point.value.is_none()));
+    let led: Vec<Time> = bank.viewed().history().reigns().iter().map(|it| it.span.from).collect();
+    assert_eq!(charts.faults.reigns.iter().map(|it| it.spell.from).collect::<Vec<_>>(), led);
+}
+
+#[test]
+fn a_long_run_has_few_points_and_a_short_stretch_enough() {
+    let mut bank = bank();
+    pass(&mut bank, 200_000);
+    let whole = charts(&bank, &Watch::default());
+    assert!((32..=130).contains(&whole.charts[0].points.len()));
+    let mut watch = Watch::default();
+    watch.dock.axis = View::Latest(crate::base::Span::ms(10));
+    let near = charts(&bank, &watch);
+    assert!((8..=12).contains(&near.charts[0].points.len()));
+    assert!(near.charts[3].at(Time(199_000_000)).is_some(), "heartbeats never stop");
+    let drawing = near.draw(Room { width: 1464.0, height: 350.0 }, None);
+    assert_eq!((drawing.plots.len(), drawing.height), (6, 350.0));
+    assert!(matches!(drawing.target_at(300.0, 90.0), Some(Target::Moment(_))));
+}

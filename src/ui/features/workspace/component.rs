@@ -1,0 +1,212 @@
+//! The dock: its row of views, and those that are open.
+
+pub mod keys;
+
+use super::chain::component::chain_view;
+use super::follow::component::follow_view;
+use super::heights::{Heights, Position};
+use super::ledger::component::ledger_view;
+use super::links::component::{links_view, matrix};
+use super::log::component::{lines, log_view};
+use super::safety::component::safety_view;
+use super::spacetime::Kind;
+use super::{Ask, Tab, ViewModel, axis, chain, ledger, links, log};
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::Watch;
+use crate::ui::platform::browser;
+use crate::ui::platform::screen_size::ScreenSize;
+use crate::ui::widgets::press::{on, press};
+use crate::ui::widgets::size::use_size;
+use crate::ui::widgets::{Icon, icon_button};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// `says` is the sentence of the column.
+pub fn dock(watch: &Watch, views: &[ViewModel], says: &str, send: &Callback<Command>) -> Html {
+    let open = watch.dock.open.shown();
+    let close = press(send, Command::Work(false));
+    html! {
+        <section id="workspace" class="dock" aria-label="Workspace">
+            <Edge />
+            <div class="tabs">
+                <div role="tablist" aria-label="Views" aria-multiselectable="true">
+                    { for Tab::all().map(|tab| view_tab(tab, &open, send)) }
+                </div>
+                { icon_button("shut", Icon::Close, "Close the workspace", close.clone()) }
+            </div>
+            <div class={classes!("panes", (open.len() > 1).then_some("both"))}>
+                { for open.iter().zip(views).map(|(tab, view)| pane(*tab, view, send)) }
+            </div>
+            // On a phone the workspace covers the column.
+            if watch.form == ScreenSize::Narrow {
+                <p class="of-selection">{ says }{ " " }<button type="button" class="why" onclick={close}>{ "Read more" }</button></p>
+            }
+        </section>
+    }
+}
+
+/// One tab. The arrow keys, Home and End go from tab to tab.
+fn view_tab(tab: Tab, shown: &[Tab], send: &Callback<Command>) -> Html {
+    let (_, label, name, about) = Tab::ENTRIES[tab as usize];
+    let is_open = shown.contains(&tab);
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let count = Tab::ENTRIES.len();
+        let next = match event.key().as_str() {
+            "ArrowRight" => (tab as usize + 1) % count,
+            "ArrowLeft" => (tab as usize + count - 1) % count,
+            "Home" => 0,
+            "End" => count - 1,
+            _ => return,
+        };
+        event.prevent_default();
+        browser::focus(&format!("tab-{}", Tab::ENTRIES[next].2));
+    });
+    html! {
+        <button key={name} id={format!("tab-{name}")} role="tab" title={about} aria-selected={is_open.to_string()}
+            aria-controls={is_open.then(|| format!("view-{name}"))} tabindex={if shown.first() == Some(&tab) { "0" } else { "-1" }}
+            onclick={press(send, Command::Dock(Ask::Toggle(tab)))} {onkeydown}>{ label }</button>
+    }
+}
+
+fn pane(tab: Tab, view: &ViewModel, send: &Callback<Command>) -> Html {
+    let name = tab.name();
+    let along_time = tab.is_along_time().then_some("timeline");
+    let class = classes!("pane", along_time, format!("{name}-view"));
+    html! {
+        <div key={name} role="tabpanel" id={format!("view-{name}")} tabindex="0" {class} aria-labelledby={format!("tab-{name}")}>
+            { drawn(view, send) }
+        </div>
+    }
+}
+
+fn drawn(view: &ViewModel, send: &Callback<Command>) -> Html {
+    let kept = |what: EventKind| html! { <Kept {what} {send} /> };
+    let (key, picture): (Html, Rc<dyn axis::drawing::Picture>) = match view.clone() {
+        ViewModel::Ledger(ledger) => return kept(EventKind::Ledger(ledger)),
+        ViewModel::Chain(chain) => return kept(EventKind::Chain(chain)),
+        ViewModel::Follow(model) => return follow_view(&model, send),
+        ViewModel::Links(model) => {
+            return links_view(&model, kept(EventKind::Links(model.matrix.clone())), send);
+        }
+        ViewModel::Log(model) => {
+            return log_view(&model, kept(EventKind::Log(model.clone())), send);
+        }
+        ViewModel::Safety(model) => return safety_view(&model, send),
+        ViewModel::SpaceTime(model) => {
+            let toggle = send.reform(|kind| Command::Dock(Ask::ToggleMessages(kind)));
+            let kinds = Kind::ALL.map(|kind| (kind, kind.name()));
+            (keys::kinds(&kinds, &model.hidden, &toggle), model)
+        }
+        ViewModel::History(model) => (keys::verdict(&model.verdict, send), model),
+        ViewModel::Charts(model) => (keys::faults(&model.faults), model),
+    };
+    let on_axis = send.reform(|command| Command::Dock(Ask::Axis(command)));
+    axis::component::view(key, picture, "Whole run", Html::default(), on_axis)
+}
+
+/// The heights that are shown, with the ways to others if there are any.
+pub fn heights(tab: Tab, heights: &Heights, send: &Callback<Command>) -> Html {
+    let Heights { first, last, newest, .. } = *heights;
+    if last < first {
+        return Html::default();
+    }
+    let show = |to: Position| press(send, Command::Dock(Ask::Show(tab, to)));
+    let [earlier, later] = heights.neighbours();
+    let follows = heights.is_at_newest();
+    let follow = if follows { Position::UpTo(newest) } else { Position::Newest };
+    html! {
+        <div class="heights">
+            { for earlier.map(|to| icon_button("turn", Icon::Back, "Earlier blocks", show(to))) }
+            <span>{ format!("Blocks {first}–{last}") }</span>
+            { for later.map(|to| icon_button("turn", Icon::Onward, "Later blocks", show(to))) }
+            <button type="button" aria-pressed={follows.to_string()} onclick={show(follow)}>{ "Follow the newest" }</button>
+        </div>
+    }
+}
+
+/// What is drawn anew only when it changes: it has hundreds of elements, of which hardly any changes
+/// while others do.
+#[derive(Clone, PartialEq)]
+enum EventKind {
+    Ledger(Rc<ledger::Ledger>),
+    Chain(Rc<chain::Chain>),
+    Links(Rc<links::Matrix>),
+    Log(Rc<log::Log>),
+}
+
+#[derive(Properties, PartialEq)]
+struct KeptProps {
+    what: EventKind,
+    send: Callback<Command>,
+}
+
+#[component]
+fn Kept(KeptProps { what, send }: &KeptProps) -> Html {
+    let tab = if matches!(what, EventKind::Ledger(_)) { Tab::Ledger } else { Tab::Chain };
+    let pane = use_size({
+        let send = send.clone();
+        move |width, height| {
+            send.emit(Command::Dock(Ask::Resize(tab, (width as u32, height as u32))));
+        }
+    });
+    match what {
+        EventKind::Ledger(ledger) => ledger_view(ledger, pane, send),
+        EventKind::Chain(chain) => chain_view(chain, pane, send),
+        EventKind::Links(links) => matrix(links, send),
+        EventKind::Log(log) => lines(log),
+    }
+}
+
+/// Where the browser keeps the dock's height in pixels.
+const HEIGHT_KEY: &str = "raftbank-dock-height";
+
+/// The least height in pixels. The most is a part of the window, which the stylesheet knows.
+const HEIGHT_MIN: i32 = 240;
+
+const STEP: i32 = 24;
+
+/// The dock's upper edge: dragged, it makes the dock higher or lower.
+#[component]
+fn Edge() -> Html {
+    let height =
+        use_state_eq(|| browser::kept(HEIGHT_KEY).and_then(|text| text.parse::<i32>().ok()));
+    use_effect_with(*height, |height| {
+        if let Some(height) = height {
+            browser::set_root_property("--dock", &format!("{height}px"));
+        }
+    });
+    // By how much the dock grows, from its height and where its top is.
+    let resize = {
+        let height = height.setter();
+        move |by: &dyn Fn(f64) -> i32| {
+            if let Some((_, top, _, now)) = browser::place_of(".dock") {
+                let wanted = (now as i32 + by(top)).max(HEIGHT_MIN);
+                browser::keep(HEIGHT_KEY, &wanted.to_string());
+                height.set(Some(wanted));
+            }
+        }
+    };
+    let onpointermove = on(resize.clone(), move |resize, event: PointerEvent| {
+        if event.buttons() == 1 {
+            resize(&|top| top as i32 - event.client_y());
+        }
+    });
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let by = match event.key().as_str() {
+            "ArrowUp" => STEP,
+            "ArrowDown" => -STEP,
+            _ => return,
+        };
+        event.prevent_default();
+        resize(&|_| by);
+    });
+    let onpointerdown = Callback::from(|event: PointerEvent| {
+        // The pointer may leave the narrow edge while it drags.
+        let edge = event.target_unchecked_into::<web_sys::Element>();
+        let _ = edge.set_pointer_capture(event.pointer_id());
+    });
+    html! {
+        <div class="dock-edge" role="separator" aria-orientation="horizontal" aria-label="Height of the workspace" tabindex="0"
+            aria-valuenow={height.unwrap_or(HEIGHT_MIN).to_string()} {onpointerdown} {onpointermove} {onkeydown}></div>
+    }
+}

@@ -1,0 +1,88 @@
+//! The keys of the views along time, which are their filters, too.
+
+use crate::ui::features::workspace::Ask;
+use crate::ui::features::workspace::axis::component::sign;
+use crate::ui::features::workspace::faults::{FaultKind, Faults, LeaderSpan};
+use crate::ui::features::workspace::history::Verdict;
+use crate::ui::features::workspace::spacetime::Kind;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::term_tint;
+use crate::ui::model::selection::Selection;
+use yew::prelude::*;
+
+/// Kinds of messages, each with its name. A press hides a kind, or shows it again.
+pub fn kinds(
+    kinds: &[(Kind, &'static str)],
+    hidden: &[bool; Kind::ALL.len()],
+    toggle: &Callback<Kind>,
+) -> Html {
+    let button = |(kind, name): &(Kind, &'static str)| {
+        let (kind, is_shown) = (*kind, !hidden[*kind as usize]);
+        let (class, d) = match kind {
+            Kind::Payment => ("money", "M7 1l6 6-6 6-6-6z"),
+            Kind::Block => {
+                ("block", "M2 3.5q0-1.5 1.5-1.5h7q1.5 0 1.5 1.5v7q0 1.5-1.5 1.5h-7q-1.5 0-1.5-1.5z")
+            }
+            Kind::Vote => ("open", "M7 1l6.5 11h-13z"),
+            Kind::Heartbeat => ("mark", "M4.5 7a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0z"),
+        };
+        let onclick = toggle.reform(move |_: MouseEvent| kind);
+        html! { <button key={*name} aria-pressed={is_shown.to_string()} {onclick}>{ sign(class, d, *name) }</button> }
+    };
+    kinds.iter().map(button).collect()
+}
+
+/// The key of the history, which begins with the verdict.
+pub fn verdict(verdict: &Verdict, send: &Callback<Command>) -> Html {
+    html! {
+        <>
+            { says(verdict, send) }
+            <em>{ sign("money", "M7 1l6 6-6 6-6-6z", "took effect") }</em>
+            <em>{ sign("money hollow", "M7 2l5 5-5 5-5-5z", "was read") }</em>
+            <em>{ sign("open hollow dashed", "M1 2h12v10h-12z", "no answer yet") }</em>
+        </>
+    }
+}
+
+fn says(verdict: &Verdict, send: &Callback<Command>) -> Html {
+    let holds = |says: String| html! { <strong class="holds">{ says }</strong> };
+    match verdict {
+        Verdict::Untested => html! { <strong>{ "Nothing was answered yet" }</strong> },
+        Verdict::Linearizable(1) => holds("Linearizable so far".to_owned()),
+        Verdict::Linearizable(all) => {
+            holds(format!("Linearizable: all {all} answers fit one order"))
+        }
+        Verdict::Broken { what, event, request } => {
+            let (event, request, send) = (*event, *request, send.clone());
+            let show = Callback::from(move |_: MouseEvent| {
+                send.emit(Command::Dock(Ask::Jump(event)));
+                send.emit(Command::Select(request.map(Selection::Request)));
+            });
+            html! {
+                <button class="broken" title={what.clone()} onclick={show}>{ "Not linearizable: see the first wrong answer" }</button>
+            }
+        }
+    }
+}
+
+/// How many reigns the key has at most: the newest.
+const REIGNS_MAX: usize = 4;
+
+/// The key of the charts: who led, and where something was wrong.
+pub fn faults(faults: &Faults) -> Html {
+    let wrong: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
+    let older = faults.reigns.len().saturating_sub(REIGNS_MAX);
+    let reign = |LeaderSpan { leader, spell }: &LeaderSpan| {
+        let class = classes!("reign", term_tint(spell.term));
+        let words = format!("{leader} leads term {}", spell.term);
+        html! { <em key={words.clone()}>{ sign(class, "M0 5h14v4h-14z", words) }</em> }
+    };
+    html! {
+        <>
+            if !wrong.is_empty() {
+                <em>{ sign("shade", "M0 0h14v14h-14z", wrong.join(", ")) }</em>
+            }
+            { for faults.reigns[older..].iter().map(reign) }
+        </>
+    }
+}

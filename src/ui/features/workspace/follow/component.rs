@@ -1,0 +1,108 @@
+//! The requests, and the way of one of them as bars on one axis.
+
+use super::{Bar, Follow, FollowState, Item, Row, Way};
+use crate::ui::features::workspace::Ask;
+use crate::ui::model::command::Command;
+use crate::ui::model::queries::term_tint;
+use crate::ui::model::selection::Selection;
+use crate::ui::text::decimal::{Decimal, hundredths};
+use crate::ui::widgets::entry::{EntryState, entry};
+use crate::ui::widgets::press::press;
+use yew::prelude::*;
+
+const KEY: [(&str, &str); 5] = [
+    ("sent", "block on its way"),
+    ("disk", "on disk"),
+    ("stored", "answer"),
+    ("waiting", "waiting"),
+    ("mining", "mining"),
+];
+
+pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
+    let Some(way) = &model.way else {
+        return html! { <p class="nothing">{ "Nobody has asked for anything yet." }</p> };
+    };
+    let state = model.state;
+    let state_of_block =
+        if way.committed.is_some() { EntryState::Committed } else { EntryState::Unknown };
+    let turn = |words: &'static str, is_on: bool, next: FollowState| {
+        let onclick = press(send, Command::Dock(Ask::Follow(next)));
+        html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ words }</button> }
+    };
+    html! {
+        <div class={classes!("follow", term_tint(way.term))}>
+            <div class="sift" role="toolbar" aria-label="Follow">
+                if let Some(index) = way.index {
+                    <em>{ entry(index, way.term, state_of_block) }{ "its block" }</em>
+                }
+                { for KEY.iter().map(|(kind, words)| html! { <em><i class={classes!("bar", *kind)}></i>{ *words }</em> }) }
+                <span></span>
+                { turn("Zoom to the copies", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
+                { turn("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
+            </div>
+            <ul class="requests" aria-label="Requests">{ for model.requests.iter().map(|item| request(item, send)) }</ul>
+            { waterfall(way, send) }
+        </div>
+    }
+}
+
+fn request(item: &Item, send: &Callback<Command>) -> Html {
+    let onclick = press(send, Command::Select(Some(Selection::Request(item.id))));
+    let name = format!("{} {} {}", item.id.client, item.what, item.took);
+    html! {
+        <li key={item.id.to_string()}>
+            <button type="button" class={item.waits.then_some("waits")} aria-pressed={item.is_followed.to_string()}
+                aria-label={name} {onclick}>
+                <i></i><b>{ item.id.client.to_string() }</b><span>{ &item.what }</span><em>{ &item.took }</em>
+            </button>
+        </li>
+    }
+}
+
+fn waterfall(way: &Way, send: &Callback<Command>) -> Html {
+    let left = |at: f64| format!("left:{}%", percent(at));
+    html! {
+        <div class="waterfall">
+            <div class="axis" aria-hidden="true">
+                { for way.ticks.iter().map(|(at, words)| html! { <span ~style={left(*at)}>{ words }</span> }) }
+                if let Some((at, by)) = &way.committed {
+                    <strong class={(*at > 0.7).then_some("end")} ~style={left(*at)}>{ by }</strong>
+                }
+                if let Some(at) = way.now {
+                    <i ~style={left(at)}></i>
+                }
+            </div>
+            <ol aria-label={way.title.clone()}>{ for way.rows.iter().map(|it| row(it, send)) }</ol>
+        </div>
+    }
+}
+
+fn row(row: &Row, send: &Callback<Command>) -> Html {
+    let ends = row.bars.iter().map(|bar| bar.to).fold(0.0, f64::max);
+    let waits = row.bars.iter().any(|bar| bar.kind == "waiting");
+    html! {
+        <li>
+            if let Some(event) = row.event {
+                <button type="button" title="Go to the moment it begins" onclick={press(send, Command::Dock(Ask::Jump(event)))}>{ &row.name }</button>
+            } else {
+                <span>{ &row.name }</span>
+            }
+            <b class={waits.then_some("waits")}>{ row.took.as_deref().unwrap_or_default() }</b>
+            <div>
+                { for row.bars.iter().map(bar) }
+                if let Some(note) = &row.note {
+                    <em class={row.is_lost.then_some("lost")} ~style={format!("left:{}%", percent(ends))}>{ note }</em>
+                }
+            </div>
+        </li>
+    }
+}
+
+fn bar(Bar { kind, from, to }: &Bar) -> Html {
+    let style = format!("left:{}%;width:{}%", percent(*from), percent(to - from));
+    html! { <i class={classes!("bar", *kind)} ~style={style}></i> }
+}
+
+fn percent(part: f64) -> Decimal {
+    hundredths(part * 100.0)
+}

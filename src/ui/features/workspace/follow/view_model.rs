@@ -1,0 +1,295 @@
+//! A request's way, from the run.
+
+use super::{Bar, Follow, FollowState, Item, Row, Way};
+use crate::bank::{Operation, RequestId};
+use crate::base::{Map, ServerId, Span, Time};
+use crate::chain::Block;
+use crate::channel::DropReason;
+use crate::client::{Event as Asked, RequestState, Status};
+use crate::server::Fact;
+use crate::sim::{Simulation, World};
+use crate::trace::{EventId, EventKind, Trace};
+use crate::ui::features::workspace::axis::{Window, round_step};
+use crate::ui::model::queries::members;
+use crate::ui::text::prose::{number, share};
+use crate::ui::text::words::thousands;
+use crate::view::Tally;
+use crate::why::{Copy, Followed, Leg, follow, took};
+
+const LISTED: usize = 24;
+
+/// How many ticks there are at most, without the one at the beginning.
+const TICKS_MAX: u32 = 7;
+
+pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
+    let now = simulation.world().now();
+    let all = simulation.world().clients().flat_map(|client| client.requests());
+    let by_age: Map<(Time, RequestId), &RequestState> =
+        all.map(|state| ((state.submitted_at, state.request.id), state)).collect();
+    let requests: Vec<&RequestState> = by_age.into_values().rev().collect();
+    let chosen = requests.iter().position(|it| Some(it.request.id) == state.request);
+    let longest = || requests.iter().rposition(|it| it.status == Status::Pending);
+    let followed = chosen.or_else(longest).unwrap_or(0);
+    let item = |(place, it): (usize, &&RequestState)| {
+        let waits = it.status == Status::Pending;
+        let time = took(end(it, now).since(it.submitted_at));
+        Item {
+            id: it.request.id,
+            what: match it.request.operation {
+                Operation::Transfer { to, amount } => format!("pays {to} {amount}"),
+                Operation::Balance => "checks the balance".to_owned(),
+            },
+            took: if waits { format!("{time} so far") } else { time },
+            waits,
+            is_followed: place == followed,
+        }
+    };
+    // One that was chosen long ago stays in the list.
+    let listed = requests.iter().enumerate();
+    let listed = listed.filter(|(place, _)| *place < LISTED || *place == followed);
+    Follow {
+        requests: listed.map(item).collect(),
+        way: requests.get(followed).and_then(|request| way(simulation, request, state.is_zoomed)),
+        state: FollowState { request: chosen.and(state.request), ..state },
+    }
+}
+
+fn end(request: &RequestState, now: Time) -> Time {
+    let end = match request.status {
+        Status::Pending => now,
+        Status::Done { at, .. } => at,
+    };
+    end.max(request.submitted_at)
+}
+
+fn way(simulation: &Simulation, request: &RequestState, is_zoomed: bool) -> Option<Way> {
+    let (world, trace) = (simulation.world(), simulation.trace());
+    let id = request.request.id;
+    let (zero, end) = (request.submitted_at, end(request, world.now()));
+    let followed = &follow(world, trace, id)?;
+    let copying = followed.legs.iter().find(|leg| leg.part == "replication");
+    let window = Window { from: zero, to: end };
+    let maker = Maker { world, trace, id, followed, copying, window };
+    let maker = Maker { window: maker.stretch(is_zoomed), ..maker };
+    let what = match request.request.operation {
+        Operation::Transfer { .. } => "payment",
+        Operation::Balance => "balance check",
+    };
+    let committed = maker.committed().filter(|(at, _)| maker.window.holds(*at));
+    Some(Way {
+        title: format!("Where the {} of {}’s {what} went", took(end.since(zero)), id.client),
+        ticks: maker.ticks(zero),
+        rows: maker.rows(),
+        committed: committed.map(|(at, by)| (maker.place(at), by)),
+        now: (request.status == Status::Pending).then(|| maker.place(world.now())),
+        term: maker.mined().map_or(0, |(block, _)| block.term().0),
+        index: maker.mined().map(|(block, _)| block.height().0),
+    })
+}
+
+/// A round time, without digits that say nothing.
+fn round(span: Span) -> String {
+    match span.0 {
+        0 => "0".to_owned(),
+        us if us % 1_000_000 == 0 => format!("{} s", us / 1_000_000),
+        us if us >= 1_000_000 => format!("{}.{} s", us / 1_000_000, us / 100_000 % 10),
+        us if us % 1000 == 0 => format!("{} ms", us / 1000),
+        us => format!("{us} µs"),
+    }
+}
+
+struct Maker<'a> {
+    world: &'a World,
+    trace: &'a Trace,
+    id: RequestId,
+    followed: &'a Followed,
+    /// The part of the way in which the block is copied, from when it was mined.
+    copying: Option<&'a Leg>,
+    /// The scale that all bars share.
+    window: Window,
+}
+
+impl Maker<'_> {
+    /// From the request to its answer, and to the last copy; or only the time of the copies.
+    fn stretch(&self, is_zoomed: bool) -> Window {
+        let Window { from: zero, to: end } = self.window;
+        let heard = self.followed.copies.iter().filter_map(|copy| copy.heard.or(copy.durable));
+        // A copy that comes much later is another story, and would flatten this one.
+        let latest = end + end.since(zero);
+        let copied = heard.map(|(_, at)| at).filter(|at| *at <= latest).max();
+        let mined = self.copying.and_then(|leg| self.time(leg, 0));
+        let (from, to) = match (mined, copied) {
+            (Some(mined), Some(copied)) if is_zoomed => (mined, copied),
+            (_, copied) => (zero, copied.map_or(end, |copied| copied.max(end))),
+        };
+        Window { from, to: to.max(from + Span::us(1)) }
+    }
+
+    /// Four digits are finer than any screen, and the same on every machine.
+    fn place(&self, at: Time) -> f64 {
+        (self.window.place(at).clamp(0.0, 1.0) * 1e4).round() / 1e4
+    }
+
+    /// A bar, if it lies on the axis. One without an end goes on.
+    fn bar(&self, kind: &'static str, from: Time, to: Option<Time>) -> Option<Bar> {
+        let to = to.unwrap_or(self.world.now()).max(from);
+        let is_there = from < self.window.to && to > self.window.from;
+        is_there.then(|| Bar { kind, from: self.place(from), to: self.place(to) })
+    }
+
+    fn ticks(&self, zero: Time) -> Vec<(f64, String)> {
+        let Window { from, to } = self.window;
+        let step = round_step(to.since(from), TICKS_MAX).0;
+        let numbers = from.since(zero).0.div_ceil(step)..=to.since(zero).0 / step;
+        let ticks = numbers.map(|number| Span::us(number * step));
+        ticks.map(|after| (self.place(zero + after), round(after))).collect()
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        let mut rows = Vec::new();
+        for leg in &self.followed.legs {
+            if leg.part == "replication" {
+                rows.extend(self.followed.copies.iter().map(|copy| self.copy(copy)));
+                rows.extend(self.missing(leg));
+            } else if leg.part != "held" && (leg.took > Span::ZERO || leg.under_way) {
+                rows.extend(self.leg(leg));
+            }
+        }
+        rows
+    }
+
+    /// What happened at a moment of a part.
+    fn what(&self, leg: &Leg, place: usize) -> Option<&EventKind> {
+        self.trace.get(*leg.moments.get(place)?).map(|event| &event.what)
+    }
+
+    fn time(&self, leg: &Leg, place: usize) -> Option<Time> {
+        self.trace.get(*leg.moments.get(place)?).map(|event| event.at)
+    }
+
+    /// The term of its block, and how many tries it took to mine it.
+    fn mined(&self) -> Option<(&Block, u64)> {
+        match self.what(self.copying?, 0)? {
+            EventKind::Server(_, Fact::Mined { block, attempts }) => Some((block, *attempts)),
+            _ => None,
+        }
+    }
+
+    fn leg(&self, leg: &Leg) -> Option<Row> {
+        let client = self.id.client;
+        let (first, last) = (self.what(leg, 0), self.what(leg, 1));
+        let asked = match first {
+            Some(EventKind::Client(_, Asked::Submitted { to, .. })) => Some(*to),
+            _ => None,
+        };
+        let at = |what: Option<&EventKind>| {
+            let server = what.and_then(EventKind::server).or(asked);
+            server.map_or("a server".to_owned(), |id| id.to_string())
+        };
+        let (kind, name, note) = match (leg.part, first) {
+            ("channel", _) => {
+                let through = leg.text.starts_with("through ").then(|| leg.text.clone());
+                ("asked", format!("{client} to {}", at(last)), through)
+            }
+            ("mempool", _) => ("waiting", format!("waits in line at {}", at(first)), None),
+            ("mining", _) => {
+                let height = match first {
+                    Some(EventKind::Server(_, Fact::MiningBegan { height, .. })) => {
+                        format!(" block {height}")
+                    }
+                    _ => String::new(),
+                };
+                let tries = self.mined().map(|(_, tries)| format!("{} tries", thousands(tries)));
+                ("mining", format!("{} mines{height}", at(first)), tries)
+            }
+            ("confirmation", _) => ("sent", "asks a majority".to_owned(), None),
+            ("reply", _) => ("answered", format!("{} to {client}", at(first)), None),
+            _ => ("waiting", format!("{client} waits"), Some(leg.text.clone())),
+        };
+        let from = self.time(leg, 0);
+        // A part that ended where it began has one moment alone.
+        let to = if leg.under_way { None } else { self.time(leg, 1).or(from) };
+        Some(Row {
+            name,
+            took: Some(took(leg.took)),
+            bars: vec![self.bar(kind, from?, to)?],
+            note,
+            event: leg.moments.first().map(|event| event.0),
+            ..Row::default()
+        })
+    }
+
+    /// A server's copy: on its way there, to the disk, and the news of it on its way back.
+    fn copy(&self, copy: &Copy) -> Row {
+        let is_miner = self.followed.block.is_some_and(|(miner, ..)| miner == copy.server);
+        let at = |moment: Option<(EventId, Time)>| moment.map(|(_, at)| at);
+        let (arrived, durable, heard) = (at(copy.arrived), at(copy.durable), at(copy.heard));
+        let lost = copy.lost.filter(|_| arrived.is_none());
+        let steps = [
+            ("lost", copy.lost.map(|lost| lost.sent.1), copy.lost.map(|lost| lost.at)),
+            ("sent", at(copy.sent).filter(|_| lost.is_none() && !is_miner), arrived),
+            ("disk", arrived, durable),
+            ("stored", durable.filter(|_| !is_miner), heard),
+        ];
+        let begins = copy.lost.map(|lost| lost.sent).or(copy.sent).or(copy.arrived);
+        let ends = if is_miner { durable } else { heard };
+        let does = if durable.is_some() { " stores it" } else { "" };
+        Row {
+            name: format!("{}{does}", copy.server),
+            took: begins.zip(ends).map(|((_, from), to)| took(to.since(from.min(to)))),
+            bars: steps
+                .into_iter()
+                .filter_map(|(kind, from, to)| self.bar(kind, from?, to))
+                .collect(),
+            note: lost.map(|lost| why_lost(lost.reason).to_owned()),
+            is_lost: lost.is_some(),
+            event: begins.map(|(event, _)| event.0),
+        }
+    }
+
+    /// When the leader knew of each copy that counts.
+    fn counted(&self) -> Map<ServerId, Time> {
+        let voters = members(self.world);
+        let miner = self.followed.block.map(|(miner, ..)| miner);
+        let copies = self.followed.copies.iter().filter(|copy| voters.is_voter(copy.server));
+        let known = copies.filter_map(|it| {
+            let (_, at) = if miner == Some(it.server) { it.durable } else { it.heard }?;
+            Some((it.server, at))
+        });
+        known.collect()
+    }
+
+    /// What the block waits for, while it has too few copies.
+    fn missing(&self, leg: &Leg) -> Option<Row> {
+        let counted = self.counted();
+        let missing = Tally::of(&members(self.world), |id| counted.contains_key(&id)).missing();
+        if !leg.under_way || missing == 0 {
+            return None;
+        }
+        let since = counted.into_values().max().or_else(|| self.time(leg, 0))?;
+        Some(Row {
+            name: format!("needs {} more", number(missing)),
+            took: Some(took(self.world.now().since(since))),
+            bars: self.bar("waiting", since, None).into_iter().collect(),
+            ..Row::default()
+        })
+    }
+
+    /// When the leader knew that a majority has the block.
+    fn committed(&self) -> Option<(Time, String)> {
+        let at = self.time(self.copying.filter(|leg| !leg.under_way)?, 1)?;
+        let copies = self.counted().into_values().filter(|known| *known <= at).count();
+        let voters = Tally::of(&members(self.world), |_| true).counted.len();
+        Some((at, format!("committed: {}", share(copies, voters))))
+    }
+}
+
+fn why_lost(reason: DropReason) -> &'static str {
+    match reason {
+        DropReason::Cut | DropReason::Partition => "cut off",
+        DropReason::TargetDown => "down",
+        DropReason::Backlog => "paused",
+        DropReason::Corrupted => "damaged",
+        DropReason::Loss | DropReason::Removed => "lost",
+    }
+}

@@ -1,0 +1,117 @@
+//! What the history looks like.
+
+use super::{Client, History, Kind, Operation};
+use crate::ui::features::workspace::axis::Axis;
+use crate::ui::features::workspace::axis::drawing::{
+    DIAMOND, Drawing, Picture, Plot, Room, Target, Words,
+};
+use crate::ui::features::workspace::axis::style::{Ink, Style};
+use crate::ui::model::selection::Selection;
+use crate::ui::text::time::exact;
+
+const TOP: f64 = 22.0;
+const BOTTOM: f64 = 8.0;
+
+const ROW: (f64, f64) = (27.0, 23.0);
+
+impl Picture for History {
+    fn axis(&self) -> &Axis {
+        &self.axis
+    }
+
+    fn title(&self) -> &'static str {
+        "What clients asked, and when it took effect"
+    }
+
+    fn name_of(&self, target: Target) -> Option<String> {
+        let mut all = self.clients.iter().flat_map(|client| &client.operations);
+        let it = all.find(|it| Target::Request(it.found.id) == target)?;
+        let (client, what) = (it.found.id.client, it.found.words("pay"));
+        let mut name = format!("{client}: {what}, asked {}", exact(it.asked));
+        if let Some(effect) = it.found.effect {
+            name += &format!(", took effect {}", exact(effect));
+        }
+        if it.kind != Kind::Unanswered {
+            name += &format!(", answered {}", exact(it.ends));
+        }
+        Some(name)
+    }
+
+    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing {
+        let left = if room.width < 520.0 { 64.0 } else { 92.0 };
+        let mut drawing = Drawing::new(room.width, 0.0);
+        let window = self.axis.window;
+        let mut plot = Plot { window, left, right: room.width - 10.0, top: TOP, bottom: TOP };
+        // The rows come first: how many there are decides how high the picture is.
+        let top = self.faults.draw_rows(&mut drawing, &plot, TOP + 6.0);
+        let rows: usize = self.clients.iter().map(|client| client.rows).sum();
+        let gaps = 6.0 * self.clients.len() as f64;
+        let row = (room.height - top - BOTTOM - gaps) / rows.max(1) as f64;
+        let row = row.clamp(ROW.1, ROW.0);
+        plot.bottom = top + rows as f64 * row + gaps;
+        drawing.height = plot.bottom + BOTTOM;
+        let above = std::mem::take(&mut drawing.paths);
+        drawing.add_plot(plot);
+        drawing.paths.extend(above);
+        drawing.next_layer();
+        let mut y = top;
+        for client in &self.clients {
+            self.draw_client(&mut drawing, &plot, client, y, row);
+            y += client.rows as f64 * row + 6.0;
+        }
+        drawing.add_head(&plot, &self.axis);
+        drawing.add_focus(focus);
+        drawing
+    }
+}
+
+impl History {
+    fn draw_client(&self, drawing: &mut Drawing, plot: &Plot, client: &Client, top: f64, row: f64) {
+        drawing.path(Style::line(Ink::LINE, 1.0)).line((0.0, top), (plot.right, top));
+        let middle = top + 3.0 + client.rows as f64 * row / 2.0;
+        drawing.write(Words::name(plot.left - 16.0, middle + 4.5, &*client.name));
+        for it in &client.operations {
+            let is_selected = self.selected == Some(Selection::Request(it.found.id));
+            let top = top + 5.0 + it.row as f64 * row;
+            draw_operation(drawing, plot, it, (top, row - 5.0), is_selected);
+        }
+    }
+}
+
+fn draw_operation(
+    drawing: &mut Drawing,
+    plot: &Plot,
+    it: &Operation,
+    (top, height): (f64, f64),
+    is_selected: bool,
+) {
+    let Some((from, to)) = plot.stretch(it.asked, it.ends) else { return };
+    let (style, ink) = match it.kind {
+        Kind::Paid => (Style::fill(Ink::MONEY_SOFT), Ink::SOFT),
+        Kind::Read => (Style::fill(Ink::GROUND), Ink::SOFT),
+        Kind::Unanswered => {
+            (Style::fill(Ink::SURFACE).outlined(Ink::OPEN, 1.0).dashed("3 3"), Ink::OPEN)
+        }
+        Kind::Wrong => (Style::fill(Ink::BROKEN_SOFT).outlined(Ink::BROKEN, 2.0), Ink::BROKEN),
+        Kind::Witness => (Style::fill(Ink::MONEY_SOFT).outlined(Ink::BROKEN, 1.0), Ink::SOFT),
+    };
+    let to = to.max(from + 3.0);
+    let (start, end, middle) = ((from, top), (to, top + height), top + height / 2.0);
+    drawing.path(style).rectangle(start, end);
+    if is_selected {
+        drawing.path(Style::line(Ink::ACCENT, 2.0)).rectangle(start, end);
+    }
+    let effect = it.found.effect.filter(|at| plot.window.holds(*at)).map(|at| plot.x(at));
+    let is_bold = ink != Ink::SOFT;
+    let words =
+        Words { is_bold, ..Words::new(from + 8.0, middle + 4.0, it.found.words("pay"), ink) };
+    drawing.write_if_free(words, (from, effect.map_or(to, |x| x - 7.0)));
+    if let Some(x) = effect {
+        let style = match it.kind {
+            Kind::Read => Style::fill(Ink::SURFACE).outlined(Ink::MONEY, 1.5),
+            _ => Style::fill(Ink::MONEY),
+        };
+        drawing.path(style).sign((x, middle), DIAMOND);
+    }
+    drawing.add_spot(Target::Request(it.found.id), (from, middle), (to, middle));
+}

@@ -1,0 +1,153 @@
+//! History: what clients asked and were answered, and whether that is the history of one bank.
+//!
+//! A row of bars for each client. A bar lasts from the question to the answer, and in it stands the
+//! moment at which it took effect: when its block was committed or, for a balance, a moment at which
+//! that was the balance. Linearizable means that there is such a moment in each.
+
+mod draw;
+pub mod found;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::bank::{RequestId, Verdict as Answer};
+use crate::base::{Span, Time};
+use crate::check::Property;
+use crate::sim::Simulation;
+use crate::sim::history::Branches;
+use crate::ui::features::workspace::axis::source;
+use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
+use crate::ui::features::workspace::faults::Faults;
+use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::text::words::sentence;
+use found::{Found, find};
+
+const USUAL: Span = Span::secs(1);
+
+const ROWS_MAX: usize = 6;
+
+pub struct History {
+    pub axis: Axis,
+    pub verdict: Verdict,
+    pub clients: Vec<Client>,
+    pub faults: Faults,
+    pub selected: Option<Selection>,
+}
+
+#[derive(Debug)]
+pub enum Verdict {
+    Untested,
+    /// So many answers fit one order.
+    Linearizable(u64),
+    /// This answer fits none.
+    Broken {
+        what: String,
+        event: u64,
+        request: Option<RequestId>,
+    },
+}
+
+pub struct Client {
+    pub name: String,
+    /// How many rows its operations need where they overlap.
+    pub rows: usize,
+    pub operations: Vec<Operation>,
+}
+
+#[derive(Debug)]
+pub struct Operation {
+    pub found: Found,
+    pub row: usize,
+    pub asked: Time,
+    /// When it was answered, or the end of the run.
+    pub ends: Time,
+    pub kind: Kind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Paid,
+    Read,
+    Unanswered,
+    /// Its answer is the first that fits no order.
+    Wrong,
+    /// It was answered before, from a later block than the wrong one.
+    Witness,
+}
+
+pub fn history(branches: &Branches, watch: &Watch) -> History {
+    let simulation = source(branches);
+    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(USUAL));
+    let found = find(simulation, &axis.window);
+    let verdict = verdict(simulation);
+    let wrong = match &verdict {
+        Verdict::Broken { request, .. } => *request,
+        _ => None,
+    };
+    let witness = wrong.and_then(|wrong| witness(&found, wrong));
+    let kind = |found: &Found| match found.answered {
+        _ if wrong == Some(found.id) => Kind::Wrong,
+        _ if witness == Some(found.id) => Kind::Witness,
+        None => Kind::Unanswered,
+        Some((_, Answer::Balance { .. })) => Kind::Read,
+        Some(_) => Kind::Paid,
+    };
+    let clients = simulation.world().clients().zip(&found).map(|(client, own)| {
+        let operations = operations(own, &axis.window, axis.horizon.end, &kind);
+        let rows = operations.iter().map(|it| it.row + 1).max().unwrap_or(1);
+        Client { name: client.id().to_string(), rows, operations }
+    });
+    History {
+        verdict,
+        clients: clients.collect(),
+        faults: Faults::of(branches, &axis.window),
+        axis,
+        selected: watch.look.selection,
+    }
+}
+
+/// The operations of one client that can be seen, each in the first row that is free when it is asked.
+fn operations(
+    own: &[Found],
+    window: &Window,
+    end: Time,
+    kind: &dyn Fn(&Found) -> Kind,
+) -> Vec<Operation> {
+    let mut free_from = [Time::ZERO; ROWS_MAX];
+    let mut operations = Vec::new();
+    for found in own {
+        let asked = found.asked.unwrap_or_default();
+        let ends = found.answered.map_or(end, |(at, _)| at);
+        let row = free_from.iter().position(|free| *free <= asked);
+        if let Some(row) = row.filter(|_| window.sees(asked, ends)) {
+            free_from[row] = ends;
+            operations.push(Operation { found: *found, row, asked, ends, kind: kind(found) });
+        }
+    }
+    operations
+}
+
+fn verdict(simulation: &Simulation) -> Verdict {
+    let mut rulings = simulation.checkers().verdicts();
+    let ruling = rulings.find(|one| one.property == Property::Linearizability);
+    if let Some(first) = ruling.and_then(|ruling| ruling.violation) {
+        let (what, event) = (sentence(&first.what), first.event.0);
+        return Verdict::Broken { what, event, request: first.request };
+    }
+    let buckets = simulation.metrics().buckets();
+    let answers = buckets.map(|it| [it.committed, it.refused, it.read].map(u64::from));
+    match answers.flatten().sum::<u64>() {
+        0 => Verdict::Untested,
+        answers => Verdict::Linearizable(answers),
+    }
+}
+
+/// The operation that makes another impossible: it was answered, from a later height, before that
+/// one was asked.
+fn witness(found: &[Vec<Found>], wrong: RequestId) -> Option<RequestId> {
+    let all = || found.iter().flatten();
+    let wrong = all().find(|one| one.id == wrong)?;
+    let (asked, height) = (wrong.asked?, wrong.height()?);
+    let earlier = all().filter(|one| one.answered.is_some_and(|(at, _)| at <= asked));
+    let known = earlier.filter_map(|one| Some((one.height()?, one.id)));
+    known.filter(|(its, _)| *its > height).max().map(|(_, id)| id)
+}

@@ -1,0 +1,100 @@
+use super::*;
+use crate::ui::features::workspace::axis::View;
+use crate::ui::features::workspace::axis::drawing::{Picture, Target};
+use crate::ui::features::workspace::testing::{Bank, act, bank, pass, played};
+use expect_test::expect;
+
+fn whole(bank: &Bank) -> History {
+    let mut watch = Watch::default();
+    watch.dock.axis = View::Whole;
+    history(bank, &watch)
+}
+
+fn told(history: &History) -> String {
+    let mut text = format!("{:?}\n", history.verdict);
+    for operation in history.clients.iter().flat_map(|client| &client.operations) {
+        let name = history.name_of(Target::Request(operation.found.id)).expect("it has a name");
+        text += &format!("row {} {:?}: {name}\n", operation.row, operation.kind);
+    }
+    for fault in &history.faults.faults {
+        let (from, to) = (fault.from.0 / 1000, fault.to.0 / 1000);
+        text += &format!("{} {} {from}-{to}\n", fault.kind.name(), fault.server);
+    }
+    for reign in &history.faults.reigns {
+        text += &format!("{} leads from {}\n", reign.leader, reign.spell.from.0 / 1000);
+    }
+    text
+}
+
+#[test]
+fn payments_balances_and_what_was_wrong_meanwhile() {
+    let mut bank = bank();
+    pass(&mut bank, 1500);
+    act(&mut bank, "Alice: transfer Bob 30");
+    act(&mut bank, "Bob: balance");
+    pass(&mut bank, 20);
+    act(&mut bank, "Alice: transfer Bob 90");
+    pass(&mut bank, 300);
+    for action in ["crash S1", "network delay=5ms-9ms loss=20%", "pause S3", "cut S1 -> S3"] {
+        act(&mut bank, action);
+        pass(&mut bank, 50);
+    }
+    act(&mut bank, "heal");
+    act(&mut bank, "restart S1");
+    act(&mut bank, "Bob: balance");
+    pass(&mut bank, 10);
+    expect![[r#"
+        Linearizable(3)
+        row 0 Paid: Alice: pay Bob 30, asked 1.500 s, took effect 1.611 s, answered 1.631 s
+        row 1 Paid: Alice: pay Bob 90, refused, asked 1.520 s, took effect 1.635 s, answered 1.647 s
+        row 0 Read: Bob: balance: 100, asked 1.500 s, took effect 1.554 s, answered 1.608 s
+        row 0 Unanswered: Bob: balance, no answer yet, asked 2.020 s
+        cut  1970-2020
+        slow  1870-2030
+        down S1 1820-2020
+        paused S3 1920-2030
+        S2 leads from 410
+    "#]]
+    .assert_eq(&told(&whole(&bank)));
+}
+
+#[test]
+fn each_operation_takes_effect_within_its_bar() {
+    let mut bank = bank();
+    act(&mut bank, "network delay=5ms-40ms loss=10% duplication=5%");
+    for round in 0..60 {
+        act(&mut bank, if round % 3 == 0 { "Bob: balance" } else { "Alice: transfer Bob 1" });
+        act(&mut bank, if round % 2 == 0 { "Alice: balance" } else { "Bob: transfer Alice 2" });
+        pass(&mut bank, 130);
+    }
+    pass(&mut bank, 4000);
+    let history = whole(&bank);
+    assert!(matches!(history.verdict, Verdict::Linearizable(_)), "{:?}", history.verdict);
+    let all: Vec<&Operation> = history.clients.iter().flat_map(|it| &it.operations).collect();
+    let effective = all.iter().filter_map(|it| Some((it, it.found.effect?)));
+    assert!(effective.clone().count() > 90);
+    for (operation, effect) in effective {
+        assert!((operation.asked..=operation.ends).contains(&effect), "{operation:?}");
+    }
+}
+
+#[test]
+fn a_stale_read_is_shown_with_what_makes_it_one() {
+    let bank = played(include_str!("../../../../../tests/data/rules/read_confirmation.txt"));
+    expect![[r#"
+        Broken { what: "Bob #1 was answered from height 1, but was asked when height 3 was known.", event: 233, request: Some(RequestId { client: ClientId(AccountId(2)), seq: 1 }) }
+        row 0 Witness: Alice: pay Bob 4, asked 0.617 s, took effect 0.693 s, answered 0.720 s
+        row 0 Wrong: Bob: balance: 0, asked 0.720 s, answered 0.750 s
+        cut  211-750
+        S1 leads from 87
+        S2 leads from 617
+    "#]].assert_eq(&told(&whole(&bank)));
+}
+
+#[test]
+fn a_double_payment_is_shown_at_its_operation() {
+    let history = whole(&played(include_str!("../../../../../tests/data/rules/exactly_once.txt")));
+    let Verdict::Broken { request, .. } = history.verdict else { panic!("{:?}", history.verdict) };
+    let mut all = history.clients.iter().flat_map(|it| &it.operations);
+    assert_eq!(all.find(|it| it.kind == Kind::Wrong).map(|it| it.found.id), request);
+}

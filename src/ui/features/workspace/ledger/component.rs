@@ -1,0 +1,69 @@
+//! Ledger on the page: the key, the heights, and the picture. It is one stop for the Tab key; the
+//! arrow keys select blocks.
+
+use super::{Ledger, Line};
+use crate::base::Index;
+use crate::ui::features::workspace::Tab;
+use crate::ui::features::workspace::component::heights;
+use crate::ui::features::workspace::heights::{block_at, block_id};
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::Selection;
+use crate::ui::platform::browser;
+use crate::ui::widgets::press::on;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const KEY: &str = concat!(
+    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="upto" d="M1 13h12"/></svg>committed</em>"#,
+    r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
+    r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
+    r#"<em><svg viewBox="0 0 14 14"><path class="gem" d="M7 2l5 5-5 5-5-5z"/></svg>a payment</em>"#,
+    r#"<em class="always" title="The leader knows that the logs agree up to here"><svg viewBox="0 0 14 14"><circle class="matched" cx="7" cy="7" r="4.5"/></svg>matchIndex</em>"#,
+    r#"<em class="always" title="The leader sends from here next"><svg viewBox="0 0 14 14"><path class="pointer" d="M1 7h12m-4.5-4.5 4.5 4.5-4.5 4.5"/></svg>nextIndex</em>"#,
+);
+
+pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>) -> Html {
+    let onclick = on((ledger.clone(), send.clone()), move |(ledger, send), event: MouseEvent| {
+        let cell = browser::hit(&event, "[role=gridcell]").and_then(|id| block_at(&id));
+        if let Some((row, height)) = cell
+            && let Some((server, _)) = ledger.logs.get(row)
+        {
+            send.emit(Command::Select(Some(Selection::Block(*server, Index(height)))));
+        }
+    });
+    let onkeydown =
+        on((ledger.clone(), send.clone()), move |(ledger, send), event: KeyboardEvent| {
+            if let Some(block) = ledger.after_key(&event.key()) {
+                event.prevent_default();
+                send.emit(Command::Select(Some(block)));
+            }
+        });
+    let selected = ledger.selected.map(|(row, height)| block_id("log", row, height));
+    html! {
+        <>
+            <div class="sift">
+                <div class="signs-of" aria-hidden="true">{ Html::from_html_unchecked(KEY.into()) }</div>
+                { heights(Tab::Ledger, &ledger.heights, send) }
+            </div>
+            <div ref={pane} class="blocks">
+                <svg class="plot" role="grid" tabindex="0" aria-label="All logs, aligned by height" height={ledger.high.to_string()}
+                    aria-activedescendant={selected} {onclick} {onkeydown}>
+                    { for ledger.lines.iter().enumerate().map(line) }
+                </svg>
+            </div>
+        </>
+    }
+}
+
+pub fn line((place, line): (usize, &Line)) -> Html {
+    let raw = |svg: &String| Html::from_html_unchecked(svg.clone().into());
+    html! {
+        <g class={line.is_dimmed.then_some("faint")} role={(place > 0).then_some("row")} aria-hidden={(place == 0).then_some("true")}>
+            { raw(&line.fixed) }
+            <g transform={line.shift.clone()}>
+                { for line.cells.iter().map(|(height, cell)| html! { <g key={*height}>{ raw(cell) }</g> }) }
+            </g>
+            <g class="pointers" aria-hidden="true">{ raw(&line.pointers) }</g>
+        </g>
+    }
+}

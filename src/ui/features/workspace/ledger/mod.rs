@@ -1,0 +1,445 @@
+//! Ledger: all servers' logs, one below the other, aligned by height, as SVG.
+//!
+//! Blocks keep their size whatever the pane's is: less room means fewer blocks. What belongs to a
+//! height stays as it is while new blocks come, so that the browser has little to do.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use super::heights::{BlocksPane, Heights, block_id};
+use crate::base::{Endpoint, Index, ServerId};
+use crate::raft::{Message, Role};
+use crate::server::Packet;
+use crate::sim::history::Branches;
+use crate::sim::{Simulation, World};
+use crate::trace::MessageId;
+use crate::ui::model::queries::{Condition, term_tint};
+use crate::ui::model::selection::{Emphasis, Selection};
+use crate::ui::text::words::count;
+use crate::ui::text::words::escaped;
+use crate::ui::widgets::entry::{index_text, term_text};
+use crate::view::{ClusterView, ServerView, Slot, Status};
+
+#[derive(Debug, PartialEq)]
+pub struct Ledger {
+    pub heights: Heights,
+    /// The servers, each with the last height of its log.
+    pub logs: Vec<(ServerId, u64)>,
+    /// A place among them, and a height.
+    pub selected: Option<(usize, u64)>,
+    /// The heights with the selected column, then a line for each server.
+    pub lines: Vec<Line>,
+    pub high: u64,
+}
+
+#[derive(Debug, PartialEq)]
+pub struct Line {
+    /// What does not move with the blocks.
+    pub fixed: String,
+    /// What brings the cells into the pane.
+    pub shift: String,
+    /// For each height what stands there.
+    pub cells: Vec<(u64, String)>,
+    /// What lies on top of the cells: the leader's matchIndex and nextIndex for this log.
+    pub pointers: String,
+    /// True if the spotlight is on other servers.
+    pub is_dimmed: bool,
+}
+
+/// How narrow a pane is that has no room for words beside the servers.
+const NARROW: u32 = 560;
+
+/// The room that `matchIndex 123, nextIndex 124` needs.
+const PROGRESS_WIDTH: u64 = 190;
+
+struct Layout {
+    left: u64,
+    /// From one block to the next.
+    step: u64,
+    /// A block's width and height.
+    block: (u64, u64),
+    top: u64,
+    /// From one row to the next.
+    row: u64,
+    has_words: bool,
+}
+
+/// The lowest rows that have room for leaders in full size.
+const HIGH: u64 = 40;
+
+const ROOMY: Layout =
+    Layout { left: 176, step: 59, block: (54, 32), top: 28, row: 65, has_words: true };
+const DENSE: Layout =
+    Layout { left: 140, step: 52, block: (47, 24), top: 22, row: 49, has_words: true };
+const LOW: Layout =
+    Layout { left: 140, step: 52, block: (47, 24), top: 20, row: 36, has_words: true };
+const PHONE: Layout =
+    Layout { left: 54, step: 50, block: (46, 34), top: 24, row: 38, has_words: false };
+
+impl Layout {
+    fn of((width, height): (u32, u32), rows: usize) -> &'static Self {
+        // The last row may lack what is empty below its words.
+        let has_room = |of: &&Self| u64::from(height) + 12 >= of.top + of.row * rows as u64;
+        match width < NARROW {
+            true => &PHONE,
+            false => [&ROOMY, &DENSE].into_iter().find(has_room).unwrap_or(&LOW),
+        }
+    }
+
+    /// How many blocks of a log fit into a pane.
+    fn columns(&self, width: u32) -> u64 {
+        // The place after the newest block tells what is sent next.
+        let next = self.step * 3 / 4;
+        (u64::from(width) + 4).saturating_sub(self.left + next).max(self.step) / self.step
+    }
+}
+
+pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection>) -> Ledger {
+    let checked = match selection {
+        Some(Selection::Message(message)) => prev_log_index(branches.shown(), message),
+        _ => None,
+    };
+    let view = branches.shown().view(|view| {
+        let heights = Painter::new(view, pane, selection, checked).heights;
+        heights.first..=heights.last
+    });
+    Ledger::paint(&Painter::new(&view, pane, selection, checked))
+}
+
+/// The index at which the receiver of an AppendEntries compares its log with the leader's.
+fn prev_log_index(simulation: &Simulation, message: MessageId) -> Option<u64> {
+    let in_flight = simulation.world().flight(message).map(|flight| &flight.packet);
+    let mut passages = simulation.trace().iter().rev().filter_map(|event| event.what.passage());
+    match &**in_flight.or_else(|| Some(&passages.find(|it| it.message == message)?.packet))? {
+        Packet::Raft(Message::AppendEntries(append), _) => Some(append.prev_log.index.0),
+        _ => None,
+    }
+}
+
+struct Painter<'a> {
+    view: &'a ClusterView,
+    layout: &'static Layout,
+    width: u64,
+    heights: Heights,
+    selected: Option<(usize, u64)>,
+    /// The highlighted index: that of the selected block, or the one that the selected message checks.
+    column: Option<u64>,
+    /// True if the view is of a parsed log, in which an entry that is not listed may exist.
+    is_partial: bool,
+}
+
+impl<'a> Painter<'a> {
+    fn new(
+        view: &'a ClusterView,
+        pane: BlocksPane,
+        selection: Option<Selection>,
+        checked: Option<u64>,
+    ) -> Self {
+        let selected = match selection {
+            Some(Selection::Block(id, height)) => {
+                view.servers.iter().position(|it| it.id == id).map(|place| (place, height.0))
+            }
+            _ => None,
+        };
+        let layout = Layout::of(pane.size, view.servers.len());
+        let column = selected.map(|(_, height)| height).or(checked.filter(|index| *index > 0));
+        let heights =
+            pane.position.heights((1, view.last_index().0), layout.columns(pane.size.0), column);
+        Self {
+            view,
+            layout,
+            width: pane.size.0.into(),
+            heights,
+            selected,
+            column,
+            is_partial: false,
+        }
+    }
+
+    /// Where a block is drawn: it stays there while newer blocks come. The browser's coordinates are
+    /// not exact enough for the length of any chain.
+    fn x(&self, height: u64) -> u64 {
+        (height - self.heights.first / 1000 * 1000) * self.layout.step
+    }
+
+    /// Where it lies in the pane.
+    fn x_in(&self, height: u64) -> u64 {
+        self.layout.left + (height - self.heights.first) * self.layout.step
+    }
+
+    fn line(&self, fixed: String, cells: Vec<(u64, String)>) -> Line {
+        let shift = self.layout.left as i64 - self.x(self.heights.first) as i64;
+        Line {
+            fixed,
+            shift: format!("translate({shift})"),
+            cells,
+            pointers: String::new(),
+            is_dimmed: false,
+        }
+    }
+
+    fn columns(&self, high: u64) -> Line {
+        let (width, y) = (self.layout.block.0, self.layout.top / 2 + 2);
+        let selected = self.column.filter(|height| self.heights.contains(*height));
+        let column = selected.map(|selected| {
+            let (x, width) = (self.x_in(selected) - 3, width + 6);
+            format!(
+                "<rect class=\"column\" x=\"{x}\" width=\"{width}\" height=\"{high}\" rx=\"6\"/>"
+            )
+        });
+        // The place after the newest block has a number too: nextIndex may point there.
+        let cells = self.heights.iter().chain([self.heights.last + 1]).map(|height| {
+            let x = self.x(height) + width / 2;
+            (height, index_text(height, x as f64, y as f64, 12.0, selected == Some(height)))
+        });
+        let label = format!(
+            "<text x=\"{}\" y=\"{y}\">index</text>",
+            if self.layout.has_words { self.layout.left / 4 + 6 } else { 2 }
+        );
+        self.line(column.unwrap_or_default() + &label, cells.collect())
+    }
+
+    fn row(&self, place: usize, server: &ServerView) -> Line {
+        let y = self.layout.top + place as u64 * self.layout.row;
+        let cells =
+            self.heights.iter().filter_map(|at| Some((at, self.cell((place, y), server, at)?)));
+        let mut fixed = self.header(server, y + self.layout.block.1 / 2);
+        if self.layout.has_words {
+            fixed += &self.committed(server, y + self.layout.block.1);
+        }
+        Line { pointers: self.pointers(server, y), ..self.line(fixed, cells.collect()) }
+    }
+
+    fn header(&self, server: &ServerView, middle: u64) -> String {
+        let (id, role) = match server.status {
+            Some(Status::Down) if self.is_partial => (escaped(&server.name), "stopped".to_owned()),
+            _ => (escaped(&server.name), activity(self.view, server)),
+        };
+        let leads = server.role == Some(Role::Leader);
+        let (is, class) = match leads {
+            true if self.layout.row < HIGH => {
+                ("<path class=\"hex\" d=\"M0-15l13 7.5v15L0 15l-13-7.5v-15z\"/>", "id lead")
+            }
+            true => ("<path class=\"hex\" d=\"M0-18l15.6 9v18L0 18l-15.6-9v-18z\"/>", "id lead"),
+            false => ("", "id"),
+        };
+        let progress = self.progress(server).map_or(String::new(), |it| format!(", {}", named(it)));
+        let mut svg = format!(
+            "<g role=\"rowheader\" aria-label=\"{id} {role}{progress}\" transform=\"translate(17 {middle})\">{is}\
+             <text class=\"{class}\" y=\"4.5\">{id}</text>"
+        );
+        if self.layout.has_words {
+            let state = match (server.commit, server.log.last) {
+                (Some(commit), _) => format!("committed {commit}"),
+                (None, Some(last)) if self.is_partial => format!("ends at {last}"),
+                (None, Some(last)) => format!("has {last} on disk"),
+                (None, None) => String::new(),
+            };
+            let x = self.layout.left / 4 - 11;
+            svg += &format!(
+                "<text class=\"role\" x=\"{x}\" y=\"-3\">{role}</text><text x=\"{x}\" y=\"12\">{state}</text>"
+            );
+        }
+        svg + "</g>"
+    }
+
+    /// Below the blocks: up to where they are committed.
+    fn committed(&self, server: &ServerView, below: u64) -> String {
+        let Layout { left, row, block: (width, height), .. } = self.layout;
+        let committed = server.commit.unwrap_or_default().0.min(self.heights.last);
+        if server.commit.is_none() || committed < self.heights.first {
+            return String::new();
+        }
+        let (y, right) = (below + (row - height) / 6, self.x_in(committed) + width);
+        format!("<path class=\"upto\" d=\"M{left} {y}H{right}\"/>")
+    }
+
+    /// The leader's matchIndex and nextIndex for a server.
+    fn progress(&self, server: &ServerView) -> Option<(u64, u64)> {
+        let (matched, next) = self.view.leader()?.progress.get(&server.id)?;
+        Some((matched.0, next.0))
+    }
+
+    /// A dot at the end of the block at matchIndex, an arrow in the place of nextIndex, and both in words
+    /// where there is room.
+    fn pointers(&self, server: &ServerView, top: u64) -> String {
+        let Some((matched, next)) = self.progress(server) else { return String::new() };
+        let (Layout { step, block: (width, height), .. }, heights) = (self.layout, self.heights);
+        let (y, mut svg) = (top + height / 2, String::new());
+        let in_sight = heights.first..=heights.last + 1;
+        if in_sight.contains(&(matched + 1)) {
+            let x = self.x_in(matched + 1) - (step - width);
+            svg += &format!("<circle class=\"matched\" cx=\"{x}\" cy=\"{y}\" r=\"4.5\"/>");
+        }
+        if in_sight.contains(&next) {
+            // In a block it stands beside the term.
+            let is_taken = server.log.last >= Some(Index(next)) && next <= heights.last;
+            let x = self.x_in(next) + if is_taken { width - 18 } else { width / 2 - 10 };
+            svg += &format!("<path class=\"pointer\" d=\"M{x} {y}h12m-4.5-4.5 4.5 4.5-4.5 4.5\"/>");
+        }
+        let x = self.x_in((heights.last + 2).max(heights.first));
+        if x + PROGRESS_WIDTH <= self.width {
+            svg += &format!("<text x=\"{x}\" y=\"{}\">{}</text>", y + 4, named((matched, next)));
+        }
+        svg
+    }
+
+    /// What a log has at a height, if it has anything there. A block of the leader's that is another
+    /// one has the sign for that.
+    fn cell(&self, (place, y): (usize, u64), server: &ServerView, at: u64) -> Option<String> {
+        let (view, index) = (self.view, Index(at));
+        let entry = server.log.entry(index);
+        // A disk does not say what its server would know.
+        let is_committed =
+            |entry| server.commit.map_or(view.is_committed(index, entry), |it| index <= it);
+        let (class, is, shown) = match server.log.slot(index) {
+            Slot::Entry(own) if is_committed(own) => ("", "committed", entry),
+            Slot::Entry(_) => (" p", "not known to be committed", entry),
+            Slot::Compacted => (" kept", "in its snapshot", None),
+            Slot::Damaged => (" wrong", "cannot be read", None),
+            Slot::Unknown if self.is_partial && server.log.last.is_none_or(|it| index <= it) => {
+                (" hatched", "unknown", None)
+            }
+            _ => return None,
+        };
+        let differs = entry.is_some_and(|entry| view.conflicts_with_leader(index, entry));
+        let term = shown.map_or(0, |entry| entry.term.0);
+        let payments = entry.and_then(|entry| entry.commands);
+        let name = entry.map_or(is.to_owned(), |_| {
+            let differs = if differs { ", not the leader's" } else { "" };
+            let payments = payments.map_or(String::new(), |it| count(it, "payment") + ", ");
+            format!("term {term}, {payments}{is}{differs}")
+        });
+        let (x, (width, height)) = (self.x(at), self.layout.block);
+        let is_compacted = |at| matches!(server.log.slot(Index(at)), Slot::Compacted);
+        // The entries that a snapshot has replaced are joined into one band.
+        let joint = if is_compacted(at) && is_compacted(at + 1) { self.layout.step / 2 } else { 0 };
+        let is_selected = self.selected == Some((place, at));
+        let mut svg = format!(
+            "<g id=\"{}\" role=\"gridcell\" class=\"{}\" aria-selected=\"{is_selected}\" \
+             aria-label=\"{}, block {at}: {name}\">\
+             <rect class=\"blk{class}{}\" x=\"{x}\" y=\"{y}\" width=\"{}\" height=\"{height}\" rx=\"5\"/>",
+            block_id("log", place, at),
+            term_tint(term),
+            escaped(&server.name),
+            if is_selected { " sel" } else { "" },
+            if is_selected { width } else { width + joint },
+        );
+        let has_words = self.layout.has_words;
+        let line = y + height / 2 + 5;
+        let has_arrow = self.progress(server).is_some_and(|(_, next)| next == at);
+        let payments = payments.filter(|it| *it > 0 && has_words && !has_arrow);
+        let digits = if term > 9 { 7 } else { 0 };
+        let middle = x + if has_words || has_arrow { 12 + digits / 2 } else { width / 2 };
+        if class == " wrong" {
+            svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">?</text>");
+        }
+        if is_compacted(at) && !is_compacted(at + 1) {
+            let is_alone = at == self.heights.first;
+            let (middle, word) = if is_alone { (x + width / 2, "snap") } else { (x, "snapshot") };
+            svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">{word}</text>");
+        }
+        svg += &term_text(term, middle as f64, line as f64, 12.0);
+        if let Some(payments) = payments {
+            gems(&mut svg, x + 26 + digits, y + height / 2, payments, if term > 9 { 1 } else { 2 });
+        }
+        if differs {
+            let (x, y) = (x + width - 10, y - 1);
+            svg += &format!("<path class=\"ne\" d=\"M{x} {y}h10m-10 4h10m-2.5-7-5 10\"/>");
+        }
+        Some(svg + "</g>")
+    }
+}
+
+fn named((matched, next): (u64, u64)) -> String {
+    format!("matchIndex {matched}, nextIndex {next}")
+}
+
+/// What a server does, in two or three words.
+pub fn role(world: &World, id: ServerId) -> String {
+    let view = world.view();
+    view.server(id).map(|server| activity(&view, server)).unwrap_or_default()
+}
+
+fn activity(view: &ClusterView, server: &ServerView) -> String {
+    let is_apart = view.leader().is_some_and(|leader| view.is_cut(server.id, leader.id));
+    let words = match (Condition::in_view(view, server), server.term) {
+        (Condition::Leader, Some(term)) => return format!("leads term {term}"),
+        (Condition::Candidate, _) => "asks for votes",
+        (Condition::Down, _) => "crashed",
+        _ if server.status == Some(Status::Paused) => "paused",
+        (Condition::Follower | Condition::Learner, _) if view.is_cut_off(server.id) => "cut off",
+        (Condition::Follower | Condition::Learner, _) if is_apart => "no link to leader",
+        (Condition::Follower, _) if server.leader == Some(None) => "has no leader",
+        (Condition::Follower, _) => "follows",
+        (Condition::Learner, _) => "learns",
+        (condition, _) => condition.word(),
+    };
+    words.to_owned()
+}
+
+/// A diamond for each payment. More than have room are one, and their number.
+pub fn gems(svg: &mut String, x: u64, y: u64, count: usize, room: usize) {
+    let shown = if count > room { 1 } else { count as u64 };
+    let gems = (0..shown).map(|place| format!("M{} {}l4 4-4 4-4-4z", x + place * 10, y - 4));
+    *svg += &format!("<path class=\"gem\" d=\"{}\"/>", gems.collect::<String>());
+    if count > room {
+        *svg += &format!("<text x=\"{}\" y=\"{}\">{count}</text>", x + 7, y + 4);
+    }
+}
+
+impl Ledger {
+    /// The logs of any cluster.
+    pub fn draw(view: &ClusterView, pane: BlocksPane, selection: Option<Selection>) -> Self {
+        Self::paint(&Painter::new(view, pane, selection, None))
+    }
+
+    /// The newest entries of a parsed log's cluster, with those that it does not list as unknown.
+    pub fn draw_partial(view: &ClusterView, size: (u32, u32)) -> Self {
+        let pane = BlocksPane { size, ..BlocksPane::default() };
+        let mut painter = Painter { is_partial: true, ..Painter::new(view, pane, None, None) };
+        let is_zero_based = view.servers.iter().any(|it| it.log.entry(Index(0)).is_some());
+        let chain = (u64::from(!is_zero_based), view.last_index().max(view.commit_index()).0);
+        painter.heights = pane.position.heights(chain, painter.layout.columns(size.0), None);
+        Self::paint(&painter)
+    }
+
+    fn paint(painter: &Painter) -> Self {
+        let Painter { view, layout, heights, selected, .. } = *painter;
+        let high = layout.top + layout.row * view.servers.len() as u64;
+        let rows =
+            view.servers.iter().enumerate().map(|(place, server)| painter.row(place, server));
+        let lines = std::iter::once(painter.columns(high)).chain(rows).collect();
+        let logs =
+            view.servers.iter().map(|it| (it.id, it.log.last.unwrap_or_default().0)).collect();
+        Self { lines, logs, heights, selected, high }
+    }
+
+    /// Dims the logs outside the spotlight, unless that is on clients alone.
+    pub fn with_spotlight(mut self, emphasis: &Emphasis) -> Self {
+        let is_on_server = emphasis.lit.iter().any(|it| matches!(it, Endpoint::Server(_)));
+        for (line, (id, _)) in self.lines.iter_mut().skip(1).zip(&self.logs) {
+            line.is_dimmed = is_on_server && emphasis.dims(Endpoint::Server(*id));
+        }
+        self
+    }
+
+    /// The block that a key leads to from the selected one.
+    pub fn after_key(&self, key: &str) -> Option<Selection> {
+        let newest = self.heights.newest;
+        let (row, height) = self.selected.unwrap_or((0, newest + 1));
+        let (row, height) = match key {
+            "ArrowLeft" => (row, height.saturating_sub(1)),
+            "ArrowRight" => (row, height + 1),
+            "ArrowUp" => (row.saturating_sub(1), height),
+            "ArrowDown" => (row + 1, height),
+            "Home" => (row, 1),
+            "End" => (row, newest),
+            _ => return None,
+        };
+        let (server, last) = self.logs.get(row).or(self.logs.last())?;
+        Some(Selection::Block(*server, Index(height.clamp(1, (*last).max(1)))))
+    }
+}

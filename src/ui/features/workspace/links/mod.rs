@@ -1,0 +1,177 @@
+//! Who reaches whom, in a matrix of links from the rows to the columns, and what is on its way.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+use crate::base::{Endpoint, Span, shared_sort};
+use crate::channel::DropReason;
+use crate::server::PacketKind;
+use crate::sim::{Flight, World};
+use crate::trace::MessageId;
+use crate::ui::features::diagram::controls::{Sign, sign};
+use crate::ui::model::queries::{client_ids, messages, most_advanced};
+use crate::ui::model::selection::Selection;
+use crate::ui::text::link::{loss, ms};
+use crate::why::took;
+use std::rc::Rc;
+
+/// How many ends there may be at most for the clients to be among them.
+const ENDS_MAX: usize = 9;
+
+const LISTED: usize = 8;
+
+pub struct Links {
+    pub matrix: Rc<Matrix>,
+    pub messages: Vec<Flying>,
+    /// How many messages are on their way beside those.
+    pub more: usize,
+    /// By how much a press holds a message back.
+    pub hold_back: Span,
+    /// The term whose tint the messages have.
+    pub term: u64,
+}
+
+#[derive(Debug, PartialEq)]
+pub struct Matrix {
+    /// Who sends and receives, in the order of rows and columns.
+    pub ends: Vec<Endpoint>,
+    /// A cell for each two ends that have a link.
+    pub rows: Vec<Vec<Option<Cell>>>,
+}
+
+#[derive(Debug, PartialEq)]
+pub struct Cell {
+    /// Why no message passes, if that is so.
+    pub cut: Option<DropReason>,
+    /// `10–30`, in milliseconds.
+    pub delay: String,
+    /// In percent, if it loses anything.
+    pub loss: Option<String>,
+    /// True if its delay or its loss is not the network's.
+    pub is_own: bool,
+    pub is_selected: bool,
+}
+
+pub struct Flying {
+    pub id: MessageId,
+    pub sign: Sign,
+    /// `S1 to S2`.
+    pub way: String,
+    /// `block 8`.
+    pub name: String,
+    /// `arrives in 9 ms`.
+    pub arrives: String,
+    pub is_selected: bool,
+}
+
+pub fn links(world: &World, selection: Option<Selection>) -> Links {
+    let is_selected = |id: MessageId, flight: &Flight| match selection {
+        Some(Selection::Message(selected)) => selected == id,
+        Some(Selection::Link(one, other)) => (one, other) == (flight.from, flight.to),
+        _ => false,
+    };
+    // What is selected comes first, and heartbeats last.
+    let order = |(id, flight): (MessageId, &Flight)| {
+        (!is_selected(id, flight), sign(world, flight) == Sign::Heartbeat, id)
+    };
+    let mut flights: Vec<_> = world.in_flight().map(order).collect();
+    shared_sort::sort_by_key(&mut flights, |order| *order);
+    let listed = flights.iter().take(LISTED);
+    let messages =
+        listed.filter_map(|(is_other, _, id)| flying(world, *id, world.flight(*id)?, !is_other));
+    Links {
+        matrix: Rc::new(matrix(world, selection)),
+        messages: messages.collect(),
+        more: flights.len().saturating_sub(LISTED),
+        hold_back: messages::hold_back(world),
+        term: most_advanced(world).map_or(0, |server| server.raft().term().0),
+    }
+}
+
+/// Clients have no links among each other, and are left out where there are many servers.
+fn matrix(world: &World, selection: Option<Selection>) -> Matrix {
+    let mut ends: Vec<Endpoint> = world.nodes().map(|(id, _)| Endpoint::Server(id)).collect();
+    let clients = client_ids(world);
+    if ends.len() + clients.len() <= ENDS_MAX {
+        ends.extend(clients.into_iter().map(Endpoint::Client));
+    }
+    let row = |from: &Endpoint| ends.iter().map(|to| cell(world, selection, *from, *to)).collect();
+    Matrix { rows: ends.iter().map(row).collect(), ends }
+}
+
+fn cell(world: &World, selection: Option<Selection>, from: Endpoint, to: Endpoint) -> Option<Cell> {
+    if from == to || matches!((from, to), (Endpoint::Client(_), Endpoint::Client(_))) {
+        return None;
+    }
+    let channel = world.channel();
+    let settings = channel.link(from, to);
+    let (min, max) = (ms(settings.delay_min), ms(settings.delay_max));
+    Some(Cell {
+        cut: channel.passes(from, to).err(),
+        delay: if min == max { min } else { format!("{min}–{max}") },
+        loss: (settings.loss > 0).then(|| loss(settings.loss)),
+        is_own: channel.own_settings(from, to).is_some(),
+        is_selected: selection == Some(Selection::Link(from, to)),
+    })
+}
+
+fn flying(world: &World, id: MessageId, flight: &Flight, is_selected: bool) -> Option<Flying> {
+    let Flight { from, to, .. } = *flight;
+    let (sign, arrives) = (sign(world, flight), flight.arrives_at.since(world.now()));
+    Some(Flying {
+        id,
+        sign,
+        way: format!("{from} to {to}"),
+        name: match flight.packet.kind() {
+            // It is no news that the follower has the block.
+            PacketKind::AppendReply if sign == Sign::Heartbeat => "answer".to_owned(),
+            _ => messages::name(&flight.packet),
+        },
+        arrives: match world.channel().passes(from, to) {
+            Ok(()) => format!("arrives in {}", took(arrives)),
+            Err(_) => "will be lost".to_owned(),
+        },
+        is_selected,
+    })
+}
+
+impl Cell {
+    /// What is said of it after its ends: `10–30 ms, 5% lost`.
+    pub fn says(&self) -> String {
+        match self.cut {
+            Some(DropReason::Partition) => "in different groups".to_owned(),
+            Some(_) => "cut".to_owned(),
+            None => {
+                let loss = self.loss.iter().map(|loss| format!(", {loss}% lost"));
+                format!("{} ms{}", self.delay, loss.collect::<String>())
+            }
+        }
+    }
+}
+
+impl Matrix {
+    pub fn cell(&self, row: usize, column: usize) -> Option<&Cell> {
+        self.rows.get(row)?.get(column)?.as_ref()
+    }
+
+    /// The next link in the direction of an arrow key.
+    pub fn next(&self, (mut row, mut column): (usize, usize), key: &str) -> Option<(usize, usize)> {
+        loop {
+            match key {
+                "ArrowUp" => row = row.checked_sub(1)?,
+                "ArrowDown" => row += 1,
+                "ArrowLeft" => column = column.checked_sub(1)?,
+                "ArrowRight" => column += 1,
+                _ => return None,
+            }
+            if row.max(column) >= self.ends.len() {
+                return None;
+            }
+            if self.cell(row, column).is_some() {
+                return Some((row, column));
+            }
+        }
+    }
+}

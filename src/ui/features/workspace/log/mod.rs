@@ -1,0 +1,179 @@
+//! The log: what happened, a line an event, found by its words.
+
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod words;
+
+pub use crate::ui::model::workspace::Query;
+
+use crate::base::{Endpoint, Hash, ServerId};
+use crate::chain::Block;
+use crate::client;
+use crate::raft::Message;
+use crate::server::{Fact, Packet};
+use crate::sim::{ActionKind, Simulation};
+use crate::trace::{Event, EventKind, Trace};
+use crate::ui::model::selection::{Selection, Watch};
+use crate::ui::text::time::bare;
+use crate::ui::text::word_search::Wanted;
+use crate::why;
+use words::told;
+
+/// How many lines a page has, and how many events are searched for them at most.
+const PAGE: usize = 80;
+const SEARCHED: usize = 5_000;
+
+#[derive(Debug, Default, PartialEq)]
+pub struct Log {
+    /// The oldest comes first.
+    pub lines: Vec<Line>,
+    pub before: Before,
+    pub query: Query,
+    pub servers: Vec<ServerId>,
+}
+
+/// What there is before the first line.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Before {
+    #[default]
+    Nothing,
+    /// Perhaps more lines.
+    Older,
+    /// Events that are no longer in memory.
+    Forgotten,
+}
+
+#[derive(Debug, PartialEq)]
+pub struct Line {
+    pub event: u64,
+    /// Its time in seconds: `2.310`.
+    pub time: String,
+    pub who: String,
+    pub what: String,
+    /// True for what leaves something open: votes and cuts.
+    pub is_open: bool,
+    pub is_selected: bool,
+    /// True if somebody went to its moment.
+    pub is_here: bool,
+}
+
+pub fn log(simulation: &Simulation, watch: &Watch) -> Log {
+    let (trace, query) = (simulation.trace(), &watch.dock.query);
+    let wanted = Wanted::new(&query.text);
+    let selection = watch.look.selection;
+    let block = match selection {
+        Some(Selection::Block(server, height)) => {
+            let server = simulation.world().server(server);
+            server.and_then(|server| server.block_at(height)).map(Block::hash)
+        }
+        _ => None,
+    };
+    let is_here = |event: &Event| watch.jumped == Some(event.id.0);
+    let mut log = Log {
+        before: if trace.forgotten() > 0 { Before::Forgotten } else { Before::Nothing },
+        query: query.clone(),
+        servers: simulation.world().nodes().map(|(id, _)| id).collect(),
+        ..Log::default()
+    };
+    let newest_first = trace.iter().rev();
+    let shown = newest_first.filter(|it| query.everything || matters(trace, it) || is_here(it));
+    for (searched, event) in shown.enumerate() {
+        if log.lines.len() == PAGE * query.pages || searched == SEARCHED * query.pages {
+            log.before = Before::Older;
+            break;
+        }
+        let (who, what) = told(event);
+        if is_here(event) || wanted.is_in(&format!("{who} {what}")) {
+            log.lines.push(Line {
+                event: event.id.0,
+                time: bare(event.at),
+                who,
+                what,
+                is_open: is_open(&event.what),
+                is_selected: selection.is_some_and(|it| is_about(event, it, block)),
+                is_here: is_here(event),
+            });
+        }
+    }
+    log.lines.reverse();
+    log
+}
+
+/// True if an event tells of what is selected, which may be the block with this hash.
+fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool {
+    let what = &event.what;
+    let block = match what {
+        EventKind::Server(
+            _,
+            Fact::Mined { block, .. } | Fact::Appended(block) | Fact::Applied { block, .. },
+        ) => Some(block),
+        _ => None,
+    };
+    match selection {
+        Selection::Server(id) => concerns(what, Endpoint::Server(id)),
+        Selection::Client(id) => concerns(what, Endpoint::Client(id)),
+        Selection::Link(one, other) => concerns(what, one) && concerns(what, other),
+        Selection::Message(id) => what.passage().is_some_and(|way| way.message == id),
+        Selection::Request(id) => {
+            why::is_about(event, id) || block.is_some_and(|block| why::holds(block, id))
+        }
+        Selection::Block(..) => block.is_some_and(|block| Some(block.hash()) == selected),
+        Selection::Promise(_) | Selection::Moment(_) => false,
+    }
+}
+
+/// True if somebody does, sends or gets this.
+fn concerns(what: &EventKind, end: Endpoint) -> bool {
+    match what {
+        EventKind::Client(client, _) => Endpoint::Client(*client) == end,
+        what => {
+            let own = what.server().is_some_and(|server| Endpoint::Server(server) == end);
+            own || what.passage().is_some_and(|way| way.from == end || way.to == end)
+        }
+    }
+}
+
+fn matters(trace: &Trace, event: &Event) -> bool {
+    match &event.what {
+        // The client tells of it.
+        EventKind::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
+        EventKind::Tampered(_) | EventKind::Crashed { .. } | EventKind::Stopped(..) => true,
+        EventKind::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),
+        // Who asks for votes has its own.
+        EventKind::Server(id, Fact::Voted(_, candidate)) => id != candidate,
+        EventKind::Server(_, Fact::Committed(_)) => !is_from_leader(trace, event),
+        EventKind::Server(_, fact) => !matches!(
+            fact,
+            Fact::EnteredTerm(_)
+                | Fact::BecameFollower(..)
+                | Fact::BecamePreCandidate(_)
+                | Fact::MiningBegan { .. }
+                | Fact::MiningDropped { .. }
+                | Fact::Applied { .. }
+                | Fact::Queued(_)
+                | Fact::Relayed(..)
+                | Fact::Replied(_)
+        ),
+        EventKind::Client(_, told) => !matches!(told, client::Event::Ignored { .. }),
+        _ => false,
+    }
+}
+
+/// True if a server did it because of what the leader sent.
+fn is_from_leader(trace: &Trace, event: &Event) -> bool {
+    let cause = event.cause.and_then(|cause| trace.get(cause));
+    let way = cause.and_then(|cause| cause.what.passage());
+    way.is_some_and(|way| matches!(&*way.packet, Packet::Raft(Message::AppendEntries(_), _)))
+}
+
+fn is_open(what: &EventKind) -> bool {
+    match what {
+        EventKind::Acted(action) => action.changes_network(),
+        EventKind::Server(_, fact) => {
+            matches!(fact, Fact::BecamePreCandidate(_) | Fact::BecameCandidate(_) | Fact::Voted(..))
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,75 @@
+//! The workspace: instruments around one clock, in a dock under the picture.
+//!
+//! Each view has a folder: its model, the model's making from the run, and its component. To add a
+//! view, add a folder, a [`Tab`], and its line in [`Tab::ENTRIES`] and in [`ViewModel::of`]. One or two
+//! views are open at a time, and only those are made, so that the others cost nothing.
+//!
+//! The views share the page's one selection ([`ViewState::selection`](crate::ui::model::selection::ViewState)), and the stretch
+//! of time that they show ([`axis`]).
+
+pub mod axis;
+pub mod chain;
+pub mod charts;
+#[cfg(target_arch = "wasm32")]
+pub mod component;
+pub mod faults;
+pub mod follow;
+pub mod history;
+pub mod ledger;
+pub mod links;
+pub mod log;
+pub mod safety;
+pub mod spacetime;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+pub(in crate::ui) mod testing;
+
+pub use crate::ui::model::workspace::{Ask, Open, Tab, Watch, heights};
+
+use crate::sim::history::Branches;
+use crate::ui::model::selection;
+use axis::drawing::Picture;
+use std::rc::Rc;
+
+#[derive(Clone)]
+pub enum ViewModel {
+    Ledger(Rc<ledger::Ledger>),
+    Chain(Rc<chain::Chain>),
+    Follow(Rc<follow::Follow>),
+    SpaceTime(Rc<spacetime::Diagram>),
+    History(Rc<history::History>),
+    Charts(Rc<charts::Charts>),
+    Links(Rc<links::Links>),
+    Log(Rc<log::Log>),
+    Safety(Rc<safety::Safety>),
+}
+
+impl ViewModel {
+    pub fn of(tab: Tab, branches: &Branches, all: &selection::Watch) -> Self {
+        let (shown, selection) = (branches.shown(), all.look.selection);
+        match tab {
+            Tab::Ledger => {
+                let ledger = ledger::ledger(branches, all.dock.ledger, selection);
+                Self::Ledger(ledger.with_spotlight(&all.emphasis).into())
+            }
+            Tab::Chain => Self::Chain(chain::chain(branches, all).into()),
+            Tab::Follow => Self::Follow(follow::view_model::view(shown, all.dock.follow).into()),
+            Tab::SpaceTime => Self::SpaceTime(spacetime::view_model::diagram(branches, all).into()),
+            Tab::History => Self::History(history::history(branches, all).into()),
+            Tab::Charts => Self::Charts(charts::charts(branches, all).into()),
+            Tab::Links => Self::Links(links::links(shown.world(), selection).into()),
+            Tab::Log => Self::Log(log::log(shown, all).into()),
+            Tab::Safety => Self::Safety(safety::Safety::of(shown, selection).into()),
+        }
+    }
+
+    /// The stretch of time that it shows, if that is not the whole run.
+    pub fn window(&self) -> Option<axis::Window> {
+        let axis = match self {
+            Self::SpaceTime(diagram) => diagram.axis(),
+            Self::History(history) => history.axis(),
+            Self::Charts(charts) => charts.axis(),
+            _ => return None,
+        };
+        (!axis.is_whole()).then_some(axis.window)
+    }
+}

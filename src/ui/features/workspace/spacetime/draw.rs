@@ -1,0 +1,300 @@
+//! What the diagram looks like.
+
+use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, Spell};
+use crate::ui::features::workspace::axis::Axis;
+use crate::ui::features::workspace::axis::drawing::{
+    Align, Drawing, Picture, Plot, Room, Target, Words,
+};
+use crate::ui::features::workspace::axis::drawing::{CROSS, DIAMOND, SQUARE, TRIANGLE};
+use crate::ui::features::workspace::axis::style::{Ink, Style};
+use crate::ui::features::workspace::faults::FaultKind;
+use crate::ui::text::time::exact;
+
+/// Half of the room that each row has, before all are stretched or pressed to fit.
+const SERVER: f64 = 20.0;
+const CLIENT: f64 = 16.0;
+const FAULT: f64 = 6.0;
+
+/// A cross where a server goes down.
+const CRASH: &str = "m-5-5 10 10m0-10-10 10";
+
+/// The room above and below the lanes.
+const TOP: f64 = 24.0;
+const BOTTOM: f64 = 8.0;
+
+#[derive(Default)]
+struct Rows {
+    lanes: Vec<f64>,
+    cut: Option<f64>,
+    slow: Option<f64>,
+    /// How much they are stretched.
+    factor: f64,
+    now: f64,
+    /// What is selected proves a broken promise.
+    accuses: bool,
+    bottom: f64,
+}
+
+impl Picture for Diagram {
+    fn axis(&self) -> &Axis {
+        &self.axis
+    }
+
+    fn title(&self) -> &'static str {
+        "Space-time diagram"
+    }
+
+    fn name_of(&self, target: Target) -> Option<String> {
+        if let (Some(analysis), Target::Event(line)) = (&self.source, target) {
+            let (log, line) = (&analysis.report.log, u32::try_from(line).ok()?);
+            return Some(format!("Line {}: {}", log.locate(line)?.1, log.plain_line(line)?));
+        }
+        if let Some(mark) = self.marks.iter().find(|mark| mark.target == target) {
+            let lane = &self.lanes.get(usize::from(mark.lane))?.name;
+            return Some(format!("{lane} {}, {}", mark.text, exact(mark.from)));
+        }
+        let message = self.visible().find(|it| Target::Event(it.id) == target)?;
+        let lane = |place: u8| self.lanes.get(usize::from(place)).map(|lane| &*lane.name);
+        let [question, answer] = message.kind.each();
+        let what = if message.is_reply { answer } else { question };
+        let (from, to, sent) = (lane(message.from)?, lane(message.to)?, exact(message.sent));
+        let fate = if message.is_lost { ", lost" } else { "" };
+        Some(format!("{from} to {to}: {what}, {sent}{fate}"))
+    }
+
+    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing {
+        let mut rows = self.rows(room.height);
+        let mut drawing = Drawing::new(room.width, rows.bottom + BOTTOM);
+        let left = if room.width < 520.0 { 50.0 } else { 64.0 };
+        let (right, window) = (room.width - 14.0, self.axis.window);
+        let plot = Plot { window, left, right, top: TOP, bottom: rows.bottom };
+        rows.now = plot.x(self.axis.horizon.end);
+        drawing.add_plot(plot);
+        drawing.next_layer();
+        for (lane, y) in self.lanes.iter().zip(&rows.lanes) {
+            draw_lane(&mut drawing, &plot, lane, *y);
+        }
+        for (kind, y) in [(FaultKind::Cut, rows.cut), (FaultKind::Slow, rows.slow)] {
+            if let Some(y) = y {
+                self.faults.draw_kind(&mut drawing, &plot, y, kind);
+            }
+        }
+        let messages = self.drawn();
+        // What belongs to the selection stands out, or else all but heartbeats.
+        let is_loud: fn(&Message) -> bool = match messages.iter().any(|it| it.is_selected) {
+            true => |it| it.is_selected,
+            false => |it| it.kind != Kind::Heartbeat,
+        };
+        drawing.next_layer();
+        for message in messages.iter().filter(|it| !is_loud(it)) {
+            rows.draw_message(&mut drawing, &plot, message, 0.5);
+        }
+        drawing.next_layer();
+        for (place, it) in self.reigns(&rows) {
+            it.draw_bar(&mut drawing, &plot, place);
+        }
+        drawing.next_layer();
+        for message in messages.iter().filter(|it| is_loud(it)) {
+            rows.draw_message(&mut drawing, &plot, message, 1.0);
+        }
+        drawing.next_layer();
+        for (place, it) in self.reigns(&rows) {
+            it.name_bar(&mut drawing, &plot, place);
+        }
+        for mark in self.marks.iter().filter(|mark| window.sees(mark.from, mark.to)) {
+            rows.draw_mark(&mut drawing, &plot, mark);
+        }
+        if self.is_crowded || messages.is_empty() && self.visible().next().is_some() {
+            let words = "Zoom in to see the messages";
+            let words = Words::new((left + right) / 2.0, rows.bottom - 2.0, words, Ink::SOFT);
+            drawing.write_if_free(words.aligned(Align::Middle), (left, right));
+        }
+        // A broken promise that is told of has a line of its own.
+        if !self.marks.iter().any(|it| it.kind == MarkKind::BrokenPromise && it.is_selected) {
+            drawing.add_head(&plot, &self.axis);
+        }
+        drawing.add_focus(focus);
+        drawing
+    }
+}
+
+impl Diagram {
+    /// Rows fill the height, as long as they can be told apart.
+    fn rows(&self, height: f64) -> Rows {
+        let shows = |kind: FaultKind| self.faults.kinds().any(|it| it == kind);
+        let (has_cut, is_slow) = (shows(FaultKind::Cut), shows(FaultKind::Slow));
+        let half = |lane: &Lane| if lane.is_client { CLIENT } else { SERVER };
+        let lanes: f64 = self.lanes.iter().map(|lane| 2.0 * half(lane)).sum();
+        let extra = f64::from(u8::from(has_cut) + u8::from(is_slow)) * 2.0 * FAULT;
+        let factor = ((height - TOP - BOTTOM) / (lanes + extra).max(1.0)).clamp(0.6, 3.4);
+        let mut rows = Rows { factor, accuses: self.accuses, ..Rows::default() };
+        let mut y = TOP;
+        let mut next = |half: f64| {
+            y += 2.0 * half * factor;
+            y - half * factor
+        };
+        let servers = self.lanes.iter().filter(|lane| !lane.is_client).count();
+        for (place, lane) in self.lanes.iter().enumerate() {
+            rows.lanes.push(next(half(lane)));
+            if has_cut && place + 1 == self.above_cut {
+                rows.cut = Some(next(FAULT));
+            }
+            if is_slow && place + 1 == servers {
+                rows.slow = Some(next(FAULT));
+            }
+        }
+        rows.bottom = y;
+        rows
+    }
+
+    /// The stretches in which servers led, with the height and the thickness of their bars.
+    fn reigns<'a>(&'a self, rows: &'a Rows) -> impl Iterator<Item = ((f64, f64), &'a Spell)> + 'a {
+        let height = (18.0 * rows.factor).clamp(13.0, 24.0);
+        let lanes = self.lanes.iter().zip(&rows.lanes);
+        let spells = lanes.flat_map(|(lane, y)| lane.spells.iter().map(move |it| (*y, it)));
+        let reigns = spells.filter(|(_, spell)| spell.role == Role::Leader);
+        reigns.map(move |(y, spell)| ((y, height), spell))
+    }
+}
+
+fn draw_lane(drawing: &mut Drawing, plot: &Plot, lane: &Lane, y: f64) {
+    let name = Words::name(plot.left - 14.0, y + 4.5, &*lane.name);
+    let ink = match (lane.is_selected, lane.is_client) {
+        (true, _) => Ink::ACCENT,
+        (false, true) => Ink::SOFT,
+        (false, false) => Ink::INK,
+    };
+    drawing.write(Words { ink, is_bold: !lane.is_client || lane.is_selected, ..name });
+    if lane.is_client || lane.spells.is_empty() {
+        let line = Style::line(Ink::MARK, 1.0).pale(0.5);
+        drawing.path(line).line((plot.left, y), (plot.right, y));
+    }
+    for spell in &lane.spells {
+        draw_spell(drawing, plot, spell, y);
+    }
+}
+
+fn draw_spell(drawing: &mut Drawing, plot: &Plot, spell: &Spell, y: f64) {
+    let Some((from, to)) = plot.stretch(spell.from, spell.to) else { return };
+    let label = |drawing: &mut Drawing, text: &str| {
+        let words = Words::new((from + to) / 2.0, y + 4.0, text, Ink::SOFT);
+        drawing.write_if_free(words.aligned(Align::Middle), (from + 12.0, to));
+    };
+    let term = Ink::of_term(spell.term);
+    match spell.role {
+        Role::Follower => drawing.path(Style::line(term, 2.5)).line((from, y), (to, y)),
+        Role::Candidate => {
+            drawing.path(Style::line(Ink::OPEN, 2.5).dashed("4 3")).line((from, y), (to, y));
+        }
+        Role::Paused => {
+            drawing.path(Style::line(term, 2.5).dashed("2 4")).line((from, y), (to, y));
+            label(drawing, "paused");
+        }
+        Role::Down => {
+            if spell.from >= plot.window.from {
+                drawing.path(Style::line(Ink::INK, 2.0)).sign((from, y), CRASH);
+            }
+            label(drawing, "down");
+        }
+        // It is drawn over the messages.
+        Role::Leader => {}
+    }
+}
+
+impl Rows {
+    fn lane(&self, place: u8) -> f64 {
+        self.lanes.get(usize::from(place)).copied().unwrap_or(self.bottom)
+    }
+
+    fn draw_message(&self, drawing: &mut Drawing, plot: &Plot, it: &Message, opacity: f64) {
+        let start = (plot.x(it.sent), self.lane(it.from));
+        let whole = (plot.x(it.ends), self.lane(it.to));
+        let end = if it.is_lost { self.lost_at(start, whole) } else { whole };
+        // Nobody knows how far a message will come that is still on its way.
+        let edges = (plot.left, plot.right.min(self.now));
+        let Some((from, to)) = clipped(start, end, edges) else { return };
+        let term = Ink::of_term(it.term);
+        let (ink, width) = match it.kind {
+            _ if self.accuses && it.is_selected => (Ink::BROKEN, 3.0),
+            Kind::Payment => (Ink::MONEY, 2.0),
+            Kind::Block => (term, 1.5),
+            Kind::Vote => (Ink::OPEN, 1.5),
+            Kind::Heartbeat => (Ink::MARK, 1.0),
+        };
+        drawing.path(Style::line(ink, width).pale(opacity)).line(from, to);
+        drawing.add_spot(Target::Event(it.id), from, to);
+        if to != end || it.is_loose || it.kind == Kind::Heartbeat {
+            return;
+        }
+        if it.is_lost {
+            return drawing.path(Style::line(Ink::SOFT, 1.5).pale(opacity)).sign(to, CROSS);
+        }
+        let style = match it.is_reply {
+            true => Style::fill(Ink::SURFACE).outlined(ink, 1.5),
+            false => Style::fill(ink).outlined(Ink::SURFACE, 1.5),
+        };
+        let mut pen = drawing.path(style.pale(opacity.max(0.7)));
+        match it.kind {
+            Kind::Payment => pen.sign(to, DIAMOND),
+            Kind::Vote => pen.sign(to, TRIANGLE),
+            Kind::Block | Kind::Heartbeat => pen.sign(to, SQUARE),
+        }
+    }
+
+    /// Where a message was lost: at the cut, or short of its receiver.
+    fn lost_at(&self, from: (f64, f64), to: (f64, f64)) -> (f64, f64) {
+        let crosses = |y: &f64| (from.1 < *y) == (*y < to.1);
+        let height = to.1 - from.1;
+        let y = self.cut.filter(crosses).unwrap_or(from.1 + 0.7 * height);
+        let part = (y - from.1) / if height == 0.0 { 1.0 } else { height };
+        // The channel drops many at once. They are drawn as if they had been on their way.
+        let wide = (to.0 - from.0).max(height.abs() * 0.15);
+        (from.0 + wide * part, y)
+    }
+
+    fn draw_mark(&self, drawing: &mut Drawing, plot: &Plot, mark: &Mark) {
+        let y = self.lane(mark.lane);
+        let x = plot.x(mark.from);
+        if mark.kind == MarkKind::BrokenPromise {
+            drawing.path(Style::line(Ink::BROKEN, 1.5)).line((x, plot.top), (x, plot.bottom));
+            let at = (x, plot.bottom - 6.0);
+            drawing.path(Style::fill(Ink::BROKEN)).sign(at, TRIANGLE);
+            let words = Words::new(x - 14.0, plot.bottom - 2.0, &*mark.text, Ink::BROKEN);
+            let words = words.bold().on_lines().aligned(Align::End);
+            drawing.write_if_free(words, (plot.left, plot.right));
+            return drawing.add_spot(mark.target, at, at);
+        }
+        if mark.kind == MarkKind::Proof {
+            drawing.path(Style::fill(Ink::BROKEN)).disc((x, y), 4.0);
+            let words = Words::new(x + 10.0, y + 18.0, &*mark.text, Ink::BROKEN);
+            drawing.write_if_free(words.bold().on_lines(), (plot.left, plot.right));
+            return drawing.add_spot(mark.target, (x, y), (x, y));
+        }
+        let Some((from, to)) = plot.stretch(mark.from, mark.to) else { return };
+        let ink = if mark.is_selected { Ink::ACCENT } else { Ink::MONEY };
+        // The dashes of several requests fall on the same places.
+        let start = (from / 7.0).ceil() * 7.0;
+        drawing.path(Style::line(ink, 3.0).dashed("3 4")).line((start, y), (to.max(start), y));
+        if mark.from >= plot.window.from {
+            drawing.path(Style::fill(ink)).disc((from, y), 5.0);
+        }
+        let words = Words::new(from + 10.0, y - 7.0, &*mark.text, Ink::SOFT);
+        drawing.write_if_free(words.on_lines(), (from, plot.right));
+        drawing.add_spot(mark.target, (from, y), (to, y));
+    }
+}
+
+/// The part of a line between two edges.
+fn clipped(
+    from: (f64, f64),
+    to: (f64, f64),
+    (left, right): (f64, f64),
+) -> Option<((f64, f64), (f64, f64))> {
+    if to.0 < left || from.0 > right {
+        return None;
+    }
+    let at = |x: f64| (x, from.1 + (to.1 - from.1) * (x - from.0) / (to.0 - from.0));
+    let start = if from.0 < left { at(left) } else { from };
+    let end = if to.0 > right { at(right) } else { to };
+    Some((start, end))
+}

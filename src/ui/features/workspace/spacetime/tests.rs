@@ -1,0 +1,155 @@
+use super::view_model::{diagram, selection_of};
+use super::*;
+use crate::ui::features::workspace::axis::drawing::{Picture, Room, Target};
+use crate::ui::features::workspace::axis::source;
+use crate::ui::features::workspace::axis::svg::svg;
+use crate::ui::features::workspace::axis::{View, Window};
+use crate::ui::features::workspace::testing::{Bank, act, bank, pass};
+use crate::ui::model::selection::{Selection, Watch};
+use expect_test::expect;
+
+const ROOM: Room = Room { width: 960.0, height: 352.0 };
+
+fn watch(view: View) -> Watch {
+    let mut watch = Watch::default();
+    watch.dock.axis = view;
+    watch
+}
+
+fn told(diagram: &Diagram) -> String {
+    let ms = |time: Time| time.0 / 1000;
+    let mut text = format!("{}\n", diagram.axis.window.words());
+    for lane in &diagram.lanes {
+        text += &lane.name;
+        for spell in &lane.spells {
+            let (from, to) = (ms(spell.from), ms(spell.to));
+            text += &format!(" | {:?} {} {from}-{to}", spell.role, spell.term);
+        }
+        text += "\n";
+    }
+    for kind in Kind::ALL {
+        let own = || diagram.messages.iter().filter(|message| message.kind == kind);
+        let lost = own().filter(|message| message.is_lost).count();
+        text += &format!("{}: {}, {lost} lost\n", kind.name(), own().count());
+    }
+    for mark in &diagram.marks {
+        text += &format!("{} {}-{}\n", mark.text, ms(mark.from), ms(mark.to));
+    }
+    text
+}
+
+/// A bank in which much has gone wrong within two seconds.
+fn troubled() -> Bank {
+    let mut bank = bank();
+    pass(&mut bank, 1000);
+    for action in ["crash S1", "pause S3", "restart S1", "resume S3", "partition S2 | S1 S3"] {
+        act(&mut bank, action);
+        pass(&mut bank, 100);
+    }
+    act(&mut bank, "Alice: transfer Bob 4 via S2");
+    pass(&mut bank, 500);
+    bank
+}
+
+#[test]
+fn lanes_messages_and_requests_are_those_of_the_run() {
+    expect![[r#"
+        0.000 s to 2.083 s
+        S1 | Follower 0 0-394 | Follower 1 394-1000 | Down 1 1000-1200 | Follower 1 1200-1845 | Follower 2 1845-2000
+        S2 | Follower 0 0-375 | Candidate 1 375-410 | Leader 1 410-1999 | Follower 1 1999-2000
+        S3 | Follower 0 0-400 | Follower 1 400-1100 | Paused 1 1100-1300 | Follower 1 1300-1821 | Candidate 2 1821-1875 | Leader 2 1875-2000
+        Alice
+        Bob
+        Payments: 1, 0 lost
+        Blocks: 8, 2 lost
+        Votes: 18, 2 lost
+        Heartbeats: 109, 31 lost
+        pays Bob 4, no answer yet 1500-2000
+    "#]].assert_eq(&told(&diagram(&troubled(), &watch(View::Whole))));
+}
+
+#[test]
+fn a_message_leads_to_what_it_carries_and_the_selection_stands_out() {
+    let mut bank = bank();
+    pass(&mut bank, 1000);
+    act(&mut bank, "Alice: transfer Bob 4");
+    pass(&mut bank, 300);
+    let shown = diagram(&bank, &Watch::default());
+    let request = shown.messages.iter().find(|it| it.kind == Kind::Payment).expect("she asked");
+    let selection = selection_of(source(&bank), request.id).expect("it carries her request");
+    assert!(matches!(selection, Selection::Request(_)));
+    let block = shown.messages.iter().find(|it| it.kind == Kind::Block).expect("it was copied");
+    assert!(matches!(selection_of(source(&bank), block.id), Some(Selection::Block(..))));
+    let mut watch = Watch::default();
+    watch.look.selection = Some(selection);
+    let selected = diagram(&bank, &watch);
+    let selected = selected.messages.iter().filter(|it| it.is_selected);
+    let kinds: Vec<(Kind, bool)> = selected.map(|it| (it.kind, it.is_reply)).collect();
+    for wanted in
+        [(Kind::Payment, false), (Kind::Payment, true), (Kind::Block, false), (Kind::Block, true)]
+    {
+        assert!(kinds.contains(&wanted), "{wanted:?} {kinds:?}");
+    }
+    assert!(kinds.iter().all(|(kind, _)| *kind != Kind::Heartbeat), "{kinds:?}");
+}
+
+/// A part of the run shows the same messages as the whole, however it is cut.
+#[test]
+fn a_part_shows_what_the_whole_shows() {
+    let bank = troubled();
+    let whole = diagram(&bank, &watch(View::Whole));
+    for from in (0..1900).step_by(130) {
+        let window = Window { from: Time(from * 1000), to: Time(from * 1000 + 90_000) };
+        let part = diagram(&bank, &watch(View::Fixed { window, at: whole.axis.horizon.moment }));
+        let seen = |diagram: &Diagram| -> Vec<Message> {
+            let all = diagram.messages.iter().filter(|it| window.sees(it.sent, it.ends));
+            all.copied().collect()
+        };
+        assert_eq!(seen(&part), seen(&whole), "from {from} ms");
+    }
+}
+
+#[test]
+fn no_words_cover_others() {
+    let bank = troubled();
+    for (view, room) in [(View::Usual, ROOM), (View::Whole, Room { width: 360.0, height: 250.0 })] {
+        let words = diagram(&bank, &watch(view)).draw(room, None).words;
+        for (place, one) in words.iter().enumerate() {
+            assert_eq!(words[..place].iter().find(|other| other.covers(one)), None, "{one:?}");
+        }
+    }
+}
+
+#[test]
+fn keys_and_pointers_find_what_is_drawn() {
+    let drawing = diagram(&troubled(), &Watch::default()).draw(ROOM, None);
+    let mut target = None;
+    for _ in 0..drawing.spots.len() {
+        let next = drawing.next_target(target, true).expect("there are more");
+        assert_ne!(Some(next), target);
+        target = Some(next);
+    }
+    assert_eq!(drawing.next_target(target, true), None);
+    let spot = drawing.spots[0];
+    assert!(drawing.target_at(spot.from.0, spot.from.1).is_some());
+    assert!(matches!(drawing.target_at(500.0, 5.0), Some(Target::Moment(_))), "above the lanes");
+}
+
+#[test]
+fn a_saved_diagram_is_well_formed() {
+    let text = svg(&diagram(&troubled(), &watch(View::Whole)).draw(ROOM, None), "S1 & S2");
+    let mut open = Vec::new();
+    for tag in text.split('<').skip(1) {
+        let name = tag.split([' ', '>', '/']).next().unwrap_or_default();
+        if let Some(rest) = tag.strip_prefix('/') {
+            assert_eq!(open.pop(), rest.split('>').next(), "{tag}");
+        } else if !tag.split('>').next().is_some_and(|inner| inner.ends_with('/')) {
+            open.push(name);
+        }
+    }
+    assert!(open.is_empty(), "{open:?}");
+    for word in ["S1 &amp; S2", "Alice", "leads term 1", ">cut<"] {
+        assert!(text.contains(word), "the picture lacks '{word}'");
+    }
+    assert!(!text.contains("NaN") && !text.contains("var("));
+}

@@ -1,0 +1,281 @@
+//! The diagram of a run, from its trace and its history.
+
+use super::{Diagram, Kind, Lane, Mark, MarkKind, Message};
+use crate::base::{Endpoint, Span, Time, shared_sort};
+use crate::client;
+use crate::raft::Message as RaftMessage;
+use crate::server::{Packet, PacketKind};
+use crate::sim::Simulation;
+use crate::sim::history::Branches;
+use crate::trace::{Envelope, Event, EventId, EventKind, MessageId};
+use crate::ui::features::workspace::axis::drawing::Target;
+use crate::ui::features::workspace::axis::source;
+use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
+use crate::ui::features::workspace::faults::{Faults, spells};
+use crate::ui::features::workspace::history::found::find;
+use crate::ui::model::selection::{Selection, Watch};
+
+const USUAL: Span = Span::ms(600);
+
+/// The most events of a stretch that are searched for messages.
+const EVENTS_MAX: u64 = 20_000;
+
+/// How long before a window the search begins: most messages of then arrive in it.
+const LEAD: Span = Span::ms(100);
+
+/// How many events after a window are searched for the ends of messages.
+const LOOKED_AHEAD: usize = 3_000;
+
+pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
+    let simulation = source(branches);
+    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(USUAL));
+    let window = axis.window;
+    let selection = watch.look.selection;
+    let trace = simulation.trace();
+    let first = |time: Time| trace.since(time).next().map_or(trace.last_id().0 + 1, |it| it.id.0);
+    let is_crowded = first(window.to) - first(window.from) > EVENTS_MAX;
+    let mut messages = Vec::new();
+    if !is_crowded {
+        let mut search = Search { simulation, selection, numbers: Vec::new(), found: Vec::new() };
+        search.run(&window);
+        messages = search.found;
+        shared_sort::sort_by_key(&mut messages, |message| message.sent);
+    }
+    Diagram {
+        axis,
+        lanes: lanes(branches, simulation, &window, selection),
+        longest: messages.iter().map(|it| it.ends.since(it.sent)).max().unwrap_or_default(),
+        messages,
+        marks: marks(simulation, &window, selection),
+        faults: Faults::of(branches, &window),
+        above_cut: above_cut(branches.shown()),
+        hidden: watch.dock.hidden_messages,
+        is_crowded,
+        ..Diagram::default()
+    }
+}
+
+pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
+    let event = simulation.trace().get(EventId(event))?;
+    match &event.what {
+        EventKind::Client(_, client::Event::Submitted { request, .. }) => {
+            Some(Selection::Request(request.id))
+        }
+        EventKind::Client(client, _) => Some(Selection::Client(*client)),
+        what => match (what.passage(), what.server()) {
+            (Some(passage), _) => Some(carried(passage)),
+            (None, server) => server.map(Selection::Server),
+        },
+    }
+}
+
+/// What a message carries: a request, a block, or nothing but itself.
+fn carried(passage: &Envelope) -> Selection {
+    let block = match (&*passage.packet, passage.from) {
+        (Packet::Request(request) | Packet::Relay { request, .. }, _) => {
+            return Selection::Request(request.id);
+        }
+        (Packet::Reply(reply, _), _) => return Selection::Request(reply.id),
+        (Packet::Raft(RaftMessage::AppendEntries(append), _), Endpoint::Server(leader)) => {
+            append.entries.last().map(|block| Selection::Block(leader, block.height()))
+        }
+        _ => None,
+    };
+    block.unwrap_or(Selection::Message(passage.message))
+}
+
+fn lanes(
+    branches: &Branches,
+    simulation: &Simulation,
+    window: &Window,
+    selection: Option<Selection>,
+) -> Vec<Lane> {
+    let lane = |name: String, is_client, itself: Selection| Lane {
+        name,
+        is_client,
+        is_selected: selection == Some(itself),
+        spells: Vec::new(),
+    };
+    let servers = simulation.world().nodes().map(|(id, _)| Lane {
+        spells: spells(branches, id, window).collect(),
+        ..lane(id.to_string(), false, Selection::Server(id))
+    });
+    let clients = simulation.world().clients().map(|client| client.id());
+    let clients = clients.map(|id| lane(id.to_string(), true, Selection::Client(id)));
+    servers.chain(clients).collect()
+}
+
+/// How many lanes stand above the cut: those of S1's group if they stand together, or else all
+/// servers'.
+fn above_cut(simulation: &Simulation) -> usize {
+    let groups = crate::ui::model::queries::groups(simulation.world());
+    let first = groups.iter().find(|group| group.iter().any(|id| id.number() == 1));
+    let together =
+        first.filter(|group| group.iter().all(|id| usize::from(id.number()) <= group.len()));
+    together.map_or(simulation.world().nodes().count(), Vec::len)
+}
+
+/// The lane of a server or a client. Both are numbered from 1 on, without gaps.
+fn lane(simulation: &Simulation, end: Endpoint) -> u8 {
+    match end {
+        Endpoint::Server(id) => id.number() - 1,
+        Endpoint::Client(id) => simulation.world().nodes().count() as u8 + id.number() - 1,
+    }
+}
+
+/// What clients asked, and the promises that were broken.
+fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>) -> Vec<Mark> {
+    let end = simulation.world().now();
+    let mut marks = Vec::new();
+    for found in find(simulation, window).into_iter().flatten() {
+        let Some(from) = found.asked else { continue };
+        let to = found.answered.map_or(end, |(at, _)| at);
+        if window.sees(from, to) {
+            marks.push(Mark {
+                lane: lane(simulation, Endpoint::Client(found.id.client)),
+                from,
+                to,
+                kind: MarkKind::Request,
+                text: found.words("pays"),
+                target: Target::Request(found.id),
+                is_selected: selection == Some(Selection::Request(found.id)),
+            });
+        }
+    }
+    for violation in simulation.checkers().violations() {
+        marks.push(Mark {
+            lane: 0,
+            from: violation.at,
+            to: violation.at,
+            kind: MarkKind::BrokenPromise,
+            text: violation.property.name().to_owned(),
+            target: Target::Event(violation.event.0),
+            is_selected: false,
+        });
+    }
+    marks
+}
+
+struct Search<'a> {
+    simulation: &'a Simulation,
+    selection: Option<Selection>,
+    /// The numbers of those that were found where they were sent, and so in order.
+    numbers: Vec<MessageId>,
+    found: Vec<Message>,
+}
+
+impl Search<'_> {
+    fn run(&mut self, window: &Window) {
+        let trace = self.simulation.trace();
+        let begin = Time(window.from.0.saturating_sub(LEAD.0));
+        let mut earlier = Vec::new();
+        for event in trace.since(begin).take_while(|event| event.at <= window.to) {
+            if let EventKind::Sent(passage) | EventKind::Duplicated(passage) = &event.what {
+                let message = self.message(event, passage);
+                self.numbers.push(passage.message);
+                self.found.push(message);
+            } else if !self.end(event)
+                && let Some(message) = self.sent_before(event)
+            {
+                earlier.push(message);
+            }
+        }
+        for event in trace.since(Time(window.to.0 + 1)).take(LOOKED_AHEAD) {
+            self.end(event);
+        }
+        for (number, message) in self.numbers.iter().zip(&mut self.found) {
+            if let Some(flight) = self.simulation.world().flight(*number) {
+                message.ends = flight.arrives_at;
+            }
+        }
+        self.found.append(&mut earlier);
+    }
+
+    /// Takes note of a message's end. False if it ends one that was not found.
+    fn end(&mut self, event: &Event) -> bool {
+        let (EventKind::Arrived(passage) | EventKind::Dropped(passage, _)) = &event.what else {
+            return true;
+        };
+        let Ok(place) = self.numbers.binary_search(&passage.message) else { return false };
+        let message = &mut self.found[place];
+        (message.ends, message.is_lost) = (event.at, matches!(event.what, EventKind::Dropped(..)));
+        true
+    }
+
+    /// A message that ends in the window and was sent long before.
+    fn sent_before(&self, end: &Event) -> Option<Message> {
+        let sent = self.simulation.trace().get(end.cause?)?;
+        let message = self.message(sent, sent.what.passage()?);
+        Some(Message {
+            ends: end.at,
+            is_lost: matches!(end.what, EventKind::Dropped(..)),
+            ..message
+        })
+    }
+
+    fn message(&self, event: &Event, passage: &Envelope) -> Message {
+        let is_reply = passage.packet.kind().is_reply();
+        let question = if is_reply { self.question(event) } else { None };
+        let answered = question.map(|it| it.packet.kind());
+        let is_selected = |it: &Envelope| self.is_selected(it);
+        Message {
+            id: event.id.0,
+            from: lane(self.simulation, passage.from),
+            to: lane(self.simulation, passage.to),
+            sent: event.at,
+            ends: event.at,
+            is_lost: false,
+            is_loose: false,
+            kind: match answered {
+                Some(PacketKind::Heartbeat) => Kind::Heartbeat,
+                _ => kind(&passage.packet),
+            },
+            is_reply,
+            term: match &*passage.packet {
+                Packet::Raft(message, _) => message.term().0,
+                _ => 0,
+            },
+            is_selected: is_selected(passage) || question.is_some_and(is_selected),
+        }
+    }
+
+    /// The message that an answer answers. It may have had to wait for the disk.
+    fn question(&self, answer: &Event) -> Option<&Envelope> {
+        let mut cause = answer.cause;
+        for _ in 0..3 {
+            let event = self.simulation.trace().get(cause?)?;
+            if let Some(passage) = event.what.passage() {
+                return Some(passage);
+            }
+            cause = event.cause;
+        }
+        None
+    }
+
+    fn is_selected(&self, passage: &Envelope) -> bool {
+        let carries = |holds: &dyn Fn(&crate::chain::Block) -> bool| match &*passage.packet {
+            Packet::Raft(RaftMessage::AppendEntries(append), _) => append.entries.iter().any(holds),
+            _ => false,
+        };
+        match self.selection {
+            Some(Selection::Message(id)) => passage.message == id,
+            Some(Selection::Block(_, height)) => carries(&|block| block.height() == height),
+            Some(Selection::Request(id)) => {
+                carried(passage) == Selection::Request(id)
+                    || carries(&|block| block.body().transactions.iter().any(|it| it.id == id))
+            }
+            _ => false,
+        }
+    }
+}
+
+fn kind(packet: &Packet) -> Kind {
+    let Packet::Raft(message, _) = packet else { return Kind::Payment };
+    match message {
+        RaftMessage::RequestVote(_) | RaftMessage::RequestVoteReply(_) => Kind::Vote,
+        RaftMessage::TimeoutNow(_) => Kind::Vote,
+        RaftMessage::AppendEntries(append) if append.entries.is_empty() => Kind::Heartbeat,
+        RaftMessage::ReadIndex(_) | RaftMessage::ReadIndexReply(_) => Kind::Heartbeat,
+        _ => Kind::Block,
+    }
+}

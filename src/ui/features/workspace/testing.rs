@@ -1,0 +1,93 @@
+//! A small bank with its history, for the tests of what the page shows of a run.
+
+use crate::base::{ServerId, Span, Time};
+use crate::disk::MemoryDisk;
+use crate::scenario::{Scenario, parse_action, play_exactly};
+use crate::sim::history::{BranchId, Branches, History, Moment};
+use crate::sim::{Action, Config, Disks, Mirror, Simulation};
+use crate::ui::model::queries::leader_id;
+use std::ops::Deref;
+
+/// Branches that can be driven.
+pub struct Bank {
+    branches: Branches,
+    mirror: Mirror<MemoryDisk>,
+}
+
+impl Deref for Bank {
+    type Target = Branches;
+
+    fn deref(&self) -> &Branches {
+        &self.branches
+    }
+}
+
+pub fn bank() -> Bank {
+    bank_of(3)
+}
+
+/// So many servers and two clients.
+pub fn bank_of(servers: u8) -> Bank {
+    let config = Config { servers, clients: 2, ..Config::default() };
+    let simulation = Simulation::new(config, 42, Disks::default()).expect("it is valid");
+    of_history(History::new(simulation))
+}
+
+pub fn of_history(history: History) -> Bank {
+    Bank { branches: Branches::new(history), mirror: Mirror::new(MemoryDisk::new()) }
+}
+
+/// The bank at the end of a scenario.
+pub fn played(text: &str) -> Bank {
+    let scenario = Scenario::parse(text).expect("it can be read");
+    let (_, simulation) = play_exactly(&scenario).expect("it can be played");
+    let mut replay = History::replay(simulation.to_run()).expect("it is a run");
+    while !replay.advance(1_000).expect("it repeats itself") {}
+    of_history(replay.into_history())
+}
+
+/// Lets so many milliseconds pass.
+pub fn pass(bank: &mut Bank, ms: u64) {
+    let until = bank.shown().world().now() + Span::ms(ms);
+    while bank.branches.step_by(until, &mut bank.mirror) {}
+    bank.branches.set_clock(until);
+}
+
+impl Bank {
+    /// Looks at a time of a branch.
+    pub fn look_at(&mut self, id: BranchId, time: Time) {
+        let branch = self.get(id).expect("it is there");
+        let mut seek = branch.seek(Moment::Time(time));
+        while !seek.advance(branch.history().tip(), 1_000) {}
+        self.branches.look_at(id, seek.into_simulation());
+    }
+
+    /// Shows another branch beside the one that is looked at.
+    pub fn compare(&mut self, id: BranchId) {
+        self.branches.compare(Some(id)).expect("it is another");
+    }
+
+    pub fn act(&mut self, action: Action) {
+        self.branches.act(action, &mut self.mirror).expect("it is possible");
+    }
+}
+
+pub fn act(bank: &mut Bank, action: &str) {
+    bank.act(parse_action(action).expect("it is an action"));
+}
+
+/// A bank whose leader was cut off with two blocks that only it has, and the others went on without
+/// it.
+pub fn divided() -> (Bank, ServerId) {
+    let mut bank = bank();
+    pass(&mut bank, 2_000);
+    let old = leader_id(bank.shown().world()).expect("somebody leads");
+    act(&mut bank, "Alice: transfer Bob 5");
+    pass(&mut bank, 500);
+    act(&mut bank, &format!("isolate {old}"));
+    act(&mut bank, &format!("Alice: transfer Bob 7 via {old}"));
+    pass(&mut bank, 60);
+    act(&mut bank, &format!("Alice: transfer Bob 8 via {old}"));
+    pass(&mut bank, 3_000);
+    (bank, old)
+}

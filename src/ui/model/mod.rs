@@ -1,0 +1,11 @@
+//! State and vocabulary that all features share: commands, the selection and queries about a bank.
+
+pub mod command;
+pub mod queries;
+pub mod render_schedule;
+pub mod script_state;
+pub mod selection;
+pub mod share_options;
+pub mod shortcuts;
+pub mod tamper;
+pub mod workspace;

@@ -1,0 +1,215 @@
+//! The Raft paper's terms beside ours: for Help, the palette, the search in Learn, and docs/glossary.md.
+
+use crate::scenario::library::{self, Entry};
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Term {
+    pub paper: &'static str,
+    /// What the page calls it, if that differs.
+    pub ours: &'static str,
+    pub meaning: &'static str,
+    /// Other names under which it is found, separated by commas.
+    aliases: &'static str,
+    /// The lessons that show it, the best first, separated by blanks.
+    lessons: &'static str,
+}
+
+const fn term(
+    paper: &'static str,
+    ours: &'static str,
+    aliases: &'static str,
+    lessons: &'static str,
+    meaning: &'static str,
+) -> Term {
+    Term { paper, ours, meaning, aliases, lessons }
+}
+
+/// The words by which searches find the Log lab.
+pub const LAB_KEYWORDS: &str =
+    "log lab exam exercise quiz figure 7 figure 8 electable safe entries";
+
+/// The place in [`SECTIONS`] of the terms that the inspector shows for a server.
+const STATE: usize = 1;
+
+#[rustfmt::skip]
+pub const SECTIONS: [(&str, &[Term]); 5] = [
+    ("Our words", &[
+        term("log entry", "block", "entry, entries", "a_payments_journey",
+            "One place in the log. Here it holds payments, and is mined."),
+        term("log", "chain", "replicated log", "a_payments_journey repairing_a_chain",
+            "The entries in their order. Every server has its own."),
+        term("index", "height, block number", "log index, height", "repairing_a_chain",
+            "An entry's place in the log, from 1 on. It stands above the box."),
+        term("term", "t3 in a box", "", "terms",
+            "A numbered period with at most one leader. An entry keeps the term in which it was made."),
+        term("committed", "final", "commit, commitment, final", "when_is_a_payment_final old_blocks_do_not_count",
+            "A leader copied it, or a later entry, to a majority during that entry's own term."),
+        term("command", "payment", "", "a_payments_journey",
+            "What a client asks the state machine to do."),
+        term("state machine", "the balances", "replicated state machine", "one_bank_five_servers",
+            "What every server computes by applying the committed entries in order."),
+        term("quorum", "majority", "majority", "why_more_than_half",
+            "More than half of the voters. Any two majorities share a server."),
+        term("heartbeat", "“I still lead”", "", "nobody_is_in_charge",
+            "An AppendEntries without entries. It restarts the followers' timers."),
+        term("election timeout", "timer", "", "why_the_timers_are_random",
+            "How long a server waits for a leader before it asks for votes."),
+        term("candidate", "asks for votes", "", "nobody_is_in_charge",
+            "A server that has begun a new term and wants to lead it."),
+        term("configuration", "members", "membership, membership change, configuration change", "changing_the_members joint_consensus",
+            "The servers that belong to the cluster."),
+        term("no-op entry", "opening block", "no-op", "opening_block",
+            "A new leader's first entry. Committing it also commits all entries before it."),
+    ]),
+    ("A server's state (Figure 2)", &[
+        term("currentTerm", "", "", "terms",
+            "The newest term that a server knows. It is saved on disk."),
+        term("votedFor", "", "", "one_vote_each_on_paper",
+            "Who got its vote in that term. It is saved on disk."),
+        term("commitIndex", "", "", "when_is_a_payment_final",
+            "How far a server knows the log to be committed."),
+        term("lastApplied", "", "", "a_payments_journey",
+            "The last entry that its balances include."),
+        term("nextIndex", "→ in the Ledger", "", "repairing_a_chain",
+            "For each follower, the index from which the leader sends next."),
+        term("matchIndex", "● in the Ledger", "", "repairing_a_chain",
+            "For each follower, how far the leader knows that their logs agree."),
+    ]),
+    ("Messages (Figures 2 and 13)", &[
+        term("RequestVote", "“Vote for me”", "candidateId, lastLogIndex, lastLogTerm, voteGranted", "who_may_lead nobody_is_in_charge",
+            "Carries term, candidateId, lastLogIndex and lastLogTerm. The result has term and voteGranted."),
+        term("AppendEntries", "a block on its way", "leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit, success, consistency check", "repairing_a_chain a_payments_journey",
+            "Carries term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit. The result has term and success."),
+        term("InstallSnapshot", "snapshot", "lastIncludedIndex, lastIncludedTerm, offset, data, done, Figure 13, log compaction", "snapshots a_follower_catches_up",
+            "Replaces entries that the leader no longer has. Carries term, leaderId, lastIncludedIndex, lastIncludedTerm, offset, data and done."),
+    ]),
+    ("Rules and figures", &[
+        term("up to date", "", "election restriction", "who_may_lead election_restriction",
+            "Of two logs, the one whose last entry has the later term. If those are equal, the longer one."),
+        term("Election Safety", "", "", "one_vote_each_on_paper",
+            "No term has two leaders."),
+        term("Leader Append-Only", "", "", "repairing_a_chain",
+            "A leader adds to its own log, and never changes what is there."),
+        term("Log Matching", "", "", "repairing_a_chain append_consistency",
+            "Two logs that share an index and its term are the same up to there."),
+        term("Leader Completeness", "", "", "who_may_lead election_restriction",
+            "Every later leader has each committed entry."),
+        term("State Machine Safety", "", "", "old_blocks_do_not_count",
+            "No two servers apply different entries at one index."),
+        term("joint consensus", "two majorities", "", "joint_consensus changing_the_members",
+            "While the members change, both the old and the new ones must agree."),
+        term("Figure 2", "In the paper", "", "a_payments_journey",
+            "The paper's summary of Raft. Select a server or a message to see it with live values."),
+        term("Figure 7", "", "", "repairing_a_chain",
+            "Logs that a new leader may find: too short, too long, or different."),
+        term("Figure 8", "", "", "old_blocks_do_not_count commit_current_term",
+            "An entry of an older term can be overwritten, even though a majority has it."),
+    ]),
+    ("Not in Figure 2", &[
+        term("pre-vote", "", "", "pre_vote",
+            "A server asks whether it could win before it raises its term (dissertation §9.6)."),
+        term("CheckQuorum", "", "", "check_quorum",
+            "A leader without a majority steps down, and voters stay with a working leader (dissertation §6.2, §4.2.3)."),
+        term("TimeoutNow", "handing over", "leadership transfer", "restart_them_all",
+            "A leader tells its successor to start an election at once (dissertation §3.10)."),
+        term("ReadIndex", "balance check", "read confirmation", "reading_is_harder_than_it_looks",
+            "A leader confirms with a majority that it still leads before a read is answered (dissertation §6.4)."),
+    ]),
+];
+
+/// How many letters it takes to find a term by its beginning.
+const PREFIX_MIN: usize = 5;
+
+impl Term {
+    pub fn lessons(&self) -> impl Iterator<Item = &'static Entry> + use<> {
+        self.lessons.split(' ').filter_map(library::find)
+    }
+
+    pub fn is_server_state(&self) -> bool {
+        SECTIONS[STATE].1.contains(self)
+    }
+
+    fn names(&self) -> impl Iterator<Item = String> {
+        self.aliases.split(',').chain([self.paper]).map(normalize).filter(|name| !name.is_empty())
+    }
+}
+
+/// The terms that a search names, in any case and with or without blanks. If it names none, those that
+/// begin like it.
+pub fn look_up(typed: &str) -> Vec<&'static Term> {
+    let typed = normalize(typed);
+    let find = |fits: &dyn Fn(&str) -> bool| -> Vec<&'static Term> {
+        let terms = SECTIONS.iter().flat_map(|(_, terms)| *terms);
+        terms.filter(|term| term.names().any(|name| fits(&name))).collect()
+    };
+    let named = find(&|name| {
+        typed
+            .strip_prefix(name)
+            .is_some_and(|rest| ["", "s", "rpc", "rpcs", "property"].contains(&rest))
+    });
+    // `leader` is a word of its own, and no beginning of `leaderId`.
+    if !named.is_empty() || typed.len() < PREFIX_MIN || "leader".starts_with(&typed) {
+        return named;
+    }
+    find(&|name| name.starts_with(&typed))
+}
+
+/// The lessons on the terms that a search names, the best first.
+pub fn lessons_on(typed: &str) -> Vec<&'static Entry> {
+    look_up(typed).into_iter().flat_map(Term::lessons).collect()
+}
+
+/// Only the letters and digits, in lower case. `Fig. 8` is `figure8`.
+fn normalize(text: &str) -> String {
+    let text: String =
+        text.chars().filter(|it| it.is_alphanumeric()).map(|it| it.to_ascii_lowercase()).collect();
+    match text.strip_prefix("fig").filter(|rest| rest.starts_with(|it: char| it.is_ascii_digit())) {
+        Some(number) => format!("figure{number}"),
+        None => text,
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_manual_has_the_same_glossary() {
+        let mut text = "# Glossary\n\nThe terms of the [Raft paper](https://raft.github.io/raft.pdf), and what Raftbank calls them. The page has\nthe same list under Help, and its search finds every term.\n".to_owned();
+        for (title, terms) in SECTIONS {
+            text += &format!("\n## {title}\n\n| term | in Raftbank | meaning |\n|---|---|---|\n");
+            for Term { paper, ours, meaning, .. } in terms {
+                text += &format!("| {paper} | {ours} | {meaning} |\n");
+            }
+        }
+        expect_test::expect_file!["../../../../docs/glossary.md"].assert_eq(&text);
+    }
+
+    #[test]
+    fn every_term_is_found_and_has_a_lesson() {
+        for term in SECTIONS.iter().flat_map(|(_, terms)| *terms) {
+            assert!(look_up(&term.paper.to_uppercase()).contains(&term), "{}", term.paper);
+            assert!(term.lessons().next().is_some(), "{}", term.paper);
+        }
+    }
+
+    #[test]
+    fn names_are_found_however_they_are_written() {
+        for (typed, expected) in [
+            ("next index", "nextIndex"),
+            ("matchIndex[]", "matchIndex"),
+            ("Append Entries RPC", "AppendEntries"),
+            ("prev_log_term", "AppendEntries"),
+            ("up-to-date", "up to date"),
+            ("Fig. 7", "Figure 7"),
+            ("heartbeats", "heartbeat"),
+            ("lastIncl", "InstallSnapshot"),
+            ("log matching property", "Log Matching"),
+        ] {
+            assert_eq!(look_up(typed).iter().map(|it| it.paper).collect::<Vec<_>>(), [expected]);
+        }
+        for typed in ["", "leader", "crash S1", "Figure 9", "ü"] {
+            assert!(look_up(typed).is_empty(), "{typed}");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! Whole blocks from every server's log, for the views that show their content.
+
+pub use crate::sim::view::{Held, Log};
+
+use crate::base::{Index, ServerId};
+use crate::chain::Block;
+use crate::check::Committed;
+use crate::raft::Progress;
+use crate::server::Server;
+use crate::sim::{Simulation, World};
+use crate::ui::model::queries::leader;
+
+pub struct Logs<'a> {
+    pub all: Vec<Log<'a>>,
+    /// The leader, whose log the others are compared with.
+    pub reference: Option<&'a Server>,
+    pub world: &'a World,
+    observed: Option<&'a Committed>,
+}
+
+impl<'a> Logs<'a> {
+    pub fn of(world: &'a World) -> Self {
+        let all = world.nodes().map(|(id, node)| Log::of(id, node)).collect();
+        Self { all, reference: leader(world), world, observed: None }
+    }
+
+    /// The same, with the commits that no server may know of now.
+    pub fn with_commits(simulation: &'a Simulation) -> Self {
+        Self { observed: Some(simulation.checkers().committed()), ..Self::of(simulation.world()) }
+    }
+
+    pub fn get(&self, id: ServerId) -> Option<&Log<'a>> {
+        self.all.iter().find(|log| log.id == id)
+    }
+
+    pub fn at(&self, log: &Log, height: Index) -> Held {
+        let like = self.reference.and_then(|server| server.block_at(height));
+        log.at(height, &self.world.setup().genesis, like)
+    }
+
+    /// The leader's block at a height, or else the committed one.
+    pub fn agreed(&self, height: Index) -> Option<Block> {
+        let known = self.reference.and_then(|leader| leader.block_at(height));
+        let mut witnesses = self.all.iter().filter(|log| height <= log.commit());
+        known
+            .or_else(|| self.observed?.block(height))
+            .cloned()
+            .or_else(|| witnesses.find_map(|log| self.at(log, height).block()))
+    }
+
+    pub fn tip(&self) -> Index {
+        self.all.iter().map(|log| log.last).max().unwrap_or_default()
+    }
+
+    pub fn progress(&self, id: ServerId) -> Option<&'a Progress> {
+        self.reference?.raft().progress(id)
+    }
+
+    pub fn lowest(&self) -> Index {
+        self.all.iter().map(|log| log.base).min().unwrap_or_default()
+    }
+}

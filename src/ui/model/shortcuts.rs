@@ -1,0 +1,237 @@
+//! The keys that work wherever the focus is, but in a field or a dialog.
+//!
+//! One table says what they do: the handler looks in it, and the list that `?` shows is made from
+//! it, so the two cannot differ. None of the keys needs a modifier, and all of them can be switched
+//! off, for those whose voice or hand presses keys unmeant (WCAG 2.1.4).
+
+use crate::base::ServerId;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shortcut {
+    PlayOrPause,
+    Step,
+    StepBack,
+    PreviousMark,
+    NextMark,
+    Now,
+    Slower,
+    Faster,
+    Pay,
+    /// Crashes the leader or the server that is selected, or restarts it.
+    Power,
+    Cut,
+    Heal,
+    /// Cuts the selected server off from the others, or rejoins it if it is cut off.
+    Isolate,
+    /// Selects the server with the key's number.
+    Select,
+    Why,
+    Workspace,
+    Log,
+    Find,
+    /// Shows this list.
+    Keys,
+    /// Lets time pass until something worth a look has happened.
+    Beat,
+    BeatBack,
+    /// Closes what was opened last: a form, a panel, a selection, the projector.
+    Back,
+}
+
+impl Shortcut {
+    /// True if it is done again and again while its key is held down. What would undo itself is
+    /// not, nor what nobody wants twice.
+    fn may_repeat(self) -> bool {
+        matches!(self, Self::Step | Self::StepBack | Self::PreviousMark | Self::NextMark)
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct KeyBinding {
+    /// The keys, as the browser calls them. `1` stands for all digits from 1 on.
+    pub keys: &'static [&'static str],
+    pub deed: Shortcut,
+    pub about: &'static str,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Group {
+    pub name: &'static str,
+    pub rows: &'static [KeyBinding],
+    /// True if they work only while the page is shown as a lecture.
+    pub on_projector: bool,
+}
+
+const fn row(keys: &'static [&'static str], deed: Shortcut, about: &'static str) -> KeyBinding {
+    KeyBinding { keys, deed, about }
+}
+
+pub const GROUPS: [Group; 4] = [
+    Group {
+        name: "Time",
+        on_projector: false,
+        rows: &[
+            row(&[" ", "k"], Shortcut::PlayOrPause, "Play, or pause"),
+            row(&[".", "]"], Shortcut::Step, "One step on"),
+            row(&[",", "["], Shortcut::StepBack, "One step back"),
+            row(&["n"], Shortcut::NextMark, "To the next mark of the film"),
+            row(&["b"], Shortcut::PreviousMark, "To the mark before"),
+            row(&["0"], Shortcut::Now, "Back to now"),
+            row(&["+", "="], Shortcut::Faster, "Faster"),
+            row(&["-"], Shortcut::Slower, "Slower"),
+        ],
+    },
+    Group {
+        name: "The bank",
+        on_projector: false,
+        rows: &[
+            row(&["p"], Shortcut::Pay, "Pay"),
+            row(
+                &["c"],
+                Shortcut::Power,
+                "Crash the leader or what is selected; again to restart it",
+            ),
+            row(&["x"], Shortcut::Cut, "Cut the network in two"),
+            row(&["h"], Shortcut::Heal, "Heal the network"),
+            row(&["i"], Shortcut::Isolate, "Cut the selected server off, or let it rejoin"),
+            row(&["1"], Shortcut::Select, "Select a server"),
+        ],
+    },
+    Group {
+        name: "The page",
+        on_projector: false,
+        rows: &[
+            row(&["y"], Shortcut::Why, "Why is it so?"),
+            row(&["w"], Shortcut::Workspace, "Open or close the workspace"),
+            row(&["l"], Shortcut::Log, "To the log"),
+            row(&["/"], Shortcut::Find, "Find anything; Ctrl+K does it, too"),
+            row(&["?"], Shortcut::Keys, "This list"),
+            row(&["Escape"], Shortcut::Back, "Back"),
+        ],
+    },
+    Group {
+        name: "On a projector",
+        on_projector: true,
+        rows: &[
+            row(&["ArrowRight", "PageDown"], Shortcut::Beat, "On to what happens next"),
+            row(&["ArrowLeft", "PageUp"], Shortcut::BeatBack, "Back"),
+        ],
+    },
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Focus {
+    /// Nothing that takes keys.
+    Nothing,
+    /// Something that can be pressed: the space bar is its own.
+    Control,
+    /// A field, or something in a dialog: all keys are its own.
+    Field,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Press<'a> {
+    /// As the browser calls it.
+    pub key: &'a str,
+    pub ctrl: bool,
+    pub alt: bool,
+    /// With the Windows or the Command key.
+    pub meta: bool,
+    /// True if it is held down, and repeats itself.
+    pub held: bool,
+}
+
+/// What is to be done, with the server that it is done to if the key names one.
+pub fn find(
+    press: Press,
+    focus: Focus,
+    on_projector: bool,
+) -> Option<(Shortcut, Option<ServerId>)> {
+    let Press { key, ctrl, alt, meta, held } = press;
+    // The one key that works in a field, too.
+    if (ctrl || meta) && !alt && key.eq_ignore_ascii_case("k") {
+        return Some((Shortcut::Find, None));
+    }
+    // Some keyboards have the brackets on AltGr, which is Ctrl with Alt.
+    let with_alt_gr = ctrl && alt && !key.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    let modified = meta || ((ctrl || alt) && !with_alt_gr);
+    if modified || focus == Focus::Field || (focus == Focus::Control && key == " ") {
+        return None;
+    }
+    let server = key.parse().ok().filter(|_| key.len() == 1).and_then(ServerId::new);
+    let key = if server.is_some() { "1" } else { key };
+    let groups = GROUPS.iter().filter(|group| on_projector || !group.on_projector);
+    let mut rows = groups.flat_map(|group| group.rows);
+    let deed = rows.find(|row| row.keys.contains(&key))?.deed;
+    (!held || deed.may_repeat()).then_some((deed, server))
+}
+
+/// What is written on a key.
+pub fn label(key: &str) -> &str {
+    match key {
+        " " => "Space",
+        "1" => "1 … 9",
+        "ArrowRight" => "→",
+        "ArrowLeft" => "←",
+        "PageDown" => "PgDn",
+        "PageUp" => "PgUp",
+        "Escape" => "Esc",
+        "-" => "−",
+        key => key,
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    fn plain(key: &str) -> Press<'_> {
+        Press { key, ctrl: false, alt: false, meta: false, held: false }
+    }
+
+    #[test]
+    fn every_key_is_in_the_table_once_and_does_what_the_list_says() {
+        let mut seen = BTreeSet::new();
+        for (group, row) in
+            GROUPS.iter().flat_map(|group| group.rows.iter().map(move |row| (group, row)))
+        {
+            for key in row.keys {
+                assert!(seen.insert(*key), "'{key}' is there twice");
+                let found = find(plain(key), Focus::Nothing, group.on_projector);
+                assert_eq!(found.map(|(deed, _)| deed), Some(row.deed), "{key}");
+            }
+        }
+    }
+
+    #[test]
+    fn what_has_the_focus_and_what_else_is_pressed_decide() {
+        let ctrl = |key| Press { ctrl: true, ..plain(key) };
+        let alt_gr = |key| Press { alt: true, ..ctrl(key) };
+        let held = |key| Press { held: true, ..plain(key) };
+        use Focus::{Control, Field, Nothing};
+        for (press, focus, expected) in [
+            (plain("0"), Nothing, Some(Shortcut::Now)),
+            (plain("12"), Nothing, None),
+            (plain("c"), Field, None),
+            (plain(" "), Control, None),
+            (plain("k"), Control, Some(Shortcut::PlayOrPause)),
+            (ctrl("c"), Nothing, None),
+            (Press { alt: true, ..plain("1") }, Nothing, None),
+            (Press { meta: true, ..plain("[") }, Nothing, None),
+            (ctrl("k"), Field, Some(Shortcut::Find)),
+            // Where a German keyboard has the brackets.
+            (alt_gr("["), Nothing, Some(Shortcut::StepBack)),
+            (alt_gr("c"), Nothing, None),
+            // What would undo itself is not repeated.
+            (held("]"), Nothing, Some(Shortcut::Step)),
+            (held("c"), Nothing, None),
+            // What a clicker sends is for the projector.
+            (plain("PageDown"), Nothing, None),
+        ] {
+            let found = find(press, focus, false).map(|(deed, _)| deed);
+            assert_eq!(found, expected, "{press:?}, {focus:?}");
+        }
+        assert_eq!(find(plain("7"), Nothing, false), Some((Shortcut::Select, ServerId::new(7))));
+    }
+}

@@ -1,0 +1,137 @@
+//! An edit of a stored block: what it breaks, and what the servers make of it.
+
+use super::Tampering;
+use crate::base::{Index, ServerId};
+use crate::chain::forge::Forgery;
+use crate::sim::Action;
+use crate::ui::features::inspector::Inspector;
+use crate::ui::features::workspace::testing::{Bank, act, bank, pass};
+use crate::ui::model::queries::leader_id;
+use crate::ui::model::queries::logs::Logs;
+use crate::ui::model::selection::{Selection, ViewState, Watch};
+use expect_test::expect;
+use std::rc::Rc;
+
+/// A bank with three payments, and a follower's block with the first of them.
+fn begun() -> (Bank, Tampering) {
+    let mut bank = bank();
+    pass(&mut bank, 2_000);
+    for amount in [5, 6, 7] {
+        act(&mut bank, &format!("Alice: transfer Bob {amount}"));
+        pass(&mut bank, 500);
+    }
+    let leader = leader_id(bank.shown().world());
+    let follower = ServerId::first(3).find(|id| Some(*id) != leader).expect("a follower");
+    let edit =
+        Tampering::begin(bank.shown().world(), follower, Index(2)).expect("it has a payment");
+    (bank, edit)
+}
+
+fn with_amount(edit: &Tampering, amount: &str) -> Tampering {
+    Tampering { amounts: vec![amount.to_owned()], mined: Vec::new(), ..edit.clone() }
+}
+
+fn mined(bank: &Bank, edit: Tampering) -> Tampering {
+    let blocks = edit.to_mine(&Logs::of(bank.shown().world())).expect("it is not too much");
+    let mut forgery = Forgery::begin(&edit.before.0, &edit.before.1, blocks);
+    assert!(forgery.attempt(1 << 24));
+    Tampering { mined: forgery.blocks().to_vec(), ..edit }
+}
+
+/// Writes it to the disk of its server, which is down then.
+fn written(bank: &mut Bank, edit: &Tampering) -> Tampering {
+    act(bank, &format!("crash {}", edit.server));
+    let (write, restore) = edit.writes(bank.shown().world());
+    write.into_iter().for_each(|action| bank.act(action));
+    Tampering { restore, ..edit.clone() }
+}
+
+/// What the inspector says.
+fn told(bank: &Bank, edit: &Tampering) -> String {
+    let selection = Some(Selection::Block(edit.server, edit.height()));
+    let look = ViewState { selection, ..ViewState::default() };
+    let watch = Watch { look, tampering: Some(Rc::new(edit.clone())), ..Watch::default() };
+    let shown = Inspector::of(bank.shown(), &watch, &|_| None).expect("it is selected");
+    let mut text = format!("{} {}: {}\n", shown.kind, shown.name, shown.say);
+    if let Some(edit) = &shown.edit {
+        let problems = edit.payments.iter().filter_map(|payment| payment.problem.as_ref());
+        let lines = problems.chain(&edit.broken).chain(&edit.hiding);
+        lines.for_each(|line| text += &format!("- {line}\n"));
+    }
+    let rest = shown.causes.iter().map(|cause| &cause.text).chain(&shown.next);
+    rest.for_each(|line| text += &format!("- {line}\n"));
+    let deeds: Vec<&str> = shown.deeds.iter().map(|deed| deed.words.as_str()).collect();
+    text + &format!("[{}]\n", deeds.join("] ["))
+}
+
+#[test]
+fn an_edit_tells_what_no_longer_fits() {
+    let (bank, edit) = begun();
+    let told: String =
+        ["5", "much", "50"].map(|typed| told(&bank, &with_amount(&edit, typed))).concat();
+    expect![[r#"
+        Tamper with block 2 on S1: Change an amount in block 2, and see what no longer fits.
+        [Cancel]
+        Tamper with block 2 on S1: Change an amount in block 2, and see what no longer fits.
+        - The amount is not a number: write a whole number, digits only.
+        [Cancel]
+        Tamper with block 2 on S1: Your edit breaks block 2, and cuts off the two blocks after it.
+        - The payments do not match the block’s own sum.
+        - The hash has no zeros: the work is gone.
+        - Block 3 names a parent that does not exist.
+        - Mine three blocks again: about 12,288 tries, or 122 ms. S2 and S3 still have the real one, so nobody would believe S1.
+        [Write it to S1’s disk] [Mine them again] [Undo]
+    "#]].assert_eq(&told);
+}
+
+#[test]
+fn a_server_refuses_an_edited_block_until_it_is_restored() {
+    let (mut bank, edit) = begun();
+    let edit = written(&mut bank, &with_amount(&edit, "50"));
+    let mut text = told(&bank, &edit);
+    bank.act(Action::Restart { server: edit.server });
+    text += &told(&bank, &edit);
+    edit.restore.iter().for_each(|action| bank.act(action.clone()));
+    bank.act(Action::Restart { server: edit.server });
+    text += &told(&bank, &edit);
+    expect![[r#"
+        Tamper with block 2 on S1: Your edit is on S1’s disk. S1 reads it when it starts.
+        [Restart S1] [Undo]
+        Tamper with block 2 on S1: S1 refuses to start, because its blocks no longer fit.
+        - A server never mends its own disk. Undo puts the real block 2 back.
+        [Undo] [Repair from the others]
+        Tamper with block 2 on S1: S1 has the real block 2 again.
+        [Undo]
+    "#]]
+    .assert_eq(&text);
+}
+
+#[test]
+fn a_chain_that_was_mined_again_is_believed_by_its_server_alone() {
+    let (mut bank, edit) = begun();
+    let edit = mined(&bank, with_amount(&edit, "50"));
+    let mut text = told(&bank, &edit);
+    let edit = written(&mut bank, &edit);
+    bank.act(Action::Restart { server: edit.server });
+    pass(&mut bank, 300);
+    act(&mut bank, "Alice: transfer Bob 1");
+    pass(&mut bank, 1_000);
+    text += &told(&bank, &edit);
+    expect![[r#"
+        Tamper with block 2 on S1: All blocks fit again. S1 would believe its disk.
+        - You did the work again. S2 and S3 still have the real one, so nobody would believe S1.
+        [Write it to S1’s disk] [Undo]
+        Tamper with block 2 on S1: S1 believes your block 2, because its work is done.
+        - S1 refused block 5 from S2.
+        - S1 refuses the leader’s blocks. Its chain differs, so it doesn’t vote.
+        [Undo] [Repair from the others]
+    "#]]
+    .assert_eq(&text);
+}
+
+#[test]
+fn only_blocks_with_payments_can_be_changed() {
+    let (bank, edit) = begun();
+    let begin = |height| Tampering::begin(bank.shown().world(), edit.server, Index(height));
+    assert_eq!([0, 1, 99].map(|height| begin(height).is_some()), [false; 3]);
+}

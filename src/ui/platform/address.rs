@@ -1,0 +1,225 @@
+//! What stands behind the `#` of the page's address.
+//!
+//! Pairs of `key=value` with `&` between them, in any order. A key that is not known is passed
+//! over. So is a word without a value, such as the place of a section, except `learn`, `lab`, `own-raft`
+//! and `guest`, which stands for a run or a lesson that has no link.
+//!
+//! | key | value |
+//! |---|---|
+//! | `run` | a run to open: see [`crate::sim::run::link`] |
+//! | `lesson` | a lesson of the course to open, by its name |
+//! | `lab` | the logs of an exercise, with `ask`, `leader` and `follower`: see [`crate::ui::features::lab::Lab`] |
+//! | `view` | `lecture` for a projector, `embed` for a frame in another page; otherwise the page |
+//! | `with` | what a frame shows with the picture: `nothing`, `clock` or `story`, which has both |
+//! | `theme` | `light` or `dark`; otherwise the reader's. `www/js/theme.js` reads it |
+
+use crate::sim::run::link;
+use crate::sim::run::link::parameter;
+use std::rc::Rc;
+
+/// How much of the page is shown, and how large.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Display {
+    /// All of it.
+    #[default]
+    Page,
+    /// What a room full of people follows on a projector.
+    Lecture,
+    /// What fits into a frame of another page. Nothing is kept.
+    Embed,
+}
+
+/// What a frame in another page shows with the picture.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Beside {
+    Nothing,
+    Clock,
+    /// The clock, and the story.
+    #[default]
+    Story,
+}
+
+impl Beside {
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Nothing => "nothing",
+            Self::Clock => "clock",
+            Self::Story => "story",
+        }
+    }
+
+    pub fn of(address: &str) -> Self {
+        let asked = parameter(address, "with");
+        let all = [Self::Nothing, Self::Clock];
+        all.into_iter().find(|one| asked == Some(one.word())).unwrap_or_default()
+    }
+}
+
+const VIEW: &str = "view";
+
+impl Display {
+    /// Its value in an address; nothing for the page itself.
+    pub fn word(self) -> Option<&'static str> {
+        match self {
+            Self::Page => None,
+            Self::Lecture => Some("lecture"),
+            Self::Embed => Some("embed"),
+        }
+    }
+
+    pub fn of(address: &str) -> Self {
+        let asked = parameter(address, VIEW);
+        let all = [Self::Lecture, Self::Embed];
+        all.into_iter().find(|one| asked == one.word()).unwrap_or_default()
+    }
+}
+
+const LESSON: &str = "lesson";
+
+/// What an address asks to open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Wanted<'a> {
+    Run(&'a str),
+    Lesson(&'a str),
+}
+
+impl<'a> Wanted<'a> {
+    pub fn of(address: &'a str) -> Option<Self> {
+        let run = parameter(address, link::KEY).map(Self::Run);
+        run.or_else(|| parameter(address, LESSON).map(Self::Lesson))
+    }
+
+    fn pair(self) -> String {
+        match self {
+            Self::Run(code) => format!("{}={code}", link::KEY),
+            Self::Lesson(name) => format!("{LESSON}={name}"),
+        }
+    }
+}
+
+pub const LAB: &str = "lab";
+const LEARN: &str = "learn";
+const OWN_RAFT: &str = "own-raft";
+const GUEST: &str = "guest";
+
+/// What takes the bank's place on the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Tool {
+    /// With the fragment that describes its exercise.
+    Lab(Rc<str>),
+    OwnRaft,
+}
+
+/// The part of the page that an address leads to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Destination {
+    Bank,
+    Learn,
+    /// A lesson or a run.
+    Guest,
+    Tool(Tool),
+}
+
+impl Destination {
+    pub fn of(address: &str) -> Self {
+        let has = |key| pairs(address).any(|pair| pair.split('=').next() == Some(key));
+        if Wanted::of(address).is_some() || has(GUEST) {
+            Self::Guest
+        } else if has(LAB) {
+            Self::Tool(Tool::Lab(pairs(address).collect::<Vec<_>>().join("&").into()))
+        } else if has(OWN_RAFT) {
+            Self::Tool(Tool::OwnRaft)
+        } else if has(LEARN) {
+            Self::Learn
+        } else {
+            Self::Bank
+        }
+    }
+
+    pub fn write(&self, address: &str, display: Display) -> String {
+        let fragment = match self {
+            Self::Bank => None,
+            Self::Learn => Some(LEARN),
+            Self::Guest => Some(GUEST),
+            Self::Tool(Tool::Lab(exercise)) => Some(&**exercise),
+            Self::Tool(Tool::OwnRaft) => Some(OWN_RAFT),
+        };
+        join(address, fragment.into_iter(), display)
+    }
+}
+
+/// The pairs of an address that say what is shown, and not how.
+fn pairs(address: &str) -> impl Iterator<Item = &str> {
+    let (_, fragment) = address.split_once('#').unwrap_or_default();
+    fragment.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(VIEW))
+}
+
+/// The address that shows the same in another way.
+pub fn with_display(address: &str, display: Display) -> String {
+    join(address, pairs(address), display)
+}
+
+/// An address without what stands behind its `#`.
+pub fn base(address: &str) -> &str {
+    address.split('#').next().unwrap_or_default()
+}
+
+/// The address that shows this run or lesson, if any, in this way.
+pub fn write(address: &str, wanted: Option<Wanted>, display: Display) -> String {
+    join(address, wanted.map(Wanted::pair).as_deref().into_iter(), display)
+}
+
+fn join<'a>(address: &str, pairs: impl Iterator<Item = &'a str>, display: Display) -> String {
+    let view = display.word().map(|word| format!("{VIEW}={word}"));
+    let pairs = pairs.map(str::to_owned).chain(view);
+    let fragment = pairs.collect::<Vec<_>>().join("&");
+    let mark = if fragment.is_empty() { "" } else { "#" };
+    format!("{}{mark}{fragment}", base(address))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGE: &str = "https://example.org/bank/?term=7";
+
+    #[test]
+    fn what_is_written_is_read() {
+        for display in [Display::Page, Display::Lecture, Display::Embed] {
+            for wanted in [None, Some(Wanted::Run("2.abc-_")), Some(Wanted::Lesson("terms"))] {
+                let address = write(&format!("{PAGE}#run=old"), wanted, display);
+                assert!(address.starts_with(PAGE), "{address}");
+                assert_eq!(Display::of(&address), display, "{address}");
+                assert_eq!(Wanted::of(&address), wanted, "{address}");
+            }
+        }
+        assert_eq!(write(PAGE, None, Display::Page), PAGE);
+        let lecture = write(PAGE, Some(Wanted::Run("2.x")), Display::Lecture);
+        assert_eq!(lecture, format!("{PAGE}#run=2.x&view=lecture"));
+    }
+
+    #[test]
+    fn every_destination_has_an_address() {
+        let lab = Destination::Tool(Tool::Lab("lab=1.2-1&ask=safe".into()));
+        let own = Destination::Tool(Tool::OwnRaft);
+        for destination in [Destination::Bank, Destination::Learn, Destination::Guest, lab, own] {
+            let address = destination.write(&format!("{PAGE}#run=old"), Display::Lecture);
+            assert_eq!(Destination::of(&address), destination, "{address}");
+            assert_eq!(
+                with_display(&address, Display::Page),
+                destination.write(PAGE, Display::Page)
+            );
+        }
+        assert_eq!(Destination::of("#lesson=terms&step=2"), Destination::Guest);
+        assert_eq!(Destination::of("#label=learn"), Destination::Bank);
+    }
+
+    #[test]
+    fn what_is_not_known_is_the_page() {
+        for address in [PAGE, "#cluster", "#view=cinema", "#view", "#view=", "#=lecture", "#&&"] {
+            assert_eq!(Display::of(address), Display::Page, "{address}");
+            assert_eq!(Wanted::of(address), None, "{address}");
+        }
+        assert_eq!(Display::of("#later=1&view=embed"), Display::Embed);
+    }
+}

@@ -1,0 +1,379 @@
+//! Small things that only a browser can do: files, the clipboard, storage, the focus, the window.
+
+mod history;
+
+pub use history::{address, reload, set_address, visit, was_visited};
+
+use crate::input;
+use crate::ui::platform::address::Display;
+use crate::ui::platform::screen_size::ScreenSize;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{
+    Blob, Document, Element, Event, File, HtmlAnchorElement, HtmlElement, HtmlInputElement,
+    Storage, Url, Window,
+};
+
+/// The event of the window by which `updates.js` says that there is a newer version of the page.
+pub const NEW_VERSION: &str = "raftbank-new-version";
+
+/// The event of the window that asks `updates.js` to load it.
+pub const LOAD_NEW_VERSION: &str = "raftbank-load-new-version";
+
+pub fn window() -> Window {
+    web_sys::window().expect("a page has a window")
+}
+
+fn document() -> Document {
+    window().document().expect("a window has a document")
+}
+
+pub fn download(name: &str, text: &str) -> Result<(), JsValue> {
+    save_blob(&Blob::new_with_str_sequence(&js_sys::Array::of1(&text.into()))?, name)
+}
+
+pub fn save_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
+    let address = Url::create_object_url_with_blob(blob)?;
+    let link: HtmlAnchorElement = document().create_element("a")?.dyn_into()?;
+    link.set_href(&address);
+    link.set_download(name);
+    link.click();
+    Url::revoke_object_url(&address)
+}
+
+/// Lets somebody choose a file, and reads it.
+pub fn choose_file(done: impl Fn(Vec<u8>) + 'static) {
+    pick(".json,.txt,.raftbank,.link,.url", false, move |files| read(&files[0], done));
+}
+
+/// Lets somebody choose one or more files of any kind.
+pub fn pick_files(done: impl FnOnce(Vec<File>) + 'static) {
+    pick("", true, done);
+}
+
+fn pick(kinds: &str, takes_several: bool, done: impl FnOnce(Vec<File>) + 'static) {
+    let input = document().create_element("input").ok().and_then(|it| it.dyn_into().ok());
+    let Some(input): Option<HtmlInputElement> = input else { return };
+    input.set_type("file");
+    input.set_accept(kinds);
+    input.set_multiple(takes_several);
+    let chooser = input.clone();
+    let chosen = Closure::once_into_js(move || {
+        if let Some(files) = files(chooser.files()) {
+            done(files);
+        }
+    });
+    input.set_onchange(Some(chosen.unchecked_ref()));
+    input.click();
+}
+
+/// The files of a list, if it has any.
+pub fn files(list: Option<web_sys::FileList>) -> Option<Vec<File>> {
+    let list = list.filter(|list| list.length() > 0)?;
+    (0..list.length()).map(|place| list.get(place)).collect()
+}
+
+/// Reads a file. Of one that is too large no more is read than it takes to see that.
+pub fn read(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
+    let Ok(start) = file.slice_with_f64_and_f64(0.0, input::MAX_BYTES as f64 + 1.0) else { return };
+    let bytes = start.array_buffer();
+    spawn_local(async move {
+        if let Ok(bytes) = JsFuture::from(bytes).await {
+            done(js_sys::Uint8Array::new(&bytes).to_vec());
+        }
+    });
+}
+
+/// Whether the browser offers this. Over plain HTTP it has no `clipboard`, `locks` or `storage`.
+pub fn navigator_has(name: &str) -> bool {
+    js_sys::Reflect::get(&window().navigator(), &name.into()).is_ok_and(|it| it.is_object())
+}
+
+pub fn random() -> u64 {
+    getrandom::u64().expect("every browser with WebAssembly has crypto.getRandomValues")
+}
+
+/// Listens to an event of the window for as long as the page lives.
+pub fn listen_forever(event: &str, listener: impl Fn() + 'static) {
+    let listener = Closure::<dyn Fn()>::new(listener).into_js_value();
+    let _ = window().add_event_listener_with_callback(event, listener.unchecked_ref());
+}
+
+pub fn copy(text: String, done: impl FnOnce(bool) + 'static) {
+    spawn_local(async move {
+        let is_copied = navigator_has("clipboard")
+            && JsFuture::from(window().navigator().clipboard().write_text(&text)).await.is_ok();
+        done(is_copied || copy_by_selection(&text) == Ok(true));
+    });
+}
+
+/// The older way to copy, which also works over plain HTTP.
+fn copy_by_selection(text: &str) -> Result<bool, JsValue> {
+    let had_focus = focused();
+    let field: web_sys::HtmlTextAreaElement = document().create_element("textarea")?.dyn_into()?;
+    field.set_value(text);
+    field.style().set_css_text("position: fixed; top: 0; opacity: 0");
+    document().body().ok_or("no body")?.append_child(&field)?;
+    field.select();
+    let is_copied = document().unchecked_into::<web_sys::HtmlDocument>().exec_command("copy");
+    field.remove();
+    had_focus.iter().for_each(|element| focus_on(element));
+    is_copied
+}
+
+/// Lets somebody send an address with another app. A browser that cannot do that does nothing.
+pub fn send(title: &str, address: &str) {
+    let data = js_sys::Object::new();
+    let navigator = window().navigator();
+    let _ = js_sys::Reflect::set(&data, &"title".into(), &title.into());
+    let _ = js_sys::Reflect::set(&data, &"url".into(), &address.into());
+    if let Ok(share) = js_sys::Reflect::get(&navigator, &"share".into())
+        && let Some(share) = share.dyn_ref::<js_sys::Function>()
+    {
+        let _ = share.call1(&navigator, &data);
+    }
+}
+
+/// Milliseconds on the browser's clock, for pacing alone.
+pub fn clock_ms() -> f64 {
+    window().performance().map_or(0.0, |performance| performance.now())
+}
+
+fn is_true(media_query: &str) -> bool {
+    let query = window().match_media(media_query);
+    query.ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// True if the visitor wants nothing on the page to move by itself.
+pub fn wants_rest() -> bool {
+    is_true("(prefers-reduced-motion: reduce)")
+}
+
+/// How much room the picture has. Where the page is shown to a room, or in a frame, it has the
+/// fewer but larger words of a phone. The width is the one at which the stylesheets switch.
+pub fn form(display: Display) -> ScreenSize {
+    let is_narrow = display != Display::Page || is_true("(max-width: 48rem)");
+    if is_narrow { ScreenSize::Narrow } else { ScreenSize::Wide }
+}
+
+/// How many views of the workspace have room side by side.
+pub fn room_for_views() -> usize {
+    if is_true("(min-width: 100rem)") { 2 } else { 1 }
+}
+
+/// Sets an attribute of the document's root; an empty value removes it.
+pub fn set_root(name: &str, value: &str) {
+    if let Some(root) = document().document_element() {
+        let _ = match value {
+            "" => root.remove_attribute(name),
+            value => root.set_attribute(name, value),
+        };
+    }
+}
+
+/// Sets a property of the stylesheet for the whole page.
+pub fn set_root_property(name: &str, value: &str) {
+    if let Some(root) = document().document_element() {
+        let _ = root.unchecked_ref::<HtmlElement>().style().set_property(name, value);
+    }
+}
+
+fn storage() -> Option<Storage> {
+    thread_local! {
+        static STORAGE: Option<Storage> = window().local_storage().ok().flatten();
+    }
+    STORAGE.with(Clone::clone)
+}
+
+/// What the browser's storage holds under a key, whoever wrote it.
+pub fn kept(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok()?
+}
+
+/// Keeps a text in the browser's storage, if it lets us.
+pub fn keep(key: &str, text: &str) {
+    if !is_there(":root[data-read-only]") {
+        let _ = storage().map(|storage| storage.set_item(key, text));
+    }
+}
+
+/// From now on neither [`keep`] nor the scripts in `www/js` write to the storage.
+pub fn make_storage_read_only() {
+    set_root("data-read-only", "true");
+}
+
+/// Asks the browser not to evict this site's data. It may refuse, and the data is kept as before.
+pub fn request_persistence() {
+    if navigator_has("storage")
+        && let Ok(answer) = window().navigator().storage().persist()
+    {
+        spawn_local(async move { drop(JsFuture::from(answer).await) });
+    }
+}
+
+pub fn forget(key: &str) {
+    let _ = storage().map(|storage| storage.remove_item(key));
+}
+
+pub fn kept_keys() -> u32 {
+    storage().and_then(|storage| storage.length().ok()).unwrap_or(0)
+}
+
+fn tab_storage() -> Option<Storage> {
+    window().session_storage().ok()?
+}
+
+/// What this tab keeps under a key until it is closed.
+pub fn kept_in_tab(key: &str) -> Option<String> {
+    tab_storage()?.get_item(key).ok()?
+}
+
+/// Keeps a text for this tab; false if the browser does not let us.
+pub fn keep_in_tab(key: &str, text: &str) -> bool {
+    tab_storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
+}
+
+pub fn forget_in_tab(key: &str) {
+    let _ = tab_storage().map(|storage| storage.remove_item(key));
+}
+
+fn find(selector: &str) -> Option<Element> {
+    document().query_selector(selector).ok()?
+}
+
+pub fn is_there(selector: &str) -> bool {
+    find(selector).is_some()
+}
+
+/// Where an element is in the window: left, top, width, height.
+pub fn place_of(selector: &str) -> Option<(f64, f64, f64, f64)> {
+    let place = find(selector)?.get_bounding_client_rect();
+    let is_seen = place.width() > 0.0 && place.height() > 0.0;
+    is_seen.then(|| (place.left(), place.top(), place.width(), place.height()))
+}
+
+/// Brings an element into view, if it is not.
+pub fn reveal(id: &str) {
+    if let Some(element) = document().get_element_by_id(id) {
+        let options = web_sys::ScrollIntoViewOptions::new();
+        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
+pub fn focused() -> Option<HtmlElement> {
+    // What is drawn can have the focus too, and is let go of in the same way.
+    document().active_element().map(|element| element.unchecked_into())
+}
+
+/// Takes the focus away, and returns what had it.
+pub fn blur() -> Option<HtmlElement> {
+    focused().filter(|element| element.blur().is_ok())
+}
+
+pub fn focus(id: &str) {
+    document().get_element_by_id(id).iter().for_each(focus_on);
+}
+
+pub fn focus_on_found(selector: &str) {
+    find(selector).iter().for_each(focus_on);
+}
+
+/// Gives an element the focus and, if it is a field, selects its text.
+pub fn select_field(selector: &str) {
+    focus_on_found(selector);
+    if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+        field.select();
+    }
+}
+
+/// Gives a field the focus, with the caret after its text.
+pub fn focus_at_end(selector: &str) {
+    focus_on_found(selector);
+    if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+        let end = field.value().encode_utf16().count() as u32;
+        let _ = field.set_selection_range(end, end);
+    }
+}
+
+/// What a paste event carries.
+pub fn pasted(event: &Event) -> Option<web_sys::DataTransfer> {
+    js_sys::Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()
+}
+
+/// The text of a paste event, with the line breaks that a field would drop.
+pub fn pasted_text(event: &Event) -> Option<String> {
+    pasted(event)?.get_data("text/plain").ok()
+}
+
+pub fn focus_on(element: &Element) {
+    // What is drawn can have the focus too, though it is no HTML.
+    let _ = element.unchecked_ref::<HtmlElement>().focus();
+}
+
+/// The nearest element around what an event hit that a selector fits.
+fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
+}
+
+/// Its id.
+pub fn hit(event: &Event, selector: &str) -> Option<String> {
+    closest(event, selector).map(|element| element.id())
+}
+
+/// Its value.
+pub fn hit_value(event: &Event, selector: &str) -> Option<String> {
+    closest(event, selector)?.get_attribute("value")
+}
+
+/// Sends the window an event without contents.
+pub fn tell(name: &str) {
+    if let Ok(event) = Event::new(name) {
+        let _ = window().dispatch_event(&event);
+    }
+}
+
+pub fn set_title(title: &str) {
+    document().set_title(title);
+}
+
+/// Prints the page, once what it is to print is drawn.
+pub fn print_soon() {
+    let print = || {
+        let _ = window().print();
+    };
+    gloo_timers::callback::Timeout::new(0, print).forget();
+}
+
+/// Lets the page fill the screen, where the browser allows it.
+pub fn fill_screen() {
+    let _ = document().document_element().map(|root| root.request_fullscreen());
+}
+
+/// Tells of an element's size in CSS pixels, now and whenever it changes, for as long as the answer
+/// is kept.
+pub fn on_resize(element: &Element, tell: impl Fn(f64, f64) + 'static) -> Resizing {
+    let watched = element.clone();
+    let changed = Closure::<dyn Fn()>::new(move || {
+        tell(f64::from(watched.client_width()), f64::from(watched.client_height()));
+    });
+    let observer = web_sys::ResizeObserver::new(changed.as_ref().unchecked_ref());
+    if let Ok(observer) = &observer {
+        observer.observe(element);
+    }
+    Resizing { observer: observer.ok(), _changed: changed }
+}
+
+/// See [`on_resize`].
+pub struct Resizing {
+    observer: Option<web_sys::ResizeObserver>,
+    _changed: Closure<dyn Fn()>,
+}
+
+impl Drop for Resizing {
+    fn drop(&mut self) {
+        if let Some(observer) = &self.observer {
+            observer.disconnect();
+        }
+    }
+}

@@ -1,0 +1,10 @@
+//! The browser as a platform: its APIs, the page's address and the size of the screen.
+
+pub mod address;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod browser;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod compression;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod crash_journal;
+pub mod screen_size;

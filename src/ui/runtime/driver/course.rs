@@ -1,0 +1,84 @@
+//! Lessons of the course. The engine knows only their names; `lessons.js` fetches the texts once
+//! somebody wants one.
+
+use super::lesson_loader::Start;
+use super::{Inner, Runtime};
+use crate::scenario::{Scenario, library};
+use crate::ui::features::sidebar::banner::Banner;
+use crate::ui::features::sidebar::reader::Source;
+use crate::ui::runtime::session::LoadTicket;
+use js_sys::Promise;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+
+#[wasm_bindgen]
+extern "C" {
+    /// The text of a lesson; nothing if there is none of this name.
+    #[wasm_bindgen(js_name = raftbankLesson)]
+    fn text_of(name: &str) -> Promise;
+}
+
+/// Fetches the texts before the first is wanted. Whoever then wants one hears if that failed.
+pub fn expect_lessons() {
+    spawn_local(async {
+        let _ = JsFuture::from(text_of(library::TOUR)).await;
+    });
+}
+
+pub(super) async fn open_lesson(runtime: &Runtime, name: &str, start: Start, ticket: LoadTicket) {
+    let text = fetch(name).await;
+    if runtime.is_wanted(ticket) {
+        runtime.with(|inner| inner.receive_lesson(name, text, start));
+    }
+}
+
+/// Opens a scenario from a link. If a solution comes with it and it is named like a challenge of the
+/// course, the two are compared first.
+pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start, ticket: LoadTicket) {
+    let scenario = Scenario::parse(text).ok().filter(|_| matches!(start, Start::Solution(_)));
+    let mut source = None;
+    if let Some((scenario, entry)) = scenario.as_ref().and_then(|it| Some((it, it.namesake()?))) {
+        let course_text = fetch(entry.name).await;
+        if !runtime.is_wanted(ticket) {
+            return;
+        }
+        let original = course_text.as_deref().and_then(|text| Scenario::parse(text).ok());
+        let Some(difference) = original.and_then(|it| scenario.difference_from(&it)) else {
+            // The course's own text is used, or its absence is reported.
+            runtime.with(|inner| inner.receive_lesson(entry.name, course_text, start));
+            return;
+        };
+        source = Some(Source::Altered(difference, scenario.fingerprint()));
+    }
+    runtime.with(|inner| {
+        inner.open_scenario(text, source, start);
+        inner.refresh();
+    });
+}
+
+async fn fetch(name: &str) -> Option<String> {
+    JsFuture::from(text_of(name)).await.ok()?.as_string()
+}
+
+impl Inner {
+    /// Loads a lesson of the course, at the step where it was left.
+    pub(super) fn begin_lesson(&mut self, name: &'static str, runtime: &Runtime) {
+        let (start, ticket) = (Start::At(self.left_at(name)), self.begin_opening());
+        let runtime = runtime.clone();
+        spawn_local(async move { open_lesson(&runtime, name, start, ticket).await });
+    }
+
+    fn receive_lesson(&mut self, name: &str, text: Option<String>, start: Start) {
+        self.session.scene.lasting.retain(|banner| !matches!(banner, Banner::NoLesson { .. }));
+        match text {
+            Some(text) => self.open_scenario(&text, library::find(name).map(Source::Course), start),
+            None => {
+                // The column tells of it.
+                self.screen.watch.look.panel = None;
+                let lesson = library::find(name);
+                self.session.scene.lasting.push(Banner::NoLesson { lesson });
+            }
+        }
+        self.refresh();
+    }
+}

@@ -1,0 +1,145 @@
+//! What leaves the page as a file. Runs have a part of their own: see `share`.
+
+use super::{Inner, Runtime};
+use crate::base::ServerId;
+use crate::disk::Disk;
+use crate::disk::layout::server_prefix;
+use crate::scenario::to_text;
+use crate::sim::{Simulation, disk_file};
+use crate::trace::Event;
+use crate::ui::features::share::picture;
+use crate::ui::features::workspace::axis::drawing::{Picture, Room};
+use crate::ui::features::workspace::axis::svg::svg;
+use crate::ui::features::workspace::spacetime::view_model::diagram;
+use crate::ui::model::command::Download;
+use crate::ui::platform::browser;
+use crate::ui::text::time::clock;
+use std::fmt::Write as _;
+use wasm_bindgen_futures::spawn_local;
+
+/// The size of a space-time diagram that is saved, in pixels. With many lanes it gets higher.
+const DIAGRAM: Room = Room { width: 1280.0, height: 480.0 };
+
+impl Inner {
+    pub(super) fn download(&mut self, what: &Download, runtime: &Runtime) {
+        let (name, text) = match what {
+            Download::Run => return self.export(runtime),
+            Download::Drawing => return self.save_picture(false, runtime),
+            Download::Photograph => return self.save_picture(true, runtime),
+            Download::ServerLog(id) => {
+                let is_its = |event: &Event| event.what.server() == Some(*id);
+                (format!("server_{id}.log"), log(self.simulation(), is_its))
+            }
+            Download::ChannelLog => {
+                let passes = |event: &Event| event.what.passage().is_some();
+                ("channel.log".to_owned(), log(self.simulation(), passes))
+            }
+            Download::Persisted(id) => (format!("server_{id}_state.json"), self.persisted(*id)),
+            Download::Receipt(id) => {
+                let mut receipts = self.simulation().world().receipts(id.client);
+                let Some((_, receipt)) = receipts.find(|(request, _)| request == id) else {
+                    return;
+                };
+                let text = serde_json::to_string(receipt).expect("a receipt can be JSON");
+                (format!("receipt_{}_{}.json", id.client, id.seq), text)
+            }
+            Download::Diagram => {
+                let diagram = diagram(&self.session.scene.branches, &self.screen.watch);
+                let title = format!("Space-time, {}", diagram.axis.window.words());
+                ("space-time.svg".to_owned(), svg(&diagram.draw(DIAGRAM, None), &title))
+            }
+            Download::Key(key) => {
+                let name = format!("{}.txt", key.replace('/', "_"));
+                (name, browser::kept(key).unwrap_or_default())
+            }
+        };
+        self.save_or_tell(browser::download(&name, &text).is_ok());
+    }
+
+    /// The picture that was chosen in Share. Its title names the moment and the run.
+    fn drawing(&self) -> Option<String> {
+        let options = &self.sharing.as_ref()?.options;
+        let (world, voice) = (self.simulation().world(), &self.screen.shown.as_ref()?.voice);
+        let title = format!("Raftbank · {} · seed {}", clock(world.now()), world.seed());
+        let figure = options.figure(&voice.says).svg(self.simulation());
+        picture::drawing(&figure, options, &title)
+    }
+
+    pub(super) fn copy_picture(&self, done: impl FnOnce(bool) + 'static) {
+        if let Some(drawing) = self.drawing() {
+            spawn_local(async move { done(picture::copy(drawing).await.is_ok()) });
+        }
+    }
+
+    fn save_picture(&mut self, photograph: bool, runtime: &Runtime) {
+        let name = format!("raftbank-{}ms", self.simulation().world().now().0 / 1000);
+        let Some(drawing) = self.drawing() else { return };
+        if !photograph {
+            self.save_or_tell(browser::download(&format!("{name}.svg"), &drawing).is_ok());
+            return;
+        }
+        let runtime = runtime.clone();
+        spawn_local(async move {
+            let photograph = picture::photograph(drawing).await;
+            let save = |blob| browser::save_blob(&blob, &format!("{name}.png")).is_ok();
+            let saved = photograph.is_ok_and(save);
+            runtime.with(|inner| {
+                inner.save_or_tell(saved);
+                inner.refresh();
+            });
+        });
+    }
+
+    pub(super) fn save_or_tell(&mut self, saved: bool) {
+        if !saved {
+            self.refuse("The browser did not let the file be saved");
+        }
+    }
+
+    pub(super) fn show_text(&mut self) {
+        let reader = self.session.scene.script.reader.as_ref();
+        let claim = reader.map_or("What was done to this bank.", |reader| &reader.playback().claim);
+        match to_text(&self.tip().to_run(), claim) {
+            Ok(text) => self.stories.run_text = Some(text.into()),
+            Err(why) => self.refuse(&format!("the run has no text: {why}")),
+        }
+    }
+
+    /// What a key of a server holds: at the end of the live branch in the storage, which somebody
+    /// may have changed, and at any other moment on the disk as it was.
+    pub(super) fn kept(&self, key: &str) -> Option<String> {
+        if self.session.scene.branches.is_live_now() {
+            let text = self.session.scene.mirror.storage().read(key).ok().flatten();
+            return text.map(|text| text.to_string());
+        }
+        let mut nodes = self.simulation().world().nodes();
+        let (node, key) =
+            nodes.find_map(|(id, node)| Some((node, key.strip_prefix(&server_prefix(id))?)))?;
+        node.disk().image().get(key).map(|text| text.to_string())
+    }
+
+    /// A server's disk as a file.
+    fn persisted(&self, id: ServerId) -> String {
+        let (prefix, world) = (server_prefix(id), self.simulation().world());
+        let keys: Vec<String> = if self.session.scene.branches.is_live_now() {
+            let keys = self.session.scene.mirror.storage().keys().unwrap_or_default();
+            keys.iter().filter(|key| key.starts_with(&prefix)).map(ToString::to_string).collect()
+        } else {
+            let keys = world.node(id).into_iter().flat_map(|node| node.disk().image().keys());
+            keys.map(|key| format!("{prefix}{key}")).collect()
+        };
+        disk_file(world, keys.into_iter().filter_map(|key| self.kept(&key).map(|text| (key, text))))
+    }
+}
+
+fn log(simulation: &Simulation, belongs: impl Fn(&Event) -> bool) -> String {
+    let trace = simulation.trace();
+    let mut text = String::new();
+    if trace.forgotten() > 0 {
+        let _ = writeln!(text, "# {} older events are no longer in memory", trace.forgotten());
+    }
+    for event in trace.iter().filter(|event| belongs(event)) {
+        let _ = writeln!(text, "{event}");
+    }
+    text
+}

@@ -1,0 +1,100 @@
+//! Files and links that come into the page, each handed to what opens its kind.
+
+use super::lesson_loader::Start;
+use super::open_run::{Keep, complain, open_run};
+use super::{Inner, Runtime, course};
+use crate::input::{self, Kind, Link, LinkOptions};
+use crate::scenario::{Submission, SubmissionError};
+use crate::sim::run::link;
+use crate::ui::features::sidebar::banner::Banner;
+use crate::ui::features::sidebar::imported_run::Origin;
+use crate::ui::features::sidebar::receipt;
+use crate::ui::model::command::Command;
+use crate::ui::platform::{browser, compression};
+use crate::ui::runtime::session::LoadTicket;
+use crate::ui::text::words::sentence;
+use std::error::Error;
+use wasm_bindgen_futures::spawn_local;
+
+/// Why a file is not opened that is nothing of Raftbank's.
+const FOREIGN_FILE: &str = "It is neither a run nor a lesson nor a receipt. If it is the log of your own \
+    Raft, choose “Your own Raft” in the menu and drop it there.";
+
+impl Runtime {
+    pub fn open_file(&self, bytes: &[u8]) {
+        match input::decode(bytes) {
+            Ok(text) => self.send(Command::Import(text)),
+            Err(error) => complain(self, sentence(&error.to_string())),
+        }
+    }
+
+    /// Returns whether a load may still show its result.
+    pub(super) fn is_wanted(&self, ticket: LoadTicket) -> bool {
+        self.with(|inner| inner.session.is_wanted(ticket)) == Some(true)
+    }
+}
+
+async fn open_link(
+    runtime: &Runtime,
+    link: Link,
+    options: LinkOptions,
+    ticket: LoadTicket,
+) -> Result<(), Box<dyn Error>> {
+    let start = match (options.solution, options.step) {
+        (Some(code), _) => {
+            Start::Solution(Submission::from_json(&compression::read(&code).await?)?)
+        }
+        (None, Some(step)) => Start::Linked(step),
+        (None, None) => Start::At(0),
+    };
+    match link {
+        Link::Lesson(name) => course::open_lesson(runtime, &name, start, ticket).await,
+        Link::Run(code) => match (compression::read(&code).await?, start) {
+            _ if !runtime.is_wanted(ticket) => {}
+            (text, start) if link::is_scenario(&text) => {
+                course::open_text(runtime, &text, start, ticket).await
+            }
+            (_, Start::Solution(_)) => return Err(SubmissionError::NoChallenge.into()),
+            (text, _) => open_run(runtime, &text, Keep::AsGuest(Origin::Link), |_| {}),
+        },
+        Link::Lab(exercise) => runtime.send(Command::Lab(Some(exercise.into()))),
+        _ => complain(runtime, FOREIGN_FILE.to_owned()),
+    }
+    Ok(())
+}
+
+impl Inner {
+    /// Opens the link in the page's address. If it is broken, the bank that is shown goes on.
+    pub(super) fn open_address(&mut self, runtime: &Runtime) {
+        let address = browser::address();
+        if let Some(link) = Link::find(&address) {
+            self.open_link(link, LinkOptions::find(&address), runtime);
+        }
+    }
+
+    fn open_link(&mut self, link: Link, options: LinkOptions, runtime: &Runtime) {
+        let (runtime, ticket) = (runtime.clone(), self.begin_opening());
+        spawn_local(async move {
+            if let Err(why) = open_link(&runtime, link, options, ticket).await
+                && runtime.is_wanted(ticket)
+            {
+                complain(&runtime, format!("The link cannot be read: {why}."));
+            }
+        });
+    }
+
+    pub(super) fn import(&mut self, text: &str, runtime: &Runtime) {
+        self.screen.teller.receipt = None;
+        match Kind::of(text) {
+            Kind::Scenario => self.begin_scenario(text, 0),
+            Kind::Run => open_run(runtime, text, Keep::AsGuest(Origin::File), |_| {}),
+            Kind::Excerpt | Kind::Disk => {
+                self.screen.teller.receipt = Some(receipt::voice(self.simulation().world(), text));
+            }
+            Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
+            _ => {
+                self.session.scene.lasting.push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() })
+            }
+        }
+    }
+}

@@ -1,0 +1,246 @@
+//! The reader's wishes, carried out: on, back, an answer, an attempt at a challenge.
+
+use super::Inner;
+use super::lesson_loader::AT_ONCE_MS;
+use crate::scenario::{Moment, library};
+use crate::sim::Action;
+use crate::sim::history::History;
+use crate::ui::features::learn::progress::Progress;
+use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::ui::features::sidebar::reader::{Course, Phase, Reader};
+use crate::ui::features::sidebar::trial::Trial;
+use crate::ui::model::command::LessonCommand;
+use crate::ui::platform::address::Display;
+use crate::ui::platform::browser;
+use std::rc::Rc;
+
+/// Where the browser keeps how far somebody is in the course. No key of the bank's: those begin with
+/// another prefix, see [`crate::disk::layout`].
+const PROGRESS: &str = "raftbank-lessons";
+
+pub(super) fn kept_progress() -> Progress {
+    Progress::parse(&browser::kept(PROGRESS).unwrap_or_default())
+}
+
+impl Inner {
+    /// The step at which a lesson of the course was left.
+    pub(super) fn left_at(&self, lesson: &str) -> usize {
+        let lesson = library::find(lesson);
+        let begun = lesson.and_then(|lesson| self.stories.progress.of(lesson));
+        begun.map_or(0, |begun| begun.step)
+    }
+
+    pub(super) fn wish(&mut self, wish: LessonCommand) {
+        self.return_to_story();
+        self.tell_reader_of_branch();
+        self.stay_here();
+        // Until a step that was gone back to is there, he reads where he was.
+        let before = self.session.scene.script.reader.clone();
+        let Some(reader) = &mut self.session.scene.script.reader else { return };
+        let simulation = self.session.scene.branches.shown();
+        let course = match wish {
+            LessonCommand::Next => reader.go_on(),
+            LessonCommand::Back => reader.back(simulation),
+            LessonCommand::Again => reader.restart(simulation),
+            LessonCommand::Solve => reader.solve(simulation),
+            LessonCommand::Hint => reader.hint(),
+            LessonCommand::Answer(answer) => reader.answer(answer),
+            LessonCommand::Free => {
+                self.take_over();
+                return self.play(true);
+            }
+        };
+        match course {
+            Course::From(moment) => {
+                if let Some(reader) =
+                    std::mem::replace(&mut self.session.scene.script.reader, before)
+                {
+                    self.return_to(reader, moment);
+                }
+            }
+            course => self.take(course),
+        }
+    }
+
+    /// Looks at the lesson again, if somebody looks at its past or at another branch.
+    fn return_to_story(&mut self) {
+        if let Some(branch) = self.session.scene.script.branch.filter(|_| !self.is_in_script())
+            && self.session.scene.branches.view(branch).is_ok()
+        {
+            self.look_at_another();
+        }
+    }
+
+    pub(super) fn tell_reader_of_branch(&mut self) {
+        let is_other =
+            self.session.scene.script.branch != Some(self.session.scene.branches.viewed().id());
+        self.session.scene.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
+    }
+
+    pub(super) fn take(&mut self, course: Course) {
+        match course {
+            Course::Stay => {}
+            Course::Play => {
+                self.session.scene.script.holds = false;
+                self.set_pace();
+                self.play(true);
+            }
+            Course::Rush => {
+                self.session.scene.script.holds = false;
+                let stop = self.session.scene.script.reader.as_ref().and_then(Reader::stop);
+                self.session.scene.script.rushes_to = stop.map(|stop| stop.at);
+                self.rush(AT_ONCE_MS);
+            }
+            Course::From(moment) => {
+                if let Some(reader) = self.session.scene.script.reader.clone() {
+                    self.return_to(reader, moment);
+                }
+            }
+        }
+    }
+
+    /// Goes on to where the reader stops, as fast as the engine can.
+    pub(super) fn rush(&mut self, work_ms: f64) {
+        while let Some(stop) = self.session.scene.script.rushes_to.take() {
+            if !self.run_until(stop, work_ms) {
+                // There may be another stop by now.
+                self.session.scene.script.rushes_to.get_or_insert(stop);
+                break;
+            }
+        }
+        if self.session.scene.script.holds {
+            self.go_on_telling(work_ms);
+        }
+    }
+
+    /// Shows a lesson's world, as it was at a moment, and lets the reader read on from there.
+    pub(super) fn read_from(&mut self, history: History, reader: Reader, moment: Moment) {
+        // A speed that was chosen for something else is none for a lesson.
+        let own_speed =
+            self.session.scene.script.own_speed && self.session.scene.script.reader.is_some();
+        let title = reader.prepared().title().to_owned();
+        let origin = Origin::Lesson;
+        let name = Some(title.into());
+        let guest = ImportedRun { origin, name, caption: None, warning: None, cover_until: None };
+        self.invite(history, guest);
+        self.screen.heard = self.simulation().trace().last_id();
+        let script = &mut self.session.scene.script;
+        script.branch = Some(self.session.scene.branches.viewed().id());
+        script.steps = reader.script(moment).to_vec().into();
+        script.own_speed = own_speed;
+        let plays = reader.phase() == Phase::Watching;
+        script.holds = !plays;
+        script.reader = Some(reader);
+        self.play(false);
+        self.begin_attempt();
+        if plays {
+            self.take(Course::Play);
+        }
+        self.note_progress();
+    }
+
+    /// Lets the reader act, if he has come to a challenge.
+    fn begin_attempt(&mut self) {
+        let is_due = |trial: &Trial| trial.attempt().is_none() && !trial.shows_solution;
+        if let Some(reader) = &mut self.session.scene.script.reader
+            && reader.trial().is_some_and(is_due)
+        {
+            self.session.scene.script.holds = false;
+            reader.begin_attempt(self.session.scene.branches.shown());
+        }
+    }
+
+    /// A stop of the reader. Time stands still, unless what follows only prepares the next step.
+    pub(super) fn arrive(&mut self) {
+        // Scripts that let time pass wait for no reader.
+        let is_hurried = self.stories.hurried > 0;
+        let Some(reader) = &mut self.session.scene.script.reader else { return };
+        let before = reader.clone();
+        let course = match reader.arrive() {
+            Course::Stay if is_hurried => reader.go_on(),
+            course => course,
+        };
+        match course {
+            // Until the next run is there, the reader stays at the end of this one.
+            Course::From(moment) => {
+                let next = std::mem::replace(reader, before);
+                self.session.scene.script.holds = true;
+                self.play(false);
+                return self.load_next_run(next, moment);
+            }
+            _ if is_hurried => {}
+            Course::Rush => self.session.scene.script.rushes_to = reader.stop().map(|stop| stop.at),
+            _ => {
+                self.session.scene.script.holds = true;
+                self.play(false);
+            }
+        }
+        self.begin_attempt();
+        self.note_progress();
+    }
+
+    /// Shows the challenge what has happened. What decides it stops time, so that it is seen.
+    pub(super) fn grade(&mut self) {
+        if self.is_in_script()
+            && let Some(reader) = &mut self.session.scene.script.reader
+            && reader.look(self.session.scene.branches.shown())
+        {
+            if self.stories.hurried == 0 {
+                self.session.scene.script.holds = true;
+                self.play(false);
+            }
+            self.note_progress();
+        }
+    }
+
+    /// Whether all of this may be done now. Only a challenge forbids something.
+    pub(super) fn allows(&self, actions: &[Action]) -> bool {
+        let reader = self.session.scene.script.reader.as_ref().filter(|_| self.is_in_script());
+        reader.and_then(Reader::trial).is_none_or(|trial| trial.allows_all(actions))
+    }
+
+    pub(super) fn lesson_text(&self) -> Option<Rc<str>> {
+        let reader = self.session.scene.script.reader.as_ref();
+        self.stories.text.clone().filter(|_| reader.is_some_and(|reader| !reader.is_away()))
+    }
+
+    /// Somebody wants time to pass: where the lesson stands still, that means to go on with it.
+    pub(super) fn go_on(&mut self) -> Course {
+        if !self.is_in_script() {
+            return Course::Stay;
+        }
+        let holds = std::mem::take(&mut self.session.scene.script.holds);
+        let reader = self.session.scene.script.reader.as_mut().filter(|_| holds);
+        reader.map_or(Course::Stay, |reader| reader.go_on())
+    }
+
+    fn set_pace(&mut self) {
+        let reader = self
+            .session
+            .scene
+            .script
+            .reader
+            .as_ref()
+            .filter(|_| !self.session.scene.script.own_speed);
+        if let Some(reader) = reader {
+            self.session.scene.speed = reader.pace();
+        }
+    }
+
+    /// Keeps how far the lesson is read. A frame of another page keeps nothing, and somebody else's
+    /// solution is no progress.
+    fn note_progress(&mut self) {
+        let reader = self.session.scene.script.reader.as_ref();
+        let Some(reader) = reader.filter(|reader| reader.grade().is_none()) else { return };
+        let Some(lesson) = reader.lesson().filter(|_| self.screen.display != Display::Embed) else {
+            return;
+        };
+        let steps = reader.prepared().step_count();
+        if self.stories.progress.note(lesson, reader.place(), steps, reader.is_done()) {
+            // Another tab may have saved progress since this one read it.
+            let mut saved = kept_progress();
+            saved.note(lesson, reader.place(), steps, reader.is_done());
+            browser::keep(PROGRESS, &saved.to_text());
+        }
+    }
+}

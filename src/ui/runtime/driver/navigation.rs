@@ -1,0 +1,162 @@
+//! Learn and the tools, which cover the bank, and the browser's side of Back and Forward.
+
+use super::{Inner, Runtime};
+use crate::base::ServerId;
+use crate::sim::history::History;
+use crate::sim::{Action, given_logs};
+use crate::ui::features::sidebar::imported_run::{ImportedRun, Origin};
+use crate::ui::model::command::Command;
+use crate::ui::model::selection::Panel;
+use crate::ui::platform::address::{self, Tool};
+use crate::ui::platform::browser;
+use crate::ui::runtime::session::{Place, Route};
+use crate::ui::text::words::sentence;
+use raftbank_lab::Logs;
+use std::rc::Rc;
+
+#[derive(Default)]
+pub(super) struct Navigation {
+    /// What stands in the bank's place.
+    pub(super) tool: Option<Tool>,
+    /// Whether time passed when it opened.
+    was_playing: bool,
+    /// The exercise with which the lab was left.
+    exercise: Option<Rc<str>>,
+    /// True if the menu was opened over Learn.
+    is_menu_over_learn: bool,
+}
+
+impl Inner {
+    /// Opens a tool, or goes back to the bank. Time stands still in between.
+    pub(super) fn show_tool(&mut self, tool: Option<Tool>) {
+        if let Some(Tool::Lab(exercise)) = &tool {
+            self.navigation.exercise = Some(exercise.clone());
+        }
+        let opens = tool.is_some();
+        match (std::mem::replace(&mut self.navigation.tool, tool).is_some(), opens) {
+            (false, true) => {
+                self.navigation.was_playing = self.session.scene.playing;
+                self.play(false);
+            }
+            (true, false) => self.play(self.navigation.was_playing),
+            _ => {}
+        }
+        let panel = &mut self.screen.watch.look.panel;
+        panel.take_if(|panel| opens || matches!(panel, Panel::Share | Panel::Menu));
+    }
+
+    /// Shows a panel, or none. Learn stays open below the menu.
+    pub(super) fn show_panel(&mut self, panel: Option<Panel>) {
+        let was_learning = self.is_learning();
+        self.navigation.is_menu_over_learn = was_learning;
+        let shown = &mut self.screen.watch.look.panel;
+        let closes_menu = *shown == Some(Panel::Menu) && panel.is_none();
+        *shown = if closes_menu && was_learning { Some(Panel::Learn) } else { panel };
+    }
+
+    pub(super) fn is_learning(&self) -> bool {
+        match self.screen.watch.look.panel {
+            Some(Panel::Menu) => self.navigation.is_menu_over_learn,
+            panel => panel == Some(Panel::Learn),
+        }
+    }
+
+    pub(super) fn open_lab(&mut self, exercise: Option<Rc<str>>) {
+        let exercise = exercise.or_else(|| self.navigation.exercise.clone());
+        self.show_tool(Some(Tool::Lab(exercise.unwrap_or_else(|| address::LAB.into()))));
+    }
+
+    /// Whatever is asked of the bank brings it back.
+    pub(super) fn prepare_for(&mut self, command: &Command) {
+        if matches!(command, Command::Lesson(_) | Command::Scenario(_) | Command::Import(_)) {
+            self.session.expect_new_guest();
+        }
+        let stays = match command {
+            Command::Show(None | Some(Panel::Menu))
+            | Command::Lab(_)
+            | Command::OwnRaft
+            | Command::AddressChanged
+            | Command::OfferNewVersion
+            | Command::Leave
+            | Command::Resized
+            | Command::Pane(_)
+            | Command::Print(_) => true,
+            Command::Show(Some(Panel::Share)) => matches!(self.navigation.tool, Some(Tool::Lab(_))),
+            _ => false,
+        };
+        if !stays && self.navigation.tool.is_some() {
+            self.show_tool(None);
+        }
+    }
+
+    /// Starts a cluster from the lab's logs.
+    pub(super) fn play_logs(&mut self, logs: &Logs, candidate: Option<ServerId>) {
+        let terms: Vec<_> = logs.iter().map(|(_, log)| log).collect();
+        let simulation = match given_logs::start(&terms, browser::random()) {
+            Ok(simulation) => simulation,
+            Err(error) => return self.screen.notice = Some(sentence(&error.to_string()).into()),
+        };
+        let name = Some("Your logs".into());
+        let guest = ImportedRun {
+            origin: Origin::Lab,
+            name,
+            caption: None,
+            warning: None,
+            cover_until: None,
+        };
+        self.invite(History::new(simulation), guest);
+        match candidate {
+            Some(server) => self.act(Action::Nudge { server }),
+            None => self.skip_quiet(),
+        }
+        self.play(true);
+    }
+
+    /// Shows the place in the address, after somebody went back or forward.
+    pub(super) fn follow_address(&mut self, runtime: &Runtime) {
+        let address = browser::address();
+        self.abandon();
+        self.show_tool(None);
+        self.screen.watch.look.panel = None;
+        let route = self.switch(|session| session.follow_address(&address, browser::was_visited()));
+        self.take_route(route, runtime);
+    }
+
+    /// Shows the place in the address with which the page was loaded.
+    pub(super) fn start_at_address(&mut self, runtime: &Runtime) {
+        let route = self.session.start_at(&browser::address());
+        self.take_route(route, runtime);
+    }
+
+    fn take_route(&mut self, route: Route, runtime: &Runtime) {
+        match route {
+            Route::Scene => {}
+            Route::Learn => self.open_learn(),
+            Route::Tool(tool) => self.show_tool(Some(tool)),
+            Route::Load => self.open_address(runtime),
+            Route::Expired => {
+                browser::set_address(&address::write(
+                    &browser::address(),
+                    None,
+                    self.screen.display,
+                ));
+            }
+        }
+    }
+
+    /// Gives a new place its entry in the history.
+    pub(super) fn record_place(&mut self) {
+        if self.stories.on_its_way.is_some() {
+            return;
+        }
+        let place = match &self.navigation.tool {
+            Some(tool) => Place::Tool(tool.clone()),
+            None if self.is_learning() => Place::Learn,
+            None => self.session.scene_place(),
+        };
+        if let Some(visit) = self.session.record_place(place, browser::address, self.screen.display)
+        {
+            browser::visit(&visit.address, visit.replaces);
+        }
+    }
+}

@@ -1,0 +1,298 @@
+//! What leaves the page as a run: a link, a frame for another page, a file.
+//!
+//! A run is sealed before it leaves, by a replay in portions. The link follows the clock: when
+//! somebody goes to another moment, or does something, it is made anew.
+
+use super::open_run::{Ended, finish};
+use super::{Inner, Runtime};
+use crate::base::Time;
+use crate::sim::Run;
+use crate::sim::history::BranchId;
+use crate::sim::run::Stamp;
+use crate::ui::features::share::lesson::LessonShare;
+use crate::ui::features::share::{
+    Form, Link, LinkReady, Share, ShareEdit, ShareOptions, file_name,
+};
+use crate::ui::model::selection::Panel;
+use crate::ui::platform::address::{self, Display, Wanted};
+use crate::ui::platform::screen_size;
+use crate::ui::platform::{browser, compression, crash_journal};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+/// What is shared, while Share is open.
+#[derive(Debug)]
+pub(super) struct Sharing {
+    pub(super) options: ShareOptions,
+    link: Link,
+    is_copied: bool,
+    /// The moment that the link opens at; nothing while time passes.
+    source: Option<Source>,
+    run: Run,
+    /// The end of the branch that the run was taken from, and whether it is still being sealed.
+    taken_at: Option<End>,
+    is_sealing: bool,
+    /// Tells the link that is being made from those before it.
+    ticket: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct End {
+    branch: BranchId,
+    turn: u64,
+    at: Time,
+}
+
+/// A run, and the moment at which it opens; `None` is its end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Source {
+    end: End,
+    from: Option<Stamp>,
+}
+
+impl Inner {
+    /// Opens what is shared with the panel, makes the link anew if it shows another moment than the
+    /// clock, and ends with the panel. True if something is to be shown.
+    pub(super) fn let_link_follow(&mut self, runtime: &Runtime) -> bool {
+        if self.screen.watch.look.panel != Some(Panel::Share) {
+            return self.sharing.take().is_some();
+        }
+        if self.sharing.is_none() {
+            self.sharing = Some(self.begin_sharing());
+        }
+        let passes = self.session.scene.playing || self.session.scene.seeking.is_some();
+        let source = (!passes).then(|| self.source());
+        let Some(sharing) = self.sharing.as_mut().filter(|it| it.source != source) else {
+            return false;
+        };
+        (sharing.source, sharing.is_copied) = (source, false);
+        match source {
+            None => sharing.link = Link::Waiting,
+            Some(source) if sharing.taken_at != Some(source.end) => self.seal(source.end, runtime),
+            // The link is made once that is done.
+            Some(_) if sharing.is_sealing => {}
+            Some(_) => self.make_link(runtime),
+        }
+        true
+    }
+
+    fn begin_sharing(&self) -> Sharing {
+        let run = self.to_share();
+        let name = run.name.clone().unwrap_or_default();
+        let caption = run.look.caption.clone().unwrap_or_default();
+        Sharing {
+            options: ShareOptions { name, caption, ..ShareOptions::default() },
+            link: Link::Waiting,
+            is_copied: false,
+            source: None,
+            run,
+            taken_at: None,
+            is_sealing: false,
+            ticket: 0,
+        }
+    }
+
+    fn source(&self) -> Source {
+        let viewed = self.session.scene.branches.viewed();
+        let (tip, shown) = (viewed.history().tip().world(), viewed.shown().world());
+        let stamp = Stamp { at: shown.now(), after_steps: shown.steps() };
+        let end = End { branch: viewed.id(), turn: tip.turn(), at: tip.now() };
+        Source { end, from: viewed.looks_back().then_some(stamp) }
+    }
+
+    pub(super) fn shared(&self, says: &str) -> Option<Rc<Share>> {
+        let sharing = self.sharing.as_ref()?;
+        let look = &self.screen.watch.look;
+        let pane = (self.screen.watch.form == screen_size::ScreenSize::Wide).then_some(look.pane);
+        let (options, link) = (&sharing.options, sharing.link.clone());
+        let share = Share::of(options, link, &self.session.scene.branches, says, pane);
+        let share = Share { is_copied: sharing.is_copied, ..share };
+        Some(Rc::new(match self.lesson_share() {
+            Some(lesson) => share.in_lesson(lesson),
+            None => share,
+        }))
+    }
+
+    fn lesson_share(&self) -> Option<LessonShare> {
+        self.session.scene.script.reader.as_ref().filter(|it| !it.is_away()).map(LessonShare::of)
+    }
+
+    /// Takes other choices, and makes the link anew if they are in it.
+    pub(super) fn edit_share(&mut self, edit: ShareEdit, runtime: &Runtime) {
+        let Some(sharing) = &mut self.sharing else { return };
+        sharing.is_copied = false;
+        let before = sharing.options.clone();
+        sharing.options.edit(edit);
+        let now = &sharing.options;
+        let is_other = (&before.name, &before.caption, before.opens_at_step, before.has_solution)
+            != (&now.name, &now.caption, now.opens_at_step, now.has_solution);
+        if is_other && matches!(sharing.link, Link::Ready(_)) {
+            self.make_link(runtime);
+        }
+    }
+
+    /// Begins another link: whatever was on its way is overtaken.
+    fn next_link(&mut self) -> Option<(u64, &mut Sharing)> {
+        self.tickets += 1;
+        let sharing = self.sharing.as_mut()?;
+        sharing.ticket = self.tickets;
+        Some((self.tickets, sharing))
+    }
+
+    fn with_link(&mut self, ticket: u64) -> Option<&mut Sharing> {
+        self.sharing.as_mut().filter(|it| it.ticket == ticket)
+    }
+
+    fn seal(&mut self, end: End, runtime: &Runtime) {
+        let run = self.to_share();
+        let Some((ticket, sharing)) = self.next_link() else { return };
+        (sharing.run, sharing.link) = (run.clone(), Link::Sealing(0.0));
+        (sharing.taken_at, sharing.is_sealing) = (Some(end), true);
+        let runtime = runtime.clone();
+        spawn_local(async move {
+            let noted = |part| runtime.with(|inner| inner.note_seal(ticket, part)).unwrap_or(false);
+            let Some(run) = seal(run, noted).await else { return };
+            runtime.with(|inner| {
+                let Some(sharing) = inner.with_link(ticket) else { return };
+                (sharing.run, sharing.is_sealing) = (run, false);
+                if sharing.source.is_some() {
+                    inner.make_link(&runtime);
+                }
+            });
+        });
+    }
+
+    /// Takes note of how far that is; false if nobody waits for it any more.
+    fn note_seal(&mut self, ticket: u64, part: f64) -> bool {
+        let Some(sharing) = self.with_link(ticket) else { return false };
+        if sharing.source.is_some() {
+            sharing.link = Link::Sealing(part);
+        }
+        self.show_how_far();
+        true
+    }
+
+    /// Compresses the run with the choices that are in it.
+    fn make_link(&mut self, runtime: &Runtime) {
+        let Some((ticket, sharing)) = self.next_link() else { return };
+        let run = sharing.to_send();
+        let options = sharing.options.clone();
+        let lesson = self.lesson_share().zip(self.lesson_text());
+        let runtime = runtime.clone();
+        spawn_local(async move {
+            let address = match lesson {
+                Some((lesson, text)) => lesson_address(&lesson, &text, &options).await,
+                None => compression::write(&run.to_json())
+                    .await
+                    .map(|code| page_with(Wanted::Run(&code))),
+            };
+            runtime.with(|inner| {
+                let Some(sharing) = inner.with_link(ticket) else { return };
+                match address {
+                    Ok(address) => sharing.link = Link::Ready(LinkReady::at(address, &run)),
+                    Err(why) => inner.refuse(&format!("A link cannot be made: {why}")),
+                }
+                inner.refresh();
+            });
+        });
+    }
+
+    /// Copies what the form offers: the link, the code of the frame, or the picture.
+    pub(super) fn copy_shared(&mut self, runtime: &Runtime) {
+        let Some(sharing) = &self.sharing else { return };
+        let (runtime, ticket) = (runtime.clone(), sharing.ticket);
+        let done = move |is_copied| {
+            runtime.with(|inner| {
+                let Some(sharing) = inner.with_link(ticket) else { return };
+                sharing.is_copied = is_copied;
+                if !is_copied {
+                    inner.refuse("The browser did not let it be copied");
+                }
+                inner.refresh();
+            });
+        };
+        if sharing.options.form == Form::Picture {
+            return self.copy_picture(done);
+        }
+        let Link::Ready(ready) = &sharing.link else { return };
+        let text = match sharing.options.form {
+            Form::Embed => ready.frame(&sharing.options),
+            _ => ready.address.clone(),
+        };
+        if let Some(text) = text {
+            browser::copy(text, done);
+        }
+    }
+
+    pub(super) fn send_link(&self) {
+        if let Some(Sharing { link: Link::Ready(ready), options, .. }) = &self.sharing
+            && let Some(address) = &ready.address
+        {
+            browser::send(&options.name, address);
+        }
+    }
+
+    /// Seals the run and saves it as a file: with the choices in Share, or as it is.
+    pub(super) fn export(&mut self, runtime: &Runtime) {
+        if let Some(sharing) = self.sharing.as_ref().filter(|it| !it.is_sealing) {
+            let run = sharing.to_send();
+            return self.save(&run);
+        }
+        let run = self.to_share();
+        self.screen.notice = Some("Sealing the run before it is saved…".into());
+        let runtime = runtime.clone();
+        spawn_local(async move {
+            // The panic hook saves without a seal; here the engine is well.
+            let Some(run) = seal(run, |_| !crash_journal::is_broken()).await else { return };
+            runtime.with(|inner| {
+                inner.screen.notice = None;
+                inner.save(&run);
+                inner.refresh();
+            });
+        });
+    }
+
+    fn save(&mut self, run: &Run) {
+        let name = file_name(run.name.as_deref(), run.config.rules);
+        self.save_or_tell(browser::download(&name, &run.to_json()).is_ok());
+    }
+}
+
+impl Sharing {
+    fn to_send(&self) -> Run {
+        self.options.apply(&self.run, self.source.and_then(|source| source.from))
+    }
+}
+
+/// The link of a lesson: its name in the course, or else its text, with all that it asks.
+async fn lesson_address(
+    lesson: &LessonShare,
+    text: &str,
+    options: &ShareOptions,
+) -> Result<String, String> {
+    let mut address = match lesson.name {
+        Some(name) => page_with(Wanted::Lesson(name)),
+        None => page_with(Wanted::Run(&compression::write(text).await?)),
+    };
+    if let Some(solution) = lesson.linked_solution(options) {
+        address += &format!("&solution={}", compression::write(&solution.to_json()).await?);
+    } else if let Some(step) = lesson.linked_step(options) {
+        address += &format!("&step={step}");
+    }
+    Ok(address)
+}
+
+fn page_with(wanted: Wanted) -> String {
+    address::write(&browser::address(), Some(wanted), Display::Page)
+}
+
+/// Replays a run and seals it, as long as somebody waits. A run that this engine cannot repeat stays
+/// without a seal.
+async fn seal(run: Run, noted: impl Fn(f64) -> bool) -> Option<Run> {
+    let Ok(replay) = run.clone().replay_sealing() else { return Some(run) };
+    match finish(replay, noted).await {
+        Ok(replay) => Some(Run { seal: replay.seal(), ..run }),
+        Err(Ended::Wrong(_)) => Some(run),
+        Err(Ended::Overtaken) => None,
+    }
+}

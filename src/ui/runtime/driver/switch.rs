@@ -1,0 +1,99 @@
+//! Commands that change which run is shown or saved. The session decides; the screen follows here.
+
+use super::{Inner, WORK_MS};
+use crate::base::{Identity, Time};
+use crate::sim::history::History;
+use crate::ui::features::sidebar::banner::Banner;
+use crate::ui::features::sidebar::imported_run::ImportedRun;
+use crate::ui::platform::{browser, crash_journal};
+use crate::ui::runtime::session::{Session, SessionError, Undo};
+
+/// Draws the identity of a new bank.
+pub(super) fn new_identity() -> Identity {
+    Identity(browser::random())
+}
+
+impl Inner {
+    /// Changes the session. If it shows another scene afterwards, resets the screen for that.
+    pub(super) fn switch<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
+        let result = change(&mut self.session);
+        if self.session.take_switch() {
+            crash_journal::begin(self.tip());
+            self.stories.on_its_way = None;
+            self.cancel_search();
+            self.screen.look_anew();
+            self.play(self.session.scene.playing);
+        }
+        result
+    }
+
+    pub(super) fn invite(&mut self, history: History, guest: ImportedRun) {
+        self.switch(|session| session.show_guest(history, guest));
+    }
+
+    pub(super) fn go_home(&mut self) {
+        self.switch(Session::leave_guest);
+    }
+
+    pub(super) fn reset(&mut self, seed: u64) {
+        let started = self.switch(|session| session.start_again(seed, new_identity()));
+        self.play_from_start(started);
+    }
+
+    pub(super) fn replace_unreadable(&mut self) {
+        let started = self.switch(|session| session.replace_unreadable(new_identity()));
+        self.play_from_start(started);
+    }
+
+    pub(super) fn restore_previous(&mut self) {
+        let restored = self.switch(Session::restore_previous);
+        self.play_from_start(restored);
+    }
+
+    /// Plays a bank that has just started, or says why it has not.
+    fn play_from_start(&mut self, started: Result<(), impl ToString>) {
+        if started.is_ok() {
+            self.skip_quiet();
+            self.play(true);
+        }
+        self.settle(started);
+    }
+
+    pub(super) fn undo(&mut self) {
+        let is_repair = matches!(self.session.undo, Some(Undo::Repaired(..)));
+        let undone = self.switch(Session::undo);
+        if is_repair {
+            self.look_at_another();
+            self.screen.said = format!("{} begins", self.branches().viewed().name()).into();
+        }
+        self.settle(undone);
+    }
+
+    /// Saves or deletes a bank, and says so if that fails.
+    pub(super) fn change_storage(&mut self, change: fn(&mut Session) -> Result<(), SessionError>) {
+        let changed = change(&mut self.session);
+        self.settle(changed);
+    }
+
+    /// Closes whatever hides the sidebar's banners, and shows why the bank is not saved.
+    pub(super) fn explain_unsaved(&mut self) {
+        self.session.explain_unsaved();
+        self.select(None);
+    }
+
+    pub(super) fn report_journal_failure(&mut self) {
+        self.session.report(Banner::NoJournal);
+        self.refresh();
+    }
+
+    /// Skips the quiet time before the first election, in which only timers run down.
+    pub(super) fn skip_quiet(&mut self) {
+        let world = self.simulation().world();
+        let servers = world.nodes().filter_map(|(_, node)| node.server());
+        let timers = servers.filter_map(|server| server.raft().election_timer());
+        if let Some(first) = timers.map(|timer| timer.deadline).min() {
+            let quiet = first.since(Time::ZERO) - world.config().network.delay_max.times(2);
+            self.run_until(Time::ZERO + quiet, WORK_MS);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! Tampering, carried out: the work is done again in slices, and the blocks are written to a disk.
+
+use super::Inner;
+use crate::chain::forge::Forgery;
+use crate::sim::Action;
+use crate::ui::model::queries::logs::Logs;
+use crate::ui::model::tamper::{TamperCommand, Tampering};
+use crate::ui::platform::browser;
+use std::rc::Rc;
+
+/// How long a frame may mine, in milliseconds.
+const SLICE_MS: f64 = 5.0;
+
+/// How many attempts are made between two looks at the clock.
+const ATTEMPTS_A_LOOK: u64 = 2_000;
+
+impl Inner {
+    pub(super) fn tamper(&mut self, command: TamperCommand) {
+        self.session.scene.forgery = None;
+        if let TamperCommand::Begin(server, height) = command {
+            let begun = Tampering::begin(self.simulation().world(), server, height);
+            self.screen.watch.tampering = begun.map(Rc::new);
+            return;
+        }
+        let Some(mut edit) = self.screen.watch.tampering.take().map(Rc::unwrap_or_clone) else {
+            return;
+        };
+        edit.mining = None;
+        match command {
+            TamperCommand::Begin(..) => {}
+            TamperCommand::Amount(place, typed) => {
+                edit.mined.clear();
+                if let Some(amount) = edit.amounts.get_mut(place) {
+                    *amount = typed;
+                }
+            }
+            TamperCommand::Mine => self.mine_again(&mut edit),
+            TamperCommand::Write => self.write_tampered(&mut edit),
+            TamperCommand::Undo => {
+                let restore = std::mem::take(&mut edit.restore);
+                return self.act_on_disk(&edit, restore);
+            }
+        }
+        self.screen.watch.tampering = Some(Rc::new(edit));
+    }
+
+    fn mine_again(&mut self, edit: &mut Tampering) {
+        let blocks = edit.to_mine(&Logs::of(self.simulation().world()));
+        let (parent, ledger) = &edit.before;
+        self.session.scene.forgery = blocks.map(|blocks| Forgery::begin(parent, ledger, blocks));
+        edit.mining = self.session.scene.forgery.as_ref().map(Forgery::total);
+    }
+
+    /// Mines on, for as long as a frame has time.
+    pub(super) fn go_on_forging(&mut self) {
+        let (Some(forgery), Some(edit)) =
+            (&mut self.session.scene.forgery, &mut self.screen.watch.tampering)
+        else {
+            return;
+        };
+        let end = browser::clock_ms() + SLICE_MS;
+        while !forgery.attempt(ATTEMPTS_A_LOOK) && browser::clock_ms() < end {}
+        let edit = Rc::make_mut(edit);
+        edit.mined = forgery.blocks().to_vec();
+        if forgery.is_done() {
+            edit.mining = None;
+            self.session.scene.forgery = None;
+            self.screen.turn.all_at_once();
+        }
+    }
+
+    fn write_tampered(&mut self, edit: &mut Tampering) {
+        let was_up = self.simulation().world().server(edit.server).is_some();
+        let (write, mut restore) = edit.writes(self.simulation().world());
+        if was_up {
+            restore.push(Action::Restart { server: edit.server });
+        }
+        self.act_on_disk(edit, write);
+        edit.restore = restore;
+    }
+
+    /// Changes a disk. Its server crashes first if it is up, or it would write on.
+    fn act_on_disk(&mut self, edit: &Tampering, actions: Vec<Action>) {
+        let server = edit.server;
+        let is_up = self.simulation().world().server(server).is_some();
+        let crash = (is_up && !actions.is_empty()).then_some(Action::Crash { server });
+        for action in crash.into_iter().chain(actions) {
+            if let Err(why) = self.try_act(action) {
+                self.screen.notice = Some(why.into());
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,201 @@
+//! Looking at the past, at branches, and at another branch beside the one that is looked at.
+//!
+//! A seek that is near is there within the turn in which it was asked for; one that is not goes on
+//! with the frames. Another seek takes its place. Meanwhile the page shows what it showed.
+
+use super::{Inner, WORK_MS};
+use crate::base::Time;
+use crate::sim::history::{BranchId, Moment};
+use crate::ui::model::command::Travel;
+use crate::ui::platform::{browser, crash_journal};
+use crate::ui::runtime::session::{Seeking, Undo};
+
+/// How many turns are made again between two looks at the clock.
+const TURNS_A_LOOK: u64 = 128;
+
+impl Inner {
+    pub(super) fn travel(&mut self, travel: Travel) {
+        let turn = self.simulation().world().turn();
+        let marks = self.session.scene.branches.viewed().history().marks();
+        match travel {
+            Travel::To(time) => self.start_seek(Moment::Time(time)),
+            Travel::StepBack => {
+                if let Some(before) = self.simulation().event_turn().checked_sub(1) {
+                    self.start_seek(Moment::Turn(before));
+                }
+            }
+            Travel::PreviousMark => {
+                if let Some(mark) = marks.before(turn).map(|mark| mark.turn) {
+                    self.start_seek(Moment::Turn(mark));
+                }
+            }
+            Travel::NextMark => match marks.after(turn).map(|mark| mark.turn) {
+                Some(mark) => self.start_seek(Moment::Turn(mark)),
+                None => self.back_to_now(),
+            },
+            Travel::Now => self.back_to_now(),
+            Travel::View(id) => {
+                let viewed = self.session.scene.branches.view(id);
+                self.settle(viewed);
+                self.play(false);
+                self.look_at_another();
+            }
+            Travel::Compare(id) => {
+                let compared = self.session.scene.branches.compare(id);
+                self.settle(compared);
+                self.let_other_follow();
+            }
+            Travel::GoOn(id) => {
+                if self.session.scene.branches.compared().is_some() {
+                    self.travel(Travel::Compare(None));
+                }
+                if self.session.scene.branches.viewed().id() != id {
+                    self.travel(Travel::View(id));
+                }
+                let before = self.session.scene.branches.live().id();
+                if before == id {
+                    return;
+                }
+                let made = self.session.make_live(id);
+                if made.is_ok() {
+                    self.session.undo = Some(Undo::MadeLive(before));
+                }
+                self.settle(made);
+            }
+            Travel::Delete(id) => {
+                let removed = self.session.scene.branches.remove(id);
+                let drop = |branch| self.session.undo = Some(Undo::Dropped(Box::new(branch)));
+                let removed = removed.map(drop);
+                self.settle(removed);
+                self.look_at_another();
+            }
+        }
+    }
+
+    pub(super) fn settle(&mut self, done: Result<(), impl ToString>) {
+        if let Err(error) = done {
+            self.refuse(&error.to_string());
+        }
+    }
+
+    /// Sets out for a moment of the branch that is looked at, and stops time.
+    pub(super) fn start_seek(&mut self, to: Moment) {
+        self.play(false);
+        let viewed = self.session.scene.branches.viewed();
+        self.session.scene.seeking = Some(Seeking { branch: viewed.id(), seek: viewed.seek(to) });
+        self.go_on_seeking(WORK_MS);
+    }
+
+    /// Goes on with what is being sought; true if nothing is any more.
+    pub(super) fn go_on_seeking(&mut self, work_ms: f64) -> bool {
+        let end = browser::clock_ms() + work_ms;
+        while let Some(seeking) = &mut self.session.scene.seeking {
+            let Some(branch) = self.session.scene.branches.get(seeking.branch) else {
+                self.session.scene.seeking = None;
+                return true;
+            };
+            if seeking.seek.advance(branch.history().tip(), TURNS_A_LOOK) {
+                self.arrived();
+            }
+            if browser::clock_ms() >= end {
+                break;
+            }
+        }
+        self.session.scene.seeking.is_none()
+    }
+
+    fn arrived(&mut self) {
+        let Some(Seeking { branch, seek }) = self.session.scene.seeking.take() else { return };
+        self.session.scene.branches.look_at(branch, seek.into_simulation());
+        if branch == self.session.scene.branches.viewed().id() {
+            self.come_to_rest();
+            self.let_other_follow();
+        }
+        // It is shown with this frame.
+        self.screen.turn.all_at_once();
+    }
+
+    fn back_to_now(&mut self) {
+        self.session.scene.seeking = None;
+        self.session.scene.branches.back_to_now();
+        self.screen.watch.jumped = None;
+        let axis = &mut self.screen.watch.dock.axis;
+        *axis = axis.following();
+        self.come_to_rest();
+        self.let_other_follow();
+    }
+
+    /// What happened before the moment that is shown now is not news.
+    fn come_to_rest(&mut self) {
+        self.screen.heard = self.simulation().trace().last_id();
+        self.session.scene.remainder = 0.0;
+    }
+
+    /// Another branch is looked at than before.
+    pub(super) fn look_at_another(&mut self) {
+        self.session.scene.seeking = None;
+        crash_journal::begin(self.tip());
+        self.come_to_rest();
+        self.let_other_follow();
+    }
+
+    /// What was just done in the past has begun a branch, which is called after it.
+    pub(super) fn begin_branch(&mut self, id: BranchId, name: &str) {
+        crash_journal::begin(self.tip());
+        // Where that is taken already, it keeps its number.
+        let _ = self.session.scene.branches.rename(id, name);
+        self.screen.said = format!("{} begins", self.session.scene.branches.viewed().name()).into();
+    }
+
+    /// Brings the other branch to the time of the one that is looked at, or to its end where that
+    /// is earlier: to look changes no run. Whoever is on the way to another moment is followed there.
+    pub(super) fn let_other_follow(&mut self) {
+        let viewed = self.session.scene.branches.viewed().id();
+        if self.session.scene.seeking.as_ref().is_some_and(|seeking| seeking.branch == viewed) {
+            return;
+        }
+        let now = self.simulation().world().now();
+        if let Some(other) = self.session.scene.branches.compared()
+            && other.shown().world().now() != now
+        {
+            let seek = other.seek(Moment::Time(now));
+            self.session.scene.seeking = Some(Seeking { branch: other.id(), seek });
+            self.go_on_seeking(WORK_MS);
+        }
+    }
+
+    /// Lets the other branch follow as time passes, until this moment of the browser's clock; true
+    /// once both stand at one time. At its end it goes on.
+    pub(super) fn follow(&mut self, end: f64) -> bool {
+        let Some(other) = self.session.scene.branches.compared() else { return true };
+        let goes_on = !other.looks_back();
+        if goes_on {
+            // If it is this one that breaks, the journal must have its run.
+            crash_journal::begin(other.history().tip());
+        }
+        let mut turns = 0_u64;
+        let mut is_there = true;
+        while self.session.scene.branches.follow(&mut self.session.scene.mirror) {
+            turns += 1;
+            if turns.is_multiple_of(TURNS_A_LOOK) && browser::clock_ms() >= end {
+                is_there = false;
+                break;
+            }
+        }
+        if goes_on {
+            crash_journal::begin(self.tip());
+        }
+        is_there
+    }
+
+    /// The time to which somebody is on the way.
+    pub(super) fn goes_to(&self) -> Option<Time> {
+        let seeking = self.session.scene.seeking.as_ref()?;
+        match seeking.seek.to() {
+            Moment::Time(time) if seeking.branch == self.session.scene.branches.viewed().id() => {
+                Some(time)
+            }
+            _ => None,
+        }
+    }
+}

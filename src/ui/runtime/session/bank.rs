@@ -1,0 +1,139 @@
+//! Conversions between a running bank and the keys that store it.
+
+use super::scene::OpenRun;
+use crate::base::{Identity, Revision, Rule};
+use crate::disk::layout::{Key, server_prefix};
+use crate::disk::{Disk, DiskError, Image, MemoryDisk, format, record};
+use crate::sim::history::History;
+use crate::sim::{
+    Action, Chaos, Cluster, Config, Disks, LostSession, Simulation, World, WorldError,
+};
+use crate::ui::features::sidebar::banner::Banner;
+
+/// The seed of a first visit. Everybody's first election is the same, so that it can be talked about.
+const FIRST_SEED: u64 = 42;
+
+/// A reason why stored keys do not open as a bank.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum OpenError {
+    #[error("a newer Raftbank saved it")]
+    NewerFormat,
+    #[error("{key}: {why}")]
+    Unreadable { key: String, why: String },
+}
+
+impl From<OpenError> for Banner {
+    fn from(error: OpenError) -> Self {
+        match error {
+            OpenError::NewerFormat => Self::NewerFormat,
+            OpenError::Unreadable { key, why } => Self::Unreadable { key, why },
+        }
+    }
+}
+
+/// A stored bank that runs again, so far in memory.
+pub(super) struct Opened {
+    pub scene: OpenRun,
+    /// The clients' sessions that could not be read.
+    pub lost: Vec<LostSession>,
+}
+
+/// Starts a bank with keys of its own, on the current engine.
+pub(super) fn create(
+    mut config: Config,
+    seed: u64,
+    identity: Identity,
+) -> Result<History, WorldError> {
+    config.rules.identity = Some(identity);
+    config.rules.revision = Revision::CURRENT;
+    Simulation::new(config, seed, Disks::default()).map(History::new)
+}
+
+/// Starts the bank of a first visit, whose servers sign their messages.
+pub(super) fn create_default(identity: Identity) -> History {
+    let usual = Config::default();
+    let config = Config { rules: usual.rules.with(Rule::Signatures), ..usual };
+    create(config, FIRST_SEED, identity).expect("the default settings are valid")
+}
+
+/// Starts the bank that these keys hold. Returns `None` if they hold none.
+pub(super) fn open(image: Image) -> Result<Option<Opened>, OpenError> {
+    if format::is_newer(image.get(format::KEY).map(|version| &**version)) {
+        return Err(OpenError::NewerFormat);
+    }
+    let key = Key::Cluster.to_string();
+    let unreadable =
+        |why: &dyn ToString| OpenError::Unreadable { key: key.clone(), why: why.to_string() };
+    let settings = image.get(key.as_str()).cloned();
+    let mut disks =
+        Disks::load(&MemoryDisk::from_image(image)).map_err(|error| unreadable(&error))?;
+    let Some(settings) = settings else {
+        let why = "it is gone, though servers' disks are there";
+        return if disks.is_empty() { Ok(None) } else { Err(unreadable(&why)) };
+    };
+    let Cluster { mut config, seed, load, chaos } =
+        record::read(&settings).map_err(|error| unreadable(&error))?;
+    let lost = match disks.is_empty() {
+        true => Vec::new(),
+        false => disks.take_lost_sessions(config.client_ids()),
+    };
+    // Opening begins a new run, which has no reason to use an older engine.
+    config.rules.revision = config.rules.revision.max(Revision::CURRENT);
+    let simulation = Simulation::new(config, seed, disks).map_err(|error| match error {
+        WorldError::Unreadable { key, why } => OpenError::Unreadable { key, why },
+        WorldError::Config(_) => unreadable(&error),
+    })?;
+    let mut scene = OpenRun::new(History::new(simulation));
+    let load = load.is_on().then_some(Action::Load { rate: load });
+    let chaos = (chaos != Chaos::Off).then_some(Action::Chaos { strength: chaos });
+    for action in load.into_iter().chain(chaos) {
+        // A rate that is out of range stays off. It is no reason not to open the bank.
+        let _ = scene.branches.act(action, &mut scene.mirror);
+    }
+    Ok(Some(Opened { scene, lost }))
+}
+
+/// Returns all keys that store a world.
+pub(super) fn image(world: &World) -> Image {
+    let Disks { servers, clients } = world.disks();
+    let mut image = Image::from(settings(world).map(|(key, value)| (key.into(), value.into())));
+    for (server, disk) in servers {
+        let prefix = server_prefix(server);
+        image.extend(disk.into_iter().map(|(key, value)| (format!("{prefix}{key}").into(), value)));
+    }
+    let key = |client| Key::Requests(client).to_string().into();
+    image.extend(clients.into_iter().map(|(client, record)| (key(client), record)));
+    image
+}
+
+/// Updates the stored settings and clients' sessions. Servers' disks are left to the mirror, because
+/// somebody may have edited them.
+pub(super) fn write_records(disk: &mut dyn Disk, world: &World) -> Result<(), DiskError> {
+    let clients = world.disks().clients.into_iter();
+    let clients = clients.map(|(id, record)| (Key::Requests(id).to_string(), record.to_string()));
+    for (key, value) in settings(world).into_iter().chain(clients) {
+        if disk.read(&key)?.as_deref() != Some(&value) {
+            disk.write(&key, &value)?;
+        }
+    }
+    Ok(())
+}
+
+fn settings(world: &World) -> [(String, String); 2] {
+    [
+        (format::KEY.to_owned(), format::VERSION.to_string()),
+        (Key::Cluster.to_string(), record::write(&Cluster::of(world))),
+    ]
+}
+
+/// Moves a client's unreadable record out of the way, if there is a disk to do that on, and returns the
+/// banner that reports it.
+pub(super) fn set_aside(disk: Option<&mut impl Disk>, lost: LostSession) -> Banner {
+    let LostSession { client, record, why } = lost;
+    let (key, copy) = (Key::Requests(client).to_string(), Key::Damaged(client).to_string());
+    // Removing it first makes the room for the copy.
+    let is_copied = disk.zip(record).is_some_and(|(disk, record)| {
+        disk.remove(&key).and_then(|()| disk.write(&copy, &record)).is_ok()
+    });
+    Banner::LostSession { client: client.to_string(), key, why, copy: is_copied.then_some(copy) }
+}

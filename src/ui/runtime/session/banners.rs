@@ -1,0 +1,66 @@
+//! The banners of a session: storage warnings, stopped servers, and those that wait to be dismissed.
+
+use super::{OpenRun, Session};
+use crate::ui::features::sidebar::banner::Banner;
+use crate::ui::model::queries::Condition;
+
+impl Session {
+    /// Lists the banners for the scene that is shown.
+    pub fn banners(&self) -> Vec<Banner> {
+        let mut banners = Vec::from_iter(self.save_warning());
+        // That banner says that the bank is saved.
+        let is_true = |banner: &&Banner| **banner != Banner::NoJournal || self.is_saved();
+        banners.extend(self.scene.lasting.iter().filter(is_true).cloned());
+        let world = self.scene.branches.shown().world();
+        for (server, node) in world.nodes() {
+            match Condition::stopped(node) {
+                Condition::DiskFull if self.is_saved() => {
+                    let units: u64 = world.nodes().map(|(_, node)| node.disk().used()).sum();
+                    banners.extend(self.saver.full_banner(units as usize));
+                }
+                Condition::Unreadable => {
+                    banners.push(Banner::Damaged { server, can_repair: world.can_repair(server) });
+                }
+                _ => {}
+            }
+        }
+        banners
+    }
+
+    /// Returns the warning that the own bank is not saved, while that bank is shown.
+    pub fn save_warning(&self) -> Option<Banner> {
+        self.saver.warning().filter(|_| self.own.is_none())
+    }
+
+    /// Dismisses the banner at this index of [`Self::banners`], and returns it. The warning that the
+    /// bank is not saved shrinks to a reminder.
+    pub fn dismiss(&mut self, index: usize) -> Option<Banner> {
+        let banner = self.banners().into_iter().nth(index)?;
+        match self.scene.lasting.iter().position(|it| *it == banner) {
+            Some(place) => drop(self.scene.lasting.remove(place)),
+            None => self.saver.dismiss_warning(true),
+        }
+        Some(banner)
+    }
+
+    /// Shows again why the bank is not saved.
+    pub fn explain_unsaved(&mut self) {
+        self.saver.dismiss_warning(false);
+    }
+
+    /// Adds a banner about the own bank, to be shown with it.
+    pub fn report(&mut self, banner: Banner) {
+        self.own_scene().lasting.push(banner);
+    }
+}
+
+impl OpenRun {
+    /// Takes over the banners that hold for every bank in this browser.
+    pub(super) fn inherit_banners(&mut self, from: &OpenRun) {
+        for banner in from.lasting.iter().filter(|banner| banner.is_of_the_browser()) {
+            if !self.lasting.contains(banner) {
+                self.lasting.push(banner.clone());
+            }
+        }
+    }
+}

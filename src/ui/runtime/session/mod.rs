@@ -1,0 +1,274 @@
+//! The runs of one tab: which is shown, which is saved, and the ways from one to another.
+//!
+//! A [`Session`] knows no browser. The runtime gives it a disk, addresses and random identities, and
+//! draws the result. It shows one [`OpenRun`] at a time. While that is a guest (a lesson, or a run from a
+//! link or a file), the visitor's own bank waits.
+//!
+//! # Invariants
+//!
+//! - The saved bank is replaced only by a bank that is stored in full, and then becomes the previous
+//!   bank. Only [`Session::save_over_current`] and [`Session::replace_unreadable`] delete it.
+//! - A bank that cannot be stored runs in memory, and [`Session::banners`] warns for as long as it does.
+//! - "Saved" and "kept" are derived from the state of the storage each time they are said.
+//!
+//! `slots` has the protocol that makes a replacement crash-safe, and `saver` tracks its results.
+
+mod bank;
+mod banners;
+mod navigation;
+mod saver;
+mod scene;
+mod slots;
+mod storage;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod undo;
+
+pub use bank::OpenError;
+pub use navigation::{LoadTicket, Place, Route, Visit};
+pub use scene::{OpenRun, Script, Seeking};
+pub use slots::STEP_KEY;
+pub use storage::Storage;
+pub use undo::Undo;
+
+use crate::base::Identity;
+use crate::disk::{DiskError, MemoryDisk};
+use crate::sim::history::{BranchError, BranchId, History, MakeLiveError, NAME_MAX};
+use crate::sim::{Mirror, WorldError};
+use crate::ui::features::sidebar::banner::Banner;
+use crate::ui::features::sidebar::imported_run::ImportedRun;
+use navigation::Navigation;
+use saver::Saver;
+use slots::Plan;
+
+/// The state of a tab. See the module.
+pub struct Session {
+    /// The scene that is shown.
+    pub scene: OpenRun,
+    /// The last change that can be undone.
+    pub undo: Option<Undo>,
+    /// The visitor's own bank, while a guest is shown.
+    own: Option<Box<OpenRun>>,
+    saver: Saver,
+    navigation: Navigation,
+    has_switched: bool,
+}
+
+/// The use that a tab may make of the browser's storage.
+pub enum Access {
+    Write(Storage),
+    /// Another tab has the bank, so this one shows a copy.
+    Read(Storage),
+    /// With the reason to show, if there is one.
+    None(Option<Banner>),
+}
+
+/// A reason why a request to the session was not carried out.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum SessionError {
+    #[error("there is no previous bank")]
+    NoPrevious,
+    #[error("the previous bank can’t be opened: {0}")]
+    Unreadable(OpenError),
+    #[error("there is no room to save that. Remove other data of this site, and try again")]
+    NoRoom,
+    #[error("this bank still can’t be saved")]
+    StillUnsaved,
+    #[error(transparent)]
+    Storage(#[from] DiskError),
+    #[error(transparent)]
+    Branch(#[from] BranchError),
+    #[error(transparent)]
+    MakeLive(#[from] MakeLiveError),
+}
+
+impl Session {
+    /// Opens the saved bank. If there is none, starts one with this identity.
+    pub fn open(access: Access, identity: Identity) -> Self {
+        let (saver, scene) = Saver::open(access, identity);
+        let navigation = Navigation::default();
+        Self { scene, undo: None, own: None, saver, navigation, has_switched: false }
+    }
+
+    /// Returns whether the browser saves the live branch of the scene that is shown.
+    pub fn is_saved(&self) -> bool {
+        self.own.is_none() && self.saver.is_saved()
+    }
+
+    /// Returns whether there is a bank for [`Self::restore_previous`].
+    pub fn has_previous(&self) -> bool {
+        self.saver.restorable().is_some()
+    }
+
+    /// Returns whether the own bank is shown although another tab has taken it over.
+    pub fn is_stale(&self) -> bool {
+        self.own.is_none() && self.saver.is_superseded()
+    }
+
+    /// Returns whether another scene has been shown since the last call.
+    pub fn take_switch(&mut self) -> bool {
+        std::mem::take(&mut self.has_switched)
+    }
+
+    /// Replaces the run that is shown with a new bank that has the scene's settings.
+    pub fn start_again(&mut self, seed: u64, identity: Identity) -> Result<(), WorldError> {
+        self.replace(bank::create(self.scene.config.clone(), seed, identity)?);
+        Ok(())
+    }
+
+    /// Replaces the run that is shown. A guest's replacement is a guest, too.
+    pub fn replace(&mut self, history: History) {
+        let mut scene = OpenRun { guest: self.scene.guest.clone(), ..OpenRun::new(history) };
+        if self.own.is_none() {
+            self.saver.save(&mut scene, Plan::REPLACE);
+        }
+        self.undo = Some(Undo::Replaced(self.succeed(scene)));
+    }
+
+    /// Deletes a saved bank that cannot be read, and starts the bank of a first visit.
+    pub fn replace_unreadable(&mut self, identity: Identity) -> Result<(), SessionError> {
+        if !self.saver.is_unreadable() {
+            return Ok(());
+        }
+        let mut scene = OpenRun::new(bank::create_default(identity));
+        self.saver.save(&mut scene, Plan::DELETE);
+        if self.saver.is_unreadable() {
+            return Err(SessionError::NoRoom);
+        }
+        self.leave_guest();
+        self.succeed(scene);
+        Ok(())
+    }
+
+    /// Opens the previous bank. The saved bank that it replaces becomes the previous one.
+    pub fn restore_previous(&mut self) -> Result<(), SessionError> {
+        let slot = self.saver.restorable().ok_or(SessionError::NoPrevious)?;
+        let opened = self.saver.read(slot)?;
+        // Undoing that would save the stand-in over the bank that cannot be read.
+        let can_undo = !self.saver.is_unreadable();
+        self.leave_guest();
+        let scene = self.saver.resume(opened, slot);
+        let before = self.succeed(scene);
+        self.undo = can_undo.then_some(Undo::Restored(before));
+        Ok(())
+    }
+
+    /// Deletes the previous bank, to make room for the current one.
+    pub fn delete_previous(&mut self) -> Result<(), SessionError> {
+        Ok(self.saver.delete_previous()?)
+    }
+
+    /// Tries to save the own bank if it lives in memory. The saved bank becomes the previous one.
+    pub fn save_again(&mut self) -> Result<(), SessionError> {
+        self.save_own(Plan::SAVE)
+    }
+
+    /// Like [`Self::save_again`], but deletes the saved bank to make room.
+    pub fn save_over_current(&mut self) -> Result<(), SessionError> {
+        self.save_own(Plan::DELETE)
+    }
+
+    fn save_own(&mut self, plan: Plan) -> Result<(), SessionError> {
+        if !self.saver.is_saved() {
+            self.saver.save(self.own.as_deref_mut().unwrap_or(&mut self.scene), plan);
+        }
+        if self.saver.is_saved() { Ok(()) } else { Err(SessionError::StillUnsaved) }
+    }
+
+    /// Stores the live branch's settings, after its load or its random faults were switched.
+    pub fn save_settings(&mut self) -> Result<(), DiskError> {
+        let mut storage = self.scene.mirror.storage().clone();
+        bank::write_records(&mut storage, self.scene.live_world())
+    }
+
+    /// Makes a branch the live one. If the bank is saved, the storage holds that branch from now on.
+    pub fn make_live(&mut self, id: BranchId) -> Result<(), SessionError> {
+        let branch = self.scene.branches.get(id).ok_or(BranchError::Unknown)?;
+        if self.is_saved() {
+            self.saver.save_branch(&bank::image(branch.history().tip().world()))?;
+        }
+        // A mirror copies key by key, which is not crash-safe, so it gets a disk that nobody reads.
+        self.scene.branches.make_live(id, &mut Mirror::new(MemoryDisk::new()))?;
+        if !self.is_saved() {
+            self.scene.move_to_memory();
+        }
+        Ok(())
+    }
+
+    /// Shows a guest, while the own bank waits.
+    pub fn show_guest(&mut self, history: History, guest: ImportedRun) {
+        let mut scene = OpenRun { speed: self.scene.speed, ..OpenRun::new(history) };
+        // Banners about the own bank wait with it.
+        scene
+            .lasting
+            .extend(self.scene.lasting.iter().find(|it| **it == Banner::NewVersion).cloned());
+        let name = guest.name.as_deref().unwrap_or("This run");
+        let name: String = name.chars().take(NAME_MAX).collect();
+        // The branch keeps its default name if this one is not allowed.
+        let _ = scene.branches.rename(scene.branches.live().id(), &name);
+        let before = self.switch_to(OpenRun { guest: Some(guest), ..scene });
+        self.own.get_or_insert(before);
+        self.note_arrival();
+    }
+
+    /// Returns from a guest to the own bank.
+    pub fn leave_guest(&mut self) {
+        if let Some(own) = self.own.take() {
+            self.undo = Some(Undo::Left(self.switch_to(*own)));
+        }
+    }
+
+    /// Makes the guest the visitor's own bank.
+    pub fn adopt_guest(&mut self) {
+        let (Some(mut own), Some(guest)) = (self.own.take(), self.scene.guest.take()) else {
+            return;
+        };
+        own.move_to_memory();
+        self.scene.inherit_banners(&own);
+        self.saver.save(&mut self.scene, Plan::REPLACE);
+        self.undo = Some(Undo::Adopted(own, guest));
+    }
+
+    /// Stops saving, because another tab has taken the bank over. Returns false if that was known.
+    pub fn supersede(&mut self) -> bool {
+        if self.saver.is_superseded() {
+            return false;
+        }
+        self.saver.stop(Banner::Superseded);
+        let own = self.own_scene();
+        own.move_to_memory();
+        own.playing = false;
+        true
+    }
+
+    /// Looks whether somebody has deleted a stored bank, and returns true if so. The runtime calls this
+    /// before anything else that it does.
+    pub fn notice_deletion(&mut self) -> bool {
+        let is_deleted = self.saver.notice_deletion();
+        if is_deleted && !self.saver.is_saved() {
+            self.own_scene().move_to_memory();
+        }
+        is_deleted
+    }
+
+    fn own_scene(&mut self) -> &mut OpenRun {
+        self.own.as_deref_mut().unwrap_or(&mut self.scene)
+    }
+
+    /// Shows a new scene that replaces the current one, and returns that.
+    fn succeed(&mut self, mut scene: OpenRun) -> Box<OpenRun> {
+        scene.speed = self.scene.speed;
+        scene.inherit_banners(&self.scene);
+        self.scene.move_to_memory();
+        self.switch_to(scene)
+    }
+
+    /// Shows another scene, and returns the one before. Changes made there cannot be undone here.
+    fn switch_to(&mut self, scene: OpenRun) -> Box<OpenRun> {
+        (self.undo, self.has_switched) = (None, true);
+        let mut before = std::mem::replace(&mut self.scene, scene);
+        (before.seeking, before.forgery) = (None, None);
+        Box::new(before)
+    }
+}

@@ -1,0 +1,178 @@
+//! Back and Forward: one history entry for the bank, Learn, each lesson or run, and each tool.
+//!
+//! Commands know nothing of the history. After each change the runtime reports the [`Place`] that is
+//! shown, and a new place gets a new entry. Back and Forward change the address, and the session
+//! follows it.
+
+use super::{Session, Undo};
+use crate::ui::platform::address::{self, Destination, Display, Tool, Wanted};
+use std::rc::Rc;
+
+#[derive(Default)]
+pub(super) struct Navigation {
+    /// The place that the current entry stands for.
+    place: Place,
+    /// The entry of the latest guest, without its display mode.
+    guest_address: String,
+    /// The entry whose guest is loading. That guest needs no new one.
+    loading_address: Option<String>,
+    /// The only load that may still show its result.
+    load: LoadTicket,
+}
+
+/// A part of the page that has a history entry.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Place {
+    #[default]
+    Bank,
+    Learn,
+    /// A lesson or a run, by its name.
+    Guest(Option<Rc<str>>),
+    Tool(Tool),
+}
+
+/// The name of one attempt to load a lesson or a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LoadTicket(u64);
+
+/// The work that is left to the runtime after the address has changed.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Route {
+    /// None: the session shows the right scene.
+    Scene,
+    Learn,
+    Tool(Tool),
+    /// Load the lesson or the run in the address.
+    Load,
+    /// Remove the guest from the address. It had no link, and is gone.
+    Expired,
+}
+
+/// A change to the browser's history.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Visit {
+    pub address: String,
+    /// Whether it replaces the current entry. Otherwise it adds one.
+    pub replaces: bool,
+}
+
+impl Session {
+    /// Cancels whatever is loading, and returns the ticket for the next load.
+    pub fn begin_load(&mut self) -> LoadTicket {
+        self.navigation.load.0 += 1;
+        self.navigation.load
+    }
+
+    /// Returns whether a load may still show its result.
+    pub fn is_wanted(&self, ticket: LoadTicket) -> bool {
+        ticket == self.navigation.load
+    }
+
+    /// Records that the next guest was requested by a command, so that it gets an entry of its own.
+    pub fn expect_new_guest(&mut self) {
+        self.navigation.loading_address = None;
+    }
+
+    /// Records that a guest has arrived. If an entry named it, Back and Forward can resume it there.
+    pub(super) fn note_arrival(&mut self) {
+        if let Some(address) = &self.navigation.loading_address {
+            self.navigation.guest_address.clone_from(address);
+        }
+    }
+
+    /// Records the address with which the page was loaded. The runtime loads its guest, if any.
+    pub fn start_at(&mut self, address: &str) -> Route {
+        let destination = Destination::of(address);
+        self.navigation.loading_address =
+            (destination == Destination::Guest).then(|| plain(address));
+        self.take_route(match destination {
+            Destination::Learn => Route::Learn,
+            Destination::Tool(tool) => Route::Tool(tool),
+            Destination::Bank | Destination::Guest => Route::Scene,
+        })
+    }
+
+    /// Follows Back, Forward or a new address, and cancels whatever is loading. `was_visited` tells
+    /// an entry that the page has shown before from a link that was just opened.
+    pub fn follow_address(&mut self, address: &str, was_visited: bool) -> Route {
+        self.begin_load();
+        let is_known = was_visited && self.navigation.guest_address == plain(address);
+        let route = match Destination::of(address) {
+            Destination::Bank => {
+                self.leave_guest();
+                Route::Scene
+            }
+            Destination::Learn => Route::Learn,
+            Destination::Tool(tool) => Route::Tool(tool),
+            Destination::Guest if is_known && self.resume_guest() => Route::Scene,
+            Destination::Guest if Wanted::of(address).is_none() => {
+                self.leave_guest();
+                Route::Expired
+            }
+            Destination::Guest => Route::Load,
+        };
+        self.navigation.loading_address = (route == Route::Load).then(|| plain(address));
+        self.take_route(route)
+    }
+
+    /// Shows the latest guest again, and returns false if it is gone.
+    fn resume_guest(&mut self) -> bool {
+        self.own.is_some() || (matches!(self.undo, Some(Undo::Left(_))) && self.undo().is_ok())
+    }
+
+    fn take_route(&mut self, route: Route) -> Route {
+        self.navigation.place = match &route {
+            Route::Learn => Place::Learn,
+            Route::Tool(tool) => Place::Tool(tool.clone()),
+            Route::Scene | Route::Load | Route::Expired => self.scene_place(),
+        };
+        route
+    }
+
+    /// Returns the place of the scene, which is shown unless Learn or a tool covers it.
+    pub fn scene_place(&self) -> Place {
+        self.scene.guest.as_ref().map_or(Place::Bank, |guest| Place::Guest(guest.name.clone()))
+    }
+
+    /// Records the place that is shown, and returns its entry if it is a new one.
+    pub fn record_place(
+        &mut self,
+        place: Place,
+        address: impl FnOnce() -> String,
+        display: Display,
+    ) -> Option<Visit> {
+        // A frame leaves the history of the page around it alone.
+        if place == self.navigation.place || display == Display::Embed {
+            return None;
+        }
+        let before = std::mem::replace(&mut self.navigation.place, place.clone());
+        let (address, is_guest) = (address(), matches!(place, Place::Guest(_)));
+        let is_followed = self.navigation.loading_address.take().is_some() && is_guest;
+        let next =
+            if is_followed { address.clone() } else { self.address_of(&place, &address, display) };
+        if is_guest {
+            self.navigation.guest_address = plain(&next);
+        }
+        let is_edit =
+            matches!((&before, &place), (Place::Tool(Tool::Lab(_)), Place::Tool(Tool::Lab(_))));
+        Some(Visit { replaces: is_edit || next == address, address: next })
+    }
+
+    fn address_of(&self, place: &Place, address: &str, display: Display) -> String {
+        let lesson = self.scene.script.reader.as_ref().and_then(|reader| reader.source().course());
+        let destination = match (place, lesson) {
+            (Place::Guest(_), Some(lesson)) => {
+                return address::write(address, Some(Wanted::Lesson(lesson.name)), display);
+            }
+            (Place::Guest(_), None) => Destination::Guest,
+            (Place::Bank, _) => Destination::Bank,
+            (Place::Learn, _) => Destination::Learn,
+            (Place::Tool(tool), _) => Destination::Tool(tool.clone()),
+        };
+        destination.write(address, display)
+    }
+}
+
+fn plain(address: &str) -> String {
+    address::with_display(address, Display::Page)
+}

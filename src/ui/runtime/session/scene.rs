@@ -1,0 +1,109 @@
+//! A run with its branches, and the state of its playback.
+
+use super::bank;
+use super::saver::StoredId;
+use super::storage::Storage;
+use crate::base::Time;
+use crate::chain::forge::Forgery;
+use crate::sim::history::{BranchId, Branches, History, Seek};
+use crate::sim::{Config, Mirror, Stamped, World};
+use crate::ui::features::sidebar::banner::Banner;
+use crate::ui::features::sidebar::imported_run::ImportedRun;
+use crate::ui::features::sidebar::reader::Reader;
+use crate::ui::features::timeline::SPEED_DEFAULT;
+use crate::ui::features::timeline::interest::Pace;
+use crate::ui::features::timeline::lag::LagMeter;
+use std::collections::VecDeque;
+
+/// The visitor's own bank, or a guest: a lesson, or a run from a link or a file.
+pub struct OpenRun {
+    pub branches: Branches,
+    /// Copies the live branch's disks to the browser's storage if this bank is saved, else to memory.
+    pub mirror: Mirror<Storage>,
+    /// The stored bank that equals this one, if there is one.
+    pub(super) stored: Option<StoredId>,
+    /// The settings for the next reset.
+    pub config: Config,
+    /// The description of this run, unless it is the visitor's own bank.
+    pub guest: Option<ImportedRun>,
+    pub script: Script,
+    /// Blocks that somebody mines again to put them on a disk.
+    pub forgery: Option<Forgery>,
+    pub seeking: Option<Seeking>,
+    pub playing: bool,
+    pub speed: usize,
+    /// The turn from which time passes until a notable event.
+    pub beat_from: Option<u64>,
+    /// The time at which playback pauses: the end of a search's result.
+    pub pauses_at: Option<Time>,
+    /// The speed-up through quiet stretches, if that is switched on.
+    pub slows: Option<Pace>,
+    /// Virtual time that passed in fractions of a microsecond.
+    pub remainder: f64,
+    pub lag: LagMeter,
+    /// Banners that stay until they are dismissed.
+    pub lasting: Vec<Banner>,
+}
+
+impl OpenRun {
+    /// Creates a paused scene that lives in memory.
+    pub(super) fn new(history: History) -> Self {
+        let world = history.tip().world();
+        Self {
+            config: world.config().clone(),
+            mirror: Mirror::new(Storage::memory(bank::image(world))),
+            branches: Branches::new(history),
+            stored: None,
+            guest: None,
+            script: Script::default(),
+            forgery: None,
+            seeking: None,
+            playing: false,
+            speed: SPEED_DEFAULT,
+            beat_from: None,
+            pauses_at: None,
+            slows: None,
+            remainder: 0.0,
+            lag: LagMeter::default(),
+            lasting: Vec::new(),
+        }
+    }
+
+    /// Returns the world at the end of the live branch.
+    pub(super) fn live_world(&self) -> &World {
+        self.branches.live().history().tip().world()
+    }
+
+    /// Stops writing to the browser's storage.
+    pub(super) fn move_to_memory(&mut self) {
+        self.mirror = Mirror::new(Storage::memory(bank::image(self.live_world())));
+    }
+}
+
+/// The remaining actions of a lesson or a shared run.
+#[derive(Debug, Default)]
+pub struct Script {
+    pub reader: Option<Reader>,
+    pub steps: VecDeque<Stamped>,
+    /// True while time stands still until the reader goes on.
+    pub holds: bool,
+    /// The time to which the engine runs as fast as it can.
+    pub rushes_to: Option<Time>,
+    /// True once the visitor has chosen a speed.
+    pub own_speed: bool,
+    /// The branch in which the script plays.
+    pub branch: Option<BranchId>,
+}
+
+impl Script {
+    /// Creates a script without a lesson.
+    pub fn of(steps: Vec<Stamped>) -> Self {
+        Self { steps: steps.into(), ..Self::default() }
+    }
+}
+
+/// A seek into a branch's past that is under way.
+pub struct Seeking {
+    pub branch: BranchId,
+    pub seek: Seek,
+}

@@ -1,0 +1,56 @@
+//! A link's delays and loss, as people read and write them.
+
+use crate::base::Span;
+use crate::base::random::Ppm;
+use crate::channel::LinkSettings;
+use crate::ui::text::decimal::{decimal, in_parts};
+use crate::ui::text::words::sentence;
+
+/// Reads delays in milliseconds and a loss in percent; if they cannot be, what to change.
+pub fn read(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {
+    let number = |what: &str, text: &str, parts: u64| {
+        let whole = in_parts(text.trim(), parts);
+        whole.ok_or_else(|| format!("{what} is a number in plain digits, such as 10 or 2.5."))
+    };
+    let settings = LinkSettings {
+        delay_min: Span(number("The shortest delay", min, 1000)?),
+        delay_max: Span(number("The longest delay", max, 1000)?),
+        loss: u32::try_from(number("The loss", loss, 10_000)?).unwrap_or(u32::MAX),
+    };
+    settings.validate().map_err(|why| sentence(&why))?;
+    Ok(settings)
+}
+
+pub fn loss(rate: Ppm) -> String {
+    decimal(rate.into(), 10_000)
+}
+
+pub fn ms(span: Span) -> String {
+    decimal(span.0, 1000)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_typed_is_read_or_answered() {
+        let read_ok = read(" 10 ", "30.5", "2.5");
+        let expected =
+            LinkSettings { delay_min: Span::ms(10), delay_max: Span::us(30_500), loss: 25_000 };
+        assert_eq!(read_ok, Ok(expected));
+        for (min, max, loss, says) in [
+            ("", "30", "0", "The shortest delay is a number"),
+            ("10", "-1", "0", "The longest delay is a number"),
+            ("10", "30", "ten", "The loss is a number"),
+            ("10", "30", "0.00001", "The loss is a number"),
+            ("40", "30", "0", "must not be above"),
+            ("10", "30", "95", "0% to 90%"),
+            ("0", "30", "0", "100us to 60s"),
+            ("99999999999999999999", "30", "0", "100us to 60s"),
+        ] {
+            let message = read(min, max, loss).expect_err(loss);
+            assert!(message.contains(says), "{message}");
+        }
+    }
+}

@@ -1,0 +1,16 @@
+//! What every feature is made of: words for moments, icons, buttons, choices.
+
+pub mod entry;
+pub mod geometry;
+#[cfg(target_arch = "wasm32")]
+pub mod press;
+#[cfg(target_arch = "wasm32")]
+pub mod size;
+
+mod icon;
+#[cfg(target_arch = "wasm32")]
+mod parts;
+
+pub use icon::Icon;
+#[cfg(target_arch = "wasm32")]
+pub use parts::{choices, close_button, deed, icon_button};

@@ -1,0 +1,88 @@
+//! Small parts that look and work alike wherever they stand.
+
+use super::Icon;
+use yew::prelude::*;
+
+/// A button that is an icon; its name is for screen readers and the pointer.
+pub fn icon_button(
+    class: &'static str,
+    icon: Icon,
+    name: impl Into<AttrValue>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let name = name.into();
+    html! {
+        <button type="button" {class} aria-label={name.clone()} title={name} {onclick}>{ icon.view() }</button>
+    }
+}
+
+pub fn close_button(onclick: Callback<MouseEvent>) -> Html {
+    icon_button("out", Icon::Close, "Close", onclick)
+}
+
+/// One of the things most worth doing now: what it does, what comes of it, and its key.
+pub fn deed(
+    icon: Icon,
+    name: &str,
+    about: &str,
+    key: Option<&'static str>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! {
+        <li key={name.to_owned()}>
+            <button type="button" class="verb" {onclick}>
+                { icon.view() }
+                <b>{ name.to_owned() }</b>
+                if let Some(key) = key {
+                    <kbd aria-hidden="true">{ key }</kbd>
+                }
+                <span>{ about.to_owned() }</span>
+            </button>
+        </li>
+    }
+}
+
+/// A row of choices, of which one is chosen. Arrow keys go through them.
+pub fn choices<T: Copy + PartialEq + 'static>(
+    name: &'static str,
+    all: &[(T, &'static str)],
+    chosen: T,
+    choose: &Callback<T>,
+) -> Html {
+    let places = all.len();
+    let values: Vec<T> = all.iter().map(|(value, _)| *value).collect();
+    let place = values.iter().position(|value| *value == chosen);
+    let onkeydown = {
+        let (values, choose) = (values.clone(), choose.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let place = place.unwrap_or_default();
+            let next = match event.key().as_str() {
+                "ArrowRight" | "ArrowDown" => (place + 1) % places,
+                "ArrowLeft" | "ArrowUp" => (place + places - 1) % places,
+                _ => return,
+            };
+            event.prevent_default();
+            choose.emit(values[next]);
+            let group = event.target_dyn_into::<web_sys::Element>();
+            let group = group.and_then(|it| it.parent_element());
+            let button = group.and_then(|it| it.children().item(next as u32));
+            if let Some(button) = button {
+                crate::ui::platform::browser::focus_on(&button);
+            }
+        })
+    };
+    html! {
+        <div class="seg" role="radiogroup" aria-label={name} {onkeydown}>
+            { for all.iter().enumerate().map(|(at, (value, words))| {
+                let (value, is_chosen) = (*value, place == Some(at));
+                let is_stop = is_chosen || (place.is_none() && at == 0);
+                html! {
+                    <button type="button" role="radio" key={*words} aria-checked={is_chosen.to_string()}
+                        tabindex={if is_stop { "0" } else { "-1" }} onclick={choose.reform(move |_: MouseEvent| value)}>
+                        { *words }
+                    </button>
+                }
+            }) }
+        </div>
+    }
+}

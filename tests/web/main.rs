@@ -1,0 +1,12 @@
+//! What needs a real browser: run in headless Chromium, and nothing at all natively.
+//!
+//! `cargo test --target wasm32-unknown-unknown --test web`
+
+#![cfg(target_arch = "wasm32")]
+
+mod local_storage;
+mod same_everywhere;
+#[path = "../released/fa2ac1b/ui_paths.rs"]
+mod ui_paths;
+
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
