@@ -1,22 +1,24 @@
 //! Turns a seed into a plan.
 
-use crate::judge::Report;
+use crate::checker::Report;
 use crate::plan::{Action, Format, Item, MAX_DELAY_MS, Plan, Target, Trigger};
 use crate::protocol::{Node, Operation};
 use raftbank_engine::base::random::{Rng, stream};
 use rand::RngExt;
 use rand::seq::{IndexedRandom, IteratorRandom};
 
-/// In election timeouts: how long faults last in lockstep, and the peace after them.
-const TROUBLE: u64 = 20;
-const PEACE: u64 = 10;
+/// In election timeouts: the length of the fault phase in lockstep, and of the recovery phase after
+/// it.
+const FAULT_PHASE: u64 = 20;
+const RECOVERY_PHASE: u64 = 10;
 
-/// In election timeouts: how long a healed cluster may fail. Split votes, and a leader that backs up
-/// one entry a heartbeat, can take several times as long as the peace.
+/// In election timeouts: the longest time that a healed cluster may go without a success. Split
+/// votes, or a leader that backs up one entry per heartbeat, can take several times as long as the
+/// recovery phase.
 const PROGRESS_TIMEOUT: u64 = 100;
 const REAL_TIME_PROGRESS_TIMEOUT: u64 = 20;
 
-/// How long the first request may take to succeed. No progress timeout in real time is shorter.
+/// Timeout for the first successful request. No progress timeout in real time is shorter.
 const FIRST_SUCCESS_MS: u64 = 20_000;
 
 /// Assumed for nodes that serve requests without waiting for an election.
@@ -49,22 +51,23 @@ impl FaultKind {
     }
 }
 
-/// What all plans of a search share. `None` leaves a choice to the seed or to a measurement.
+/// Settings shared by all plans of a search. `None` leaves a choice to the seed or to a
+/// measurement.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Settings {
     pub lockstep: bool,
     pub node_count: Option<u8>,
     pub election_timeout_ms: Option<u64>,
-    /// How long requests and faults go on. Twenty election timeouts unless given.
+    /// The duration of requests and faults. The default is twenty election timeouts.
     pub duration_ms: Option<u64>,
     pub latency_ms: Option<u64>,
     /// Requests a second, over all clients.
     pub rate: Option<f64>,
-    /// How many requests may be open: a number, and whether it counts for each node.
+    /// The most open requests, and whether that number is per node.
     pub concurrency: Option<(u16, bool)>,
     pub faults: Vec<FaultKind>,
-    /// Raft's promises are not inferred from messages.
+    /// Whether to skip inferring Raft's invariants from messages.
     pub answers_only: bool,
 }
 
@@ -73,7 +76,7 @@ impl Settings {
         let mut rng = stream(seed, "plan");
         let node_count = if rng.random() { 3 } else { 5 };
         let mut plan = self.empty_plan(format!("seed {seed}"), seed, node_count);
-        plan.heal_at_ms = self.duration_ms.unwrap_or(TROUBLE * plan.election_timeout_ms);
+        plan.heal_at_ms = self.duration_ms.unwrap_or(FAULT_PHASE * plan.election_timeout_ms);
         let mut generator = Generator { rng, plan, requests: 0, last_written: 0 };
         let can_churn =
             self.lockstep && self.rate.is_none() && self.faults.contains(&FaultKind::Partition);
@@ -141,7 +144,7 @@ impl Settings {
             election_timeout_ms: timeout,
             latency_ms: self.latency_ms.unwrap_or(latency_ms),
             heal_at_ms: 0,
-            peace_ms: if self.lockstep { PEACE * timeout } else { 0 },
+            peace_ms: if self.lockstep { RECOVERY_PHASE * timeout } else { 0 },
             progress_timeout_ms: match self.lockstep {
                 true => PROGRESS_TIMEOUT * timeout,
                 false => FIRST_SUCCESS_MS.max(REAL_TIME_PROGRESS_TIMEOUT * timeout),

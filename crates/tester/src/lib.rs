@@ -1,26 +1,26 @@
-//! Runs somebody else's Raft as a cluster, under faults, and judges it.
+//! Runs a user's Raft implementation as a cluster under faults, and checks it.
 //!
 //! The program under test is a node for Maelstrom's `lin-kv` workload: it reads and writes one JSON
-//! message a line. `docs/test-your-raft.md` describes the protocol. This crate starts no process and reads
-//! no clock, apart from the time bound of the linearizability check.
+//! message a line. `docs/test-your-raft.md` describes the protocol. This crate starts no process
+//! and reads no clock, apart from the time bound of the linearizability check.
 //!
 //! 1. [`Settings::plan`] turns a seed into a [`Plan`]: a list of requests and faults.
-//! 2. A [`World`] carries the plan out. It yields the nodes' input lines and takes their output, and
-//!    keeps the network, the disks, the clients and the log. [`lockstep::run`] drives it in virtual
-//!    time; a caller with a clock can drive it in real time.
+//! 2. A [`World`] carries the plan out. It yields the nodes' input lines and takes their output,
+//!    and keeps the network, the disks, the clients and the log. [`lockstep::run`] drives it in
+//!    virtual time; a caller with a clock can drive it in real time.
 //! 3. `infer` derives the lines of a Raft log from the messages.
-//! 4. `judge` checks the answers, Raft's promises and progress, and makes the [`Report`].
+//! 4. `checker` checks the answers, Raft's invariants and progress, and makes the [`Report`].
 //! 5. [`shrink()`] removes items from a plan while the same property breaks.
 //!
 //! # Caveats
 //!
 //! - Inference assumes the messages of the paper's Figure 2. It stops at any other message that has
-//!   a term, and the run is then judged by its answers.
+//!   a term, and the run is then checked by its answers alone.
 //! - A rule that is broken without any consequence in the run goes unnoticed.
 
 mod generate;
 mod infer;
-mod judge;
+mod checker;
 pub mod lockstep;
 mod plan;
 mod protocol;
@@ -29,7 +29,7 @@ mod trace;
 mod world;
 
 pub use generate::{FaultKind, Settings};
-pub use judge::{Coverage, Failure, Property, Report};
+pub use checker::{Coverage, Failure, Property, Report};
 pub use plan::{Plan, PlanError};
 pub use protocol::{Node, ProtocolError, excerpt};
 pub use shrink::shrink;

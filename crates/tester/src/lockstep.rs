@@ -1,6 +1,6 @@
 //! Runs a plan in virtual time: one input, the node's output up to its `done`, and then the next input.
 
-use crate::judge::Report;
+use crate::checker::Report;
 use crate::plan::Plan;
 use crate::protocol::{Cause, Node, excerpt};
 use crate::world::{Input, NodeFailure, RunError, World};
@@ -16,13 +16,14 @@ pub trait Nodes {
     /// Hands a node its input, and starts it first if that is necessary.
     fn write(&mut self, input: &Input) -> Result<(), RunError>;
 
-    /// Waits for the next line of its standard output.
+    /// Waits for the next line of a node's standard output.
     fn read(&mut self, node: Node) -> Result<Result<String, NodeFailure>, RunError>;
 
-    /// Its standard error since the last call, and the line after `done` if one has come already.
+    /// Returns a node's standard error since the last call, and any line that it wrote after
+    /// `done`.
     fn end_step(&mut self, node: Node) -> Result<(Vec<String>, Option<String>), RunError>;
 
-    /// The last lines of its standard error.
+    /// Returns the last lines of a node's standard error.
     fn last_notes(&self, node: Node) -> Vec<String>;
 }
 

@@ -28,13 +28,13 @@ pub struct Plan {
     pub(crate) election_timeout_ms: u64,
     /// The mean delay of a healthy link.
     pub(crate) latency_ms: u64,
-    /// When all faults end.
+    /// The time at which all faults end.
     pub(crate) heal_at_ms: u64,
-    /// How long the run goes on after that, at least.
+    /// The minimum length of the recovery phase after that.
     pub(crate) peace_ms: u64,
-    /// How long a healed cluster may go without a successful request.
+    /// The longest time that a healed cluster may go without a successful request.
     pub(crate) progress_timeout_ms: u64,
-    /// Whether Raft's promises are inferred from messages.
+    /// Whether Raft's invariants are inferred from messages.
     pub(crate) infer: bool,
     pub(crate) items: Vec<Item>,
 }

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// Maelstrom's error codes that promise that a request was not carried out.
+/// Maelstrom's error codes that guarantee that a request was not executed.
 const DEFINITE_ERRORS: [i64; 8] = [1, 10, 11, 12, 14, 20, 21, 30];
 
 const NO_SUCH_KEY: i64 = 20;
@@ -15,7 +15,7 @@ const PRECONDITION_FAILED: i64 = 22;
 /// Maelstrom's built-in services.
 const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
-/// How many characters of a node's line are quoted.
+/// The most characters of a node's line to quote.
 const EXCERPT_CHARS: usize = 300;
 
 /// A server: `n0`, `n1` and so on.

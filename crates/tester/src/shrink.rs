@@ -1,8 +1,8 @@
-//! Makes a failing plan short.
+//! Shrinks a failing plan by delta debugging.
 //!
-//! Removing any item changes how many random numbers the nodes draw, and so all later timeouts. A plan
-//! without an irrelevant item may therefore pass by chance. While the plan is long, each candidate gets
-//! several attempts, with other delays on the links.
+//! Removing any item changes how many random numbers the nodes draw, and so all later timeouts. A
+//! plan without an irrelevant item may therefore pass by chance. While the plan is long, each
+//! candidate gets several attempts, with other delays on the links.
 
 use crate::plan::Plan;
 use raftbank_engine::sim::shrink::ddmin;

@@ -5,7 +5,7 @@ use raftbank_logs::KINDS;
 use std::fmt::{self, Write};
 use std::ops::Range;
 
-/// Of longer notes, a run keeps only the start.
+/// The most bytes of standard error that a run keeps.
 const MAX_NOTE_BYTES: usize = 8 << 20;
 
 /// A line's position in the trace. Later lines have higher ones.
@@ -61,8 +61,8 @@ impl Trace {
 
     /// Adds a line of a node's standard error, with the tester's time.
     ///
-    /// Nobody knows how much of a step that `is_torn` by a crash took effect. The judges allow for entries
-    /// that a crash has lost, but not for votes.
+    /// If a crash interrupted the step (`is_torn`), it is unknown how much of it took effect. The
+    /// checkers tolerate entries lost in a crash, but not lost votes.
     pub fn add_note(&mut self, node: Node, line: &str, is_torn: bool) {
         let line = excerpt(line).replace(char::is_control, " ");
         match parse_event(node, &line) {

@@ -1,4 +1,4 @@
-//! Matches a node's replies with the requests that it was handed.
+//! Matches a node's replies with the requests that it received.
 
 use super::rpc::{Append, Reply};
 use crate::protocol::Node;
@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 const MAX_PENDING: usize = 256;
 
-/// A request that a node was handed and has not answered.
+/// A request that a node has received and not answered.
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub from: Node,
@@ -21,7 +21,7 @@ pub(super) struct Pending {
     pub line: LineId,
 }
 
-/// The oldest first.
+/// A node's unanswered requests, oldest first.
 #[derive(Debug, Default)]
 pub(super) struct Inbox(VecDeque<Pending>);
 

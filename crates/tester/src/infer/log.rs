@@ -1,14 +1,14 @@
-//! What the messages show of each node's log.
+//! Reconstructs each node's log from its messages.
 //!
-//! A [`NodeLog`] holds only entries that a correct node must have: those that it sent, those that it
-//! acknowledged, and by Log Matching those before them. The node may have more.
+//! A [`NodeLog`] holds only entries that a correct node must have: those that it sent, those that
+//! it acknowledged, and by Log Matching those before them. The node may have more.
 
 use super::rpc::{Append, Position};
 use crate::protocol::Node;
 use crate::trace::{Source::Inferred, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many entries one message may imply without carrying them.
+/// The most entries that one message may imply without carrying them.
 const MAX_IMPLIED_ENTRIES: usize = 10_000;
 
 /// The entries that any node has shown.
@@ -36,7 +36,7 @@ pub(super) struct NodeLog {
     node: Node,
     /// Terms by index.
     entries: BTreeMap<i64, u32>,
-    /// Every entry that it has stored or was handed, by index and term.
+    /// Every entry that the node has stored or received, by index and term.
     seen: BTreeSet<(i64, u32)>,
     /// The highest index that it has acknowledged. Only that much must survive a crash.
     acknowledged: i64,
@@ -67,18 +67,18 @@ impl NodeLog {
         self.doubt().is_none().then_some(Position { index: *index, term: *term })
     }
 
-    /// It sends this append, so it has these entries.
+    /// Records that the node sent an append, and so has its entries.
     pub fn send(&mut self, append: &Append, catalog: &mut Catalog, trace: &mut Trace) {
         self.extend_to(append.previous, catalog, trace);
         self.store_entries(append, catalog, trace);
     }
 
-    /// It is handed an append of any term.
+    /// Records that the node received an append of any term.
     pub fn see(&mut self, append: &Append) {
         self.seen.extend(append.entries.iter().map(|(it, _)| (it.index, it.term)));
     }
 
-    /// It is handed an append of its own term or a later one.
+    /// Records that the node received an append of its own term or a later one.
     pub fn receive(&mut self, append: &Append) {
         let mut positions = append.entries.iter().map(|(position, _)| *position);
         if let Some(conflict) = positions.find(|it| self.conflicts(*it)) {
@@ -93,12 +93,12 @@ impl NodeLog {
         if let Some(index) = self.may_be_replaced.filter(|it| *it <= append.previous.index) {
             self.truncate(index, trace);
         }
-        // A conflict that remains is a bug, and is left for the judges to find.
+        // A conflict that remains is a bug, and is left for the checkers to find.
         if !self.conflicts(append.previous) {
             self.extend_to(append.previous, catalog, trace);
         }
         self.store_entries(append, catalog, trace);
-        // The judges take an acknowledgement of index 0 for none.
+        // The checkers treat an acknowledgement of index 0 as none.
         if append.last_index() > 0 {
             self.acknowledged = self.acknowledged.max(append.last_index());
         }
@@ -115,21 +115,21 @@ impl NodeLog {
         self.entries.get(&index).copied()
     }
 
-    /// It says where its log ends.
+    /// Records the end of the log, as the node states it in a vote request.
     pub fn end_at(&mut self, last: Position, catalog: &mut Catalog, trace: &mut Trace) {
         self.extend_to(last, catalog, trace);
         self.truncate(if last.term == 0 { 0 } else { last.index + 1 }, trace);
         (self.may_be_replaced, self.may_be_removed) = (None, None);
     }
 
-    /// Gives up the entries that are in doubt, before the node is judged by its log.
+    /// Drops the uncertain entries, before the checkers rely on the node's log.
     pub fn drop_doubtful(&mut self, trace: &mut Trace) {
         if let Some(index) = self.doubt() {
             self.truncate(index, trace);
         }
     }
 
-    /// The judges forget the same entries when they read `START`.
+    /// Forgets unacknowledged entries, as the checkers do when they read `START`.
     pub fn restart(&mut self, trace: &mut Trace) {
         self.forget(self.acknowledged + 1);
         self.drop_doubtful(trace);

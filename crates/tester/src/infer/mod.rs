@@ -1,9 +1,9 @@
-//! Derives the lines of a Raft log from the messages between nodes, so that the judges of
-//! `raftbank_logs` can check Raft's promises.
+//! Derives Raft log lines from the messages between nodes, so that `raftbank_logs` can check Raft's
+//! invariants.
 //!
-//! Every line must be true of any correct Raft, including one whose threads write their messages out of
-//! order. So a line says only what a message proves, and a message of a term that its sender has left
-//! changes nothing.
+//! Every line must be true of any correct Raft, including one whose threads write their messages
+//! out of order. So a line says only what a message proves, and a message from a term that its
+//! sender has left changes nothing.
 
 mod inbox;
 mod log;
@@ -11,7 +11,7 @@ mod rpc;
 #[cfg(test)]
 mod tests;
 
-use crate::judge::{Finding, Property};
+use crate::checker::{Finding, Property};
 use crate::plan::Trigger;
 use crate::protocol::{Body, Node, excerpt};
 use crate::trace::{LineId, Source::Inferred, Trace};
@@ -21,14 +21,14 @@ use rpc::{Append, Position, Reply, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// How many lines of an election are kept as proof.
+/// The most lines of one election to keep as evidence.
 const MAX_ELECTION_LINES: usize = 10;
 
 #[derive(Debug)]
 pub(crate) struct Inference {
     replicas: Vec<Replica>,
     catalog: Catalog,
-    /// The voters whose votes each candidate was handed in each term.
+    /// The votes delivered to each candidate in each term.
     votes: BTreeMap<(Node, u32), BTreeSet<Node>>,
     /// The `type` of the first vote request, and where its log ended. A second type would be a pre-vote.
     first_vote: Option<(String, i64)>,
@@ -37,32 +37,32 @@ pub(crate) struct Inference {
     /// A vote request was seen to number entries as appends do.
     is_numbering_known: bool,
     latest_leader: Option<(u32, Node)>,
-    /// Why the inferred lines cannot be relied on, as a clause.
+    /// The reason why the inferred lines are unreliable, as a clause.
     pub stopped: Option<String>,
     pub has_recognised: bool,
     /// The properties that are checked here, because the lines of a log cannot show them.
     pub checked: BTreeSet<Property>,
     pub finding: Option<Finding>,
-    /// How long each candidate had heard nothing.
+    /// The time for which each candidate had received nothing before it timed out.
     pub election_waits_ms: Vec<u64>,
 }
 
 #[derive(Debug)]
 struct Replica {
-    /// The highest term that it has shown in this life.
+    /// The highest term in the node's messages since it last started.
     term: u32,
     role: Role,
     log: NodeLog,
     commit: Option<i64>,
     inbox: Inbox,
     timer_reset_ms: u64,
-    /// It has no entry beyond this index. Once it has led or restarted, nobody knows.
+    /// An upper bound on the node's last index. It is unknown once the node has led or restarted.
     longest_log: i64,
     /// Since it became a candidate, it got a message that might be a vote in a form that is not known.
     may_have_other_votes: bool,
     /// It ever got such a message, which might as well be a snapshot.
     may_have_other_entries: bool,
-    /// Its last timeout, and the votes of any term that it was handed since.
+    /// The lines of its last timeout, and of the votes of any term that it has received since.
     election: Vec<LineId>,
 }
 
@@ -73,7 +73,7 @@ enum Role {
     Leader,
 }
 
-/// What is known of a message while it travels.
+/// Metadata that travels with a message.
 #[derive(Clone, Debug)]
 pub(crate) struct Tag {
     pub number: u64,
@@ -82,7 +82,7 @@ pub(crate) struct Tag {
     kind: Option<&'static str>,
     term: u32,
     append: Option<Rc<Append>>,
-    /// It is neither Raft's nor a client's.
+    /// Whether it is neither a Raft message nor client traffic.
     is_unknown: bool,
     pub triggers: Vec<Trigger>,
 }
@@ -135,7 +135,7 @@ impl Inference {
         replica.log.restart(trace);
     }
 
-    /// A node sends the run's message of this number to another.
+    /// Records that a node sends a message. `number` identifies the message within the run.
     pub fn send(&mut self, link: (Node, Node), number: u64, body: &Body, trace: &mut Trace) -> Tag {
         let (msg_id, triggers) = (body.integer("msg_id"), Vec::new());
         let mut tag =
@@ -294,7 +294,8 @@ impl Inference {
         }
     }
 
-    /// Some count the committed entries, but number them from 0.
+    /// Returns the commit index of an append. Some implementations send a count of committed
+    /// entries while numbering entries from 0.
     fn commit_index(&self, append: &Append) -> Option<i64> {
         let first = self.catalog.first_index();
         let is_count = first.zip(self.first_commit).is_some_and(|(index, none)| index <= none);
@@ -360,7 +361,8 @@ impl Inference {
         format!(" index={}", append.last_index())
     }
 
-    /// A node accepts the append that arrived in this line. False if it cannot have the entry before it.
+    /// Checks an append that a node accepts, which arrived in `line`. Returns false if the node
+    /// cannot have the previous entry.
     fn has_previous(&mut self, node: Node, append: &Append, line: LineId, trace: &Trace) -> bool {
         let (replica, Position { index, term }) = (&self.replicas[node.index()], append.previous);
         // All logs may begin with the same entries.

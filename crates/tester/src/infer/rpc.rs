@@ -25,19 +25,19 @@ pub(crate) enum Shape {
     },
     Append(Rc<Append>),
     Reply(Reply),
-    /// It has a term, so it may change a log or a vote in a way that is not known.
+    /// A message with a term in an unrecognised form. It may change a log or a vote.
     Unknown,
-    /// It has no term, as a forwarded request.
+    /// A message without a term, such as a forwarded request.
     Other,
 }
 
-/// It answers an append, unless it is certain to be about a vote.
+/// A reply. It is taken to answer an append unless it is certain to be about a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Reply {
     pub term: u32,
     pub is_yes: bool,
     pub is_vote: bool,
-    /// How far the follower says that its log matches.
+    /// The match index that the follower reports.
     pub matched: Option<i64>,
 }
 

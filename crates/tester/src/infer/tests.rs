@@ -1,4 +1,5 @@
-//! Scripts of messages, judged as a run is. Most are of correct Rafts that differ from the usual one.
+//! Tests of inference on scripted messages. Most scripts are of correct but unusual Raft
+//! implementations.
 
 use super::*;
 use crate::trace::Source;

@@ -1,4 +1,4 @@
-//! Carries out the items of a plan.
+//! Executes the requests and faults of a plan.
 
 use super::network::Condition;
 use super::{Due, World};
@@ -6,7 +6,8 @@ use crate::plan::{Action, Target, Trigger};
 use crate::protocol::Node;
 use crate::trace::Source::Tester;
 
-/// In election timeouts: how long an item waits for its trigger, which an unknown protocol never shows.
+/// In election timeouts: the longest wait for a trigger. An unrecognised protocol never produces
+/// one.
 const TRIGGER_TIMEOUT: u64 = 3;
 
 impl World {

@@ -1,13 +1,13 @@
-//! Everything around the nodes: time, network, disks and clients.
+//! Simulates the nodes' environment: time, network, disks and clients.
 //!
-//! [`World::next_input`] yields a line for a node, and [`World::output`] takes each line that a node writes.
-//! Lines take effect one by one, so a crash can fall between any two.
+//! [`World::next_input`] yields a line for a node, and [`World::output`] takes each line that a
+//! node writes. Lines take effect one by one, so a crash can fall between any two.
 
 mod clients;
 mod error;
 mod faults;
 mod network;
-mod peace;
+mod recovery;
 mod route;
 
 #[cfg(test)]
@@ -16,13 +16,13 @@ pub(crate) use clients::Request;
 pub use error::{NodeFailure, RunError};
 
 use crate::infer::Inference;
-use crate::judge::{self, Ending, Record, Report};
+use crate::checker::{self, Ending, Record, Report};
 use crate::plan::Plan;
 use crate::protocol::{Message, Node, Operation, excerpt};
 use crate::trace::{Source, Trace};
 use clients::Clients;
 use network::Network;
-use peace::Peace;
+use recovery::Recovery;
 use raftbank_engine::base::random::stream;
 use rand::RngExt;
 use route::Flight;
@@ -51,7 +51,7 @@ enum Due {
     Request(Node, Request),
     Arrival(Rc<Flight>),
     Heal,
-    /// The next request of the peace.
+    /// The next request of the recovery phase.
     Retry,
     End,
 }
@@ -59,7 +59,7 @@ enum Due {
 #[derive(Debug, Default)]
 struct NodeState {
     is_up: bool,
-    lives: u32,
+    starts: u32,
     has_answered_init: bool,
     wake: Option<Slot>,
     disk: BTreeMap<String, Box<RawValue>>,
@@ -72,7 +72,7 @@ struct NodeState {
 pub struct Input {
     pub node: Node,
     pub line: Rc<str>,
-    /// It is an `init`, which begins a life.
+    /// Whether the line is an `init`, which starts the node.
     pub is_init: bool,
 }
 
@@ -91,13 +91,13 @@ pub struct World {
     waiting: Vec<usize>,
     /// In lockstep, the node whose output is awaited.
     stepping: Option<Node>,
-    peace: Option<Peace>,
+    recovery: Option<Recovery>,
     retry: Option<Slot>,
     ending: Option<Ending>,
     last_to_succeed: Node,
     steps: u64,
     messages: u64,
-    /// In messages and on disks.
+    /// Bytes held in messages and on disks.
     held_bytes: usize,
     has_saved: bool,
 }
@@ -115,7 +115,7 @@ impl World {
             trace: Trace::default(),
             waiting: Vec::new(),
             stepping: None,
-            peace: None,
+            recovery: None,
             retry: None,
             ending: None,
             last_to_succeed: Node(0),
@@ -157,7 +157,7 @@ impl World {
         Ok(None)
     }
 
-    /// When something is due next. `None` once the run is over.
+    /// Returns the time of the next scheduled event, or `None` once the run is over.
     pub fn next_time_ms(&self) -> Option<u64> {
         self.queue.first_key_value().filter(|_| self.ending.is_none()).map(|(slot, _)| slot.0)
     }
@@ -192,7 +192,7 @@ impl World {
     /// Ends the run. A node that fails before its first `init_ok` has not been tested at all.
     pub fn fail(&mut self, failure: NodeFailure) -> Result<(), RunError> {
         let state = &self.nodes[failure.node.index()];
-        if state.lives <= 1 && !state.has_answered_init {
+        if state.starts <= 1 && !state.has_answered_init {
             return Err(RunError::Init(failure));
         }
         let last_input = excerpt(state.last_input.trim_end());
@@ -201,14 +201,15 @@ impl World {
         Ok(())
     }
 
-    /// Judges the run. `lag_ms` is the longest time for which the caller fell behind its clock after healing.
+    /// Checks the run. `lag_ms` is the longest time for which the caller fell behind its clock
+    /// after healing.
     pub fn finish(self, lag_ms: u64) -> Report {
-        judge::judge(&Record {
+        checker::check(&Record {
             plan: self.plan,
             trace: self.trace,
             history: self.clients.history,
             inference: self.inference,
-            ending: self.ending.expect("a run is judged when it is over"),
+            ending: self.ending.expect("a run is checked when it is over"),
             steps: self.steps,
             has_saved: self.has_saved,
             lag_ms,
@@ -220,7 +221,7 @@ impl World {
     }
 
     pub fn has_healed(&self) -> bool {
-        self.peace.is_some()
+        self.recovery.is_some()
     }
 
     fn schedule(&mut self, at_ms: u64, due: Due) -> Slot {
@@ -263,7 +264,7 @@ impl World {
             Due::FaultEnds => self.network.update(&mut self.trace),
             Due::Heal => {
                 self.waiting.clear();
-                self.peace = Some(Peace::new(&self.plan, self.trace.last() + 1, self.trace.now_ms));
+                self.recovery = Some(Recovery::new(&self.plan, self.trace.last() + 1, self.trace.now_ms));
                 self.retry();
             }
             Due::Retry => self.retry(),
@@ -283,10 +284,10 @@ impl World {
         self.trace.add(Source::Start, format_args!("START {node}"));
         self.trace.add(Source::Boot, format_args!("BOOT {node}"));
         let state = &mut self.nodes[node.index()];
-        if state.lives > 0 {
+        if state.starts > 0 {
             self.inference.restart(node, &mut self.trace);
         }
-        (state.is_up, state.has_answered_init, state.lives) = (true, false, state.lives + 1);
+        (state.is_up, state.has_answered_init, state.starts) = (true, false, state.starts + 1);
         let all: Vec<_> = Node::first(self.plan.node_count).map(|it| it.to_string()).collect();
         let mut body =
             format!(r#"{{"type":"init","msg_id":1,"node_id":"{node}","node_ids":{}"#, json!(all));
@@ -294,7 +295,7 @@ impl World {
             return self.input_line("\"c0\"", node, &(body + "}"));
         }
         let seed: u32 =
-            stream(self.plan.node_seed, &format!("{node} life {}", state.lives)).random();
+            stream(self.plan.node_seed, &format!("{node} life {}", state.starts)).random();
         let disk = serde_json::to_string(&state.disk).expect("its keys are strings");
         body += &format!(r#","seed":{seed},"disk":{disk}}}"#);
         self.input_line(CONTROL, node, &body)
@@ -307,13 +308,13 @@ impl World {
     }
 
     fn retry(&mut self) {
-        let Some(peace) = &mut self.peace else { return };
-        let waited_ms = self.trace.now_ms - peace.progress_ms;
+        let Some(recovery) = &mut self.recovery else { return };
+        let waited_ms = self.trace.now_ms - recovery.progress_ms;
         if waited_ms >= self.plan.progress_timeout_ms {
-            self.ending = Some(Ending::Stalled { since_ms: peace.progress_ms });
+            self.ending = Some(Ending::Stalled { since_ms: recovery.progress_ms });
             return;
         }
-        let (node, operation) = peace.next_request();
+        let (node, operation) = recovery.next_request();
         self.request(node, operation);
         // Backing off keeps a stalled leader's log short.
         let timeout_ms = self.plan.election_timeout_ms;

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 pub(super) type Link = (Node, Node);
 
-/// What is wrong with a link. Of overlapping faults, the worst counts.
+/// The faults of a link. Where faults overlap, the worst applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Condition {
     pub is_cut: bool,
@@ -92,7 +92,7 @@ impl Network {
         }
     }
 
-    /// When a message arrives, and when its copy does.
+    /// Returns the arrival times of a message and of its duplicate.
     pub fn send(&mut self, link: Link, may_repeat: bool, now_ms: u64) -> [Option<u64>; 2] {
         let Some((condition, rng)) = self.links.get_mut(&link) else {
             // A message to oneself uses no link.

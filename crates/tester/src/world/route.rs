@@ -1,4 +1,4 @@
-//! Carries out a line of a node's output: a message to another node, an answer, a save or a `done`.
+//! Dispatches a line of a node's output: a message to another node, an answer, a save or a `done`.
 
 use super::network::Link;
 use super::{Due, World};
@@ -117,11 +117,11 @@ impl World {
         self.last_to_succeed = node;
         self.trigger(node, &[Trigger::Answer]);
         let now_ms = self.trace.now_ms;
-        let peace = self.peace.as_mut().filter(|peace| request.line >= peace.begins);
-        if let Some(peace) = peace
-            && peace.succeed(request.operation, node, now_ms)
+        let recovery = self.recovery.as_mut().filter(|recovery| request.line >= recovery.begins);
+        if let Some(recovery) = recovery
+            && recovery.succeed(request.operation, node, now_ms)
         {
-            let (at_ms, due) = match peace.is_done {
+            let (at_ms, due) = match recovery.is_done {
                 true => (now_ms.max(self.plan.heal_at_ms + self.plan.peace_ms), Due::End),
                 false => (now_ms, Due::Retry),
             };

@@ -1,5 +1,5 @@
-//! The requests after healing: a read of every key, then a write. Each is retried at one node after
-//! another until it succeeds.
+//! The recovery phase after all faults have healed: a read of every key, then a write. Each request
+//! is retried at one node after another until it succeeds.
 
 use crate::plan::{Action, Plan};
 use crate::protocol::{Node, Operation};
@@ -7,7 +7,7 @@ use crate::trace::LineId;
 use std::collections::BTreeSet;
 
 #[derive(Debug)]
-pub(super) struct Peace {
+pub(super) struct Recovery {
     /// The keys that remain to be read.
     keys: BTreeSet<u32>,
     /// A key that no other request uses.
@@ -22,7 +22,7 @@ pub(super) struct Peace {
     node_count: u8,
 }
 
-impl Peace {
+impl Recovery {
     pub fn new(plan: &Plan, begins: LineId, now_ms: u64) -> Self {
         let keys = plan.items.iter().filter_map(|item| match item.action {
             Action::Request { body, .. } => Some(body.key()),

@@ -1,4 +1,4 @@
-//! The verdict on a run: its first broken property, with the lines that prove it.
+//! Checks a finished run, and reports its first violated property with the log lines that prove it.
 
 mod history;
 
@@ -10,13 +10,13 @@ use history::{Linearizability, TIME_BOUND};
 use raftbank_logs::{self as logs, Span};
 use std::collections::BTreeSet;
 
-/// How many of the last requests are shown of a cluster that makes no progress.
+/// The number of last requests to show for a cluster that makes no progress.
 const STALLED_REQUESTS_SHOWN: usize = 3;
 
 /// A smaller lag is usual, whatever the election timeout.
 const MIN_LAG_MS: u64 = 20;
 
-/// What a finished run leaves behind.
+/// The data of a finished run.
 pub(crate) struct Record {
     pub plan: Plan,
     pub trace: Trace,
@@ -39,10 +39,10 @@ pub(crate) enum Ending {
 #[non_exhaustive]
 pub struct Report {
     pub failure: Option<Failure>,
-    /// Why nobody can tell whether the run was correct, as a clause.
+    /// The reason why the run has no verdict, as a clause.
     pub doubt: Option<String>,
     pub coverage: Coverage,
-    /// Those of Raft's promises that the run put to the test.
+    /// The Raft invariants that the run exercised.
     pub checked: BTreeSet<Property>,
     pub steps: u64,
     pub requests: usize,
@@ -57,14 +57,14 @@ pub struct Report {
     pub(crate) first_success_ms: Option<u64>,
 }
 
-/// Where the knowledge about Raft's promises comes from.
+/// The source of the evidence for Raft's invariants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Coverage {
     Inferred,
     /// The nodes print the lines of `docs/log-viewer.md`.
     Printed,
-    /// Only answers and progress were judged, for this reason.
+    /// Only answers and progress were checked, for this reason.
     AnswersOnly(String),
 }
 
@@ -100,18 +100,18 @@ pub enum Property {
 }
 
 impl Report {
-    /// When this property broke, if it was the first to break.
+    /// Returns the time at which this property was violated, if it was the first violation.
     pub fn broken_at_ms(&self, property: Property) -> Option<u64> {
         self.failure.as_ref().filter(|it| it.property == property).map(|it| it.at_ms)
     }
 }
 
 impl Property {
-    /// Its name for programs.
+    /// Returns the name used in JSON output.
     pub fn name(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
-            Self::Raft(promise) => promise.name(),
+            Self::Raft(property) => property.name(),
             Self::MajorityElects => "majority-elects",
             Self::PreviousEntry => "previous-entry",
             Self::Progress => "progress",
@@ -129,7 +129,7 @@ pub(crate) struct Finding {
     pub proof: Vec<LineId>,
 }
 
-pub(crate) fn judge(record: &Record) -> Report {
+pub(crate) fn check(record: &Record) -> Report {
     let Record { history, inference, trace, .. } = record;
     let coverage = record.coverage();
     let source = match coverage {
@@ -138,7 +138,7 @@ pub(crate) fn judge(record: &Record) -> Report {
         Coverage::AnswersOnly(_) => None,
     };
     let (mut findings, mut checked, mut doubt) = (Vec::new(), BTreeSet::new(), None);
-    findings.extend(source.and_then(|source| record.check_promises(source, &mut checked)));
+    findings.extend(source.and_then(|source| record.check_invariants(source, &mut checked)));
     if coverage == Coverage::Inferred {
         checked.extend(&inference.checked);
         findings.extend(inference.finding.clone());
@@ -197,7 +197,7 @@ impl Record {
         self.lag_ms > (self.plan.election_timeout_ms / 4).max(MIN_LAG_MS)
     }
 
-    fn check_promises(&self, source: Source, checked: &mut BTreeSet<Property>) -> Option<Finding> {
+    fn check_invariants(&self, source: Source, checked: &mut BTreeSet<Property>) -> Option<Finding> {
         let log =
             self.trace.render(&self.plan.name, &[Source::Tester, Source::Start, source], u64::MAX);
         let report = raftbank_logs::examine(log.text.as_bytes()).ok()?;
