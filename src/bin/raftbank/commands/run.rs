@@ -1,5 +1,4 @@
-//! `raftbank run`: replays a run that the page or the swarm exported or shared, or plays a
-//! scenario; and makes a link of it.
+//! `raftbank run`: replays a saved or shared run, or plays a scenario.
 
 mod homework;
 
@@ -19,10 +18,9 @@ use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// How many steps are made between two updates of the progress.
+/// Simulation steps between progress updates.
 const STEPS_PER_UPDATE: u64 = 1000;
 
-/// What is asked for.
 #[derive(Args)]
 pub struct Arguments {
     /// A run as the page exports it, a link to one, a scenario as text, or a scenario of the
@@ -32,21 +30,21 @@ pub struct Arguments {
     /// Prints every event with the state of its server, as lines of JSON.
     #[arg(long)]
     trace: bool,
-    /// Prints what Raft did as lines that 'raftbank check' reads.
+    /// Prints the Raft events as log lines that 'raftbank check' reads.
     #[arg(long, conflicts_with = "trace")]
     lines: bool,
-    /// Asks at the end why something is as it is: 'no leader', 'S1', 'S2 vote S1', 'S1 block 7' or
-    /// 'Alice #1'. Can be given several times.
+    /// Explains the state at the end: 'no leader', 'S1', 'S2 vote S1', 'S1 block 7' or 'Alice #1'.
+    /// Can be given several times.
     #[arg(long, value_name = "QUESTION")]
     why: Vec<Question>,
     /// Prints the run as scenario text, which plays to the same events.
     #[arg(long, conflicts_with_all = ["trace", "lines"])]
     text: bool,
-    /// Writes what 'raftbank audit' reads into this folder: each server's chain and each client's
-    /// receipts, as they are at the end.
+    /// Writes each server's chain and each client's receipts into this folder, for 'raftbank
+    /// audit'.
     #[arg(long, value_name = "FOLDER")]
     evidence: Option<PathBuf>,
-    /// Of a lesson with several runs, takes only this one. Otherwise all are printed, but --trace,
+    /// Selects one run of a lesson that has several. Otherwise all are printed, but --trace,
     /// --lines, --text and --evidence take the first.
     #[arg(long, value_name = "NUMBER")]
     part: Option<NonZeroUsize>,
@@ -59,8 +57,8 @@ pub struct Arguments {
     link: Option<String>,
 }
 
-/// Replays the run; the exit code is 1 if it cannot be read, does not go as the file says, or a
-/// judge objects.
+/// Replays the run. The exit code is 1 if it cannot be read, differs from its seal or expectations,
+/// or violates an invariant.
 pub fn main(arguments: &Arguments) -> ExitCode {
     if arguments.list {
         list();
@@ -71,7 +69,7 @@ pub fn main(arguments: &Arguments) -> ExitCode {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
         Err(why) => {
-            // A link is too long to say again.
+            // A link is too long to repeat in the message.
             let name = if is_link(file) { "the link" } else { file };
             errln!("{name}: {why}");
             ExitCode::FAILURE
@@ -92,18 +90,18 @@ fn is_link(argument: &str) -> bool {
     Link::find(argument).is_some()
 }
 
-/// The runs of a file, and what is known of its text.
+/// The runs that a file or link contains, and what is known about their source.
 struct Opened {
     /// At least one, each with its transcript.
     runs: Vec<(Run, Vec<String>)>,
     claim: String,
     /// True for a run that was saved, false for a scenario.
     is_stored: bool,
-    /// True for a scenario that says something to a reader. Its link holds its text.
+    /// True for a scenario with steps or a goal. Its link holds its text instead of its run.
     is_lesson: bool,
-    /// Why a scenario plays on an older engine.
+    /// The reason why a scenario plays on an older engine revision.
     engine_note: Option<String>,
-    /// Why a scenario ended early.
+    /// The error that ended a scenario early.
     failure: Option<ScenarioError>,
 }
 
@@ -131,7 +129,7 @@ fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
     let mut clean = true;
     for part in parts {
         if count > 1 && arguments.link.is_none() {
-            say(format!("run {part} of {count}"), quiet);
+            print_line(format!("run {part} of {count}"), quiet);
         }
         clean &= play_run(&opened, part - 1, &text, arguments)?;
     }
@@ -142,7 +140,7 @@ fn play(file: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
 fn grade(text: &str, code: &str, arguments: &Arguments) -> Result<bool, Box<dyn Error>> {
     let homework::Graded { run, report, passes } = homework::grade(text, code)?;
     let quiet = arguments.is_quiet();
-    report.into_iter().for_each(|line| say(line, quiet));
+    report.into_iter().for_each(|line| print_line(line, quiet));
     if quiet || arguments.evidence.is_some() || !arguments.why.is_empty() {
         play_run(
             &Opened::stored(run, "A solution of a challenge.".to_owned()),
@@ -168,7 +166,7 @@ impl Arguments {
     }
 }
 
-/// Prints what is asked for of one run; true if no judge objects.
+/// Replays one run and prints the requested output. Returns true if no invariant was violated.
 fn play_run(
     opened: &Opened,
     index: usize,
@@ -185,14 +183,14 @@ fn play_run(
         transcript.iter().for_each(|line| outln!("{line}"));
     }
     if let Some(note) = &opened.engine_note {
-        say(note.clone(), quiet);
+        print_line(note.clone(), quiet);
     }
     let replay = replay(run, print, opened.is_stored)?;
     let simulation = replay.simulation();
     if let Some(note) = replay.engine_note().filter(|_| opened.is_stored) {
-        say(note, quiet);
+        print_line(note, quiet);
     }
-    // An older engine's run is passed on as it played here.
+    // A run from an older engine revision is exported as it replayed here.
     let (name, look) = (run.name.clone(), run.look.clone());
     let run = Run { name, look, seal: replay.seal(), ..simulation.to_run() };
     if arguments.text {
@@ -207,15 +205,15 @@ fn play_run(
         let balances = simulation.checkers().committed().balances().iter();
         let balances: Vec<_> =
             balances.map(|(account, amount)| format!("{account} {amount}")).collect();
-        say(format!("balances: {}", balances.join(", ")), quiet);
+        print_line(format!("balances: {}", balances.join(", ")), quiet);
     }
-    let clean = tell(&replay, quiet);
+    let clean = print_verdict(&replay, quiet);
     if let Some(folder) = &arguments.evidence {
-        say(evidence::write(simulation.world(), folder)?.join("\n"), quiet);
+        print_line(evidence::write(simulation.world(), folder)?.join("\n"), quiet);
     }
     for question in &arguments.why {
         let answer = why::answer(simulation.world(), simulation.trace(), question);
-        say(format!("\n{question}?\n{answer:#}"), quiet);
+        print_line(format!("\n{question}?\n{answer:#}"), quiet);
     }
     Ok(clean)
 }
@@ -243,7 +241,7 @@ fn play_scenario(text: &str) -> Result<Opened, ScenarioError> {
     Ok(Opened { runs, claim, is_stored: false, is_lesson, engine_note, failure })
 }
 
-/// Prints the events after one, and returns the last.
+/// A function that prints the events after an id, and returns the last id.
 type Print = fn(EventId, &Simulation) -> EventId;
 
 fn print_lines_after(seen: EventId, simulation: &Simulation) -> EventId {
@@ -254,7 +252,7 @@ fn print_lines_after(seen: EventId, simulation: &Simulation) -> EventId {
 fn replay(run: &Run, print: Option<Print>, is_stored: bool) -> Result<Replay, RunError> {
     let mut run = run.clone();
     if is_stored {
-        // Opening may start over on another engine, so events are printed once that is settled.
+        // Opening may restart on another engine revision, so print events only in a second replay.
         let opened = finish(run.clone().open()?, None);
         if print.is_none() {
             return opened;
@@ -282,30 +280,31 @@ fn finish(mut replay: Replay, print: Option<Print>) -> Result<Replay, RunError> 
     }
 }
 
-/// Says what the judges say; beside the output proper, where that is for machines.
-fn tell(replay: &Replay, quiet: bool) -> bool {
+/// Prints the checkers' verdict and compares the seal. Returns true if both are fine. With `quiet`,
+/// prints to standard error.
+fn print_verdict(replay: &Replay, quiet: bool) -> bool {
     let simulation = replay.simulation();
     let (events, now) = (simulation.trace().last_id().0, simulation.world().now());
-    say(format!("{events} events by {now}"), quiet);
+    print_line(format!("{events} events by {now}"), quiet);
     for violation in simulation.checkers().violations() {
-        say(format!("violated: {violation}"), quiet);
+        print_line(format!("violated: {violation}"), quiet);
     }
     let verdict = replay.verdict();
     match (verdict, replay.finding()) {
-        (Verdict::Holds, _) => say("sealed: every event is as it was".to_owned(), quiet),
+        (Verdict::Holds, _) => print_line("sealed: every event is as it was".to_owned(), quiet),
         (Verdict::Broken, Finding::Differs { said, seen, .. }) => {
             let said = said.map_or("no seal".to_owned(), |said| said.to_string());
             let text = format!(
                 "not as it was: the run says {said}, and here it had {seen}; it was altered, or \
                  made by another version of Raftbank"
             );
-            say(text, quiet);
+            print_line(text, quiet);
         }
         _ => {}
     }
     simulation.checkers().is_clean() && verdict != Verdict::Broken
 }
 
-fn say(line: String, traced: bool) {
-    if traced { errln!("{line}") } else { outln!("{line}") }
+fn print_line(line: String, to_stderr: bool) {
+    if to_stderr { errln!("{line}") } else { outln!("{line}") }
 }

@@ -1,4 +1,5 @@
-//! `raftbank search`: the page's *Find a failure*, in a terminal.
+//! `raftbank search`: looks for a short run that violates an invariant, like the page's *Find a
+//! failure*.
 
 use crate::commands::swarm::{Seeds, parse_seeds};
 use crate::support::source::{SourceError, read_playable};
@@ -83,5 +84,5 @@ fn print(found: &Found) {
     for stamped in &run.actions {
         outln!("  {}  {}", stamped.at, stamped.action);
     }
-    outln!("  {}  {} is broken", run.until, property.name());
+    outln!("  {}  {} is violated", run.until, property.name());
 }

@@ -1,6 +1,6 @@
-//! `raftbank swarm`: many random runs, on all processors.
+//! `raftbank swarm`: runs many random simulations with faults, on all processors.
 
-#![expect(clippy::disallowed_types, reason = "people wait for it, by their own clocks")]
+#![expect(clippy::disallowed_types, reason = "time limits and progress use real time")]
 
 use crate::support::findings::{self, Outcome};
 use crate::support::seed_thread::{report_panics, with_seed};
@@ -17,19 +17,18 @@ use std::sync::mpsc::{Sender, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// How often a long search says how far it is.
+/// Time between progress lines.
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
 
-/// What is asked for.
 #[derive(Args)]
 pub struct Arguments {
     /// The seeds to run, the second one not included, as in 0..200.
     #[arg(long, value_parser = parse_seeds, default_value = "0..1000")]
     seeds: Seeds,
-    /// Begins no further seed after so many minutes.
+    /// Starts no further seed after this many minutes.
     #[arg(long)]
     minutes: Option<u64>,
-    /// Runs at a time; as many as there are processors unless given.
+    /// The number of parallel runs [default: one for each processor].
     #[arg(long)]
     jobs: Option<u16>,
     /// Prints one line of JSON for each seed, and one for all of them at the end.
@@ -38,85 +37,98 @@ pub struct Arguments {
     /// Adds the hash of all events to each line, which takes as long as the run itself.
     #[arg(long)]
     digest: bool,
-    /// Where failing runs are written to.
+    /// The folder for failing runs.
     #[arg(long, default_value = "target/swarm")]
     out: PathBuf,
     /// Switches a rule off. May be given several times.
     #[arg(long, value_name = "RULE")]
     rule_off: Vec<Rule>,
-    /// Has the servers and clients of all runs sign what they say.
+    /// Makes servers and clients sign their messages.
     #[arg(long)]
     signatures: bool,
-    /// Runs an earlier engine revision, with the faults that it had.
+    /// Runs an earlier engine revision, including its bugs.
     #[arg(long, value_name = "NUMBER", value_parser = parse_revision, conflicts_with = "prove")]
     revision: Option<Revision>,
     /// Stops at the first seed that fails.
     #[arg(long)]
     first: bool,
-    /// Tries to shrink a failing run with so many executions; 0 leaves it as it is.
+    /// The most executions to spend on shrinking a failing run; 0 switches shrinking off.
     #[arg(long, default_value_t = shrink::EXECUTIONS)]
     shrink: u32,
-    /// Switches off one safety rule after the other, and tells how many seeds it takes to find out.
+    /// Switches off each safety rule in turn, and reports how many seeds it takes to find a
+    /// violation.
     #[arg(long, conflicts_with_all = ["rule_off", "json", "first"])]
     prove: bool,
 }
 
-/// Seeds, from the first to before the end.
+/// A half-open range of seeds.
 #[derive(Clone, Copy)]
 pub struct Seeds {
     pub first: u64,
     pub end: u64,
 }
 
-fn parse_revision(text: &str) -> Result<Revision, String> {
-    let revision = text.parse().ok().and_then(|number| Revision(number).check().ok());
-    revision.ok_or_else(|| format!("write a number from 0 to {}", Revision::CURRENT))
+#[derive(Debug, thiserror::Error)]
+pub enum ArgumentError {
+    #[error("write a number from 0 to {}", Revision::CURRENT)]
+    Revision,
+    #[error("write two numbers, as in 0..200")]
+    NotARange,
+    #[error("'{0}' is not a seed: write a number from 0 to 2^64 - 1")]
+    Seed(String),
+    #[error("the second number must be above the first")]
+    EmptyRange,
 }
 
-pub fn parse_seeds(text: &str) -> Result<Seeds, String> {
-    let (first, end) = text.split_once("..").ok_or("write two numbers, as in 0..200")?;
+fn parse_revision(text: &str) -> Result<Revision, ArgumentError> {
+    let revision = text.parse().ok().and_then(|number| Revision(number).check().ok());
+    revision.ok_or(ArgumentError::Revision)
+}
+
+pub fn parse_seeds(text: &str) -> Result<Seeds, ArgumentError> {
+    let (first, end) = text.split_once("..").ok_or(ArgumentError::NotARange)?;
     let number = |text: &str| {
-        text.parse().map_err(|_| format!("'{text}' is no seed: write a number from 0 to 2^64 - 1"))
+        text.parse().map_err(|_| ArgumentError::Seed(text.to_owned()))
     };
     let seeds = Seeds { first: number(first)?, end: number(end)? };
     if seeds.first >= seeds.end {
-        return Err("the second number must be above the first".to_owned());
+        return Err(ArgumentError::EmptyRange);
     }
     Ok(seeds)
 }
 
-/// Runs the seeds; the exit code is 1 if one of them failed, or, with `--prove`, if a rule was
-/// not found out.
+/// Runs the seeds. The exit code is 1 if one failed or, with `--prove`, if switching a rule off
+/// caused no violation.
 pub fn main(arguments: &Arguments) -> ExitCode {
     report_panics(arguments.json);
-    let fine = if arguments.prove { prove(arguments) } else { look(arguments) };
-    if fine { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    let passed = if arguments.prove { prove(arguments) } else { run_seeds(arguments) };
+    if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-fn look(arguments: &Arguments) -> bool {
+fn run_seeds(arguments: &Arguments) -> bool {
     let off = arguments.rule_off.iter();
     let mut usual = Rules::ALL_ON;
     usual.revision = arguments.revision.unwrap_or_default();
     let first = if arguments.signatures { usual.with(Rule::Signatures) } else { usual };
     let rules = off.fold(first, |rules, rule| rules.without(*rule));
-    let mut sums = findings::Sums::default();
+    let mut totals = findings::Totals::default();
     let options = Options { rules, digest: arguments.digest, sought: None };
     search(arguments, &options, arguments.first, |outcome| {
-        sums.add(outcome);
-        findings::tell(outcome, arguments.json, &arguments.out, arguments.shrink);
+        totals.add(outcome);
+        findings::print(outcome, arguments.json, &arguments.out, arguments.shrink);
     });
-    sums.tell(arguments.json);
-    sums.failed == 0
+    totals.print(arguments.json);
+    totals.failed == 0
 }
 
-/// For each safety rule: the first seed in which what it defends breaks without it, and how short
-/// its run gets.
+/// For each safety rule, finds the first seed that violates its invariant when the rule is off, and
+/// prints the size of the shrunk run.
 fn prove(arguments: &Arguments) -> bool {
-    outln!("| rule | seeds | broken | actions | events | servers |");
+    outln!("| rule | seeds | violated | actions | events | servers |");
     outln!("|---|---|---|---|---|---|");
     let mut all = true;
     for rule in Rule::ALL {
-        // The others only keep the bank going: no run without them says anything wrong.
+        // The other rules protect only liveness, so there is no violation to find.
         let RuleEffect::Safety(property) = RuleEffect::of(rule) else { continue };
         let rules = Rules::ALL_ON.without(rule);
         let options = Options { rules, digest: false, sought: Some(property) };
@@ -137,8 +149,8 @@ fn prove(arguments: &Arguments) -> bool {
     all
 }
 
-/// Runs seeds on all processors; what comes of them is handed over in the order in which it comes.
-/// With `until_failure`, every seed below the first that fails is still run.
+/// Runs seeds in parallel, and passes each outcome to `each` as it arrives. With `until_failure`,
+/// every seed below the first failing one is still run.
 fn search(
     arguments: &Arguments,
     options: &Options,
@@ -151,7 +163,7 @@ fn search(
     let (sender, outcomes) = channel();
     let began = Instant::now();
     let limit = arguments.minutes.map(|minutes| Duration::from_secs(minutes * 60));
-    let (mut told_at, mut done, mut events) = (began, 0_u64, 0_u64);
+    let (mut progress_at, mut done, mut events) = (began, 0_u64, 0_u64);
     thread::scope(|scope| {
         for _ in 0..jobs {
             let (sender, next, stop) = (sender.clone(), &next, &stop);
@@ -165,8 +177,8 @@ fn search(
                 stop.store(true, Ordering::Relaxed);
             }
             each(&outcome);
-            if told_at.elapsed() >= PROGRESS_EVERY {
-                told_at = Instant::now();
+            if progress_at.elapsed() >= PROGRESS_EVERY {
+                progress_at = Instant::now();
                 progress(done, end - first, events, began.elapsed());
             }
         }
@@ -183,7 +195,7 @@ fn processors() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// Takes one seed after the other until there are none left.
+/// Worker thread: takes seeds until there are none left.
 fn work(
     next: &AtomicU64,
     end: u64,

@@ -1,4 +1,5 @@
-//! What a run leaves to whoever audits it: a file for each server's disk and each client's receipt.
+//! Writes a run's evidence for `raftbank audit`: a file for each server's chain and each client's
+//! receipts.
 
 use crate::support::source;
 use raftbank::audit::Excerpt;

@@ -1,4 +1,4 @@
-//! What came of random runs, as lines for people and for machines, and failing runs as files.
+//! Reports the results of swarm runs as text or JSON, and saves failing runs.
 
 use crate::support::seed_thread::with_seed;
 use crate::support::terminal::{errln, outln};
@@ -12,17 +12,15 @@ use std::fs;
 use std::panic::{self, AssertUnwindSafe};
 use std::path::{Path, PathBuf};
 
-/// How one seed went.
+/// The result of one seed.
 #[derive(Clone)]
 pub enum Outcome {
-    /// As it should.
     Passed(Report),
-    /// A promise was broken, or an assertion of the engine.
+    /// An invariant was violated, or an assertion in the engine failed.
     Failed(Failure),
 }
 
 impl Outcome {
-    /// True unless it went as it should.
     pub fn failed(&self) -> bool {
         !matches!(self, Self::Passed(_))
     }
@@ -35,16 +33,16 @@ impl Outcome {
     }
 }
 
-/// What is known of all seeds together. Sums of several ranges add up.
+/// Totals over all seeds. The totals of several ranges can be added.
 #[derive(Default)]
-pub struct Sums {
+pub struct Totals {
     pub passed: u64,
     pub failed: u64,
     pub events: u64,
     pub virtual_us: u64,
 }
 
-impl Sums {
+impl Totals {
     /// Adds a seed.
     pub fn add(&mut self, outcome: &Outcome) {
         self.events += outcome.events();
@@ -60,8 +58,8 @@ impl Sums {
         }
     }
 
-    /// Tells them.
-    pub fn tell(&self, as_json: bool) {
+    /// Prints the totals.
+    pub fn print(&self, as_json: bool) {
         let Self { passed, failed, events, virtual_us } = self;
         if as_json {
             outln!(
@@ -70,14 +68,14 @@ impl Sums {
                         "virtual_us": virtual_us })
             );
         } else {
-            outln!("{events} events judged in {} s of virtual time", virtual_us / 1_000_000);
+            outln!("{events} events checked in {} s of virtual time", virtual_us / 1_000_000);
             outln!("{passed} passed, {failed} failed");
         }
     }
 }
 
-/// Tells of one seed. A run that failed is shrunk and written down first.
-pub fn tell(outcome: &Outcome, as_json: bool, out: &Path, executions: u32) {
+/// Prints the result of one seed. A failing run is shrunk and saved first.
+pub fn print(outcome: &Outcome, as_json: bool, out: &Path, executions: u32) {
     match outcome {
         Outcome::Passed(report) if as_json => outln!("{}", passed(report)),
         Outcome::Passed(_) => {}
@@ -91,14 +89,14 @@ pub fn tell(outcome: &Outcome, as_json: bool, out: &Path, executions: u32) {
                 let (from, to) = (failure.run.actions.len(), shrunk.run.actions.len());
                 outln!("  shrunk from {from} actions to {to}, {} events", shrunk.events);
                 files.iter().for_each(|file| outln!("  the run: {}", file.display()));
-                again(failure);
+                print_reproduction(failure);
             }
         }
     }
 }
 
-/// Prints the command that finds it again.
-fn again(failure: &Failure) {
+/// Prints the command that reproduces a failure.
+fn print_reproduction(failure: &Failure) {
     let (seed, rules) = (failure.seed, failure.run.config.rules);
     let signs = if rules.is_on(Rule::Signatures) { " --signatures" } else { "" };
     let off: String = rules.off().map(|rule| format!(" --rule-off {rule}")).collect();
@@ -129,14 +127,14 @@ fn failed(failure: &Failure, shrunk: &Shrunk, file: Option<&Path>) -> serde_json
     })
 }
 
-/// Writes a failing run, the shrunk one, and the shrunk one as text. The file is the shrunk one's,
-/// which the page and `raftbank run` open.
+/// Saves a failing run, its shrunk form, and that form as scenario text. Returns the path of the
+/// shrunk run, which the page and `raftbank run` open.
 fn save(folder: &Path, failure: &Failure, shrunk: &Shrunk) -> Option<PathBuf> {
     let name = |ending: &str| folder.join(format!("seed-{}{ending}", failure.seed));
     let file = name(".min.json");
     let written = fs::create_dir_all(folder)
         .and_then(|()| fs::write(name(".json"), failure.run.to_json()))
-        .and_then(|()| fs::write(name(".txt"), story(shrunk)))
+        .and_then(|()| fs::write(name(".txt"), scenario_text(shrunk)))
         .and_then(|()| fs::write(&file, shrunk.run.to_json()));
     match written {
         Ok(()) => Some(file),
@@ -147,15 +145,15 @@ fn save(folder: &Path, failure: &Failure, shrunk: &Shrunk) -> Option<PathBuf> {
     }
 }
 
-/// A run as text. One that breaks an assertion is told up to the step before that: whoever goes
-/// further breaks it again, and must not take the search with him.
-fn story(shrunk: &Shrunk) -> String {
+/// Converts a run to scenario text. If the run trips an assertion, the text stops one step earlier,
+/// because replaying that step would panic again.
+fn scenario_text(shrunk: &Shrunk) -> String {
     let (mut run, claim) = (shrunk.run.clone(), shrunk.wrong.to_string());
     if shrunk.wrong.kind == FailureKind::Assertion {
         (run.steps, run.until) = (run.steps.saturating_sub(1), OPEN_END);
     }
-    let told = panic::catch_unwind(AssertUnwindSafe(|| to_text(&run, &claim)));
-    match told {
+    let text = panic::catch_unwind(AssertUnwindSafe(|| to_text(&run, &claim)));
+    match text {
         Ok(Ok(text)) => text,
         Ok(Err(why)) => format!("# {claim}\n# {why}\n"),
         Err(_) => format!("# {claim}\n# To replay it breaks the assertion again.\n"),
@@ -195,10 +193,10 @@ mod tests {
 
     /// The last step would break the assertion.
     #[test]
-    fn a_run_that_breaks_an_assertion_is_told_up_to_there() {
+    fn scenario_text_stops_before_a_failed_assertion() {
         for (kind, missing) in [(FailureKind::Stuck, 0), (FailureKind::Assertion, 1)] {
             let shrunk = shrunk(kind);
-            let scenario = Scenario::parse(&story(&shrunk)).expect("it is a scenario");
+            let scenario = Scenario::parse(&scenario_text(&shrunk)).expect("it is a scenario");
             assert!(scenario.claim.ends_with("this must not be"), "{}", scenario.claim);
             let (_, simulation) = play_exactly(&scenario).expect("it plays");
             assert_eq!(simulation.world().steps() + missing, shrunk.run.steps);

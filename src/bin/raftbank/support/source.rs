@@ -46,7 +46,7 @@ pub fn read_input(source: impl Read) -> Result<String, SourceError> {
     Ok(input::decode(&bytes)?)
 }
 
-/// The run or scenario that an argument stands for, and what its link asks for, if it has one.
+/// Returns the text of the run or scenario that an argument names, and the options of its link.
 pub fn read_playable(argument: &str) -> Result<(String, LinkOptions), SourceError> {
     let plain = |text| (text, LinkOptions::default());
     if let Some(link) = Link::find(argument) {

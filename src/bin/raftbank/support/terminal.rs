@@ -28,7 +28,8 @@ pub fn print(text: &str) {
     }
 }
 
-/// False if nobody reads any more. A command that has its verdict goes on to its exit code.
+/// Prints to standard output. Returns false if the pipe is closed, so that the caller can still
+/// return its exit code.
 pub fn try_print(text: &str) -> bool {
     match io::stdout().write_all(escape(text).as_bytes()) {
         Ok(()) => true,
@@ -59,7 +60,7 @@ fn escape(text: &str) -> String {
     escaped
 }
 
-/// Reports on the standard error how far a long task is. A short one prints nothing.
+/// Reports the progress of a long task on standard error. A short task prints nothing.
 pub struct Progress {
     task: &'static str,
     shown_at: Instant,
@@ -77,9 +78,4 @@ impl Progress {
             errln!("{}: {:.0}%", self.task, done * 100.0);
         }
     }
-}
-
-/// `1 run`, `2 runs`.
-pub fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }

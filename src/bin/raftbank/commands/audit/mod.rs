@@ -1,4 +1,4 @@
-//! `raftbank audit`: checks receipts and chains without their bank, and names who lied.
+//! `raftbank audit`: verifies receipts and chains offline, and names the servers that lied.
 
 mod text;
 
@@ -11,13 +11,12 @@ use raftbank::sim::chain_of_file;
 use serde_json::json;
 use std::process::ExitCode;
 
-/// What is asked for.
 #[derive(Args)]
 pub struct Arguments {
-    /// Receipts and servers' disks as the page saves them, and what 'raftbank run --evidence' writes.
+    /// Receipts and server disks saved from the page, or the files of 'raftbank run --evidence'.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<String>,
-    /// Prints what was found as one line of JSON.
+    /// Prints the result as one line of JSON.
     #[arg(long)]
     json: bool,
     /// Lists every file, contradiction and signature, however long that gets.
@@ -25,11 +24,11 @@ pub struct Arguments {
     all: bool,
 }
 
-/// Audits files. The exit code is 0 if they are proved and agree, 1 if they contradict each other,
-/// and 2 if that cannot be told.
+/// Audits files. The exit code is 0 if they verify and agree, 1 if they contradict each other, and
+/// 2 if the evidence cannot tell.
 pub fn main(arguments: &Arguments) -> ExitCode {
     let mut names = arguments.files.clone();
-    // Programs find a file's result by its place among the arguments.
+    // JSON results must keep the order of the arguments.
     if !arguments.json {
         names.sort();
         names.dedup();

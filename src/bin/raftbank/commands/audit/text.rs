@@ -1,14 +1,14 @@
-//! An audit's report for people: the verdict first, and no more than a screen.
+//! Formats an audit report for the terminal: the verdict first, and at most one screen.
 
 use super::accusation;
 use raftbank::audit::{Conflict, Conviction, Report};
 use raftbank::base::verdict::Verdict;
 use std::collections::BTreeSet;
 
-/// How many lines the report should have. The files that are proved get what room is left.
+/// The target length of the report. Verified files are listed in whatever room is left.
 const SCREEN_LINES: usize = 20;
 
-/// How many files that prove nothing are listed.
+/// The most unverifiable files to list.
 const FAILURES_SHOWN: usize = 3;
 
 pub fn headline(report: &Report) -> String {
@@ -55,7 +55,7 @@ pub fn render(names: &[String], report: &Report, shows_all: bool) -> String {
     let apart = |places: &[usize; 2]| {
         let [one, other] = places.map(|place| &names[place]);
         format!(
-            "Nobody can tell whether {one} and {other} agree: add a chain that has the blocks between them."
+            "Cannot tell whether {one} and {other} agree: add a chain that has the blocks between them."
         )
     };
     text.list(report.apart.iter().map(apart), 1);
@@ -78,8 +78,8 @@ pub fn render(names: &[String], report: &Report, shows_all: bool) -> String {
 
 fn conviction(Conviction { lie, signatures }: &Conviction) -> String {
     let mut text = format!("{}.\n", accusation(lie));
-    for (said, signature) in lie.texts.iter().zip(signatures) {
-        text += &format!("  signed: {} {said}\n          {signature}\n", lie.liar);
+    for (statement, signature) in lie.texts.iter().zip(signatures) {
+        text += &format!("  signed: {} {statement}\n          {signature}\n", lie.liar);
     }
     text + "  " + lie.pair.reason()
 }

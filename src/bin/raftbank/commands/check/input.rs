@@ -10,7 +10,7 @@ use walkdir::WalkDir;
 
 const PIECE_BYTES: usize = 1 << 20;
 
-/// More than a cluster has logs, and fewer than a home folder has files.
+/// A limit that a cluster's logs stay under, but that stops a scan of a whole home folder.
 const MAX_FILES: usize = 10_000;
 
 #[derive(Debug, thiserror::Error)]
@@ -39,7 +39,7 @@ impl Error {
     }
 }
 
-/// Files, with those of folders in the order of their names.
+/// The files to read, with folders expanded in name order.
 pub struct Inputs(Vec<PathBuf>);
 
 impl Inputs {
@@ -89,12 +89,13 @@ impl Inputs {
         set.finish().map_err(|why| Error::unusable(&self.0, why))
     }
 
-    /// The files as the page fetches them: numbered, with their names and the options in an index.
+    /// Returns the files to serve to the page: the logs under numbers, and an index with their
+    /// names and the options.
     pub fn for_page(&self, options: &Options) -> Result<Vec<(String, Vec<u8>)>, Error> {
         let patterns: Vec<_> = options.patterns.iter().map(Pattern::to_string).collect();
         let index = json!({ "files": self.names(), "words": options.words, "patterns": patterns });
         let mut files = vec![("index.json".to_owned(), index.to_string().into_bytes())];
-        // One byte more shows the page that the log goes on.
+        // One extra byte tells the page that the log was truncated.
         let mut room = MAX_BYTES + 1;
         for (number, path) in self.0.iter().enumerate() {
             let mut content = Vec::new();
@@ -119,7 +120,7 @@ fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Error> {
     let mut files = Vec::new();
     for entry in visible {
         let path = entry.map_err(|error| Error::Io(folder.to_owned(), error.into()))?.into_path();
-        // Kubernetes keeps links to its logs.
+        // Follow symbolic links, which Kubernetes uses for its logs.
         if path.is_file() {
             files.push(path);
         }

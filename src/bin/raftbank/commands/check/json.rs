@@ -1,4 +1,4 @@
-//! An analysis as one line of JSON. Line numbers are those of each line's own file.
+//! Formats a log analysis as one line of JSON. Line numbers are relative to each file.
 
 use raftbank::logs::{Analysis, Diagnosis, Finding, Log, Outcome, Run, Statement};
 use serde_json::{Value, json};

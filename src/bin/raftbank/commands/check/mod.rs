@@ -1,4 +1,4 @@
-//! `raftbank check`: says what happened in a Raft cluster and whether it stayed safe, from its logs.
+//! `raftbank check`: runs the log reader, which diagnoses a Raft cluster and checks its safety.
 
 mod input;
 mod json;
@@ -19,8 +19,8 @@ pub struct Arguments {
     /// Logs or folders of logs, plain or in gzip; '-' for the standard input.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// A word of the log, and the kind of line that it stands for. May be given several times.
-    #[arg(long, value_name = "WORD=KIND", value_parser = meaning)]
+    /// Maps a word in the log to a kind of line. May be given several times.
+    #[arg(long, value_name = "WORD=KIND", value_parser = parse_word)]
     word: Vec<(String, String)>,
     /// A kind and the wording of its lines: 'LEAD=node {server} won term {term}'. May be given
     /// several times.
@@ -29,7 +29,7 @@ pub struct Arguments {
     /// A file with such a pattern on each line.
     #[arg(long, value_name = "FILE")]
     patterns: Option<PathBuf>,
-    /// Prints what was found as one line of JSON.
+    /// Prints the result as one line of JSON.
     #[arg(long)]
     json: bool,
     /// Opens the logs in the page, which is served on this machine only.
@@ -37,7 +37,7 @@ pub struct Arguments {
     open: bool,
 }
 
-/// The exit code is 0 if what could be checked held, 1 if a promise was broken, and 2 if nothing
+/// The exit code is 0 if all checkable invariants held, 1 if one was violated, and 2 if nothing
 /// could be checked.
 pub fn main(arguments: &Arguments) -> ExitCode {
     run(arguments).unwrap_or_else(|error| {
@@ -74,11 +74,15 @@ fn options(arguments: &Arguments) -> Result<Options, Error> {
     Ok(options)
 }
 
+#[derive(Debug, thiserror::Error)]
+#[error("write a word and what it stands for, one of {}", KINDS.map(|(kind, _)| kind).join(", "))]
+struct BadWord;
+
 /// Parses `Elected=LEAD`.
-fn meaning(text: &str) -> Result<(String, String), String> {
+fn parse_word(text: &str) -> Result<(String, String), BadWord> {
     let kinds = KINDS.map(|(kind, _)| kind);
     match text.split_once('=') {
         Some((word, kind)) if kinds.contains(&kind) => Ok((word.to_owned(), kind.to_owned())),
-        _ => Err(format!("write a word and what it stands for, one of {}", kinds.join(", "))),
+        _ => Err(BadWord),
     }
 }

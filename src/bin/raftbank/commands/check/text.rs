@@ -1,18 +1,18 @@
-//! An analysis for the terminal: the tester's verdict, broken promises, the diagnosis, and then how
-//! much of the log was understood.
+//! Formats a log analysis for the terminal: test results, violated invariants, the diagnosis, and
+//! how much of the log was understood.
 
-use crate::support::terminal::count;
+use raftbank_text::count;
 use raftbank::logs::{
     Analysis, Diagnosis, FINDINGS_KEPT, Finding, Format, Log, Outcome, Property, Statement,
 };
 
-/// How many failed tests, suspicions, faults and unread shapes are shown.
+/// The most failed tests, suspicions, malformed lines and unrecognised line shapes to show.
 const ITEMS_SHOWN: usize = 3;
 
-/// How many other runs get a line each.
+/// The most other runs to list.
 const RUNS_SHOWN: usize = 10;
 
-/// How many characters of a line are shown.
+/// The most characters of a log line to show.
 const LINE_SHOWN: usize = 160;
 
 pub fn render(analysis: &Analysis) -> String {
@@ -62,15 +62,15 @@ fn verdict(analysis: &Analysis) -> String {
     let Some((first, others)) = findings.split_first() else {
         return match analysis.outcome {
             Outcome::Holds if analysis.suspicions.is_empty() => {
-                "No promise was broken in what the log shows.\n"
+                "No invariant was violated in what the log shows.\n"
             }
-            Outcome::Holds => "The log proves no broken promise.\n",
-            _ => "Cannot tell whether it was safe: no promise can be checked with these lines.\n",
+            Outcome::Holds => "The log proves no violation.\n",
+            _ => "Cannot tell whether it was safe: no invariant can be checked with these lines.\n",
         }
         .to_owned();
     };
     let mut text = format!("{}\n\n{}", first.text, proof(log, first));
-    // The first finding of each other promise says most.
+    // Show only the first violation of each other invariant.
     let mut seen = vec![first.promise];
     let mut shown = String::new();
     for finding in others {
@@ -81,9 +81,9 @@ fn verdict(analysis: &Analysis) -> String {
     }
     let times = match others.len() {
         0 => return text,
-        1 => "another promise was broken".to_owned(),
-        more if more + 1 < FINDINGS_KEPT => format!("promises were broken {more} more times"),
-        more => format!("promises were broken at least {more} more times"),
+        1 => "another invariant was violated".to_owned(),
+        more if more + 1 < FINDINGS_KEPT => format!("invariants were violated {more} more times"),
+        more => format!("invariants were violated at least {more} more times"),
     };
     text += &format!("\nAfter that, {times}.\n{shown}");
     text
@@ -128,7 +128,7 @@ fn run_name(log: &Log, run: usize) -> String {
     log.run_details()[run].name.clone().unwrap_or_else(|| format!("Run {}", run + 1))
 }
 
-/// The runs in the worst health first.
+/// Lists the other runs, least healthy first.
 fn other_runs(analysis: &Analysis, main: usize) -> String {
     let mut runs: Vec<_> = (0..analysis.diagnoses.len()).filter(|run| *run != main).collect();
     runs.sort_by_key(|run| std::cmp::Reverse(analysis.diagnoses[*run].health));
@@ -162,7 +162,7 @@ fn coverage(analysis: &Analysis) -> String {
     }
     let unchecked: Vec<_> = verdicts.iter().filter(|it| !it.is_checked()).collect();
     let checked = Property::ALL.len() - unchecked.len();
-    text += &format!("They suffice to check {checked} of {} promises.\n", Property::ALL.len());
+    text += &format!("They suffice to check {checked} of {} invariants.\n", Property::ALL.len());
     let can_print =
         formats.iter().any(|it| matches!(it, Format::Own | Format::Prose | Format::Pattern));
     for verdict in unchecked {
@@ -201,7 +201,7 @@ fn unread(analysis: &Analysis) -> String {
     text
 }
 
-/// An event's line, and how it was read unless that is plain.
+/// Quotes an event's line, and says how it was interpreted unless that is obvious.
 fn citation(log: &Log, mark: char, event: usize) -> String {
     let (line, context) = (log.events[event].line, log.contexts()[event]);
     let content = if context.format.is_production() {

@@ -8,7 +8,7 @@ use std::error::Error;
 pub struct Graded {
     /// The run up to where the solution was decided.
     pub run: Run,
-    /// What to print: the challenge, the actions, the verdict.
+    /// Output lines: the challenge, the actions and the verdict.
     pub report: Vec<String>,
     pub passes: bool,
 }

@@ -38,7 +38,7 @@ pub struct Arguments {
     /// [default: 3 or 5, by seed]
     #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=9))]
     node_count: Option<u8>,
-    /// How long a run lasts in real time [default: 10], or the whole search in lockstep.
+    /// The length of a run in real time [default: 10], or of the whole search in lockstep.
     #[arg(long, value_name = "SECONDS", value_parser = value_parser!(u64).range(1..=3600))]
     time_limit: Option<u64>,
     /// Some of partition, cut, loss, delay, duplicate and crash, with commas; or none [default: all,
@@ -48,10 +48,10 @@ pub struct Arguments {
     /// The unit of time for faults [default: measured in a calm first run].
     #[arg(long, value_name = "MS", value_parser = value_parser!(u64).range(1..=60_000))]
     election_timeout: Option<u64>,
-    /// Does not infer Raft's promises from the messages.
+    /// Checks only the clients' answers, and does not infer Raft's invariants from the messages.
     #[arg(long)]
     answers_only: bool,
-    /// Runs at a time [default: one for each processor in lockstep, else 1].
+    /// The number of parallel runs [default: one for each processor in lockstep, else 1].
     #[arg(long, value_name = "N", value_parser = value_parser!(u16).range(1..=256))]
     jobs: Option<u16>,
     /// The folder for failure.log and failure.json [default: this one].

@@ -1,4 +1,4 @@
-//! The processes of a run in lockstep.
+//! The pool of node processes for lockstep runs, in which the tester supplies time and randomness.
 
 #![expect(clippy::disallowed_types, reason = "a node that hangs does so in real time")]
 
@@ -13,10 +13,11 @@ const STEP_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub struct Pool<'a> {
     command: &'a [OsString],
-    /// Each life gets a new process. Otherwise another `init` tells the old one to forget.
+    /// Whether each start of a node gets a new process. Otherwise a second `init` resets the old
+    /// one.
     is_fresh: bool,
     processes: BTreeMap<Node, Process>,
-    /// When the step began, and how long it may take.
+    /// The start and the timeout of the current step.
     step: (Instant, Duration),
 }
 

@@ -1,4 +1,4 @@
-//! `raftbank test`: runs somebody's own Raft as a cluster, under faults.
+//! `raftbank test`: runs the user's own Raft implementation as a cluster under faults.
 
 mod arguments;
 mod lockstep;
@@ -40,7 +40,7 @@ enum Error {
     CrashInRealTime,
 }
 
-/// The exit code is 0 if all runs passed, 1 if one failed, and 2 if nobody can tell.
+/// The exit code is 0 if all runs passed, 1 if one failed, and 2 if there is no verdict.
 pub fn main(arguments: &Arguments) -> ExitCode {
     let result = arguments.init.map_or_else(|| test(arguments), init);
     result.unwrap_or_else(|error| {
@@ -83,7 +83,7 @@ fn test(arguments: &Arguments) -> Result<ExitCode, Error> {
     if let Some(found) = summary.found.as_ref().filter(|_| arguments.open) {
         let index = serde_json::json!({ "files": [LOG_FILE], "words": [], "patterns": [] });
         let log = ("0".to_owned(), found.failure.log.clone().into_bytes());
-        // It returns only if the page cannot be served, and has said why.
+        // This returns only if the page cannot be served, after printing the reason.
         serve::open_logs(vec![("index.json".to_owned(), index.to_string().into_bytes()), log]);
     }
     Ok(ExitCode::from(match (&summary.found, &summary.doubt) {

@@ -1,8 +1,8 @@
-//! The result of a search, for people and as JSON.
+//! Formats the result of `raftbank test` as text or JSON.
 
 use super::search::{Found, Summary};
 use super::{Error, Files};
-use crate::support::terminal::count;
+use raftbank_text::count;
 use raftbank::logs::Outcome;
 use serde_json::{Value, json};
 use std::ffi::OsString;
@@ -89,7 +89,7 @@ fn coverage(summary: &Summary) -> String {
         } else {
             String::new()
         };
-        text += &format!("Raft's own promises were not checked{scope}, because {reason}.\n");
+        text += &format!("Raft's invariants were not checked{scope}, because {reason}.\n");
     }
     text
 }
@@ -154,7 +154,7 @@ fn repeat_command(found: &Found, files: &Files, command: &[OsString]) -> String 
     format!("raftbank test{mode} --replay {} -- {}", quote(&files.plan), command.join(" "))
 }
 
-/// As a shell needs it.
+/// Quotes a word for a shell.
 fn quote(word: impl AsRef<Path>) -> String {
     let word = word.as_ref().to_string_lossy();
     shlex::try_quote(&word).expect("an argument has no zero byte").into_owned()

@@ -1,4 +1,6 @@
-//! A node's process and its three pipes. Nothing here blocks but [`exchange`], and every buffer is bounded.
+//! A node's process and its three pipes. Only [`exchange`] blocks, and every buffer is bounded.
+//!
+//! "Notes" are the lines that a node prints on its standard error.
 
 use raftbank_tester::{MAX_LINE_BYTES, Node, NodeFailure, RunError, excerpt};
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
@@ -16,22 +18,23 @@ use std::{env, thread};
 
 pub const INIT_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Leads the node's process group, and kills it when its own input ends. That happens however this program
-/// ends, even by SIGKILL.
+/// A shell script that leads the node's process group, and kills the group when its own input
+/// closes. That happens however this program ends, even by SIGKILL.
 const GUARD_SCRIPT: &str = "read line; kill -KILL 0";
 
-/// As much as a pipe holds.
+/// The capacity of a pipe.
 const READ_BYTES: usize = 64 << 10;
 
 /// Input for a node that does not read is dropped beyond this, as a network would.
 const MAX_UNREAD_INPUT_BYTES: usize = 2 * MAX_LINE_BYTES;
 
-/// Of the standard error: the longest line, the most lines between two looks, and those kept for a report.
+/// Limits for standard error: the longest line, the most lines between two reads, and the lines
+/// kept for a report.
 const MAX_NOTE_BYTES: usize = 4 << 10;
 const MAX_NEW_NOTES: usize = 10_000;
 const LAST_NOTES: usize = 12;
 
-/// How long a node that closed its output may take to exit.
+/// The time allowed for a node to exit after it has closed its output.
 const EXIT_POLLS: u32 = 100;
 const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(5);
 
@@ -53,7 +56,7 @@ struct Pipe {
     /// `None` once it has ended.
     file: Option<File>,
     bytes: Vec<u8>,
-    /// Where the next line begins, and how far it has no line feed.
+    /// The start of the next line, and the offset up to which no line feed was found.
     start: usize,
     searched: usize,
     chunk: Box<[u8]>,
@@ -173,7 +176,7 @@ impl Process {
         self.stdout.file.is_none()
     }
 
-    /// A process that it started may keep its output open.
+    /// Whether the process has exited. Its output can still be open, if a child process holds it.
     pub fn has_exited(&mut self) -> bool {
         matches!(self.child.try_wait(), Ok(Some(_)))
     }

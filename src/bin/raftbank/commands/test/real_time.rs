@@ -16,7 +16,7 @@ pub fn run(plan: &Plan, command: &[OsString]) -> Result<Report, RunError> {
     let mut cluster =
         Cluster { world: World::new(plan), processes: processes.collect::<Result<_, _>>()? };
 
-    // The run's clock stands until all nodes are ready.
+    // The run's clock does not start until all nodes are ready.
     let spawned = Instant::now();
     while let Some(late) = nodes.clone().find(|node| !cluster.world.has_answered_init(*node))
         && !cluster.world.is_over()

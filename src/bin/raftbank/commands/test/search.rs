@@ -1,6 +1,6 @@
 //! The search: calibrate, run seeds until one fails, confirm the failure with new processes, and shrink it.
 
-#![expect(clippy::disallowed_types, reason = "people wait for it, by their own clocks")]
+#![expect(clippy::disallowed_types, reason = "time limits and progress use real time")]
 
 use super::lockstep::Pool;
 use super::{Error, real_time};
@@ -28,7 +28,7 @@ pub struct Scope {
 #[derive(Default)]
 pub struct Summary {
     pub found: Option<Found>,
-    /// Why there is no verdict, if nothing was found.
+    /// The reason why there is no verdict, if no failure was found.
     pub doubt: Option<String>,
     pub notices: Vec<String>,
     pub is_lockstep: bool,
@@ -37,14 +37,15 @@ pub struct Summary {
     pub seeds: Option<Range<u64>>,
     pub faults: Vec<FaultKind>,
     pub checked: BTreeSet<Property>,
-    /// How many runs were judged by the nodes' own lines, and by their answers only, with the first reason.
+    /// The number of runs checked by the nodes' own log lines. `answers_only` counts those checked
+    /// by their answers alone, and holds the first reason.
     pub printed: usize,
     pub answers_only: Option<(usize, String)>,
     pub runs: usize,
     pub steps: u64,
     pub requests: usize,
     pub successes: usize,
-    /// Of the seeds, without calibrating and shrinking.
+    /// Time spent on the seeds, without calibrating and shrinking.
     pub elapsed: Duration,
 }
 
@@ -62,7 +63,7 @@ type Run = Result<(Report, Transcript), RunError>;
 pub struct Tester<'a> {
     command: &'a [OsString],
     summary: Summary,
-    /// The node cannot be told to forget, so each life needs a process.
+    /// Whether the node keeps state across an `init`, so that each start needs a new process.
     needs_fresh: bool,
 }
 
@@ -102,7 +103,8 @@ impl<'a> Tester<'a> {
         Ok(self.summary)
     }
 
-    /// Measures the election timeout, and finds out whether the node saves, repeats and forgets.
+    /// Measures the election timeout, and detects whether the node saves to disk, is deterministic,
+    /// and resets on `init`.
     fn calibrate(&mut self, settings: &mut Settings, scope: &Scope) -> Result<(), Error> {
         let is_measured = settings.election_timeout_ms.is_none();
         let mut pool = Pool::new(self.command, false);
@@ -140,7 +142,8 @@ impl<'a> Tester<'a> {
         Ok(())
     }
 
-    /// A run in old processes differed from this one in new processes.
+    /// Handles a run that differed between reused and new processes. Returns whether new processes
+    /// are deterministic.
     fn explain_difference(
         &mut self,
         plan: &Plan,
@@ -153,7 +156,7 @@ impl<'a> Tester<'a> {
             let difference = difference.map(|it| format!(" {it}")).unwrap_or_default();
             self.summary.notices.push(format!(
                 "The node does not forget everything when it gets another init, so it needs a new \
-                 process for each life, which is slow.{difference}"
+                 process for each restart, which is slow.{difference}"
             ));
         }
         Ok(repeats)
@@ -233,7 +236,7 @@ impl<'a> Tester<'a> {
         })
     }
 
-    /// Confirms and shrinks a run that did not pass. Only what new processes do counts.
+    /// Confirms and shrinks a run that did not pass. Only results from new processes count.
     fn conclude(
         &mut self,
         plan: &Plan,
@@ -249,7 +252,7 @@ impl<'a> Tester<'a> {
         self.summary.add(plan, &report);
         let hangs = |report: &Report| report.broken_at_ms(Property::NoHang).is_some();
         let is_hang = hangs(&report);
-        // A hang that does not recur was this computer's, and says nothing of what the node forgets.
+        // A hang that does not recur was caused by this computer, not by state that the node kept.
         let earlier = earlier.filter(|run| !run.as_ref().is_ok_and(|(report, _)| hangs(report)));
         let repeats = match earlier.map(|run| run.ok().map(|(_, it)| it.difference(&transcript))) {
             Some(Some(None)) => true,

@@ -1,4 +1,4 @@
-//! Blocks and heights.
+//! The `block` and `height` fields of a JSON trace line.
 
 use raftbank::bank::{Outcome, Transaction};
 use raftbank::base::Hash;
@@ -17,7 +17,7 @@ pub struct Block {
     transactions: Vec<Executed>,
 }
 
-/// A transaction, and what came of it.
+/// A transaction and its outcome.
 #[derive(Serialize)]
 struct Executed {
     #[serde(flatten)]

@@ -1,4 +1,4 @@
-//! What clients ask and are answered.
+//! The `client` field of a JSON trace line: requests and their answers.
 
 use raftbank::bank::{Operation, RequestId, Verdict};
 use raftbank::base::ServerId;
@@ -11,9 +11,9 @@ pub struct Client {
     /// `submitted`, `resent`, `busy`, `answered` or `ignored`.
     event: &'static str,
     request: RequestId,
-    /// Whom it was sent to, or who answered.
+    /// The server that the request was sent to, or that answered.
     server: ServerId,
-    /// What is asked, when it is asked for the first time.
+    /// The operation, on the first submission only.
     #[serde(skip_serializing_if = "Option::is_none")]
     operation: Option<Operation>,
     /// The final answer.
@@ -21,7 +21,7 @@ pub struct Client {
     verdict: Option<Verdict>,
 }
 
-/// What happened to a client, if an event is about that.
+/// Returns the client data of an event, if it is a client event.
 pub fn of_event(what: &EventKind) -> Option<Client> {
     let EventKind::Client(_, event) = what else { return None };
     let plain =

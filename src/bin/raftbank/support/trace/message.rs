@@ -1,4 +1,4 @@
-//! Messages.
+//! The `message` field of a JSON trace line.
 
 use raftbank::bank::{Reply, Request};
 use raftbank::base::Hash;
@@ -8,7 +8,7 @@ use raftbank::server::Packet;
 use raftbank::trace::Envelope;
 use serde::Serialize;
 
-/// A message. Of Raft's fields, those that it has.
+/// A message, with whichever Raft fields its type has.
 #[derive(Default, Serialize)]
 pub struct Message {
     id: u64,
@@ -18,11 +18,11 @@ pub struct Message {
     to: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     term: Option<u64>,
-    /// The place that it speaks of: before the entries, where a log ends or matches, where a
-    /// snapshot ends, what a read must see.
+    /// The log index in the message: prevLogIndex, lastLogIndex, the match index, the end of a
+    /// snapshot, or a read index.
     #[serde(skip_serializing_if = "Option::is_none")]
     index: Option<u64>,
-    /// The term of the entry at that place.
+    /// The term of the entry at that index.
     #[serde(skip_serializing_if = "Option::is_none")]
     log_term: Option<u64>,
     /// The terms of the entries that it carries.
@@ -36,16 +36,16 @@ pub struct Message {
     /// True for an answer that refuses.
     #[serde(skip_serializing_if = "Option::is_none")]
     reject: Option<bool>,
-    /// What a client asks.
+    /// A client's request.
     #[serde(skip_serializing_if = "Option::is_none")]
     request: Option<Request>,
-    /// What a client is answered.
+    /// The reply to a client.
     #[serde(skip_serializing_if = "Option::is_none")]
     reply: Option<Reply>,
 }
 
-pub fn message(passage: &Envelope) -> Message {
-    let content = match &*passage.packet {
+pub fn message(envelope: &Envelope) -> Message {
+    let content = match &*envelope.packet {
         Packet::Raft(message, _) => of_raft(message),
         Packet::Request(request) | Packet::Relay { request, .. } => {
             Message { request: Some(*request), ..Message::default() }
@@ -53,10 +53,10 @@ pub fn message(passage: &Envelope) -> Message {
         Packet::Reply(reply, _) => Message { reply: Some(*reply), ..Message::default() },
     };
     Message {
-        id: passage.message.0,
-        kind: passage.packet.kind().name(),
-        from: passage.from.to_string(),
-        to: passage.to.to_string(),
+        id: envelope.message.0,
+        kind: envelope.packet.kind().name(),
+        from: envelope.from.to_string(),
+        to: envelope.to.to_string(),
         ..content
     }
 }

@@ -1,8 +1,8 @@
-//! What happened in a run, as lines of JSON for programs that check it against a specification.
+//! Prints a run's events as JSON lines, for programs that check them against a specification.
 //!
-//! Each event is one line. A step of the world, such as the arrival of one message, changes a
-//! server at once and may have several events; the state in their lines is that *after* the step.
-//! Numbers are plain, terms and heights count from 0 (none yet), times are microseconds.
+//! Each event is one line. One simulation step, such as the arrival of a message, can produce
+//! several events; their lines all show the state *after* the step. Terms and indexes are 0 before
+//! the first one, and times are in microseconds.
 
 mod block;
 mod client;
@@ -16,18 +16,18 @@ use raftbank::sim::Simulation;
 use raftbank::trace::{Event, EventId, EventKind};
 use serde::Serialize;
 
-/// One line. What does not concern an event is left out, but for the cause.
+/// One line of output. Fields that do not apply are omitted, except for `cause`.
 #[derive(Serialize)]
 struct Line {
     id: u64,
     at_us: u64,
-    /// The event that led to it; none for what came from outside or from a timer.
+    /// The event that caused this one. `None` for actions and timers.
     cause: Option<u64>,
     kind: &'static str,
-    /// What was done, as scenario text.
+    /// The action, as scenario text.
     #[serde(skip_serializing_if = "Option::is_none")]
     action: Option<String>,
-    /// The server that it is about, or that sent the message, or got it.
+    /// The server that the event is about: for a message, its sender or receiver.
     #[serde(skip_serializing_if = "Option::is_none")]
     server: Option<server::State>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -35,12 +35,12 @@ struct Line {
     /// The block that was mined, appended or applied.
     #[serde(skip_serializing_if = "Option::is_none")]
     block: Option<block::Block>,
-    /// The height of which the event speaks, where there is no block.
+    /// The block index that the event names, if it carries no block.
     #[serde(skip_serializing_if = "Option::is_none")]
     height: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     client: Option<client::Client>,
-    /// All of it, for people.
+    /// The event in words.
     text: String,
 }
 
@@ -119,12 +119,12 @@ fn fact_kind(fact: &Fact) -> &'static str {
     }
 }
 
-/// The server that an event is about: of a message that is sent its sender, of one that arrives
-/// its receiver.
+/// Returns the server that an event is about: the sender of a sent message, the receiver of a
+/// delivered one.
 fn server_of(what: &EventKind) -> Option<ServerId> {
     let end = match what {
-        EventKind::Sent(passage) => passage.from,
-        EventKind::Arrived(passage) => passage.to,
+        EventKind::Sent(envelope) => envelope.from,
+        EventKind::Arrived(envelope) => envelope.to,
         _ => return what.server(),
     };
     match end {

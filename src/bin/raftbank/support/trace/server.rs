@@ -1,4 +1,4 @@
-//! Servers after a step.
+//! The `server` field of a JSON trace line: a server's state after a simulation step.
 
 use raftbank::base::{Membership, ServerId, Set};
 use raftbank::disk::Disk;
@@ -14,30 +14,30 @@ use serde::Serialize;
 pub struct State {
     server: ServerId,
     role: &'static str,
-    /// The term and the vote on its disk: what it would come back with.
+    /// The term and the vote on disk, which a restart would recover.
     durable_term: u64,
     durable_vote: Option<ServerId>,
     #[serde(flatten)]
     raft: Option<Raft>,
 }
 
-/// What Raft holds; a server that is down has only its disk.
+/// The volatile Raft state, which a server that is down does not have.
 #[derive(Serialize)]
 struct Raft {
     term: u64,
     vote: Option<ServerId>,
     log_length: u64,
     last_term: u64,
-    /// How far the log is on its disk.
+    /// The last log index that is synced to disk.
     durable: u64,
     commit: u64,
     applied: u64,
-    /// The height up to which a snapshot stands for the log; 0 without one.
+    /// The last index that the snapshot covers, or 0.
     snapshot: u64,
     configuration: Configuration,
 }
 
-/// Who belongs to the cluster, as the server sees it.
+/// The cluster membership in this server's log.
 #[derive(Serialize)]
 struct Configuration {
     voters: Set<ServerId>,
