@@ -1,4 +1,4 @@
-//! The command line.
+//! Command-line arguments of `cargo xtask`.
 
 use crate::steps::STEPS;
 use crate::{planted, semver};
@@ -8,9 +8,10 @@ use std::path::PathBuf;
 
 /// Builds, serves and tests Raftbank.
 ///
-/// The commands install what is missing: Rust's wasm target, and wasm-bindgen-cli in the user's cache
-/// folder. The tests add trunk, geckodriver and the packages of package.json. Where apt-get can, they
-/// also add browsers, npm, Python, Java and Go.
+/// The commands install what is missing: Rust's wasm target, and wasm-bindgen-cli in the user's
+/// cache folder. The tests add trunk, geckodriver, etcd and the packages of package.json. On Debian
+/// and its relatives they also offer to install browsers, npm, Python, Java and Go. As root, or if
+/// CI is set, they do so without asking. They never start a system service.
 ///
 /// CHROME, CHROMEDRIVER and FIREFOX name those programs if they are not on PATH.
 #[derive(Debug, Parser)]
@@ -20,7 +21,7 @@ pub enum Task {
     Serve(ServeOptions),
     /// Builds the page as it is published.
     Build {
-        /// Its content is replaced. Default: dist.
+        /// The output folder, whose content is replaced. Default: dist.
         folder: Option<PathBuf>,
         /// Builds without optimisation.
         #[arg(long)]
@@ -29,11 +30,7 @@ pub enum Task {
     /// Builds an archive with the program and the static site, in target/dist.
     Dist,
     /// Runs every check that a change must pass. RAFTBANK_SEEDS=A..B chooses the swarm's seeds.
-    Test {
-        /// Runs only this step. Can be given several times.
-        #[arg(long, value_name = "STEP", value_parser = step_names())]
-        only: Vec<String>,
-    },
+    Test(TestOptions),
     /// Measures the page's weight, loading time, speed, frames and memory.
     Measure(MeasureOptions),
     /// Plants bugs in a copy of the engine, and reports the swarm seed or the test that finds each.
@@ -53,6 +50,19 @@ pub enum Task {
 }
 
 #[derive(Debug, Args)]
+pub struct TestOptions {
+    /// Runs only this step. Can be given several times.
+    #[arg(long, value_name = "STEP", value_parser = step_names())]
+    pub only: Vec<String>,
+    /// Runs the formatter's check, Clippy and the fast native tests. It needs nothing but Rust.
+    #[arg(long, conflicts_with = "only")]
+    pub quick: bool,
+    /// Installs missing system packages without asking.
+    #[arg(long)]
+    pub yes: bool,
+}
+
+#[derive(Debug, Args)]
 pub struct ServeOptions {
     #[command(flatten)]
     pub server: raftbank_host::Options,
@@ -68,7 +78,7 @@ pub struct MeasureOptions {
     /// Hours of virtual time for the memory measurement.
     #[arg(long, default_value_t = 24, value_parser = value_parser!(u32).range(1..=240))]
     pub hours: u32,
-    /// Takes the page as it was built last.
+    /// Measures the last build of the page instead of building it again.
     #[arg(long)]
     pub built: bool,
     /// Another build of the page, to compare the speed with.
@@ -77,11 +87,14 @@ pub struct MeasureOptions {
     /// Measures only this part. Can be given several times.
     #[arg(long, value_parser = ["paint", "speed", "frames", "search", "memory"])]
     pub only: Vec<String>,
+    /// Installs missing system packages without asking.
+    #[arg(long)]
+    pub yes: bool,
 }
 
 #[derive(Debug, Args)]
 pub struct PlantedOptions {
-    /// How many seeds to try for each bug, from 0 on.
+    /// The number of seeds to try for each bug, starting at 0.
     #[arg(long, default_value_t = 2000, value_parser = value_parser!(u64).range(1..))]
     pub seeds: u64,
     /// Tries only this bug. Can be given several times.
@@ -118,6 +131,8 @@ mod tests {
             ("xtask serve --port 65536", false),
             ("xtask measure --hours 0", false),
             ("xtask test --only everything", false),
+("xtask test --quick --yes", true),
+("xtask test --quick --only e2e", false),
         ] {
             assert_eq!(Task::try_parse_from(line.split(' ')).is_ok(), is_valid, "{line}");
         }

@@ -1,24 +1,25 @@
-//! Where things are: the clone, its target folder, the user's cache, and the tools on PATH.
+//! The build environment: the clone, its target folder, the user's cache and the tools on PATH.
 
+use crate::error::{Result, TaskError};
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// The place in which every child works.
+/// Paths and tools that all child processes share.
 pub struct BuildEnv {
     /// The clone's top folder.
     pub root: PathBuf,
-    /// Where cargo builds.
+    /// Cargo's target folder.
     pub target: PathBuf,
-    /// The browser's driver and the browser, once they were looked for.
+    /// Chromium and its driver, once they have been found.
     pub browser: Option<crate::browser::Browser>,
     /// Folders that children search before PATH: the tools that were found in the cache.
     folders: Vec<PathBuf>,
 }
 
 impl BuildEnv {
-    /// The workshop of the clone that this program was built from.
+    /// Opens the environment of the clone that this program was built from.
     pub fn open() -> Self {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = root.parent().expect("xtask is a folder of the clone").to_owned();
@@ -27,14 +28,14 @@ impl BuildEnv {
         Self { root, target, browser: None, folders: Vec::new() }
     }
 
-    /// Lets children find the programs in this folder, before any others of their names.
+    /// Puts a folder ahead of PATH for child processes.
     pub fn add_folder(&mut self, folder: PathBuf) {
         if !self.folders.contains(&folder) {
             self.folders.push(folder);
         }
     }
 
-    /// Where the published page is built for the tests.
+    /// Returns the folder in which the tests build the published page.
     pub fn dist(&self) -> PathBuf {
         self.target.join("xtask").join("dist")
     }
@@ -52,7 +53,7 @@ impl BuildEnv {
         self.command(&cargo)
     }
 
-    /// The same, yielding to other programs where the system has `nice`.
+    /// Like [`Self::cargo`], but at low priority where the system has `nice`.
     pub fn low_priority_cargo(&self) -> Command {
         let Some(nice) = find_on_path("nice") else { return self.cargo() };
         let mut command = self.command(nice);
@@ -67,14 +68,14 @@ impl BuildEnv {
     }
 }
 
-/// The program of this name on PATH.
+/// Finds a program on PATH.
 pub fn find_on_path(name: &str) -> Option<PathBuf> {
     let file = format!("{name}{}", env::consts::EXE_SUFFIX);
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(&file)).find(|it| it.is_file())
 }
 
 /// The user's cache folder for Raftbank, outside any clone.
-pub fn cache_folder() -> Result<PathBuf, String> {
+pub fn cache_folder() -> Result<PathBuf> {
     let under = |name: &str, rest: &str| {
         env::var_os(name).filter(|it| !it.is_empty()).map(|folder| PathBuf::from(folder).join(rest))
     };
@@ -83,6 +84,6 @@ pub fn cache_folder() -> Result<PathBuf, String> {
         "macos" => under("HOME", "Library/Caches"),
         _ => under("HOME", ".cache"),
     });
-    let folder = folder.ok_or("no place for tools: set HOME or XDG_CACHE_HOME to a folder")?;
+    let folder = folder.ok_or(TaskError::NoCache)?;
     Ok(folder.join("raftbank"))
 }

@@ -1,5 +1,6 @@
-//! Running other programs, and listening to those that count tests.
+//! Runs child processes, and counts the tests that they report.
 
+use crate::error::{Result, TaskError};
 use crate::test_counts::TestCounts;
 use std::io::{self, BufRead, BufReader, IsTerminal, Write};
 use std::process::{Child, Command, ExitStatus, Stdio};
@@ -9,18 +10,18 @@ use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-/// How often something that takes long says that it goes on, where no bar can move.
-const SIGN_INTERVAL: Duration = Duration::from_secs(15);
+/// Time between progress lines when the output is not a terminal.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
 
-/// Runs a program to its end; what it prints goes straight through.
-pub fn run(command: &mut Command) -> Result<(), String> {
-    let status = command.status().map_err(|error| cannot_start(command, &error))?;
+/// Runs a program to completion, passing its output through.
+pub fn run(command: &mut Command) -> Result<()> {
+    let status = command.status().map_err(|error| cannot_start(command, error))?;
     check(command, status)
 }
 
-/// Like [`run`], for cargo's builds: where it draws no bar, a line tells now and then that it goes
-/// on, since one crate may take a minute.
-pub fn run_with_signs_of_life(command: &mut Command, what: &str) -> Result<(), String> {
+/// Like [`run`], but prints a progress line now and then if cargo cannot draw its progress bar. A
+/// single crate can take a minute to build.
+pub fn run_with_progress(command: &mut Command, what: &str) -> Result<()> {
     if io::stderr().is_terminal() {
         return run(command);
     }
@@ -28,7 +29,7 @@ pub fn run_with_signs_of_life(command: &mut Command, what: &str) -> Result<(), S
     thread::scope(|scope| {
         scope.spawn(move || {
             let start = Instant::now();
-            while ended.recv_timeout(SIGN_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            while ended.recv_timeout(PROGRESS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
                 eprintln!("    Building {what}: {} s so far", start.elapsed().as_secs());
             }
         });
@@ -38,26 +39,26 @@ pub fn run_with_signs_of_life(command: &mut Command, what: &str) -> Result<(), S
     })
 }
 
-/// A program that runs beside others. It is silent until somebody waits for it, since a terminal
-/// has room for one bar; if it is dropped before, it ends.
+/// A process that runs in the background, and is killed when dropped. Its output is held back until
+/// [`Self::wait`], because a terminal has room for only one progress bar.
 pub struct Background {
     name: String,
     child: Child,
-    is_heard: Arc<AtomicBool>,
+    is_forwarding: Arc<AtomicBool>,
     lines: Option<JoinHandle<Vec<String>>>,
 }
 
 impl Background {
-    pub fn start(command: &mut Command) -> Result<Self, String> {
+    pub fn start(command: &mut Command) -> Result<Self> {
         let spawned = command.stderr(Stdio::piped()).spawn();
-        let mut child = spawned.map_err(|error| cannot_start(command, &error))?;
+        let mut child = spawned.map_err(|error| cannot_start(command, error))?;
         let lines = BufReader::new(child.stderr.take().expect("its errors are piped")).lines();
-        let is_heard = Arc::new(AtomicBool::new(false));
-        let heard = is_heard.clone();
+        let is_forwarding = Arc::new(AtomicBool::new(false));
+        let forwarding = is_forwarding.clone();
         let lines = thread::spawn(move || {
             let mut silent = Vec::new();
             for line in lines.map_while(Result::ok) {
-                if heard.load(Ordering::SeqCst) {
+                if forwarding.load(Ordering::SeqCst) {
                     eprintln!("{line}");
                 } else {
                     silent.push(line);
@@ -65,43 +66,43 @@ impl Background {
             }
             silent
         });
-        Ok(Self { name: shown(command), child, is_heard, lines: Some(lines) })
+        Ok(Self { name: shown(command), child, is_forwarding, lines: Some(lines) })
     }
 
-    /// Waits for its end, and passes on what it says meanwhile. If it fails, it has said why.
-    pub fn wait(mut self) -> Result<(), String> {
-        self.is_heard.store(true, Ordering::SeqCst);
-        let status = self.child.wait().map_err(|error| format!("lost `{}`: {error}", self.name))?;
+    /// Waits for the process to exit. If it fails, prints the output that was held back.
+    pub fn wait(mut self) -> Result<()> {
+        self.is_forwarding.store(true, Ordering::SeqCst);
+        let status = self.child.wait().map_err(|source| TaskError::Spawn { command: self.name.clone(), source })?;
         let silent =
             self.lines.take().map_or_else(Vec::new, |lines| lines.join().unwrap_or_default());
         if status.success() {
             return Ok(());
         }
         silent.iter().for_each(|line| eprintln!("{line}"));
-        Err(format!("`{}` ended with {status}", self.name))
+        Err(TaskError::Exit { command: self.name.clone(), status })
     }
 }
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // One that has ended by itself needs no ending.
+        // Errors mean that the process has exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
 /// Like [`run`], and adds up the summary lines of test runners in its standard output.
-pub fn run_counting(command: &mut Command, test_counts: &mut TestCounts) -> Result<(), String> {
+pub fn run_counting(command: &mut Command, test_counts: &mut TestCounts) -> Result<()> {
     let spawned = command.stdout(Stdio::piped()).spawn();
-    let mut child = spawned.map_err(|error| cannot_start(command, &error))?;
+    let mut child = spawned.map_err(|error| cannot_start(command, error))?;
     let mut lines = BufReader::new(child.stdout.take().expect("its standard output is piped"));
     let copied = copy_and_count(&mut lines, &mut io::stdout(), test_counts);
-    let status = child.wait().map_err(|error| cannot_start(command, &error))?;
-    copied.map_err(|error| format!("lost the output of `{}`: {error}", shown(command)))?;
+    let status = child.wait().map_err(|error| cannot_start(command, error))?;
+    copied.map_err(|error| cannot_start(command, error))?;
     check(command, status)
 }
 
-/// What a program prints, if it ends well.
+/// Returns a program's standard output, or `None` if it fails.
 pub fn output_of(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
@@ -124,12 +125,12 @@ fn copy_and_count(
     Ok(())
 }
 
-fn check(command: &Command, status: ExitStatus) -> Result<(), String> {
-    if status.success() { Ok(()) } else { Err(format!("`{}` ended with {status}", shown(command))) }
+fn check(command: &Command, status: ExitStatus) -> Result<()> {
+    if status.success() { Ok(()) } else { Err(TaskError::Exit { command: shown(command), status }) }
 }
 
-fn cannot_start(command: &Command, error: &io::Error) -> String {
-    format!("could not run `{}`: {error}", shown(command))
+fn cannot_start(command: &Command, source: io::Error) -> TaskError {
+TaskError::Spawn { command: shown(command), source }
 }
 
 fn shown(command: &Command) -> String {
@@ -142,10 +143,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_runs_in_the_background_succeeds_or_fails_as_it_does_alone() {
+    fn a_background_process_reports_its_exit_status() {
         let start =
             |task| Background::start(Command::new(env!("CARGO")).arg(task)).expect("it starts");
-        assert_eq!(start("--version").wait(), Ok(()));
+        assert!(start("--version").wait().is_ok());
         assert!(start("no-such-task").wait().is_err());
     }
 

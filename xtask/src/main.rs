@@ -1,10 +1,9 @@
-//! Raftbank's commands: `cargo xtask help` lists them.
+//! Build and test commands for Raftbank. `cargo xtask help` lists them.
 //!
-//! They install what is missing, at pinned versions and outside the clone, and say so. They need
-//! cargo alone to start, so this package stays small: it runs other programs and reads what they
-//! print.
+//! They install missing tools at pinned versions, outside the clone. This package must build
+//! quickly with cargo alone, so it only runs other programs and reads their output.
 
-// The clock measures how long a step took; no run of the engine depends on it.
+// The clock only times the steps. No simulation depends on it.
 #![allow(clippy::disallowed_types)]
 
 mod args;
@@ -13,7 +12,8 @@ mod build_env;
 mod child;
 mod dist;
 mod measure;
-mod packages;
+mod error;
+mod system_packages;
 mod page;
 mod planted;
 mod semver;
@@ -23,6 +23,7 @@ mod test;
 mod test_counts;
 mod tools;
 
+use crate::error::{Result, TaskError};
 use args::Task;
 use build_env::BuildEnv;
 use clap::Parser;
@@ -30,12 +31,12 @@ use std::error::Error;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// `cargo xtask build`: the page as it is published.
-fn build(mut build_env: BuildEnv, dist: Option<PathBuf>, debug: bool) -> Result<(), String> {
+/// `cargo xtask build`: builds the page for publishing.
+fn build(mut build_env: BuildEnv, dist: Option<PathBuf>, debug: bool) -> Result<()> {
     let dist = dist.unwrap_or_else(|| build_env.root.join("dist"));
     let is_in_use = dist.read_dir().is_ok_and(|mut files| files.next().is_some());
     if is_in_use && !["index.html", "worker.js"].iter().all(|file| dist.join(file).is_file()) {
-        return Err(format!("{} holds other files, which a build would delete", dist.display()));
+        return Err(TaskError::FolderInUse(dist));
     }
     let profile = if debug { "dev" } else { page::PUBLISHED };
     page::build_first(&mut build_env, profile, &dist)?;
@@ -54,7 +55,7 @@ fn run(task: Task) -> Result<(), Box<dyn Error>> {
         Task::Measure(options) => measure::measure(build_env, &options)?,
         Task::Planted(options) => planted::planted(&build_env, &options)?,
         Task::Semver { only } => semver::check(build_env, &only)?,
-        Task::Test { only } => test::test(build_env, &only)?,
+        Task::Test(options) => test::test(build_env, &options)?,
     }
     Ok(())
 }

@@ -1,23 +1,23 @@
-//! `cargo xtask measure`: what the page weighs and costs, beside what it should.
+//! `cargo xtask measure`: measures the page's download size, speed and memory.
 
+use crate::error::{Result};
 use crate::args::MeasureOptions;
 use crate::build_env::BuildEnv;
 use crate::child::run;
 use crate::page;
-use crate::steps::{test_program, the_browser, weigh};
+use crate::steps::{test_program, chromium, check_weight};
 use crate::test_counts::TestCounts;
-use crate::tools::{Need, provide};
+use crate::tools::{Need, provide_all};
 
-/// Builds the page and measures it. A figure that is over its limit is no failure: a machine that
-/// does something else meanwhile would fail too.
-pub fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<(), String> {
-    provide(&mut build_env, Need::Browser)?;
-    provide(&mut build_env, Need::Npm)?;
+/// Builds the page and measures it. Exceeding a limit is reported but is not an error, because a
+/// busy machine could cause it.
+pub fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<()> {
+    provide_all(&mut build_env, &[Need::Browser, Need::Npm], options.yes)?;
     if !options.built {
         let dist = build_env.dist();
         page::build_first(&mut build_env, page::PUBLISHED, &dist)?;
     }
-    if let Err(reason) = weigh(&build_env, &mut TestCounts::default()) {
+    if let Err(reason) = check_weight(&build_env, &mut TestCounts::default()) {
         println!("{reason}");
     }
     let mut command = test_program(&build_env, "measure")?;
@@ -32,6 +32,6 @@ pub fn measure(mut build_env: BuildEnv, options: &MeasureOptions) -> Result<(), 
         run(build_env.cargo().args(["build", "--release", "--bin", "raftbank"]))?;
         command.arg("--native").arg(build_env.target.join("release").join("raftbank"));
     }
-    the_browser(&build_env).name_to(&mut command);
+    chromium(&build_env).pass_to(&mut command);
     run(&mut command)
 }

@@ -1,5 +1,6 @@
 //! `cargo xtask semver`: compares the public API of each library crate with the last release's.
 
+use crate::error::{TaskError};
 use crate::build_env::BuildEnv;
 use crate::child::{output_of, run};
 use crate::tools::{self, Need};
@@ -28,8 +29,8 @@ pub enum SemverError {
          `git fetch --unshallow`"
     )]
     MissingBaseline(&'static str),
-    #[error("{0}")]
-    Install(String),
+    #[error(transparent)]
+Install(TaskError),
     #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
     Failed(Vec<&'static str>),
 }

@@ -1,28 +1,29 @@
 //! The steps of `cargo xtask test`, cheapest first.
 
+use crate::error::{Result, cannot};
 use crate::build_env::BuildEnv;
 use crate::child::{run, run_counting};
-use crate::packages::NPM;
+
 use crate::page;
 use crate::test_counts::TestCounts;
-use crate::tools::Need;
+use crate::tools::{NPM, Need};
 use std::env;
 use std::path::Path;
 use std::process::Command;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-/// How many random runs the swarm makes, unless RAFTBANK_SEEDS says otherwise.
+/// The number of swarm runs, unless RAFTBANK_SEEDS is set.
 const SWARM_RUNS: u64 = 500;
 
-/// One thing that must hold.
+/// One check of the test command.
 pub struct Step {
-    /// Its name, for `--only`.
+    /// The name that `--only` takes.
     pub name: &'static str,
-    /// What it does, in a few words.
+    /// A short description.
     pub about: &'static str,
     pub needs: &'static [Need],
-    /// Runs it; tests that it executes are added to the tally.
-    pub run: fn(&BuildEnv, &mut TestCounts) -> Result<(), String>,
+    /// Runs the step, and adds the tests that it ran to the counts.
+    pub run: fn(&BuildEnv, &mut TestCounts) -> Result<()>,
 }
 
 /// All steps, in the order in which they run.
@@ -74,7 +75,7 @@ pub const STEPS: &[Step] = &[
         name: "weight",
         about: "what a visitor downloads is small",
         needs: &[Need::Npm],
-        run: weigh,
+        run: check_weight,
     },
     Step {
         name: "e2e",
@@ -118,58 +119,58 @@ pub const STEPS: &[Step] = &[
     },
 ];
 
-fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env.cargo().args(["fmt", "--all", "--check"]))
 }
 
-fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env
         .cargo()
         .args(["clippy", "--quiet", "--workspace", "--all-targets"])
         .args(["--", "-D", "warnings"]))
 }
 
-fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     let mut command = build_env.cargo();
     command.args(["clippy", "--quiet", "--target", "wasm32-unknown-unknown", "--lib", "--bins"]);
     command.args(["--package", "raftbank", "--package", page::log_worker::PROGRAM.0]);
-    // Not --tests: the modules' own tests are native, and so is what they depend on.
+    // Not --tests: unit tests and their dependencies only build natively.
     command.args(["--test", "web", "--", "-D", "warnings"]).env_remove("RUSTFLAGS");
     run(&mut command)
 }
 
-fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
+fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
     let mut command = build_env.cargo();
     command.args(["test", "--quiet", "--no-fail-fast", "--workspace"]);
     run_counting(&mut command, test_counts)
 }
 
-fn docs(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+fn docs(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env
         .cargo()
         .args(["doc", "--quiet", "--workspace", "--lib", "--no-deps", "--document-private-items"])
-        // It is written for who works on the engine, and leads to private modules too.
+        // These docs are for contributors, so they may link to private modules.
         .env("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links"))
 }
 
-fn browser(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
+fn browser(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
     let mut command = build_env.cargo();
     command.args(["test", "--target", "wasm32-unknown-unknown", "--test", "web"]);
     // A slow test would otherwise be reported as one that was never found.
     command.env("WASM_BINDGEN_TEST_TIMEOUT", "300").env_remove("RUSTFLAGS");
     // With the engine's own frames in it, a failure's message would be hard to find.
     command.env("RUST_BACKTRACE", "0");
-    the_browser(build_env).name_to(&mut command);
+    chromium(build_env).pass_to(&mut command);
     run_counting(&mut command, test_counts)
 }
 
-pub fn weigh(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+pub fn check_weight(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env.command("node").arg("xtask/weigh.mjs").arg(build_env.dist()))
 }
 
-/// A program of the workspace as the tests build it. `cargo run` would resolve other features and
-/// compile everything again.
-pub fn test_program(build_env: &BuildEnv, name: &str) -> Result<Command, String> {
+/// Returns a command for a workspace binary as `cargo test` builds it. `cargo run` would resolve
+/// different features and recompile everything.
+pub fn test_program(build_env: &BuildEnv, name: &str) -> Result<Command> {
     run(build_env.cargo().args([
         "test",
         "--quiet",
@@ -183,7 +184,7 @@ pub fn test_program(build_env: &BuildEnv, name: &str) -> Result<Command, String>
     Ok(build_env.command(build_env.target.join("debug").join(name)))
 }
 
-fn trunk(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
+fn trunk(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
     let dist = build_env.dist().with_file_name("trunk");
     let mut command = build_env.command("trunk");
     command.args(["build", "--offline", "--release", "--dist"]).arg(&dist);
@@ -203,18 +204,18 @@ fn e2e(
     dist: &Path,
     filter: &str,
     test_counts: &mut TestCounts,
-) -> Result<(), String> {
+) -> Result<()> {
     run_counting(&mut e2e_command(build_env, dist, filter), test_counts)
 }
 
 fn e2e_command(build_env: &BuildEnv, dist: &Path, filter: &str) -> Command {
     let mut command = build_env.cargo();
     command.args(["test", "--workspace", "--test", "e2e", "--", filter]).env("RAFTBANK_PAGE", dist);
-    the_browser(build_env).name_to(&mut command);
+    chromium(build_env).pass_to(&mut command);
     command
 }
 
-fn serve(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), String> {
+fn serve(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
     let with_page = |task| {
         let mut command = build_env.cargo();
         // Naming a test keeps the features of the other steps, so only the top crate is rebuilt.
@@ -227,7 +228,7 @@ fn serve(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), Strin
     let name = format!("raftbank{}", env::consts::EXE_SUFFIX);
     let program = build_env.target.join("xtask").join(&name);
     std::fs::copy(build_env.target.join("debug").join(name), &program)
-        .map_err(|it| it.to_string())?;
+        .map_err(cannot("write", &program))?;
     for test in [
         "the_bank_survives_a_reload",
         "logs_are_taken_from_the_command_line",
@@ -239,15 +240,15 @@ fn serve(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<(), Strin
     Ok(())
 }
 
-fn swarm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+fn swarm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     let seeds = env::var("RAFTBANK_SEEDS").unwrap_or_else(|_| fresh_seeds());
     println!("To repeat these runs: RAFTBANK_SEEDS={seeds} cargo xtask test --only swarm");
-    // A random run is no test that somebody wrote: it is not counted as one.
+    // Swarm runs are not added to the test counts.
     run(test_program(build_env, "raftbank")?.args(["swarm", "--seeds", &seeds]))
 }
 
 #[cfg(unix)]
-fn reference(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
+fn reference(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env.cargo().args(["build", "--quiet", "--workspace", "--example", "reference"]))?;
     let node = build_env.target.join("debug/examples/reference");
     for mode in [["--lockstep", "--seeds=0..100"], ["--time-limit=3", "--rate=20"]] {
@@ -258,13 +259,13 @@ fn reference(build_env: &BuildEnv, _: &mut TestCounts) -> Result<(), String> {
     Ok(())
 }
 
-/// Seeds that no run before is likely to have had.
+/// Returns a range of seeds that earlier runs are unlikely to have used.
 fn fresh_seeds() -> String {
     let age = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let first = age.as_secs();
     format!("{first}..{}", first + SWARM_RUNS)
 }
 
-pub fn the_browser(build_env: &BuildEnv) -> &crate::browser::Browser {
+pub fn chromium(build_env: &BuildEnv) -> &crate::browser::Browser {
     build_env.browser.as_ref().expect("the step says that it needs a browser")
 }

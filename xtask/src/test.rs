@@ -1,16 +1,22 @@
-//! `cargo xtask test`: runs the steps, and sums them up.
+//! `cargo xtask test`: runs the steps and prints a summary.
 
+use crate::error::{Result, TaskError};
+use crate::args::TestOptions;
 use crate::build_env::BuildEnv;
-use crate::steps::{STEPS, Step};
+use crate::steps::{QUICK_STEPS, STEPS, Step};
 use crate::test_counts::TestCounts;
-use crate::tools::{Need, provide};
+use crate::tools::{Need, provide_all};
 use std::time::{Duration, Instant};
 
-/// Runs the named steps, or all of them, up to the first that fails.
-pub fn test(mut build_env: BuildEnv, only: &[String]) -> Result<(), String> {
+/// Runs the chosen steps, up to the first that fails.
+pub fn test(mut build_env: BuildEnv, options: &TestOptions) -> Result<()> {
+    let TestOptions { only, quick, yes } = options;
     let is_wanted = |step: &&Step| only.is_empty() || only.iter().any(|name| name == step.name);
-    let steps: Vec<&Step> = STEPS.iter().filter(is_wanted).collect();
-    set_up(&mut build_env, &steps).map_err(|reason| format!("step 'set up' failed: {reason}"))?;
+    let steps = if *quick { QUICK_STEPS } else { STEPS };
+    let steps: Vec<&Step> = steps.iter().filter(is_wanted).collect();
+    // Install everything up front, so that a missing tool is reported before the slow steps.
+    provide_all(&mut build_env, &needs(&steps), *yes)
+        .map_err(|error| TaskError::Step { name: "set up", source: error.into() })?;
 
     let mut test_counts = TestCounts::default();
     let mut times: Vec<(&str, Duration)> = Vec::new();
@@ -21,9 +27,9 @@ pub fn test(mut build_env: BuildEnv, only: &[String]) -> Result<(), String> {
         let time = start.elapsed();
         if let Err(reason) = result {
             println!("== {} failed after {:.1} s", step.name, time.as_secs_f64());
-            // A step that counts no tests is itself the one that failed.
+            // A step that fails without reporting tests counts as one failure.
             println!("{}", TestCounts { failed: test_counts.failed.max(1), ..test_counts });
-            return Err(format!("step '{}' failed: {reason}", step.name));
+            return Err(TaskError::Step { name: step.name, source: reason.into() });
         }
         println!("== {} took {:.1} s", step.name, time.as_secs_f64());
         times.push((step.name, time));
@@ -36,14 +42,23 @@ pub fn test(mut build_env: BuildEnv, only: &[String]) -> Result<(), String> {
     Ok(())
 }
 
-/// Provides everything at the start, so that what cannot be installed is known at once.
-fn set_up(build_env: &mut BuildEnv, steps: &[&Step]) -> Result<(), String> {
-    let mut provided: Vec<Need> = Vec::new();
+/// Returns the prerequisites of these steps, each once.
+fn needs(steps: &[&Step]) -> Vec<Need> {
+    let mut needs = Vec::new();
     for need in steps.iter().flat_map(|step| step.needs) {
-        if !provided.contains(need) {
-            provide(build_env, *need)?;
-            provided.push(*need);
+        if !needs.contains(need) {
+            needs.push(*need);
         }
     }
-    Ok(())
+    needs
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_quick_steps_need_nothing_but_rust() {
+        assert_eq!(needs(&Vec::from_iter(QUICK_STEPS)), [Need::Components]);
+    }
 }

@@ -1,4 +1,4 @@
-//! How many tests ran, read from their runners' summary lines.
+//! Counts tests by parsing the summary lines of test runners.
 
 use std::fmt;
 use std::ops::AddAssign;
@@ -11,8 +11,8 @@ pub struct TestCounts {
 }
 
 impl TestCounts {
-    /// The counts in a line such as `test result: ok. 12 passed; 0 failed; …` (cargo's and the
-    /// browser's runner) or `3 passed, 0 failed` (ours). Other lines count nothing.
+    /// Parses a line such as `test result: ok. 12 passed; 0 failed; …` (libtest and
+    /// wasm-bindgen-test) or `3 passed, 0 failed` (ours). Returns `None` for other lines.
     pub fn of_line(line: &str) -> Option<Self> {
         let line = line.trim();
         let counts = match line.strip_prefix("test result: ") {
@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tally_reads_its_own_line() {
+    fn the_printed_total_can_be_parsed() {
         let test_counts = TestCounts { passed: 40, failed: 2 };
         assert_eq!(TestCounts::of_line(&test_counts.to_string()), Some(test_counts));
     }

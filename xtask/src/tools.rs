@@ -1,11 +1,15 @@
-//! The programs that the page and the tests need besides cargo: found, or installed once.
+//! Finds or installs the tools that the build and the tests need besides cargo.
 
+use crate::error::{Result, TaskError, cannot};
 use crate::build_env::{BuildEnv, cache_folder, find_on_path};
-use crate::child::{Background, output_of, run, run_with_signs_of_life};
+use crate::child::{Background, output_of, run, run_with_progress};
+use crate::{browser, system_packages};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+
+pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
 /// The page's target.
 pub const WASM: &str = "wasm32-unknown-unknown";
@@ -13,13 +17,13 @@ pub const WASM: &str = "wasm32-unknown-unknown";
 /// The newest trunk that builds with this project's Rust.
 const TRUNK: &str = "0.21.14";
 
-/// The driver of any Firefox of these years.
+/// A geckodriver version that supports current Firefox releases.
 const GECKODRIVER: &str = "0.37.1";
 
 /// This version reads the rustdoc JSON of this project's Rust.
 const SEMVER_CHECKS: &str = "0.51.0";
 
-/// Something that a command cannot do without.
+/// A prerequisite of a command or a test step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
     /// rustfmt and clippy.
@@ -47,8 +51,14 @@ pub enum Need {
     SemverChecks,
 }
 
-/// Finds or installs what is needed, and says so where that takes time.
-pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<(), String> {
+/// Finds or installs all these prerequisites. `is_approved` allows system packages without asking.
+pub fn provide_all(build_env: &mut BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
+    system_packages::provide(build_env, needs, is_approved)?;
+    needs.iter().try_for_each(|need| provide(build_env, *need))
+}
+
+/// Finds or installs a prerequisite, except for its system packages.
+pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
     match need {
         Need::Components => provide_components(build_env),
         Need::WasmTarget => provide_wasm_target(build_env),
@@ -57,20 +67,21 @@ pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<(), String> {
             let tool = wasm_bindgen(&build_env.root)?;
             provide_tool(build_env, &tool)
         }
-        Need::Browser => crate::browser::provide(build_env),
-        Need::Firefox => {
-            crate::browser::provide_firefox(build_env)?;
-            provide_tool(build_env, &geckodriver())
-        }
-        Need::WebKit => crate::browser::provide_webkit(build_env),
-        Need::Npm => crate::packages::provide_node_modules(build_env),
-        Need::Languages => crate::packages::provide_languages(build_env),
-        Need::Etcd => crate::packages::provide_etcd(build_env),
+        Need::Browser => {
+let missing = || TaskError::MissingPrograms(format!("  {}", browser::CHROMIUM_ADVICE));
+build_env.browser = Some(browser::find_chromium()?.ok_or_else(missing)?);
+Ok(())
+}
+        Need::Firefox => provide_tool(build_env, &geckodriver()),
+        // System packages are all that these need.
+Need::WebKit | Need::Languages => Ok(()),
+Need::Npm => run(build_env.command(NPM).args(["ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"])),
+Need::Etcd => system_packages::provide_etcd(build_env),
         Need::SemverChecks => provide_tool(build_env, &semver_checks()),
     }
 }
 
-fn provide_components(build_env: &BuildEnv) -> Result<(), String> {
+fn provide_components(build_env: &BuildEnv) -> Result<()> {
     let works = |task| output_of(build_env.cargo().args([task, "--version"])).is_some();
     if works("fmt") && works("clippy") {
         return Ok(());
@@ -78,7 +89,7 @@ fn provide_components(build_env: &BuildEnv) -> Result<(), String> {
     with_rustup(build_env, &["component", "add", "rustfmt", "clippy"], "rustfmt and clippy")
 }
 
-fn provide_wasm_target(build_env: &BuildEnv) -> Result<(), String> {
+fn provide_wasm_target(build_env: &BuildEnv) -> Result<()> {
     let libraries =
         output_of(build_env.command("rustc").args(["--print", "target-libdir", "--target", WASM]));
     if libraries.is_some_and(|folder| Path::new(&folder).is_dir()) {
@@ -87,12 +98,9 @@ fn provide_wasm_target(build_env: &BuildEnv) -> Result<(), String> {
     with_rustup(build_env, &["target", "add", WASM], &format!("Rust's {WASM} target"))
 }
 
-fn with_rustup(build_env: &BuildEnv, args: &[&str], what: &str) -> Result<(), String> {
+fn with_rustup(build_env: &BuildEnv, args: &[&str], what: &str) -> Result<()> {
     if find_on_path("rustup").is_none() {
-        return Err(format!(
-            "{what} is missing, and so is rustup, which would add it: \
-             get rustup at https://rustup.rs, or install it with your system's Rust"
-        ));
+        return Err(TaskError::NoRustup(what.to_owned()));
     }
     println!("Adding {what} with rustup (once; less than a minute).");
     run(build_env.command("rustup").args(args))
@@ -101,12 +109,12 @@ fn with_rustup(build_env: &BuildEnv, args: &[&str], what: &str) -> Result<(), St
 /// A tool that cargo can install.
 #[derive(Debug)]
 struct Tool {
-    /// Its package.
+    /// The crates.io package.
     package: &'static str,
     version: String,
-    /// The programs in it that are used.
+    /// The binaries that we use from it.
     programs: &'static [&'static str],
-    /// How long its installation takes on a small machine.
+    /// The approximate installation time on a small machine.
     duration: &'static str,
     is_on_conda_forge: bool,
 }
@@ -141,14 +149,14 @@ fn semver_checks() -> Tool {
     }
 }
 
-/// The glue must be of the very version of the crate that the page is built with.
-fn wasm_bindgen(root: &Path) -> Result<Tool, String> {
-    let lock = fs::read_to_string(root.join("Cargo.lock"))
-        .map_err(|error| format!("cannot read Cargo.lock: {error}"))?;
+/// The wasm-bindgen CLI must have exactly the version of the crate in `Cargo.lock`.
+fn wasm_bindgen(root: &Path) -> Result<Tool> {
+    let path = root.join("Cargo.lock");
+let lock = fs::read_to_string(&path).map_err(cannot("read", &path))?;
     Ok(Tool {
         package: "wasm-bindgen-cli",
         version: locked_version(&lock, "wasm-bindgen")
-            .ok_or("Cargo.lock names no wasm-bindgen")?
+            .ok_or(TaskError::NoWasmBindgen)?
             .to_owned(),
         programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
         duration: "about a minute",
@@ -161,10 +169,10 @@ fn locked_version<'a>(lock: &'a str, package: &str) -> Option<&'a str> {
     lines.nth(1)?.strip_prefix("version = \"")?.strip_suffix('"')
 }
 
-fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<(), String> {
+fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<()> {
     if !tool.find(build_env)? {
         let what = format!("{} {}", tool.package, tool.version);
-        run_with_signs_of_life(&mut tool.compilation(build_env)?, &what)?;
+        run_with_progress(&mut tool.compilation(build_env)?, &what)?;
         tool.check()?;
     }
     Ok(())
@@ -174,8 +182,8 @@ fn provide_tool(build_env: &mut BuildEnv, tool: &Tool) -> Result<(), String> {
 /// page keeps only one busy.
 pub fn provide_wasm_bindgen_during(
     build_env: &mut BuildEnv,
-    meanwhile: impl FnOnce(&BuildEnv) -> Result<(), String>,
-) -> Result<(), String> {
+    meanwhile: impl FnOnce(&BuildEnv) -> Result<()>,
+) -> Result<()> {
     let tool = wasm_bindgen(&build_env.root)?;
     if tool.find(build_env)? {
         return meanwhile(build_env);
@@ -188,9 +196,9 @@ pub fn provide_wasm_bindgen_during(
 }
 
 impl Tool {
-    /// Finds it on PATH or in the user's cache, or fetches it ready-made; false if it has to be
-    /// compiled, which it then says.
-    fn find(&self, build_env: &mut BuildEnv) -> Result<bool, String> {
+    /// Looks on PATH and in the user's cache, then tries to download a prebuilt copy. Returns false
+    /// if the tool must be compiled.
+    fn find(&self, build_env: &mut BuildEnv) -> Result<bool> {
         if self.programs.iter().all(|program| self.is_version_of(Path::new(program))) {
             return Ok(true);
         }
@@ -210,8 +218,8 @@ impl Tool {
         Ok(false)
     }
 
-    /// Where it is in the user's cache.
-    fn home(&self) -> Result<PathBuf, String> {
+    /// Returns the tool's folder in the user's cache.
+    fn home(&self) -> Result<PathBuf> {
         Ok(cache_folder()?.join("tools").join(format!("{}-{}", self.package, self.version)))
     }
 
@@ -220,16 +228,16 @@ impl Tool {
         self.programs.iter().all(|program| self.is_version_of(&folder.join(program)))
     }
 
-    /// Whether this program says that it is of the version asked for.
+    /// Whether `program --version` reports the pinned version.
     fn is_version_of(&self, program: &Path) -> bool {
-        let said = output_of(Command::new(program).arg("--version").stdin(Stdio::null()));
-        said.is_some_and(|said| said.split_whitespace().nth(1) == Some(self.version.as_str()))
+        let output = output_of(Command::new(program).arg("--version").stdin(Stdio::null()));
+        output.is_some_and(|output| output.split_whitespace().nth(1) == Some(self.version.as_str()))
     }
 
-    fn check(&self) -> Result<(), String> {
+    fn check(&self) -> Result<()> {
         match self.is_in(&self.home()?) {
             true => Ok(()),
-            false => Err(format!("{} was installed but does not run", self.package)),
+            false => Err(TaskError::BrokenTool(self.package)),
         }
     }
 
@@ -250,14 +258,14 @@ impl Tool {
         binstall.into_iter().chain(conda)
     }
 
-    fn compilation(&self, build_env: &BuildEnv) -> Result<Command, String> {
+    fn compilation(&self, build_env: &BuildEnv) -> Result<Command> {
         let mut command = build_env.low_priority_cargo();
         command.args(["install", "--locked", "--no-default-features", "--root"]);
         command.arg(self.home()?).args(["--version", &self.version, self.package]);
         for program in self.programs {
             command.args(["--bin", program]);
         }
-        // It runs for seconds: that it is there soon matters more than that it is fast.
+        // The tool runs only for seconds, so a quick build matters more than optimisation.
         command
             .env("CARGO_PROFILE_RELEASE_LTO", "off")
             .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "256")

@@ -1,15 +1,17 @@
-//! `index.html` as it is published: with its styles in it, and with the engine's files named.
+//! Assembles the published `index.html`: inlines styles and scripts, and links the WebAssembly
+//! module.
 
+use crate::error::{Result, TaskError};
 use super::policy::{integrity, with_policy};
 use sha2::{Digest, Sha256};
 
-/// How `index.html` marks what is to be put in its place. Trunk reads the same marks.
-const MARK: &str = "<link data-trunk ";
+/// The start of a Trunk directive in `index.html`.
+const DIRECTIVE: &str = "<link data-trunk ";
 
-/// Where the styles go, until all are known.
+/// Placeholder for the stylesheets, which are inserted once all have been read.
 const STYLES: &str = "<style data-all></style>";
 
-/// A file of the page whose name changes with its content, so that any copy of it will do.
+/// A file whose name contains a digest of its content, so that it can be cached forever.
 pub struct File {
     pub name: String,
     pub content: Vec<u8>,
@@ -23,14 +25,14 @@ impl File {
     }
 }
 
-/// The engine, compiled.
+/// The compiled page: its WebAssembly module and the JavaScript glue.
 pub struct Code {
     pub script: File,
     pub wasm: File,
 }
 
 impl Code {
-    /// What loads and starts it. The event is the one that trunk's pages know, too.
+    /// Returns the tags that load and start the module. They fire the same event as Trunk's loader.
     fn tags(&self) -> String {
         let Self { script, wasm } = self;
         format!(
@@ -51,25 +53,25 @@ impl Code {
     }
 }
 
-/// The page, and the files that stand beside it as they are.
+/// The assembled page, and the files to copy next to it unchanged.
 #[derive(Debug)]
 pub struct Page {
     pub html: String,
     pub copies: Vec<String>,
 }
 
-/// Does what the marks in `index.html` say. `read` gives the text of a file of the clone.
+/// Executes the Trunk directives in `index.html`. `read` returns the text of a file in the clone.
 pub fn assemble(
     source: &str,
     code: &Code,
-    read: impl Fn(&str) -> Result<String, String>,
-) -> Result<Page, String> {
+    read: impl Fn(&str) -> Result<String>,
+) -> Result<Page> {
     let (mut html, mut styles, mut copies) = (String::new(), String::new(), Vec::new());
-    let mut parts = source.split(MARK);
+    let mut parts = source.split(DIRECTIVE);
     html.push_str(parts.next().unwrap_or_default());
     for part in parts {
-        let (tag, after) = part.split_once('>').ok_or("index.html ends within a tag")?;
-        let href = || attribute(tag, "href").ok_or(format!("index.html: no href in <{tag}>"));
+        let (tag, after) = part.split_once('>').ok_or_else(|| TaskError::Directive(part.to_owned()))?;
+        let href = || attribute(tag, "href").ok_or_else(|| TaskError::Directive(tag.to_owned()));
         match (attribute(tag, "rel"), attribute(tag, "type")) {
             (Some("copy-file"), _) => copies.push(href()?.to_owned()),
             (Some("inline"), Some("css")) => {
@@ -81,7 +83,7 @@ pub fn assemble(
             (Some("inline"), Some("js")) => html += &format!("<script>{}</script>", read(href()?)?),
             (Some("inline"), Some("svg")) => html.push_str(read(href()?)?.trim_end()),
             (Some("rust"), _) => html.push_str(&code.tags()),
-            _ => return Err(format!("xtask/src/page does not know what this asks for: {tag}")),
+            _ => return Err(TaskError::Directive(tag.to_owned())),
         }
         html.push_str(after);
     }
@@ -99,14 +101,14 @@ fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
 mod tests {
     use super::*;
 
-    fn assembled(source: &str) -> Result<Page, String> {
+    fn assembled(source: &str) -> Result<Page> {
         let file = |ending| File::named_by_digest("page", ending, vec![1]);
         let code = Code { script: file(".js"), wasm: file("_bg.wasm") };
         assemble(source, &code, |name| Ok(format!(".{name} {{ }}")))
     }
 
     #[test]
-    fn each_mark_becomes_what_it_asks_for() {
+    fn directives_are_replaced_by_their_files() {
         let source = r#"<head>
             <link data-trunk rel="copy-file" href="www/icons/icon.svg">
             <link data-trunk rel="inline" type="css" href="a">
@@ -126,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_known_is_refused() {
+    fn an_unknown_or_incomplete_directive_is_an_error() {
         assert!(assembled("<link data-trunk rel=\"sass\" href=\"a\">").is_err());
         assert!(assembled("<link data-trunk rel=\"copy-file\">").is_err());
     }

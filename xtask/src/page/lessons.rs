@@ -1,25 +1,26 @@
-//! The texts of all lessons in one file, which the page fetches once somebody wants to learn.
+//! Bundles the texts of all lessons into one file, which the page fetches on demand.
 
+use crate::error::{Result, TaskError, cannot};
 use super::{read_text, write};
 use crate::build_env::BuildEnv;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// Its name, as `www/js/lessons.js` asks for it. The published page has a digest in it, so that it names the
-/// lessons that it was made with.
+/// The bundle's name in `www/js/lessons.js`. The published name also has a digest, so that a page
+/// always loads the lessons that it was built with.
 pub const FILE: &str = "lessons.json";
 
-/// Where each lesson has a file of its own.
+/// The folder with one file for each lesson.
 const LIBRARY: &str = "crates/engine/src/scenario/library";
 
-/// Puts the file beside the page that trunk is about to finish.
-pub fn for_trunk(build_env: &BuildEnv) -> Result<(), String> {
-    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or("trunk alone asks for this")?;
+/// Writes the bundle into Trunk's staging folder.
+pub fn for_trunk(build_env: &BuildEnv) -> Result<()> {
+    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or(TaskError::NotInTrunk)?;
     write(&Path::new(&folder).join(FILE), texts(build_env)?.as_bytes())
 }
 
-/// The texts by the lessons' names, as JSON.
-pub fn texts(build_env: &BuildEnv) -> Result<String, String> {
+/// Returns a JSON object that maps lesson names to their texts.
+pub fn texts(build_env: &BuildEnv) -> Result<String> {
     let mut files = Vec::new();
     find(&build_env.root.join(LIBRARY), &mut files)?;
     files.sort();
@@ -27,13 +28,13 @@ pub fn texts(build_env: &BuildEnv) -> Result<String, String> {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         Ok((name.into_owned(), read_text(file)?))
     };
-    Ok(files.iter().map(text).collect::<Result<serde_json::Value, String>>()?.to_string())
+    Ok(files.iter().map(text).collect::<Result<serde_json::Value>>()?.to_string())
 }
 
-fn find(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
-    let cannot = |error| super::cannot("read", folder, &error);
-    for entry in fs::read_dir(folder).map_err(cannot)? {
-        let path = entry.map_err(cannot)?.path();
+fn find(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
+    
+    for entry in fs::read_dir(folder).map_err(cannot("read", folder))? {
+        let path = entry.map_err(cannot("read", folder))?.path();
         if path.is_dir() {
             find(&path, files)?;
         } else if path.extension().is_some_and(|ending| ending == "txt") {

@@ -1,21 +1,22 @@
 //! The Web Worker that reads logs: a second WebAssembly module, which runs once a log is opened.
 
+use crate::error::{Result, TaskError};
 use super::{PUBLISHED, bind, compile_programs, read, write};
 use crate::build_env::BuildEnv;
 use crate::tools::{Need, provide};
 use std::env;
 use std::path::Path;
 
-/// Its package and its program.
+/// The worker's package and binary.
 pub const PROGRAM: (&str, &str) = ("raftbank-log-worker", "log-worker");
 
-/// Its files, as `www/js/own_log.js` asks for them. The published page has digests in their names.
+/// The worker's file names in `www/js/own_log.js`. The published names also have digests.
 pub const SCRIPT: &str = "log-worker.js";
 pub const WASM: &str = "log-worker_bg.wasm";
 
-/// Builds it, and puts it beside the page that trunk is about to finish.
-pub fn for_trunk(mut build_env: BuildEnv) -> Result<(), String> {
-    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or("trunk alone asks for this")?;
+/// Builds the worker into Trunk's staging folder.
+pub fn for_trunk(mut build_env: BuildEnv) -> Result<()> {
+    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or(TaskError::NotInTrunk)?;
     provide(&mut build_env, Need::WasmBindgen)?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let profile = if is_release { PUBLISHED } else { "dev" };
@@ -25,9 +26,9 @@ pub fn for_trunk(mut build_env: BuildEnv) -> Result<(), String> {
     write(&Path::new(&folder).join(WASM), &wasm)
 }
 
-/// The script and the module of the compiled worker. The script is a classic one, in one piece, so
-/// that it has no file to import.
-pub fn files(build_env: &BuildEnv, profile: &str) -> Result<(Vec<u8>, Vec<u8>), String> {
+/// Returns the worker's script and module. The script is a single classic script, so it imports
+/// nothing.
+pub fn files(build_env: &BuildEnv, profile: &str) -> Result<(Vec<u8>, Vec<u8>)> {
     let (mut script, wasm) = bind(build_env, profile, PROGRAM.1, "no-modules")?;
     script.extend(read(&build_env.root.join("www").join(SCRIPT))?);
     Ok((script, wasm))

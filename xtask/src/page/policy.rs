@@ -1,16 +1,16 @@
 //! The Content-Security-Policy of the published page.
 //!
-//! It stands in the page itself, so that it holds on any static host. Scripts and styles within
-//! the page are named by their hashes; whatever else somebody might slip into it does not run.
+//! The policy is a `<meta>` tag, so it applies on any static host. It allows inline scripts and
+//! styles by their hashes, which stops injected ones from running.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use sha2::{Digest, Sha256};
 
-/// The page's own files, and the pictures that it makes to be saved.
+/// Allows the page's own files, and the images that it generates for download.
 const SOURCES: &str = "default-src 'none'; base-uri 'none'; form-action 'none'; \
     connect-src 'self'; img-src 'self' blob: data:; manifest-src 'self'; worker-src 'self'";
 
-/// The page with its policy in front of everything that the policy governs.
+/// Inserts the policy before the first element that it applies to.
 pub fn with_policy(html: &str) -> String {
     let scripts = hashes_of(html, "script");
     let styles = hashes_of(html, "style");
@@ -41,11 +41,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_within_the_page_is_named_by_its_hash() {
+    fn inline_scripts_and_styles_are_allowed_by_hash() {
         let page = with_policy("<head><title>A</title><style>a{}</style></head><script>1</script>");
         let (before, policy) = page.split_once("<meta http-equiv").expect("there is a policy");
         assert_eq!(before, "<head><title>A</title>");
-        // As `printf 1 | openssl dgst -sha256 -binary | base64` has it.
+        // The hash is from `printf 1 | openssl dgst -sha256 -binary | base64`.
         let script = "'wasm-unsafe-eval' 'sha256-a4ayc/80/OGda4BO/1o/V0etpOqiLx1JwB5S3beHW0s=';";
         assert!(policy.contains(script), "{policy}");
         assert!(policy.contains("style-src 'sha256-"), "{policy}");

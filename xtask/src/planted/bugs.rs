@@ -1,9 +1,9 @@
-//! The bugs that are planted.
+//! The list of bugs that `cargo xtask planted` inserts into a copy of the engine.
 
-/// A change of one place in the sources.
+/// A bug: a text replacement at one place in the sources.
 pub struct Bug {
     pub name: &'static str,
-    /// The runs in which it is looked for.
+    /// The kind of swarm run that should find it.
     pub mode: Mode,
     /// The path below `crates`.
     pub file: &'static str,

@@ -1,4 +1,4 @@
-//! Makes a workspace of the engine alone, with the bugs and the driver in it.
+//! Creates a workspace with a copy of the engine, the planted bugs and the driver.
 
 use super::bugs::{BUGS, Bug};
 use super::{PlantedError, SWITCH, io_error};
@@ -6,7 +6,7 @@ use std::path::Path;
 use std::{fs, io};
 
 /// The engine and the crates that it depends on.
-const CRATES: [&str; 4] = ["engine", "input", "raft", "view"];
+const CRATES: [&str; 5] = ["engine", "input", "raft", "text", "view"];
 
 /// The start of the copy's manifest. The release profile has all checks on, and panics unwind.
 const MANIFEST: &str = r#"[workspace]

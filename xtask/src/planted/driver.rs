@@ -1,5 +1,5 @@
-//! Runs seeds until one fails: `driver plain|signed FIRST END`. This is no module of xtask: it is
-//! built in the copy of the engine.
+//! Runs swarm seeds until one fails: `driver plain|signed FIRST END`. This file is not a module of
+//! xtask. It is compiled inside the copy of the engine.
 
 use raftbank_engine::base::{Rule, Rules};
 use raftbank_engine::sim::swarm::{Options, run_with};

@@ -10,9 +10,10 @@ mod bugs;
 mod copy;
 mod directed;
 
+use crate::error::{TaskError};
 use crate::args::PlantedOptions;
 use crate::build_env::BuildEnv;
-use crate::child::run_with_signs_of_life;
+use crate::child::run_with_progress;
 use bugs::{BUGS, Mode};
 use directed::DIRECTED_TESTS;
 use std::io::{self, BufRead, BufReader};
@@ -37,8 +38,8 @@ pub enum PlantedError {
     Io { path: PathBuf, source: io::Error },
     #[error("the text that '{bug}' replaces occurs {count} times in {file}, and must occur once")]
     Stale { bug: &'static str, file: &'static str, count: usize },
-    #[error("{0}")]
-    Build(String),
+    #[error(transparent)]
+Build(TaskError),
     #[error("the swarm fails without a bug")]
     Control,
     #[error("the test {test} is missing, or fails without a bug")]
@@ -47,7 +48,7 @@ pub enum PlantedError {
     NotCaught { bug: &'static str, test: &'static str },
 }
 
-/// What running the seeds led to.
+/// The result of searching for one bug.
 #[derive(Debug)]
 enum Outcome {
     Missed,
@@ -91,7 +92,7 @@ fn measure_swarm(
 ) -> Result<(), PlantedError> {
     let mut build = build_env.cargo();
     build.current_dir(folder).args(["build", "--release", "--target-dir", "target"]);
-    run_with_signs_of_life(&mut build, "the engine with its bugs").map_err(PlantedError::Build)?;
+    run_with_progress(&mut build, "the engine with its bugs").map_err(PlantedError::Build)?;
     let driver = folder.join(format!("target/release/driver{}", env::consts::EXE_SUFFIX));
 
     println!("| bug | mode | first seed of {} | failure |\n|---|---|---|---|", options.seeds);

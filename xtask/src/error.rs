@@ -1,0 +1,54 @@
+//! The errors that the commands share.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::ExitStatus;
+
+pub type Result<T, E = TaskError> = std::result::Result<T, E>;
+
+#[derive(Debug, thiserror::Error)]
+pub enum TaskError {
+    #[error("cannot {verb} {}: {source}", path.display())]
+    File { verb: &'static str, path: PathBuf, source: io::Error },
+    #[error("could not run `{command}`: {source}")]
+    Spawn { command: String, source: io::Error },
+    #[error("`{command}` ended with {status}")]
+    Exit { command: String, status: ExitStatus },
+    #[error("step '{name}' failed: {source}")]
+    Step { name: &'static str, source: Box<Self> },
+
+    #[error("no place for tools: set HOME or XDG_CACHE_HOME to a folder")]
+    NoCache,
+    #[error("{variable} names {}, and there is no such program", program.display())]
+    NoSuchProgram { variable: &'static str, program: PathBuf },
+    #[error(
+        "{0} is missing, and so is rustup, which would add it: get rustup at https://rustup.rs, \
+         or install it with your system's Rust"
+    )]
+    NoRustup(String),
+    #[error("{0} was installed but does not run")]
+    BrokenTool(&'static str),
+    #[error("Cargo.lock names no wasm-bindgen")]
+    NoWasmBindgen,
+    #[error("these programs are missing, and only Debian's apt-get can install them for you:\n{0}")]
+    MissingPrograms(String),
+    #[error(
+        "nothing was installed. Install the packages yourself, or repeat the command with --yes:\n  \
+         sudo apt-get install {0}\n`cargo xtask test --quick` needs none of them"
+    )]
+    InstallDeclined(String),
+
+    #[error("{} holds other files, which a build would delete", .0.display())]
+    FolderInUse(PathBuf),
+    #[error("this command is a Trunk hook, and TRUNK_STAGING_DIR is not set")]
+    NotInTrunk,
+    #[error("a crate brings JavaScript of its own, which the page does not publish")]
+    Snippets,
+    #[error("index.html has a directive that xtask/src/page does not understand: {0}")]
+    Directive(String),
+}
+
+/// Returns a function that wraps an I/O error with what was attempted: `cannot read PATH: …`.
+pub fn cannot(verb: &'static str, path: &Path) -> impl Fn(io::Error) -> TaskError {
+    move |source| TaskError::File { verb, path: path.to_owned(), source }
+}

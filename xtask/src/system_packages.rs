@@ -1,0 +1,215 @@
+//! Installs the Debian packages that the tests need, with the user's consent.
+//!
+//! Root and CI install without asking. Anybody else sees the list first. Nothing here starts a
+//! system service: apt-get runs with service starts disabled, and etcd, whose package exists to run
+//! one, is only unpacked into the user's cache.
+
+use crate::browser;
+use crate::build_env::{BuildEnv, cache_folder, find_on_path};
+use crate::child::{output_of, run};
+use crate::error::{Result, TaskError, cannot};
+use crate::tools::Need;
+use std::io::{self, BufRead, IsTerminal};
+use std::path::Path;
+use std::{env, fs};
+
+/// Settings that stop package scripts from starting or restarting services, under systemd, System V
+/// init and needrestart. Unlike a `policy-rc.d` file, they leave nothing behind if we are killed.
+const NO_SERVICES: [&str; 4] =
+    ["DEBIAN_FRONTEND=noninteractive", "SYSTEMD_OFFLINE=1", "RUNLEVEL=1", "NEEDRESTART_SUSPEND=1"];
+
+/// A missing program.
+#[derive(Debug)]
+struct Missing {
+    /// The program, and how to provide it without apt-get.
+    advice: &'static str,
+    packages: &'static [&'static str],
+}
+
+/// The way in which apt-get gets permission to install.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Permission {
+    Root,
+    /// Through sudo, without asking.
+    Granted,
+    /// Through sudo, if the user agrees.
+    Ask,
+    /// There is no terminal to ask on.
+    Denied,
+}
+
+impl Permission {
+    fn of(is_root: bool, is_approved: bool, has_terminal: bool) -> Self {
+        match (is_root, is_approved, has_terminal) {
+            (true, ..) => Self::Root,
+            (_, true, _) => Self::Granted,
+            (.., true) => Self::Ask,
+            _ => Self::Denied,
+        }
+    }
+}
+
+/// Installs all missing packages for these needs at once. `is_approved` is the flag `--yes`.
+pub fn provide(build_env: &BuildEnv, needs: &[Need], is_approved: bool) -> Result<()> {
+    let missing = find_missing(needs)?;
+    if missing.is_empty() {
+        return Ok(());
+    }
+    if !has_apt() {
+        let lines: Vec<_> = missing.iter().map(|it| format!("  {}", it.advice)).collect();
+        return Err(TaskError::MissingPrograms(lines.join("\n")));
+    }
+    let packages: Vec<_> = missing.iter().flat_map(|it| it.packages).copied().collect();
+    let is_root = output_of(build_env.command("id").arg("-u")).as_deref() == Some("0");
+    let is_ci = env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&&*value));
+    let permission = Permission::of(is_root, is_approved || is_ci, io::stdin().is_terminal());
+
+    println!("The tests need these Debian packages: {}", packages.join(" "));
+    let is_allowed = match permission {
+        Permission::Root | Permission::Granted => true,
+        Permission::Ask => ask(&mut io::stdin().lock()),
+        Permission::Denied => false,
+    };
+    if !is_allowed {
+        return Err(TaskError::InstallDeclined(packages.join(" ")));
+    }
+    println!("Installing them with apt-get (once; a few minutes).");
+    for arguments in [vec!["update"], [&["install", "-y"], &packages[..]].concat()] {
+        let words = apt_command(permission, &arguments);
+        run(build_env.command(words[0]).args(&words[1..]))?;
+    }
+    Ok(())
+}
+
+/// Puts `etcd` on the PATH of child processes. It needs no privileges, and installs nothing.
+pub fn provide_etcd(build_env: &mut BuildEnv) -> Result<()> {
+    if !cfg!(target_os = "linux") || find_on_path("etcd").is_some() {
+        return Ok(());
+    }
+    let home = cache_folder()?.join("tools").join("etcd");
+    let programs = home.join("usr").join("bin");
+    if !programs.join("etcd").is_file() {
+        if !has_apt() {
+            return Err(TaskError::MissingPrograms("  etcd, on PATH".to_owned()));
+        }
+        println!("Unpacking Debian's etcd into {} (once).", home.display());
+        unpack(build_env, "etcd-server", &home)?;
+    }
+    build_env.add_folder(programs);
+    Ok(())
+}
+
+/// Downloads a package and extracts its files into `home`, without running its scripts.
+fn unpack(build_env: &BuildEnv, package: &str, home: &Path) -> Result<()> {
+    let work = home.with_extension("download");
+    let (lists, files) = (work.join("lists"), work.join("files"));
+    // An interrupted download may have left either folder behind.
+    for folder in [&work, home].into_iter().filter(|folder| folder.exists()) {
+        fs::remove_dir_all(folder).map_err(cannot("empty", folder))?;
+    }
+    fs::create_dir_all(lists.join("partial")).map_err(cannot("create", &lists))?;
+    for arguments in [&["update"][..], &["download", package]] {
+        // Private package lists, because only root may update the system's.
+        let mut apt = build_env.command("apt-get");
+        apt.args(["-qq", "-o", "APT::Sandbox::User=root"]).current_dir(&work);
+        apt.arg("-o").arg(format!("Dir::State::Lists={}", lists.display()));
+        apt.arg("-o").arg(format!("Dir::Cache={}", work.display()));
+        run(apt.args(arguments))?;
+    }
+    for entry in fs::read_dir(&work).map_err(cannot("read", &work))? {
+        let path = entry.map_err(cannot("read", &work))?.path();
+        if path.extension().is_some_and(|extension| extension == "deb") {
+            run(build_env.command("dpkg-deb").arg("--extract").args([&path, &files]))?;
+        }
+    }
+    fs::rename(&files, home).map_err(cannot("write", home))?;
+    fs::remove_dir_all(&work).map_err(cannot("empty", &work))
+}
+
+fn find_missing(needs: &[Need]) -> Result<Vec<Missing>> {
+    let lacks = |program| find_on_path(program).is_none();
+    let mut missing = Vec::new();
+    let mut add = |is_missing: bool, advice, packages| {
+        missing.extend(is_missing.then_some(Missing { advice, packages }));
+    };
+    for need in needs {
+        match need {
+            Need::Browser => add(
+                browser::find_chromium()?.is_none(),
+                browser::CHROMIUM_ADVICE,
+                &["chromium", "chromium-driver"],
+            ),
+            Need::Firefox => add(
+                !browser::has_firefox()?,
+                "Firefox, on PATH or named in the variable FIREFOX",
+                &["firefox-esr"],
+            ),
+            Need::WebKit => add(
+                lacks("WebKitWebDriver") || lacks("Xvfb"),
+                "WebKitWebDriver and Xvfb, on PATH",
+                &["webkit2gtk-driver", "xvfb"],
+            ),
+            Need::Npm => add(
+                lacks(if cfg!(windows) { "node" } else { "npm" }),
+                "Node.js with npm, on PATH",
+                &["npm"],
+            ),
+            Need::Languages => {
+                add(lacks("python3"), "python3, on PATH", &["python3"]);
+                add(lacks("javac"), "a Java compiler, on PATH", &["default-jdk-headless"]);
+                add(lacks("go"), "Go, on PATH", &["golang-go"]);
+            }
+            _ => {}
+        }
+    }
+    Ok(missing)
+}
+
+fn has_apt() -> bool {
+    Path::new("/etc/debian_version").is_file() && find_on_path("apt-get").is_some()
+}
+
+/// Asks for consent. Anything but a clear yes is a no.
+fn ask(input: &mut impl BufRead) -> bool {
+    eprint!("Install them with `sudo apt-get install`? [y/N] ");
+    let mut answer = String::new();
+    input.read_line(&mut answer).is_ok() && ["y", "yes"].contains(&&*answer.trim().to_lowercase())
+}
+
+/// The settings go through `env`, because sudo drops the caller's environment.
+fn apt_command<'a>(permission: Permission, arguments: &[&'a str]) -> Vec<&'a str> {
+    let sudo: &[&str] = if permission == Permission::Root { &[] } else { &["sudo"] };
+    [sudo, &["env"], &NO_SERVICES, &["apt-get", "-qq"], arguments].concat()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_root_and_prior_approval_install_without_asking() {
+        for has_terminal in [false, true] {
+            assert_eq!(Permission::of(true, false, has_terminal), Permission::Root);
+            assert_eq!(Permission::of(false, true, has_terminal), Permission::Granted);
+        }
+        assert_eq!(Permission::of(false, false, true), Permission::Ask);
+        assert_eq!(Permission::of(false, false, false), Permission::Denied);
+    }
+
+    #[test]
+    fn only_a_clear_yes_is_consent() {
+        for (answer, is_yes) in
+            [("y\n", true), (" Yes\r\n", true), ("\n", false), ("n\n", false), ("", false)]
+        {
+            assert_eq!(ask(&mut answer.as_bytes()), is_yes, "{answer:?}");
+        }
+    }
+
+    #[test]
+    fn service_starts_stay_disabled_behind_sudo() {
+        let command = apt_command(Permission::Ask, &["install", "npm"]).join(" ");
+        assert!(command.starts_with("sudo env ") && command.ends_with(" apt-get -qq install npm"));
+        assert!(command.contains(" SYSTEMD_OFFLINE=1 RUNLEVEL=1 "), "{command}");
+        assert_eq!(apt_command(Permission::Root, &["update"])[0], "env");
+    }
+}
