@@ -1,14 +1,12 @@
-//! What a day of virtual time takes: time and memory, hour by hour.
+//! Measures time and memory over a day of virtual time.
 //!
-//! `cargo bench --bench day` lets five servers run for 24 hours under load, every event judged,
-//! traced, counted in the figures and kept in a history, as on the page. It prints after each hour
-//! how many events there were, how long they took, and the memory that the process holds; and at
-//! the end which share of that time the figures take.
-//! `cargo bench --bench day -- 3 60 hostile` does so for 3 hours at 60 requests a second, with
-//! chaos.
+//! `cargo bench --bench day` runs five servers under load for 24 hours, with checkers, trace,
+//! metrics and history as on the page. After each hour it prints the events, the elapsed time and
+//! the resident memory; at the end, the share of time spent on metrics. `cargo bench --bench day --
+//! 3 60 hostile` runs 3 hours at 60 requests a second, with chaos.
 
 #[cfg(not(target_arch = "wasm32"))]
-#[allow(clippy::disallowed_types, reason = "what is measured is real time")]
+#[allow(clippy::disallowed_types, reason = "it measures real time")]
 mod native {
     use raftbank::base::{Span, Time};
     use raftbank::scenario::parse_action;
@@ -44,14 +42,14 @@ mod native {
                 history.tip().metrics().width(),
             );
         }
-        let share = cost_of_figures(history.tip()) * history.tip().trace().last_id().0 as f64;
+        let share = cost_of_metrics(history.tip()) * history.tip().trace().last_id().0 as f64;
         let share = share / began.elapsed().as_secs_f64() * 100.0;
-        println!("the figures take {share:.1} % of that");
-        assert!(history.tip().checkers().violations().next().is_none(), "all promises were kept");
+        println!("the metrics take {share:.1} % of that");
+        assert!(history.tip().checkers().violations().next().is_none(), "no invariant is violated");
     }
 
-    /// How long it takes, in seconds, to hear one event.
-    fn cost_of_figures(simulation: &Simulation) -> f64 {
+    /// Returns the time that the metrics take for one event, in seconds.
+    fn cost_of_metrics(simulation: &Simulation) -> f64 {
         const ROUNDS: u32 = 20;
         let (began, trace) = (Instant::now(), simulation.trace());
         for _ in 0..ROUNDS {
@@ -62,7 +60,7 @@ mod native {
         began.elapsed().as_secs_f64() / f64::from(ROUNDS) / trace.iter().len() as f64
     }
 
-    /// The memory that the process holds, where the system tells.
+    /// Returns the resident memory in MB, where the system reports it.
     fn resident_mb() -> String {
         let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));

@@ -1,10 +1,9 @@
-//! What an event costs, and that it does not cost more as the chain grows.
+//! Measures the cost of a simulation step, and that it does not grow with the chain.
 //!
-//! `cargo bench --bench engine` puts two clusters of five servers under the same load, one with a
-//! chain of 100 blocks and one with 10,000, every event judged and traced as on the page. The
-//! difficulty is 0, so that the engine is measured and not SHA-256. The two figures should be the
-//! same. In a third one servers and clients sign what they say. A fourth has the judges and the trace
-//! left out: the world alone.
+//! `cargo bench --bench engine` puts five servers under load, with checkers and trace as on the
+//! page, in four cases: a chain of 100 blocks; a chain of 10,000, which should cost the same;
+//! signatures on; and the world without checkers and trace. The difficulty is 0, so that the engine
+//! is measured and not SHA-256.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
@@ -17,7 +16,7 @@ mod native {
     /// Steps in one measurement.
     const STEPS: u64 = 5_000;
 
-    /// Clients ask this often.
+    /// Time between two requests of a client.
     const PAUSE: Span = Span::ms(20);
 
     fn config(rules: Rules) -> Config {
@@ -72,9 +71,9 @@ mod native {
         group.throughput(Throughput::Elements(STEPS)).sample_size(10);
         let usual = Rules::ALL_ON;
         for (name, blocks, rules) in [
-            ("judged, chain of 100", 100, usual),
-            ("judged, chain of 10000", 10_000, usual),
-            ("signed and judged, chain of 100", 100, usual.with(Rule::Signatures)),
+            ("checked, chain of 100", 100, usual),
+            ("checked, chain of 10000", 10_000, usual),
+            ("signed and checked, chain of 100", 100, usual.with(Rule::Signatures)),
         ] {
             let simulation = with_chain(blocks, rules);
             group.bench_function(name, |bencher| {

@@ -1,7 +1,7 @@
-//! How long it takes to find out whether a long history is linearizable.
+//! Measures the linearizability check on a long history.
 //!
-//! `cargo bench --bench history` checks a true history of a million requests, of which a third are
-//! balance checks; eight clients ask, each with up to eight requests under way.
+//! `cargo bench --bench history` checks a million requests, a third of them balance checks. Eight
+//! clients each have up to eight requests in flight.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
@@ -17,7 +17,7 @@ mod native {
     const REQUESTS: u64 = 1_000_000;
     const CLIENTS: u8 = 8;
 
-    /// What a bank that does one thing at a time gives, with operations that overlap.
+    /// Generates a linearizable history with overlapping operations.
     fn history() -> History {
         let mut rng = stream(1, "a long history");
         let opening = AccountId::first(CLIENTS).map(|account| (account, 100)).collect();

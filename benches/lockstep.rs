@@ -1,7 +1,9 @@
-//! Steps a second in lockstep, beside a bare echo over the same kind of pipes.
+//! Measures the steps per second of `raftbank test --lockstep`, beside a bare echo over the same
+//! kind of pipes.
 //!
-//! This program is also the node, so that the nodes' own work does not count: a leader's heartbeats and the
-//! followers' answers are fixed texts. The echo exchanges one such line with as many processes.
+//! This program is also the node, so that the nodes' own work does not count: a leader's heartbeats
+//! and the followers' answers are fixed texts. The echo exchanges one such line with as many
+//! processes.
 //!
 //! `cargo bench --bench lockstep`
 
@@ -32,7 +34,7 @@ fn main() -> io::Result<()> {
         ratios.push(lockstep / echo);
     }
     ratios.sort_by(f64::total_cmp);
-    println!("median ratio {:.2} (goal: at least 0.5)", ratios[ROUNDS / 2]);
+    println!("median ratio {:.2}", ratios[ROUNDS / 2]);
     Ok(())
 }
 
@@ -108,7 +110,7 @@ fn echo_rate() -> io::Result<f64> {
     Ok(rate)
 }
 
-/// With faults, inference and all judges.
+/// Measures lockstep with faults, inference and all checkers.
 fn lockstep_rate() -> io::Result<f64> {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftbank"));
     let flags =

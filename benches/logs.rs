@@ -1,4 +1,4 @@
-//! How long it takes to read and judge the log of somebody's Raft.
+//! Measures the log reader: parsing, checking and diagnosis.
 //!
 //! `cargo bench --bench logs` does it with 100,000 lines and with a million of five servers, in our
 //! own format and in both of etcd's. Every line of etcd's is an event, which is its worst case. On
@@ -16,7 +16,7 @@ mod native {
     fn log(lines: usize) -> String {
         let mut text = String::new();
         let (mut count, mut index) = (0, 0);
-        let mut say = |event: String| {
+        let mut print = |event: String| {
             writeln!(text, "{:06} {event}", count / 20).expect("there is room");
             count += 1;
             count < lines
@@ -27,20 +27,20 @@ mod native {
             let others = || (0..5).filter(|server| *server != leader);
             for voter in others() {
                 let last = format!("last={index} lastterm={}", term - 1);
-                say(format!("VOTE S{leader} -> S{voter} term={term} {last}"));
-                say(format!("GRANT S{voter} -> S{leader} term={term}"));
+                print(format!("VOTE S{leader} -> S{voter} term={term} {last}"));
+                print(format!("GRANT S{voter} -> S{leader} term={term}"));
             }
-            say(format!("LEAD S{leader} term={term}"));
+            print(format!("LEAD S{leader} term={term}"));
             for _ in 0..200 {
                 index += 1;
-                say(format!("STORE S{leader} index={index} term={term} value={index:08x}"));
+                print(format!("STORE S{leader} index={index} term={term} value={index:08x}"));
                 for other in others() {
-                    say(format!("APPEND S{leader} -> S{other} term={term} index={index}"));
-                    say(format!("STORE S{other} index={index} term={term} value={index:08x}"));
-                    say(format!("ACK S{other} -> S{leader} term={term} index={index}"));
+                    print(format!("APPEND S{leader} -> S{other} term={term} index={index}"));
+                    print(format!("STORE S{other} index={index} term={term} value={index:08x}"));
+                    print(format!("ACK S{other} -> S{leader} term={term} index={index}"));
                 }
                 for server in 0..5 {
-                    goes_on = say(format!("APPLY S{server} index={index} value={index:08x}"));
+                    goes_on = print(format!("APPLY S{server} index={index} value={index:08x}"));
                 }
             }
             if !goes_on {
@@ -124,7 +124,7 @@ mod native {
     }
 
     fn examine(criterion: &mut Criterion) {
-        let mut group = criterion.benchmark_group("a log is read, judged and diagnosed");
+        let mut group = criterion.benchmark_group("a log is read, checked and diagnosed");
         group.sample_size(10);
         let formats = [
             ("own", log as fn(usize) -> String),

@@ -1,4 +1,4 @@
-//! How fast the miner hashes natively, beside plain `sha2`: `cargo bench --bench mining`.
+//! Measures the miner's native hash rate, beside plain `sha2`: `cargo bench --bench mining`.
 //!
 //! Plain `sha2` uses the processor's SHA instructions where it has them, so this comparison says
 //! little about a browser; `mining_web` is the one for that.

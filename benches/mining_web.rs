@@ -1,5 +1,5 @@
-//! How fast the miner hashes in a browser, beside plain `sha2` in the same wasm:
-//! `cargo bench --target wasm32-unknown-unknown --profile page --bench mining_web`.
+//! Measures the miner's hash rate in a browser, beside plain `sha2` in the same wasm: `cargo bench
+//! --target wasm32-unknown-unknown --profile page --bench mining_web`.
 //!
 //! It fails if the miner is not five times as fast, which is what happens when its loops are no
 //! longer vectorised.
@@ -15,7 +15,7 @@ mod web {
 
     wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
-    /// How many times as fast as plain `sha2` the miner must be.
+    /// The required speed-up over plain `sha2`.
     const LEAST_RATIO: f64 = 5.0;
 
     /// Rounds of each kind. Few enough not to hold the browser up until the driver gives up.
@@ -24,8 +24,8 @@ mod web {
     /// Rounds of each kind before the measured ones, while the browser still optimises the code.
     const WARM_UP_ROUNDS: usize = 20;
 
-    /// Both kinds take turns, and the quickest rounds are compared: whatever else the machine does
-    /// can only make a round slower.
+    /// The two alternate, and their fastest rounds are compared, because other load can only slow a
+    /// round down.
     #[wasm_bindgen_bench]
     fn mining(_: &mut Criterion) {
         let miner = work::miner();

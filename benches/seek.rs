@@ -1,10 +1,9 @@
-//! What looking at the past costs: taking checkpoints, keeping them, and getting there.
+//! Measures time travel: the cost of checkpoints, and of seeking to a past moment.
 //!
-//! `cargo bench --bench seek` lets five servers run for an hour of virtual time without any load,
-//! and for ten minutes and an hour with all clients paying all the time; every event is judged and
-//! traced as on the page. It prints the share of the time that keeping a history takes, how many
-//! bytes a checkpoint takes, how long seeks to moments all over the run take, and, beside them,
-//! how long it takes to execute the run again from its beginning.
+//! `cargo bench --bench seek` runs five servers for an hour of virtual time without load, and for
+//! ten minutes and an hour under load, with checkers and trace as on the page. It prints the
+//! overhead of keeping a history, the size of a checkpoint, and the time of seeks across the run,
+//! beside that of replaying from the start.
 
 #[cfg(not(target_arch = "wasm32"))]
 #[allow(unsafe_code, reason = "an allocator that counts can be written in no other way")]
@@ -41,7 +40,7 @@ mod count {
 static ALLOCATOR: count::Counting = count::Counting;
 
 #[cfg(not(target_arch = "wasm32"))]
-#[allow(clippy::disallowed_types, reason = "what is measured is real time")]
+#[allow(clippy::disallowed_types, reason = "it measures real time")]
 mod native {
     use super::count::held;
     use raftbank::bank::Operation;
@@ -54,7 +53,7 @@ mod native {
     /// Clients under load ask this often.
     const PAUSE: Span = Span::ms(50);
 
-    /// How many moments are sought in each run.
+    /// The number of seeks in each run.
     const MOMENTS: u64 = 100;
 
     fn begin() -> Simulation {
@@ -126,7 +125,7 @@ mod native {
         );
     }
 
-    /// Lets time pass in portions, and under load every client pay before each.
+    /// Advances time in slices. Under load, every client pays before each slice.
     fn drive<T>(
         run: &mut T,
         run_until: impl Fn(&mut T, Time),

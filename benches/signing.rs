@@ -1,10 +1,10 @@
-//! What signatures cost: the time that a payment takes until it is committed, and the bytes of its
-//! block, with and without them.
+//! Measures the cost of signatures: the CPU time to commit a payment and the size of its block,
+//! with and without them.
 //!
-//! `cargo bench --bench signing` measures it natively, and
-//! `cargo bench --target wasm32-unknown-unknown --profile page --bench signing` in a browser, in the
-//! code of the page. Five servers live in one process here. Each signature is made once and checked
-//! once, as on the page.
+//! `cargo bench --bench signing` measures it natively, and `cargo bench --target
+//! wasm32-unknown-unknown --profile page --bench signing` in a browser, in the code of the page.
+//! Five servers live in one process here. Each signature is made once and checked once, as on the
+//! page.
 
 use raftbank::bank::Operation;
 use raftbank::base::{AccountId, ClientId, Index, Rule, Rules, Span, Time};
@@ -13,21 +13,20 @@ use raftbank::sim::{Action, Config, Disks, Simulation};
 /// Payments that are measured, one block each.
 const PAYMENTS: u64 = 200;
 
-/// How often each kind is measured. The quickest round counts: whatever else the machine does can only
-/// make one slower.
+/// Rounds of each kind. The fastest counts, because other load can only slow a round down.
 const ROUNDS: u64 = 5;
 
 /// Long enough for a payment to be committed.
 const PAUSE: Span = Span::ms(500);
 
-/// What a payment takes.
+/// The cost of one payment.
 struct Cost {
     time_us: f64,
     block_bytes: usize,
 }
 
-/// Lets Alice pay Bob again and again. Each seed has keys of its own, so that no signature is known
-/// from a former round. `time` runs what it is given, and tells the seconds.
+/// Measures repeated payments from Alice to Bob. Each seed has its own keys, so no signature is
+/// cached from an earlier round. `time` runs a closure and returns the seconds that it took.
 fn measure(seed: u64, rules: Rules, time: impl Fn(&mut dyn FnMut()) -> f64) -> Cost {
     let config = Config { difficulty: 0, opening_balance: 1_000_000, rules, ..Config::default() };
     let simulation = Simulation::new(config, seed, Disks::default());
@@ -57,19 +56,19 @@ fn height(simulation: &Simulation) -> Index {
     servers.map(|server| server.applied()).max().expect("there are servers")
 }
 
-fn compare(time: impl Fn(&mut dyn FnMut()) -> f64, mut say: impl FnMut(String)) {
+fn compare(time: impl Fn(&mut dyn FnMut()) -> f64, mut print: impl FnMut(String)) {
     for (name, rules) in
         [("unsigned", Rules::ALL_ON), ("signed", Rules::ALL_ON.with(Rule::Signatures))]
     {
         let rounds = (0..ROUNDS).map(|seed| measure(seed, rules, &time));
         let cost = rounds.min_by(|one, other| one.time_us.total_cmp(&other.time_us));
         let Cost { time_us, block_bytes } = cost.expect("there are rounds");
-        say(format!("{name}: {time_us:.0} µs a payment, {block_bytes} bytes a block"));
+        print(format!("{name}: {time_us:.0} µs a payment, {block_bytes} bytes a block"));
     }
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-#[allow(clippy::disallowed_types, reason = "what is measured is real time")]
+#[allow(clippy::disallowed_types, reason = "it measures real time")]
 fn main() {
     let time = |work: &mut dyn FnMut()| {
         let began = std::time::Instant::now();

@@ -1,5 +1,5 @@
-//! What each parser must do with any bytes: not panic, and read back what it prints. The fuzzer and the
-//! property tests share this file.
+//! Fuzz targets: on any input, each parser must not panic and must read back what it prints. The
+//! fuzzer and the property tests share this file.
 
 use raftbank::audit::{Excerpt, Report};
 use raftbank::disk::journal::Mark;

@@ -1,18 +1,20 @@
-//! The same attempts made in two ways: what both mining benchmarks measure.
+//! The workload of both mining benchmarks: the same nonces, hashed by our miner and by plain
+//! `sha2`.
 
 use raftbank::bank::Ledger;
 use raftbank::base::{AccountId, Hash, Term};
 use raftbank::chain::{Candidate, DEFAULT_DIFFICULTY, Header, MAX_DIFFICULTY, Miner, genesis};
 use std::hint::black_box;
 
-/// Attempts in one round. Browsers tell the time in steps of 0.1 ms, so that a round must take
-/// some milliseconds, and one that takes more is interrupted on a busy machine.
+/// Hashes in one round. A round must take several milliseconds, because browsers measure time in
+/// steps of 0.1 ms, but a much longer one gets interrupted on a busy machine.
 pub const ATTEMPTS: u64 = 1 << 16;
 
-/// A miner so hard to satisfy that a round finds nothing.
+/// Returns a miner whose difficulty is so high that a round finds no nonce.
 ///
 /// # Panics
-/// If both ways do not find the same nonce where there is one: a wrong hash is no fast hash.
+///
+/// If the two methods find different nonces at a lower difficulty.
 pub fn miner() -> Miner {
     let easy = miner_of(DEFAULT_DIFFICULTY);
     assert!(digest(&easy).is_some(), "some nonce fits");
@@ -29,13 +31,13 @@ fn miner_of(difficulty: u8) -> Miner {
     Miner::new(Candidate::build(&genesis(&ledger), Term(1), difficulty, &ledger, []))
 }
 
-/// A round as the engine makes it.
+/// Runs one round with the engine's miner.
 pub fn mine(miner: &Miner) -> Option<u64> {
     let mut miner = black_box(miner).clone();
     black_box(miner.attempt(ATTEMPTS)).map(|found| found.nonce)
 }
 
-/// A round as anybody would write it: one digest of the header after the other.
+/// Runs one round with plain `sha2`, hashing the whole header for each nonce.
 pub fn digest(miner: &Miner) -> Option<u64> {
     let header = black_box(miner).candidate().header();
     let bits = u32::from(header.difficulty);

@@ -1,8 +1,7 @@
-//! What stands on the page can be read: the contrast of the stylesheet's colours, in both schemes.
+//! Checks the contrast of the page's colours, in the light and the dark theme.
 //!
-//! WCAG 2.2 asks for 4.5 to 1 between text and its ground (1.4.3) and for 3 to 1 between a mark
-//! that carries meaning and what is beside it (1.4.11). The colours are read from
-//! `www/css/tokens.css`, so a colour that is changed there is measured here.
+//! WCAG 2.2 requires 4.5:1 between text and its background (1.4.3), and 3:1 for graphics that carry
+//! meaning (1.4.11). The colours are read from `www/css/tokens.css`.
 
 use palette::Srgb;
 use palette::color_difference::Wcag21RelativeContrast;
@@ -13,15 +12,15 @@ const TOKENS: &str = include_str!("../../www/css/tokens.css");
 const TEXT: f32 = 4.5;
 const MARK: f32 = 3.0;
 
-/// The grounds on which anything may stand, and the pale tints of terms.
-const GROUNDS: &[&str] = &["paper", "surface", "ground"];
+/// General backgrounds. `TINTS` are the pale backgrounds of Raft terms.
+const BACKGROUNDS: &[&str] = &["paper", "surface", "ground"];
 const TINTS: &[&str] = &["w0", "w1", "w2", "w3", "w4", "w5"];
 
-/// The strong tints of terms.
+/// The strong colours of Raft terms.
 const TERMS: &[&str] = &["t0", "t1", "t2", "t3", "t4", "t5"];
 
-/// Text, and the grounds of its own on which it stands besides.
-const WRITTEN: &[(&str, &[&str])] = &[
+/// Text colours, each with the extra backgrounds that it is used on.
+const TEXT_COLORS: &[(&str, &[&str])] = &[
     ("ink", &["accent-soft", "money-soft", "broken-soft"]),
     ("ink-2", &["accent-soft", "money-soft", "broken-soft"]),
     ("ink-3", &["accent-soft"]),
@@ -31,12 +30,12 @@ const WRITTEN: &[(&str, &[&str])] = &[
     ("broken", &["broken-soft"]),
 ];
 
-/// What is written on solid colours.
+/// Solid backgrounds, which carry text in the colour `on-ink`.
 const SOLID: &[&str] = &["ink", "ink-2", "accent", "t0", "t1", "t2", "t3", "t4", "t5"];
 
 type Color = Srgb<f32>;
 
-/// The colours by their names, in light and in dark.
+/// Returns the light and the dark value of each colour, by name.
 fn colors() -> BTreeMap<String, [Color; 2]> {
     let declarations = TOKENS.split(';').filter_map(|declaration| {
         let (name, value) = declaration.rsplit_once("--")?.1.split_once(':')?;
@@ -52,17 +51,17 @@ fn color(text: &str) -> Color {
     color.into_format()
 }
 
-/// Fails with all pairs that come too close to each other.
+/// Fails with a list of all pairs whose contrast is below `least`.
 fn measure<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>, least: f32) {
     let colors = colors();
     let find = |name: &str| colors.get(name).unwrap_or_else(|| panic!("there is no --{name}"));
     let mut faults = Vec::new();
-    for (front, ground) in pairs {
+    for (foreground, background) in pairs {
         for (scheme, place) in [("light", 0), ("dark", 1)] {
-            let (one, other) = (find(front)[place], find(ground)[place]);
+            let (one, other) = (find(foreground)[place], find(background)[place]);
             let ratio = one.relative_contrast(other);
             if ratio < least {
-                faults.push(format!("--{front} on --{ground}, {scheme}: {ratio:.2}"));
+                faults.push(format!("--{foreground} on --{background}, {scheme}: {ratio:.2}"));
             }
         }
     }
@@ -70,9 +69,9 @@ fn measure<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>, least: f32) 
 }
 
 #[test]
-fn text_can_be_read_in_light_and_in_dark() {
-    for (text, own) in WRITTEN {
-        measure(GROUNDS.iter().chain(*own).map(|ground| (*text, *ground)), TEXT);
+fn text_has_enough_contrast_in_both_themes() {
+    for (text, own) in TEXT_COLORS {
+        measure(BACKGROUNDS.iter().chain(*own).map(|background| (*text, *background)), TEXT);
     }
     measure(SOLID.iter().map(|solid| ("on-ink", *solid)), TEXT);
     for text in ["ink", "ink-2"] {
@@ -81,9 +80,9 @@ fn text_can_be_read_in_light_and_in_dark() {
 }
 
 #[test]
-fn marks_stand_out_in_light_and_in_dark() {
+fn graphics_have_enough_contrast_in_both_themes() {
     for mark in TERMS.iter().chain(&["mark"]) {
-        measure(GROUNDS.iter().map(|ground| (*mark, *ground)), MARK);
+        measure(BACKGROUNDS.iter().map(|background| (*mark, *background)), MARK);
     }
 }
 

@@ -1,7 +1,7 @@
-//! The diagnosis, held against runs of our own core with one known fault each. It must name that
-//! fault or give no cause; a single other cause makes it wrong.
+//! Tests the log reader's diagnosis on simulated runs that each have one known fault. It must name
+//! that fault or give no cause; any other cause is a failure.
 //!
-//! RAFTBANK_SEEDS=0..1200 plays more of them. `--nocapture` shows the shares.
+//! RAFTBANK_SEEDS=0..1200 runs more seeds. `--nocapture` prints the scores.
 
 use raftbank::base::Time;
 use raftbank::logs::{CauseKind, Diagnosis, Examination, FileSet, Health, Options};
@@ -26,7 +26,7 @@ enum Fault {
     LeaderCannotReceive,
     LeaderCannotReachOne,
     DiskWiped,
-    /// It is a setting, so it is there from the start.
+    /// All servers have the same election timeout, from the start of the run.
     EqualTimeouts,
     /// A follower is isolated and returns, without pre-vote.
     DisruptiveServer,
@@ -162,7 +162,7 @@ fn lines(fault: Fault, random: &mut ChaCha8Rng) -> Vec<String> {
     cluster.lines
 }
 
-/// How the lines reach the reader.
+/// The form in which the log reader gets the lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum View {
     Whole,
@@ -252,7 +252,7 @@ fn a_known_fault_is_named_and_no_other() {
     }
     print(&scores);
     assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
-    // Never to name a cause would pass otherwise.
+    // Otherwise a diagnosis that never names a cause would pass.
     let whole = total(&scores, View::Whole);
     assert!(whole.named >= 3 * whole.cannot_tell, "too few faults are named");
 }

@@ -1,4 +1,4 @@
-//! The Log lab's answers against the engine's own elections and histories.
+//! Checks the Log lab's answers against elections and histories of the real engine.
 
 use raftbank::base::{Index, Rule, Rules, Span, Term, Time};
 use raftbank::raft::Role;
@@ -28,7 +28,7 @@ fn real_elections_end_as_the_lab_says_and_keep_the_safe_entries() {
                 assert_eq!(terms(simulation.world().server(id).unwrap()), log);
             }
             simulation.act(Action::Nudge { server: candidate }).unwrap();
-            // Before any other timer runs out.
+            // Stop before any other election timeout.
             simulation.run_until(Time::ZERO + Span::ms(200));
             let raft = |id| simulation.world().server(id).unwrap().raft();
             let voters: Vec<_> =

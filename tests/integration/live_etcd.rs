@@ -21,17 +21,19 @@ const POLLS_MAX: usize = 900;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
 #[test]
-fn the_account_of_json_logs_is_etcds_own() {
-    compare_accounts(&["--logger=zap", "--pre-vote=true"]);
+#[ignore = "needs etcd; `cargo xtask test` runs it"]
+fn the_diagnosis_of_json_logs_matches_etcds_status() {
+    compare_with_status(&["--logger=zap", "--pre-vote=true"]);
 }
 
 /// Up to 3.4, the default logger prints text with whole seconds.
 #[test]
-fn the_account_of_default_logs_is_etcds_own() {
-    compare_accounts(&["--pre-vote=false"]);
+#[ignore = "needs etcd; `cargo xtask test` runs it"]
+fn the_diagnosis_of_text_logs_matches_etcds_status() {
+    compare_with_status(&["--pre-vote=false"]);
 }
 
-fn compare_accounts(flags: &'static [&'static str]) {
+fn compare_with_status(flags: &'static [&'static str]) {
     let mut cluster = Cluster::new(flags);
     let first = cluster.wait_for_leader(None);
 

@@ -1,4 +1,5 @@
-//! A planned stop and a distant follower, in many situations and with several seeds each.
+//! Liveness tests for a graceful stop of the leader and for a slow follower, with several seeds
+//! each.
 
 use raftbank::base::{ServerId, Span};
 use raftbank::raft::MAX_RETAINED_ENTRIES;
@@ -26,7 +27,7 @@ fn server(simulation: &Simulation, number: u8) -> &Server {
     simulation.world().server(id(number)).expect("it is up")
 }
 
-/// Stops S1. Returns who leads next, and for how long nobody led.
+/// Stops S1. Returns the next leader, and the time without one.
 fn stop_leader(simulation: &mut Simulation) -> (ServerId, Span) {
     simulation.act(Action::Stop { server: id(1) }).expect("S1 is up");
     next_leader(simulation)
@@ -162,7 +163,7 @@ fn a_distant_follower_is_fed_from_the_log_after_one_snapshot() {
     }
 }
 
-/// How many blocks S1 keeps although its snapshot replaces them.
+/// Returns the number of blocks that S1 keeps although its snapshot covers them.
 fn retained(simulation: &Simulation) -> u64 {
     let leader = server(simulation, 1);
     leader.base().0 - leader.raft().retained_log().base().index.0

@@ -1,10 +1,11 @@
-//! Runs the logging helper of each language. `cargo xtask test` installs missing compilers.
+//! Runs the logging helper of each language in `docs/log-samples`, and reads its output. `cargo
+//! xtask test` provides the compilers.
 
 use raftbank::logs::{self, Property};
 use std::fs;
 use std::process::Command;
 
-/// Runs a program that has a helper in it, and checks what it prints.
+/// Runs a program that includes a helper, and checks the lines that it prints.
 fn check(language: &str, file: &str, program: &str, steps: &[&[&str]]) {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join(file), program).unwrap();
@@ -26,7 +27,8 @@ fn check(language: &str, file: &str, program: &str, steps: &[&[&str]]) {
 }
 
 #[test]
-fn python_prints_it() {
+#[ignore = "needs Python; `cargo xtask test` runs it"]
+fn the_python_helper_prints_readable_lines() {
     let helper = include_str!("../../docs/log-samples/say.py");
     let program = format!(
         "{helper}\n\nme, peer, term = 1, 2, 4\nsay(f'VOTE S{{me}} -> S{{peer}} term={{term}}')\n\
@@ -36,7 +38,7 @@ fn python_prints_it() {
 }
 
 #[test]
-fn rust_prints_it() {
+fn the_rust_helper_prints_readable_lines() {
     let helper = include_str!("../../docs/log-samples/say.rs");
     let program = format!(
         "{helper}\nfn main() {{ let (me, peer, term) = (1, 2, 4);\n\
@@ -48,7 +50,8 @@ fn rust_prints_it() {
 }
 
 #[test]
-fn java_prints_it() {
+#[ignore = "needs Java; `cargo xtask test` runs it"]
+fn the_java_helper_prints_readable_lines() {
     let helper = include_str!("../../docs/log-samples/Say.java");
     let program = format!(
         "class Main {{ public static void main(String[] arguments) {{\n\
@@ -59,7 +62,8 @@ fn java_prints_it() {
 }
 
 #[test]
-fn go_prints_it() {
+#[ignore = "needs Go; `cargo xtask test` runs it"]
+fn the_go_helper_prints_readable_lines() {
     let helper = include_str!("../../docs/log-samples/say.go");
     let helper = helper.replace("package raft", "package main");
     let program = format!(

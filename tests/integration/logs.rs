@@ -1,7 +1,7 @@
-//! The judges of other people's logs, held against runs of our own core: correct ones, however
-//! chaotic, are never accused, and a broken one is, of what it did.
+//! Tests the log reader's checkers on logs of our own Raft core. A correct run is never reported,
+//! however chaotic, and a run with a rule off is reported for what it did.
 //!
-//! RAFTBANK_SEEDS=0..1000 plays more of them.
+//! RAFTBANK_SEEDS=0..1000 runs more seeds.
 
 use raftbank::base::{Rule, Rules};
 use raftbank::check::Property;
@@ -146,7 +146,7 @@ fn missing_lines_and_skewed_clocks_accuse_nobody() {
     assert!(logs > 0 && accused.is_empty(), "{}", accused.join("\n"));
 }
 
-/// Clocks do not hide a broken promise either.
+/// Clock skew must not hide a violation either.
 #[test]
 fn skewed_clocks_change_no_verdict() {
     let mut broken = 0;
@@ -164,7 +164,7 @@ fn skewed_clocks_change_no_verdict() {
     assert!(broken > 0);
 }
 
-/// Rules that a cluster needs to keep its log, and with them most of what is judged here.
+/// The rules that protect the log, and so most of the invariants that the log reader checks.
 const RULES: [Rule; 8] = [
     Rule::ElectionRestriction,
     Rule::CommitCurrentTerm,
@@ -176,8 +176,9 @@ const RULES: [Rule; 8] = [
     Rule::JointConsensus,
 ];
 
-/// The promises that both kinds of judges know, and whether a log shows all that ours find: they also
-/// accuse a server that could be elected, and one that led without a quorum.
+/// The invariants that both the log reader and the engine check, and whether a log shows every
+/// violation that the engine finds. The engine also reports a server that merely could be elected,
+/// and one that led without a quorum.
 const SHARED: [(logs::Property, Property, bool); 5] = [
     (logs::Property::OneLeader, Property::ElectionSafety, false),
     (logs::Property::LeaderHasCommitted, Property::LeaderCompleteness, false),
@@ -186,21 +187,20 @@ const SHARED: [(logs::Property, Property, bool); 5] = [
     (logs::Property::LeaderKeeps, Property::LeaderAppendOnly, true),
 ];
 
-/// Two kinds of judges, one of which sees the whole trace and one a few lines, agree on what a
-/// broken core did.
+/// The engine's checkers see the whole trace, and the log reader only log lines.
 #[test]
-fn judges_agree_on_broken_runs() {
+fn the_log_reader_and_the_engine_agree_on_violations() {
     let mut broken = [0; SHARED.len()];
     for (rule, seed) in RULES.into_iter().flat_map(|rule| seeds(0..20).map(move |it| (rule, it))) {
-        // Without a rule the core may break one of its assertions.
+        // With a rule off, an assertion in the core may fail.
         let rules = Rules::ALL_ON.without(rule);
         let Ok((text, simulation)) = panic::catch_unwind(|| lines(swarm::sample(seed, rules)))
         else {
             continue;
         };
         let report = examine(&text);
-        for (place, (promise, property, is_same)) in SHARED.into_iter().enumerate() {
-            let found = report.verdicts[promise as usize].broken > 0;
+        for (place, (in_logs, property, is_same)) in SHARED.into_iter().enumerate() {
+            let found = report.verdicts[in_logs as usize].broken > 0;
             let expected = simulation.checkers().violations().any(|it| it.property == property);
             broken[place] += u32::from(found);
             let is_clean = simulation.checkers().is_clean();
@@ -212,27 +212,27 @@ fn judges_agree_on_broken_runs() {
     assert!(broken[..4].iter().all(|count| *count > 0), "{broken:?}");
 }
 
-/// The logs in `tests/data/logs` each break the promise after which they are named. Most are of our
-/// own core without one of its rules; into two a bug was written by hand. Heartbeats are left out.
-/// `found.txt` says what is found; UPDATE=1 rewrites it.
+/// Each log in `tests/data/logs` violates the invariant that it is named after. Most come from our
+/// own core with a rule off; two were edited to show a bug. Heartbeats are left out. `found.txt`
+/// holds the expected findings, and UPDATE=1 rewrites it.
 #[test]
-fn each_broken_promise_is_found_and_explained() {
+fn each_violated_invariant_is_found_and_explained() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/logs");
-    let mut told = String::new();
-    for promise in logs::Property::ALL {
-        let name = promise.name();
+    let mut findings = String::new();
+    for property in logs::Property::ALL {
+        let name = property.name();
         let log = fs::read_to_string(format!("{folder}/{name}.log")).expect("it is there");
         let report = examine(&log);
         let first = report.findings.first().unwrap_or_else(|| panic!("{name}: nothing is found"));
-        assert_eq!(first.promise, promise, "{}", first.text);
-        told += &format!("{name}: {}\n", first.text);
+        assert_eq!(first.promise, property, "{}", first.text);
+        findings += &format!("{name}: {}\n", first.text);
         for line in &first.proof {
-            told += &format!("  {line}: {}\n", report.log.line(*line).expect("it is there"));
+            findings += &format!("  {line}: {}\n", report.log.line(*line).expect("it is there"));
         }
     }
     let file = format!("{folder}/found.txt");
     if env::var_os("UPDATE").is_some() {
-        fs::write(&file, &told).expect("it can be written");
+        fs::write(&file, &findings).expect("it can be written");
     }
-    assert_eq!(told, fs::read_to_string(&file).unwrap_or_default());
+    assert_eq!(findings, fs::read_to_string(&file).unwrap_or_default());
 }

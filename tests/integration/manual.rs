@@ -1,4 +1,4 @@
-//! What `docs/scenarios.md` shows is what the engine accepts.
+//! Checks that the engine accepts the examples in `docs/scenarios.md`.
 
 use raftbank::scenario::{Scenario, play_exactly};
 

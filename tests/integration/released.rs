@@ -1,4 +1,5 @@
-//! What released versions wrote still opens, and programs written for them still work.
+//! Compatibility tests: files from earlier releases still open, and programs written for them still
+//! work.
 
 #[path = "../released/b2d0f07/api/mod.rs"]
 mod api_b2d0f07;
@@ -6,9 +7,9 @@ mod api_b2d0f07;
 mod api_bef1916;
 #[path = "../released/fa2ac1b/api.rs"]
 mod api_fa2ac1b;
+mod command_line;
 #[path = "../released/fa2ac1b/ui_paths.rs"]
 mod ui_paths_fa2ac1b;
-mod command_line;
 
 use raftbank::base::verdict::Verdict;
 use raftbank::base::{Revision, Span, Time};
@@ -71,7 +72,8 @@ fn every_released_run_replays_to_its_seal() {
     }
 }
 
-/// The parser's message is part of the event in which a server stops, and so of the seal.
+/// Up to engine revision 2, the parser's message is part of a server's stop event, and so of the
+/// seal.
 #[test]
 fn runs_with_damaged_disks_replay_to_their_seals() {
     for (release, count) in RELEASES.into_iter().zip([2, 3, 161]) {

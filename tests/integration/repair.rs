@@ -1,4 +1,5 @@
-//! Damaged disks: no payment is lost, servers come back, and no repaired server is convicted.
+//! Tests the repair of damaged disks: no payment is lost, servers rejoin, and no repaired server is
+//! accused of lying.
 
 use raftbank::base::{AccountId, Index, Membership, Revision, Rule, Rules, ServerId, Span};
 use raftbank::chain::forge::Forgery;
@@ -58,7 +59,7 @@ impl Bank {
         self
     }
 
-    /// What is left after a power cut.
+    /// Returns the bank as it restarts from its disks after a power cut.
     fn reloaded(&self, rules: Rules) -> Self {
         let world = self.0.world();
         let config = Config { rules, ..world.config().clone() };
@@ -73,8 +74,9 @@ impl Bank {
         why::answer(self.0.world(), self.0.trace(), &question).to_string()
     }
 
-    /// All three vote again, with the same chain, and nobody is blamed.
-    fn assert_whole(&self, bob: u64, case: &str) {
+    /// Asserts that all three servers vote again, have the same chain, and are not accused of
+    /// anything.
+    fn assert_recovered(&self, bob: u64, case: &str) {
         let world = self.0.world();
         let leader = world.leader().unwrap_or_else(|| panic!("{case}: nobody leads"));
         for (server, node) in world.nodes() {
@@ -88,8 +90,8 @@ impl Bank {
             assert!(!node.disk().image().contains_key("repair"), "{case}: {server}");
         }
         assert_eq!(self.0.checkers().violations().next(), None, "{case}");
-        if let Some(trial) = self.0.checkers().trial() {
-            assert_eq!((trial.lies().count(), trial.liars().len()), (0, 0), "{case}");
+        if let Some(audit) = self.0.checkers().trial() {
+            assert_eq!((audit.lies().count(), audit.liars().len()), (0, 0), "{case}");
         }
     }
 
@@ -111,14 +113,14 @@ fn every_kind_of_damage_is_repaired_and_the_server_then_counts_again() {
             bank.act(&format!("crash S2, edit S2 {damage}, restart S2"));
             let is_noticed = bank.0.world().server(id(2)).is_none() || bank.abstains(2);
             assert!(is_noticed, "{damage}");
-            bank.act("repair S2").run(5_000).assert_whole(130, damage);
+            bank.act("repair S2").run(5_000).assert_recovered(130, damage);
             let expected = match STATE_DAMAGE.contains(damage) {
                 true => &["S1-S3", "S1-S3 learners S2", "S1-S2-S3"][..],
                 false => &[],
             };
             assert_eq!(bank.memberships(), expected, "{damage}");
             bank.act("crash S1, Alice: transfer Bob 1").run(5_000).act("restart S1").run(2_000);
-            bank.assert_whole(131, damage);
+            bank.assert_recovered(131, damage);
         }
     }
 }
@@ -142,7 +144,7 @@ fn a_lost_block_counts_although_nobody_knew_that_it_was_committed() {
         assert!(why.contains("S2 lost blocks, and no candidate"), "{why}");
         let why = bank.why(Question::Vote { voter: id(2), candidate: id(3) });
         assert!(why.contains("it had lost blocks"), "{why}");
-        bank.act("restart S1").run(5_000).assert_whole(131, "in flight");
+        bank.act("restart S1").run(5_000).assert_recovered(131, "in flight");
     }
 }
 
@@ -158,7 +160,7 @@ fn a_disk_of_the_previous_revision_is_not_trusted_after_a_loss() {
         let mut bank = bank.reloaded(Rules::ALL_ON);
         assert!(bank.0.world().server(id(2)).is_none() || bank.abstains(2), "{damage}");
         assert!(!bank.abstains(1) && !bank.abstains(3));
-        bank.act("repair S2").run(5_000).assert_whole(130, damage);
+        bank.act("repair S2").run(5_000).assert_recovered(130, damage);
     }
 }
 
@@ -196,9 +198,9 @@ fn one_complete_copy_opens_the_bank_and_nothing_is_erased_before() {
             let after = keys(&bank);
             let mut log = before.iter().filter(|(key, _)| &***key != "state");
             assert!(log.all(|(key, value)| after.get(key) == Some(value)), "{damage}");
-            bank.reloaded(rules).run(5_000).assert_whole(130, damage);
-            bank.act("heal").run(5_000).assert_whole(130, damage);
-            bank.reloaded(rules).run(5_000).assert_whole(130, damage);
+            bank.reloaded(rules).run(5_000).assert_recovered(130, damage);
+            bank.act("heal").run(5_000).assert_recovered(130, damage);
+            bank.reloaded(rules).run(5_000).assert_recovered(130, damage);
         }
     }
 }
@@ -240,7 +242,7 @@ fn an_emptied_disk_does_not_pass_for_a_new_one_after_its_repair_is_cancelled() {
     let mut bank = bank.act("repair S2, cancel repair S2").reloaded(Rules::ALL_ON);
     let world = bank.run(3_000).0.world();
     assert!(world.server(id(2)).is_none() && world.repair_stage(id(2)).is_none());
-    bank.act("repair S2").run(5_000).assert_whole(130, "emptied");
+    bank.act("repair S2").run(5_000).assert_recovered(130, "emptied");
 }
 
 #[test]
@@ -281,7 +283,7 @@ fn damage_that_costs_no_block_is_repaired_without_a_leader() {
     for server in ["S1", "S2", "S3"] {
         bank.act(&format!("edit {server} stray 'garbage', repair {server}"));
     }
-    bank.run(3_000).assert_whole(130, "stray keys");
+    bank.run(3_000).assert_recovered(130, "stray keys");
 }
 
 #[test]
@@ -335,10 +337,10 @@ fn a_repair_is_saved_at_every_step_and_survives_a_power_cut() {
             let disks = bank.0.world().disks();
             assert_eq!(Disks::load(mirror.storage() as &dyn Disk).unwrap(), disks);
             if std::mem::replace(&mut saved, disks) != saved {
-                bank.reloaded(rules).run(5_000).assert_whole(130, damage);
+                bank.reloaded(rules).run(5_000).assert_recovered(130, damage);
             }
         }
-        bank.assert_whole(130, damage);
+        bank.assert_recovered(130, damage);
     }
 }
 

@@ -1,4 +1,4 @@
-//! The `localStorage` disk, in a browser.
+//! Tests the `localStorage` disk in a real browser.
 
 use raftbank::disk::{
     Disk, DiskError, LocalStorageDisk, MemoryDisk, Partial, Write, layout, record,
@@ -20,7 +20,7 @@ fn keys(disk: &LocalStorageDisk) -> Vec<String> {
     disk.keys().unwrap().iter().map(ToString::to_string).collect()
 }
 
-/// Fills the whole storage with a key of somebody else's, but for `room` UTF-16 units.
+/// Fills the storage with an unrelated key, leaving `room` UTF-16 units free.
 fn fill(storage: &web_sys::Storage, room: usize) {
     const FILLER: &str = "filler";
     let mut length = 0;
@@ -142,7 +142,7 @@ fn an_edit_from_outside_is_found_and_named() {
     let edited = part.read("state").unwrap().unwrap();
     let wrong = record::read::<u64>(&edited).unwrap_err().to_string();
     assert!(wrong.starts_with("it was changed: its checksum says '7902699be42c8a8e'"), "{wrong}");
-    // Half of a UTF-16 pair cannot be text here. It is read as a sign for the unreadable.
+    // A lone surrogate is not valid UTF-8, so it is read as the replacement character.
     js_sys::eval("localStorage.setItem('raftbank/S1/state', '\\ud834')").unwrap();
     let unreadable = part.read("state").unwrap().unwrap();
     assert_eq!(&*unreadable, "\u{fffd}");
@@ -153,7 +153,7 @@ fn an_edit_from_outside_is_found_and_named() {
 #[wasm_bindgen_test]
 fn storage_that_is_blocked_says_so() {
     storage();
-    // What a browser does when its user forbids storage: asking for it throws.
+    // A browser whose user has blocked storage throws on access.
     let forbidden =
         open_with("throw new DOMException('Access is denied.', 'SecurityError')").unwrap_err();
     assert_eq!(forbidden.to_string(), "the disk cannot be used: SecurityError: Access is denied.");

@@ -1,4 +1,4 @@
-//! Real runs, altered afterwards: the judges notice just what was altered.
+//! Alters the events of correct runs, and expects the checkers to report exactly what was altered.
 
 use super::run::{Recorded, random};
 use raftbank::bank::{Outcome, Refusal};
@@ -12,20 +12,21 @@ use std::collections::BTreeMap;
 
 fn honest() -> (Recorded, Checkers) {
     let recorded = random(11, 5, 200);
-    let checkers = recorded.judged();
+    let checkers = recorded.checked();
     assert!(checkers.is_clean(), "before it is altered, the run is honest");
     (recorded, checkers)
 }
 
-/// The properties that a run violates. Nobody does the work anew for what is altered.
+/// Returns the properties that these events violate. The difficulty is 0, because altered blocks
+/// are not mined again.
 fn violated(recorded: &Recorded, events: &[Event]) -> Vec<Property> {
-    let mut checkers = recorded.judges_of(0);
+    let mut checkers = recorded.checkers_with_difficulty(0);
     events.iter().for_each(|event| checkers.observe(event));
     checkers.violations().map(|violation| violation.property).collect()
 }
 
-/// The same run, had the servers made other blocks: `alter` changes the bodies that it wants to
-/// change, and all headers follow.
+/// Returns the run's events with other block bodies. `alter` maps each block to its new body, and
+/// all headers and hashes are updated to match.
 fn with_other_bodies(recorded: &Recorded, alter: impl Fn(&Block) -> Body) -> Vec<Event> {
     let mut made: BTreeMap<Hash, Block> = BTreeMap::new();
     let mut make = |block: &Block| {
@@ -85,7 +86,7 @@ fn find(checkers: &Checkers, wanted: impl Fn(&Outcome) -> bool) -> (Block, usize
 }
 
 #[test]
-fn unaltered_nothing_is_wrong() {
+fn an_unaltered_run_has_no_violation() {
     let (recorded, _) = honest();
     let events = with_other_bodies(&recorded, |block| block.body().clone());
     assert_eq!(violated(&recorded, &events), []);
@@ -113,7 +114,7 @@ fn a_changed_outcome_is_noticed() {
 }
 
 #[test]
-fn a_doubled_transaction_is_noticed() {
+fn a_duplicated_transaction_is_noticed() {
     let (recorded, checkers) = honest();
     let (block, position) = find(&checkers, |outcome| *outcome == Outcome::Applied);
     let transaction = block.body().transactions[position];

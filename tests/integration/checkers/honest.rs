@@ -1,18 +1,18 @@
-//! Runs with faults, but without fault.
+//! The checkers must report nothing in correct runs, whatever faults are injected.
 
 use super::run::random;
 use raftbank::check::Property;
 
 #[test]
-fn random_runs_with_faults_keep_every_promise() {
+fn random_runs_with_faults_violate_no_invariant() {
     for seed in 0..24 {
         let servers = [3, 5, 1, 4, 7, 2][seed as usize % 6];
-        let checkers = random(seed, servers, 250).judged();
+        let checkers = random(seed, servers, 250).checked();
         let violations: Vec<_> = checkers.violations().map(ToString::to_string).collect();
         assert_eq!(violations, Vec::<String>::new(), "seed {seed}, {servers} servers");
         for ruling in checkers.verdicts() {
             let property = ruling.property;
-            // So short a run may come without a snapshot, and a server alone without a vote told.
+            // A run this short may have no snapshot, and a single server sends no vote.
             if property == Property::TrueSnapshot || property == Property::OneVote {
                 continue;
             }
@@ -22,12 +22,11 @@ fn random_runs_with_faults_keep_every_promise() {
     }
 }
 
-/// The judges see one event after the other; in what portions these come, and who asks for
-/// verdicts or makes copies in between, is nothing to them.
+/// The result must not depend on how events are batched, or on queries and clones in between.
 #[test]
 fn it_does_not_matter_how_events_are_batched() {
     let recorded = random(7, 5, 200);
-    let whole = recorded.judged();
+    let whole = recorded.checked();
 
     let mut asked = recorded.checkers();
     for batch in &recorded.batches {

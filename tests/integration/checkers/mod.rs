@@ -1,4 +1,4 @@
-//! The judges over whole runs: they keep silent over honest ones, and speak up over altered ones.
+//! Tests the checkers on whole runs: they accept correct runs and report altered ones.
 
 mod altered;
 mod honest;

@@ -1,4 +1,4 @@
-//! Random runs with faults, and what they leave.
+//! Records random runs with faults, as input for the checker tests.
 
 use raftbank::bank::Operation;
 use raftbank::base::random::{Rng, stream};
@@ -10,20 +10,20 @@ use raftbank::sim::{Action, Config, Disks, World};
 use raftbank::trace::Event;
 use rand::RngExt;
 
-/// What happened in a run, in the portions in which it was taken out of the world.
+/// A run's events, in the batches in which they were drained.
 pub struct Recorded {
     pub config: Config,
     pub batches: Vec<Vec<Event>>,
 }
 
 impl Recorded {
-    /// Judges who have seen nothing of it yet.
+    /// Returns checkers that have seen no event yet.
     pub fn checkers(&self) -> Checkers {
-        self.judges_of(self.config.difficulty)
+        self.checkers_with_difficulty(self.config.difficulty)
     }
 
-    /// The same, had the bank asked for so much work.
-    pub fn judges_of(&self, difficulty: u8) -> Checkers {
+    /// Like `checkers`, but expecting this proof-of-work difficulty.
+    pub fn checkers_with_difficulty(&self, difficulty: u8) -> Checkers {
         let opening = self.config.opening().expect("the configuration opens a bank");
         let founders = Membership::of(self.config.server_ids());
         Checkers::new(&opening, &self.genesis(), &founders, difficulty)
@@ -37,16 +37,16 @@ impl Recorded {
         self.batches.iter().flatten()
     }
 
-    /// What the judges say of all of it.
-    pub fn judged(&self) -> Checkers {
+    /// Returns checkers that have seen all events.
+    pub fn checked(&self) -> Checkers {
         let mut checkers = self.checkers();
         self.events().for_each(|event| checkers.observe(event));
         checkers
     }
 }
 
-/// A run of a cluster of `servers` with crashes, partitions, loss and duplication, healed at the
-/// end. Difficulty is low, since a little work is judged as much is.
+/// Records a run with crashes, partitions, loss and duplication, healed at the end. The difficulty
+/// is low to save time.
 pub fn random(seed: u64, servers: u8, rounds: u32) -> Recorded {
     let network =
         channel::Settings { loss: 20_000, duplication: 20_000, ..channel::Settings::default() };
@@ -56,7 +56,7 @@ pub fn random(seed: u64, servers: u8, rounds: u32) -> Recorded {
     let mut batches = Vec::new();
     for _ in 0..rounds {
         if let Some(action) = draw(&mut rng, &world) {
-            // What is not possible just now is left out.
+            // Actions that are impossible at this moment are skipped.
             let _ = world.act(action);
         }
         let pause = Span::ms(rng.random_range(1..80));
@@ -72,7 +72,7 @@ pub fn random(seed: u64, servers: u8, rounds: u32) -> Recorded {
     Recorded { config, batches }
 }
 
-/// What is done next, if anything.
+/// Draws the next action, if any.
 fn draw(rng: &mut Rng, world: &World) -> Option<Action> {
     let servers = world.config().servers;
     let server = ServerId::new(rng.random_range(1..=servers)).expect("a server of the cluster");

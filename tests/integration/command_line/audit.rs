@@ -1,4 +1,4 @@
-//! The audit says only what it proved.
+//! Tests that `raftbank audit` claims only what the files prove.
 
 use super::{lines, raftbank, text};
 use serde_json::{Value, json};
@@ -72,7 +72,7 @@ fn released_evidence_holds_and_proves_its_own_change_of_members() {
 }
 
 #[test]
-fn two_honest_runs_convict_nobody_flatly() {
+fn two_honest_runs_give_only_a_conditional_accusation() {
     let runs = [("", PAYS), ("", PAYS_OTHER), ("identity=a1", PAYS_OTHER)];
     let runs = runs.map(|(settings, actions)| Evidence::of(settings, actions).0);
     let [one, same_keys, other_keys] = runs.each_ref().map(|run| run.file("Alice-1"));
@@ -109,14 +109,14 @@ fn a_receipt_cannot_choose_its_voters() {
 fn a_pruned_chain_cannot_tell_and_the_report_stays_short() {
     let (other, _) = Evidence::of("", PAYS_OTHER);
     let (run, _) = Evidence::of("compact=4", &PAYS.repeat(30));
-    assert!(audit(&[run.file("S1"), other.file("Alice-1")], 2).contains("Nobody can tell"));
+    assert!(audit(&[run.file("S1"), other.file("Alice-1")], 2).contains("Cannot tell whether"));
     assert!(audit(&json_files(run.0.path()), 0).contains("--all lists them"));
 }
 
 #[test]
 fn evidence_says_what_is_missing_and_writes_the_rest() {
-    let (run, said) = Evidence::of("", &format!("{PAYS}crash S3\nedit S3 block/2 \"x\""));
-    assert!(said.contains("no chain for S3"), "{said}");
+    let (run, printed) = Evidence::of("", &format!("{PAYS}crash S3\nedit S3 block/2 \"x\""));
+    assert!(printed.contains("no chain for S3"), "{printed}");
     assert!(audit(&json_files(run.0.path()), 0).contains("the 5 files"));
     let pruned = "cut S1 -> Alice\nAlice: transfer Bob 4\nrun 300ms\nsnapshot S1\nheal\nrun 3s";
     assert!(Evidence::of("servers=1", pruned).1.contains("no receipt for Alice #1"));
@@ -134,7 +134,7 @@ fn a_folder_holds_the_evidence_of_one_run() {
 
 #[test]
 fn why_names_a_removal_that_the_server_missed() {
-    let (_, said) =
+    let (_, printed) =
         Evidence::of("", "isolate S4\nmembers S1-S2-S3\nrun 2s\nheal\nrun 2s\nwhy S4\nwhy S2");
-    assert!(said.contains("S4 was removed") && !said.contains("S2 was removed"), "{said}");
+    assert!(printed.contains("S4 was removed") && !printed.contains("S2 was removed"), "{printed}");
 }

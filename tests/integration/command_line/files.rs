@@ -1,4 +1,4 @@
-//! Files as people save them, files that are too large, and terminals.
+//! Tests input files in other encodings and line endings, oversized files, and terminal escapes.
 
 use super::{check_input, raftbank, text};
 use serde_json::Value;
@@ -54,7 +54,7 @@ fn disk() -> String {
 
 #[test]
 fn each_variant_gives_the_result_of_the_clean_file() {
-    for (command, clean, code, says) in [
+    for (command, clean, code, expected_text) in [
         ("run", SCENARIO.to_owned(), 0, "S2 crashes"),
         ("run", released("bef1916/payments.run.json"), 0, "An older engine wrote this run"),
         ("run", released("fa2ac1b/from_disks.run.json"), 0, "Alice 82, Bob 89, Carol 129"),
@@ -64,7 +64,7 @@ fn each_variant_gives_the_result_of_the_clean_file() {
         ("check", "1 LEAD S1 term=1\n2 LEAD S2 term=1\n".to_owned(), 1, "both led"),
     ] {
         let expected = result(command, &clean);
-        assert!(expected.0 == Some(code) && expected.1.contains(says), "{expected:?}");
+        assert!(expected.0 == Some(code) && expected.1.contains(expected_text), "{expected:?}");
         let marked = format!("\u{feff}{}", clean.replace('\n', "\r\n"));
         let mut variants: Vec<Vec<u8>> = vec![
             marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
@@ -91,7 +91,7 @@ fn what_is_too_large_or_ambiguous_is_refused_with_its_cause() {
     let scenario = |last: String| format!("{SCENARIO}{last}");
     let keys: String = (0..500_000).rev().map(|key| format!(r#""k{key:06}":"","#)).collect();
     let deep = format!("{}{}", "[".repeat(1 << 20), "]".repeat(1 << 20));
-    for (command, content, says) in [
+    for (command, content, expected_text) in [
         ("run", scenario(format!("expect {}quiet", "not ".repeat(30_000))), "line 8, column 408"),
         ("run", scenario(format!("expect {}quiet", "quiet or ".repeat(1 << 20))), "at most 100"),
         ("run", scenario("check\n".repeat(10_000)), "at most 10000 lines"),
@@ -108,9 +108,12 @@ fn what_is_too_large_or_ambiguous_is_refused_with_its_cause() {
         ("check", format!(r#"{{"a":{}"#, "[".repeat(500_000)), "says what a server did"),
         ("check", "\n".repeat(17_000_000), "empty"),
     ] {
-        let (code, said) = result(command, content);
-        assert!(said.len() < 2000 && said.contains(says), "{says}: {said:.2000}");
-        assert_eq!(code, Some(if command == "run" { 1 } else { 2 }), "{said}");
+        let (code, printed) = result(command, content);
+        assert!(
+            printed.len() < 2000 && printed.contains(expected_text),
+            "{expected_text}: {printed:.2000}"
+        );
+        assert_eq!(code, Some(if command == "run" { 1 } else { 2 }), "{printed}");
     }
 }
 
@@ -143,7 +146,7 @@ fn control_characters_do_not_reach_the_terminal() {
     assert!(played.contains(r"\u001b[2J"), "{played:?}");
     let bell = text(&check_input(b"1 LEAD S1 term=1 \x07\n2 LEAD S2 term=1\n").stdout);
     assert!(bell.contains(r"\u0007"), "{bell:?}");
-    for said in [checked, played, bell] {
-        assert!(!said.contains(|c: char| c.is_control() && c != '\n'), "{said:?}");
+    for printed in [checked, played, bell] {
+        assert!(!printed.contains(|c: char| c.is_control() && c != '\n'), "{printed:?}");
     }
 }

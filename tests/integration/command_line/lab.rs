@@ -18,14 +18,14 @@ fn figure_8_is_answered_in_every_form() {
         assert_eq!((&answer["safe_index"], &answer["can_occur"]), (&json!(1), &json!("yes")));
         assert_eq!(answer["overwritable"][0]["future"][0]["leader"], "S5");
     }
-    let said = text(&lab(&FIGURE_8, &["--leader", "S1", "--follower", "S5"]).stdout);
+    let printed = text(&lab(&FIGURE_8, &["--leader", "S1", "--follower", "S5"]).stdout);
     for sentence in [
         "All servers have just restarted in term 4",
         "t2 at index 2 is in 3 of 5 logs. But S5 can win without it",
         "S5 rejects 2 messages before it accepts one.",
         "prevLogIndex 1, prevLogTerm 1, entries [t2 t4]",
     ] {
-        assert!(said.contains(sentence), "{said}");
+        assert!(printed.contains(sentence), "{printed}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Lessons with several runs, and the links of solved challenges.
+//! Tests `raftbank run` on lessons with several runs, and on links to solved challenges.
 
 use super::{raftbank, text};
 use raftbank::scenario::{Scenario, Submission, library, prepare};
@@ -28,7 +28,7 @@ fn homework_is_graded_by_the_courses_rules() {
     let crash = honest.replace("isolate", "crash");
     let by_name = "lesson=unseat_the_leader".to_owned();
     let by_text = |text: &str| format!("run={}", link::write_text(text));
-    for (challenge, solution, code, says) in [
+    for (challenge, solution, code, expected_text) in [
         (by_name.clone(), &honest, 0, "\nsolved at "),
         (by_text(challenge), &honest, 0, "challenge of the course: "),
         (by_name, &crash, 1, "not solved: 'crash S1' isn't allowed here."),
@@ -41,8 +41,11 @@ fn homework_is_graded_by_the_courses_rules() {
         fs::write(&mail, format!("Hello,\r\n\r\n> {start}\r\n> {end}\r\n\r\nBye")).unwrap();
         for argument in [&address, mail.path().to_str().unwrap()] {
             let output = raftbank(&["run", argument]);
-            let said = text(&output.stdout) + &text(&output.stderr);
-            assert!(output.status.code() == Some(code) && said.contains(says), "{said}");
+            let printed = text(&output.stdout) + &text(&output.stderr);
+            assert!(
+                output.status.code() == Some(code) && printed.contains(expected_text),
+                "{printed}"
+            );
         }
     }
 }

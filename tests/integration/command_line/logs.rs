@@ -1,4 +1,4 @@
-//! `check` with logs as people have them: several files, folders, gzip and patterns.
+//! Tests `raftbank check` with several files, folders, gzip and patterns.
 
 use super::{lines, raftbank, text};
 use flate2::{Compression, write::GzEncoder};
@@ -55,7 +55,7 @@ fn nothing_checked_is_no_all_clear() {
     let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(2));
     assert!(printed.starts_with("TestOne failed"), "{printed}");
-    assert!(printed.contains("print LEAD") && !printed.contains("No promise was"), "{printed}");
+    assert!(printed.contains("print LEAD") && !printed.contains("No invariant was"), "{printed}");
     let [json] = lines(&check(&[("a.log", log)], &["--json"])).try_into().unwrap();
     assert_eq!((&json["ok"], &json["verdict"]), (&json!(false), &json!("cannot-tell")));
 }

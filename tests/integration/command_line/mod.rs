@@ -1,6 +1,6 @@
-//! The program for terminals, as people and other programs use it: its output and its exit codes.
+//! Tests the output and the exit codes of the `raftbank` program.
 //!
-//! `UPDATE=1 cargo test --test integration command_line` writes what came of the golden run into its file.
+//! `UPDATE=1 cargo test --test integration command_line` rewrites the golden files.
 
 mod audit;
 mod files;
@@ -38,7 +38,7 @@ fn lines(output: &Output) -> Vec<Value> {
 }
 
 #[test]
-fn a_trace_says_of_every_event_what_a_specification_needs() {
+fn the_json_trace_has_every_event_with_its_fields() {
     let output = raftbank(&["run", "tests/data/golden/trace.txt", "--trace"]);
     assert!(output.status.success(), "{}", text(&output.stderr));
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/golden/trace.jsonl");
@@ -84,7 +84,7 @@ fn a_trace_says_of_every_event_what_a_specification_needs() {
 }
 
 #[test]
-fn a_seed_that_passes_is_one_line_and_the_sum_another() {
+fn swarm_prints_a_json_line_per_seed_and_a_summary() {
     let output = raftbank(&["swarm", "--seeds", "1..3", "--jobs", "1", "--json", "--digest"]);
     assert!(output.status.success(), "{}", text(&output.stderr));
     let lines = lines(&output);
@@ -128,14 +128,14 @@ fn a_seed_that_fails_leaves_a_run_that_fails_again() {
     let field = |name: &str| failed[name].as_u64().unwrap_or_else(|| panic!("{name}: {failed}"));
     assert!(field("shrunk_actions") < field("actions"));
     assert!(field("shrunk_events") > 0 && field("events") > 0 && field("virtual_us") > 0);
-    let property = failed["property"].as_str().expect("it names the promise");
+    let property = failed["property"].as_str().expect("it names the invariant");
     assert!(failed["why"].as_str().is_some_and(|why| why.contains(property)), "{failed}");
 
     let run = failed["run"].as_str().expect("the run was written down");
     let again = raftbank(&["run", run]);
     assert_eq!(again.status.code(), Some(1));
     assert!(text(&again.stdout).contains("violated: "), "{}", text(&again.stdout));
-    // As text it may lose its way, since text keeps no steps; but it must be possible to read.
+    // Scenario text records no step counts, so it may play differently. It must still parse.
     let scenario = fs::read_to_string(run.replace(".min.json", ".txt")).expect("it is there");
     raftbank::scenario::Scenario::parse(&scenario).expect("it can be read");
 }
@@ -145,17 +145,17 @@ fn why_is_asked_at_the_end_of_a_run() {
     let file = "tests/data/why/vote_lost.txt";
     let output = raftbank(&["run", file, "--why", "S3 vote S2", "--why", "no leader"]);
     assert!(output.status.success(), "{}", text(&output.stderr));
-    let told = text(&output.stdout);
+    let printed = text(&output.stdout);
     for expected in [
         "\nS3 vote S2?\nS2 has no answer from S3",
         "the link is cut, since `cut S2 -> S3`",
         "\nno leader?\nThere is no leader: no server reaches a majority.",
         "try: Restart S1.",
     ] {
-        assert!(told.contains(expected), "{expected}: {told}");
+        assert!(printed.contains(expected), "{expected}: {printed}");
     }
     // The numbers are those of the events in the trace.
-    assert!(told.contains(" [#"), "{told}");
+    assert!(printed.contains(" [#"), "{printed}");
 
     let output = raftbank(&["run", file, "--why", "the moon"]);
     assert_eq!(output.status.code(), Some(2));
@@ -164,7 +164,7 @@ fn why_is_asked_at_the_end_of_a_run() {
 }
 
 #[test]
-fn a_run_becomes_a_link_and_the_link_that_run() {
+fn a_run_survives_the_round_trip_through_a_link() {
     let scenario = "tests/data/scenarios/paused_leader_is_replaced_and_follows.txt";
     let output = raftbank(&["run", scenario, "--link", "https://example.org/bank/"]);
     assert!(output.status.success(), "{}", text(&output.stderr));
@@ -192,7 +192,7 @@ fn the_link_of_a_lesson_is_the_lesson() {
 }
 
 #[test]
-fn a_run_that_goes_otherwise_than_it_says_is_told_of() {
+fn a_run_that_differs_from_its_seal_is_reported() {
     let scenario = "tests/data/scenarios/paused_leader_is_replaced_and_follows.txt";
     let link = text(&raftbank(&["run", scenario, "--link"]).stdout);
     let code = link.trim_end().strip_prefix("#run=").expect("it is a fragment");
@@ -208,7 +208,7 @@ fn a_run_that_goes_otherwise_than_it_says_is_told_of() {
 }
 
 #[test]
-fn what_cannot_be_read_is_named() {
+fn an_unreadable_file_is_named() {
     let output = raftbank(&["run", "Cargo.toml"]);
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stderr).starts_with("Cargo.toml: "), "{}", text(&output.stderr));
@@ -245,15 +245,18 @@ fn the_text_of_a_run_plays_to_the_same_run() {
 }
 
 #[test]
-fn the_first_broken_promise_of_a_log_is_named() {
+fn the_first_violation_in_a_log_is_named() {
     let log = "docs/log-samples/example.log";
     let output = raftbank(&["check", log]);
     assert_eq!(output.status.code(), Some(1));
-    let told = text(&output.stdout);
+    let printed = text(&output.stdout);
     let sentence =
         "S1 and S3 both led term 4. S2 forgot its vote when it restarted, and voted twice.";
-    assert!(told.starts_with(sentence), "{told}");
-    assert!(told.contains(" GRANT S2 -> S3 term=4\n>     307  001116 LEAD S3 term=4\n"), "{told}");
+    assert!(printed.starts_with(sentence), "{printed}");
+    assert!(
+        printed.contains(" GRANT S2 -> S3 term=4\n>     307  001116 LEAD S3 term=4\n"),
+        "{printed}"
+    );
 
     let output = raftbank(&["check", log, "--json"]);
     assert_eq!(output.status.code(), Some(1));
@@ -261,7 +264,7 @@ fn the_first_broken_promise_of_a_log_is_named() {
     assert_eq!((&line["ok"], &line["findings"][0]["text"]), (&false.into(), &sentence.into()));
     assert_eq!(line["findings"][0]["proof"][3]["line"], 307);
 
-    // The example is what the core does without that rule.
+    // The example log is the output of the core with one rule off.
     let output = raftbank(&["run", "docs/log-samples/example.txt", "--lines"]);
     if std::env::var_os("UPDATE").is_some() {
         fs::write(log, &output.stdout).expect("the example can be written");
@@ -269,7 +272,7 @@ fn the_first_broken_promise_of_a_log_is_named() {
     assert_eq!(text(&output.stdout), fs::read_to_string(log).expect("it is there"));
 }
 
-/// What 'run' prints, 'check' reads: from the standard input, and with the same result.
+/// `check` reads both output forms of `run` from standard input, with the same result.
 #[test]
 fn our_own_trace_can_be_checked() {
     const CRASH: &str = "leader_crashes_and_nothing_is_lost";
@@ -299,7 +302,7 @@ fn check_input(input: &[u8]) -> Output {
 #[test]
 fn an_audit_reads_a_servers_disk() {
     let rules = Rules::ALL_ON.with(Rule::Signatures);
-    for (rules, code, says) in [
+    for (rules, code, expected_text) in [
         (rules, 0, "S2.json: its chain is committed up to block 2 "),
         (Rules::ALL_ON, 2, "S2.json: nobody signs in this bank: the rule 'signatures' is off"),
     ] {
@@ -319,12 +322,12 @@ fn an_audit_reads_a_servers_disk() {
         fs::write(file, disk_file(bank.world(), disk)).expect("it can be written");
         let output = raftbank(&["audit", file]);
         assert_eq!(output.status.code(), Some(code), "{output:?}");
-        let said = text(&output.stdout) + &text(&output.stderr);
-        assert!(said.contains(says), "{said}");
+        let printed = text(&output.stdout) + &text(&output.stderr);
+        assert!(printed.contains(expected_text), "{printed}");
     }
 }
 
-/// Two clients were told different stories, and their receipts alone convict the leader.
+/// The leader gave two clients conflicting answers, and their receipts alone prove it.
 #[test]
 fn an_audit_names_who_lied() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/evidence");
@@ -336,17 +339,17 @@ fn an_audit_names_who_lied() {
 
     let alone = raftbank(&["audit", &alice]);
     assert_eq!(alone.status.code(), Some(0), "{alone:?}");
-    let said = text(&alone.stdout);
-    assert!(said.contains("Alice paid Bob 4, in block "), "{said}");
-    assert!(said.ends_with("No lie is proved.\n"), "{said}");
+    let printed = text(&alone.stdout);
+    assert!(printed.contains("Alice paid Bob 4, in block "), "{printed}");
+    assert!(printed.ends_with("No lie is proved.\n"), "{printed}");
 
     let both = raftbank(&["audit", &alice, &bob]);
     assert_eq!(both.status.code(), Some(1), "{both:?}");
-    let said = text(&both.stdout);
-    assert!(said.contains("contradict each other"), "{said}");
+    let printed = text(&both.stdout);
+    assert!(printed.contains("contradict each other"), "{printed}");
     assert!(
-        said.contains("one run, S3 lied: it made two different blocks 2 in term 1.\n"),
-        "{said}"
+        printed.contains("one run, S3 lied: it made two different blocks 2 in term 1.\n"),
+        "{printed}"
     );
 
     let output = raftbank(&["audit", &bob, &alice, "--json"]);
@@ -358,7 +361,7 @@ fn an_audit_names_who_lied() {
 }
 
 #[test]
-fn an_audit_says_what_proves_nothing() {
+fn an_audit_rejects_forged_and_unrelated_files() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/forged");
     let _ = fs::remove_dir_all(folder);
     let scenario = "tests/data/scenarios/lie_payment_kept_out_proves_nothing.txt";

@@ -1,4 +1,4 @@
-//! Every parser, with mutations of a valid input.
+//! Property test: no parser panics on a mutation of a valid input.
 
 #[path = "../../../fuzz/targets.rs"]
 mod targets;

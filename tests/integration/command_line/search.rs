@@ -12,7 +12,7 @@ fn a_failure_is_written_and_its_settings_can_be_searched() {
     {
         let output = raftbank(arguments);
         assert_eq!(output.status.code(), Some(1), "{}", text(&output.stderr));
-        assert!(text(&output.stdout).ends_with("Valid Chain is broken\n"), "{output:?}");
+        assert!(text(&output.stdout).ends_with("Valid Chain is violated\n"), "{output:?}");
     }
     let replayed = raftbank(&["run", file]);
     assert!(text(&replayed.stdout).contains("Valid Chain"), "{replayed:?}");

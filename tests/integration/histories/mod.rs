@@ -1,17 +1,17 @@
-//! A second opinion on histories: whatever the commit order shows to be linearizable, a search
-//! through all orders must find linearizable too.
+//! Cross-checks our linearizability checker, which follows the commit order, against Porcupine,
+//! which searches all orders. Any history that ours accepts, Porcupine must accept too.
 
-mod make;
+mod generate;
 mod porcupine;
 
-use make::{Made, altered, honest};
+use generate::{Generated, altered, honest};
 
 const SEEDS: u64 = 4_000;
 
 #[test]
-fn true_histories_are_accepted_by_both() {
+fn linearizable_histories_are_accepted_by_both() {
     for seed in 0..SEEDS {
-        let Made { history, .. } = honest(seed);
+        let Generated { history, .. } = honest(seed);
         let order = history.check().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
         let placed = order.positions.iter().flatten().count();
         assert!(placed >= history.writes.len(), "seed {seed}");
@@ -19,9 +19,10 @@ fn true_histories_are_accepted_by_both() {
     }
 }
 
-/// The witness may reject what another order could save; it must not accept what none can.
+/// Our checker may reject a history that another order would explain, but must not accept one that
+/// none does.
 #[test]
-fn altered_histories_are_never_accepted_against_the_second_opinion() {
+fn no_altered_history_is_accepted_that_porcupine_rejects() {
     let (mut accepted, mut both_reject, mut saved) = (0, 0, 0);
     for seed in 0..SEEDS {
         let history = altered(seed);
@@ -32,7 +33,7 @@ fn altered_histories_are_never_accepted_against_the_second_opinion() {
             (Err(_), true) => saved += 1,
         }
     }
-    // Alterations of all kinds are met.
+    // All three outcomes must occur.
     assert!(accepted > SEEDS / 50, "{accepted} are still linearizable");
     assert!(both_reject > SEEDS / 5, "{both_reject} are rejected by both");
     assert!(saved > SEEDS / 50, "{saved} would be saved by another order");

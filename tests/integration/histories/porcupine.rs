@@ -5,11 +5,11 @@ use raftbank::bank::{self, Outcome, Refusal};
 use raftbank::base::AccountId;
 use raftbank::check::history::{Answer, History};
 
-/// A bank that does one thing at a time.
+/// A sequential bank.
 #[derive(Clone, Debug)]
 struct Bank;
 
-/// Something that is done.
+/// An operation of the model.
 #[derive(Clone, Debug)]
 enum Step {
     /// The bank opens, before anything else.
@@ -51,9 +51,9 @@ impl Model for Bank {
     }
 }
 
-/// True if there is any order at all. The writes of the history are not looked at. A transfer
-/// without an answer may stand behind everything, where it is as good as never carried out; a
-/// balance check without one says nothing.
+/// Whether any linearization exists. The recorded order of writes is ignored. An unanswered
+/// transfer may be ordered last, where it has no effect, and an unanswered balance check is
+/// dropped.
 pub fn accepts(history: &History) -> bool {
     let step = |op: Step, from: u64, until: Option<u64>| Operation::<Bank> {
         client_id: None,

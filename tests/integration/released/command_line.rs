@@ -125,6 +125,7 @@ fn the_lab_link_gets_the_same_answers() {
 
 #[cfg(unix)]
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn the_testers_plan_fails_the_same_node_again() {
     let copy = tempfile::tempdir().unwrap();
     for file in ["failure.json", "node.py"] {

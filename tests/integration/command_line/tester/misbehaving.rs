@@ -1,6 +1,6 @@
-//! Programs that do not keep to the protocol, or do not end.
+//! Tests `raftbank test` with nodes that break the protocol or never exit.
 
-use super::{Folder, assert_says};
+use super::{Folder, assert_contains};
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use std::io::Read;
@@ -39,27 +39,29 @@ fn run(mode: &str, on_request: &str, code: i32) -> Value {
 }
 
 #[test]
-fn a_program_that_does_not_start_is_not_judged() {
+fn a_program_that_does_not_start_gets_no_verdict() {
     for mode in MODES {
         let reason =
             |command: &str| Folder::new().test(&format!("{mode} -- {command}"), 2)["reason"].take();
-        assert_says(&reason("./missing"), "cannot start ./missing");
+        assert_contains(&reason("./missing"), "cannot start ./missing");
         let died = reason("sh -c 'printf oops >&2; exit 3'");
-        ["exit status: 3", "flush", "oops"].iter().for_each(|part| assert_says(&died, part));
+        ["exit status: 3", "flush", "oops"].iter().for_each(|part| assert_contains(&died, part));
     }
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_program_that_does_not_flush_gets_a_hint() {
     let folder = with_node("pass");
     folder.edit("node.py", "flush=True", "file=open('/dev/null', 'w')");
-    assert_says(
+    assert_contains(
         &folder.test("-- python3 node.py", 2)["reason"],
         "let 10 seconds pass without an init_ok",
     );
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_bad_line_is_quoted() {
     for mode in MODES {
         for (code, expected) in [
@@ -69,24 +71,26 @@ fn a_bad_line_is_quoted() {
             ("send(message['src'], type='read_ok')", "in_reply_to"),
             ("while True: sys.stdout.write('x' * 65536)", "more than 4 MB"),
         ] {
-            assert_says(&run(mode, code, 2)["reason"], expected);
+            assert_contains(&run(mode, code, 2)["reason"], expected);
         }
     }
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_death_is_a_failure_with_the_last_input_and_notes() {
     for mode in MODES {
         let folder = with_node("raise KeyError('boom')");
         let failure = folder.test(&format!("{mode} -- python3 node.py"), 1)["failure"].take();
         assert!(folder.read("failure.log").contains("NOTE n0 KeyError: 'boom'"), "{mode}");
         assert_eq!(failure["text"], "n0 died (exit status: 1).");
-        assert_says(&failure["last_input"], "\"type\":\"write\"");
-        assert_says(&failure["notes"], "KeyError: 'boom'");
+        assert_contains(&failure["last_input"], "\"type\":\"write\"");
+        assert_contains(&failure["notes"], "KeyError: 'boom'");
     }
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_step_without_done_is_a_failure_however_much_it_notes() {
     let failure =
         run("--lockstep", "while True: sys.stderr.write('note\\n' * 999)", 1)["failure"].take();
@@ -94,28 +98,31 @@ fn a_step_without_done_is_a_failure_however_much_it_notes() {
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn floods_end_at_a_named_limit() {
     let lines = "while True: print('\\n' * 999, flush=True)";
-    assert_says(&run("--lockstep", lines, 2)["reason"], "more than 200000 lines");
+    assert_contains(&run("--lockstep", lines, 2)["reason"], "more than 200000 lines");
     let saves =
         "while True: send('raftbank', type='save', key=str(random.random()), value='x' * 2 ** 21)";
     let echo = "os.system('''yes '{\"src\":\"n0\",\"dest\":\"n0\",\"body\":{}}' ''')";
-    assert_says(&run("--lockstep", saves, 2)["reason"], "more than 128 MB");
-    assert_says(&run("--time-limit 1", echo, 2)["reason"], "which is the limit");
+    assert_contains(&run("--lockstep", saves, 2)["reason"], "more than 128 MB");
+    assert_contains(&run("--time-limit 1", echo, 2)["reason"], "which is the limit");
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_cluster_that_never_answers_makes_no_progress() {
     let refuses = "send(message['src'], type='error', code=11, in_reply_to=body['msg_id'])";
     assert_eq!(run("--lockstep", refuses, 1)["failure"]["property"], "progress");
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_node_that_does_not_repeat_is_not_shrunk() {
     let folder = with_node("send('raftbank', type='save', key='k', value=random.random())");
     let result = folder.test("--lockstep --node-count 3 --faults none -- python3 node.py", 1);
-    assert_says(&result["notices"], "Runs do not repeat");
-    assert_says(&result["notices"], "wrote different lines");
+    assert_contains(&result["notices"], "Runs do not repeat");
+    assert_contains(&result["notices"], "wrote different lines");
     assert_eq!(
         result["failure"]["items_before"],
         result["failure"]["items"].as_array().unwrap().len()
@@ -123,12 +130,13 @@ fn a_node_that_does_not_repeat_is_not_shrunk() {
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn a_node_that_does_not_forget_is_not_accused() {
     let folder = with_node("pass");
     folder.edit("node.py", "\"init\": store = {}", "\"init\": pass");
     let result =
         folder.test("--lockstep --node-count 1 --seeds 0..4 --jobs 1 -- python3 node.py", 0);
-    assert_says(&result["notices"], "does not forget");
+    assert_contains(&result["notices"], "does not forget");
     assert_eq!((&result["runs"], &result["election_timeout_ms"]), (&4.into(), &300.into()));
 }
 

@@ -1,4 +1,5 @@
-//! `raftbank test`, with real programs as nodes. `cargo xtask test` installs Python, Node.js and Go.
+//! Tests `raftbank test` with real programs as nodes. Most tests need Python, Node.js or Go, and so
+//! are ignored unless `cargo xtask test` runs them.
 
 mod misbehaving;
 mod planted;
@@ -69,27 +70,29 @@ impl Folder {
 }
 
 #[track_caller]
-fn assert_says(value: &Value, part: &str) {
-    let said = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    assert!(said.contains(part), "'{part}' is not in: {said}");
+fn assert_contains(value: &Value, part: &str) {
+    let printed = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    assert!(printed.contains(part), "'{part}' is not in: {printed}");
 }
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn a_correct_raft_passes_in_lockstep() {
     let result = Folder::with_raft().test("--lockstep --seeds 100..130 -- node raft.mjs", 0);
     assert_eq!(result["seeds"], serde_json::json!([100, 130]));
     assert_eq!(result["promises"].as_array().unwrap().len(), 9, "{result}");
     assert_eq!((&result["answers_only"], &result["notices"][0]), (&Value::Null, &Value::Null));
-    assert_says(&result["faults"], "crash");
+    assert_contains(&result["faults"], "crash");
 }
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn maelstroms_flags_run_a_node_in_real_time() {
     let flags = "-w lin-kv --bin node --node-count 3 --time-limit 2 --rate 20 --concurrency 2n \
                  --latency 2 --nemesis partition raft.mjs";
     let result = Folder::with_raft().test(flags, 0);
     assert_eq!(result["faults"], serde_json::json!(["partition"]));
-    assert_says(&result["promises"], "one-leader");
+    assert_contains(&result["promises"], "one-leader");
 }
 
 #[test]
@@ -105,11 +108,12 @@ fn other_flags_are_refused_by_name() {
     ] {
         let output = Folder::new().run(&format!("test {words} -- true"));
         assert_eq!(output.status.code(), Some(2));
-        assert_says(&text(&output.stderr).into(), expected);
+        assert_contains(&text(&output.stderr).into(), expected);
     }
 }
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn a_failure_repeats_byte_for_byte_and_check_agrees() {
     let folder = Folder::with_raft();
     let found =
@@ -136,6 +140,7 @@ fn a_failure_repeats_byte_for_byte_and_check_agrees() {
 }
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn the_result_does_not_depend_on_the_jobs() {
     let folder = Folder::with_raft();
     let search =
@@ -144,35 +149,41 @@ fn the_result_does_not_depend_on_the_jobs() {
 }
 
 #[test]
-fn unknown_messages_leave_the_answers_to_be_judged() {
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
+fn with_unknown_messages_only_answers_are_checked() {
     let folder = Folder::with_raft();
     folder.edit("raft.mjs", "prevLogIndex", "before");
     let result = folder.test("--lockstep --seeds 0..3 -- node raft.mjs", 0);
     assert_eq!(result["promises"], serde_json::json!([]));
-    assert_says(&result["answers_only"], "not recognised");
+    assert_contains(&result["answers_only"], "not recognised");
     assert!((150..=300).contains(&result["election_timeout_ms"].as_u64().unwrap()), "{result}");
     let result = folder.test("--lockstep -- node raft.mjs reads-locally", 1);
     assert_eq!(result["failure"]["property"], "linearizable");
 }
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn printed_lines_replace_inference() {
     let folder = Folder::with_raft();
     let wins = r#"[this.role, this.leader] = ["leader", this.io.id];"#;
     let lies = "console.error(`LEAD ${this.io.id} term=1\\nI am the leader`);";
     folder.edit("raft.mjs", wins, &format!("{wins} {lies}"));
     let result = folder.test("--lockstep -- node raft.mjs", 1);
-    assert_says(&result["failure"]["text"], "both led term 1");
+    assert_contains(&result["failure"]["text"], "both led term 1");
     let log = folder.read("failure.log");
     assert!(log.contains(" I am the leader\n") && !log.contains("APPEND"), "{log}");
 }
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn files_of_the_user_are_left_alone() {
     let folder = Folder::with_raft();
     folder.write("failure.log", "my notes");
     let result = folder.test("--lockstep -- node node.mjs", 1);
-    assert_says(&result["notices"], "failure.log exists already");
+    assert_contains(&result["notices"], "failure.log exists already");
     assert_eq!(folder.read("failure.log"), "my notes");
-    assert_says(&folder.test("--replay failure.log -- node node.mjs", 2)["reason"], "not a plan");
+    assert_contains(
+        &folder.test("--replay failure.log -- node node.mjs", 2)["reason"],
+        "not a plan",
+    );
 }

@@ -1,14 +1,16 @@
-//! The bugs of `tests/data/tester/raft.mjs`.
+//! Tests that `raftbank test` finds the bugs planted in `tests/data/tester/raft.mjs`.
 //!
-//! `cargo test --profile bench --test integration planted -- --ignored --nocapture` searches for all of them.
+//! `cargo test --profile bench --test integration planted -- --ignored --nocapture` searches for
+//! all of them.
 
 use super::Folder;
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn a_crash_between_two_lines_finds_an_early_acknowledgement() {
     let search = "--lockstep --faults crash -- node raft.mjs acknowledges-before-saving";
     let failure = Folder::with_raft().test(search, 1)["failure"].take();
-    super::assert_says(&failure["items"], "crash");
+    super::assert_contains(&failure["items"], "crash");
 }
 
 #[test]

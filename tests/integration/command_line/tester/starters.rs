@@ -1,6 +1,7 @@
-//! Each starter, as it is written and with its timers and its disk in use.
+//! Tests each node skeleton of `raftbank test --init`: unchanged, and edited to use its timer and
+//! its disk.
 
-use super::{Folder, assert_says, text};
+use super::{Folder, assert_contains, text};
 use std::process::Command;
 
 struct Starter<'a> {
@@ -34,7 +35,7 @@ fn check(Starter { language, file, build, command, durable }: Starter) {
     durable.iter().for_each(|(old, new)| folder.edit(file, old, new));
     compile();
     let result = folder.test(&format!("--lockstep --node-count 1 --seeds 0..20 -- {command}"), 0);
-    assert_says(&result["faults"], "crash");
+    assert_contains(&result["faults"], "crash");
     assert_eq!(result["notices"], serde_json::json!([]), "it repeats and forgets");
     folder.test(&format!("--node-count 1 --time-limit 1 -- {command}"), 0);
 
@@ -44,6 +45,7 @@ fn check(Starter { language, file, build, command, durable }: Starter) {
 }
 
 #[test]
+#[ignore = "needs Python; `cargo xtask test` runs it"]
 fn python() {
     check(Starter {
         language: "python",
@@ -68,6 +70,7 @@ fn python() {
 }
 
 #[test]
+#[ignore = "needs Node.js; `cargo xtask test` runs it"]
 fn javascript() {
     check(Starter {
         language: "javascript",
@@ -93,6 +96,7 @@ fn javascript() {
 }
 
 #[test]
+#[ignore = "needs Go; `cargo xtask test` runs it"]
 fn go() {
     check(Starter {
         language: "go",

@@ -1,4 +1,5 @@
-//! Small random histories: true ones, from a bank that does one thing at a time; and altered ones.
+//! Generates small random client histories: linearizable ones from a sequential bank, and altered
+//! ones.
 
 use raftbank::bank::{self, Outcome, Refusal, RequestId};
 use raftbank::base::random::{Rng, stream};
@@ -9,15 +10,15 @@ use rand::RngExt;
 
 const CLIENTS: u8 = 3;
 
-/// A true history, and the chance to alter it.
-pub struct Made {
+/// A linearizable history, and the random stream for altering it.
+pub struct Generated {
     pub history: History,
     rng: Rng,
 }
 
-/// Operations take effect one after the other, each at a moment of its own; each was invoked some
-/// time before and returns some time after, so that they overlap.
-pub fn honest(seed: u64) -> Made {
+/// Generates a linearizable history. Operations take effect one at a time, but are invoked earlier
+/// and return later, so that they overlap.
+pub fn honest(seed: u64) -> Generated {
     let mut rng = stream(seed, "histories");
     let accounts = AccountId::first(CLIENTS);
     let opening = accounts.map(|account| (account, rng.random_range(0..6))).collect();
@@ -27,7 +28,7 @@ pub fn honest(seed: u64) -> Made {
     for step in 0..rng.random_range(1..12u64) {
         let client = ClientId::new(rng.random_range(1..=CLIENTS)).expect("a client");
         let id = RequestId { client, seq: step + 1 };
-        // All moments are different: the last digits of an event's number tell the operation.
+        // Event ids are unique, because their last digits encode the operation.
         let moment = (step + 10) * 1000 + step * 2;
         let invoked = EventId(moment - 100 * rng.random_range(1..=overlap).min(step * 10 + 99));
         let at = EventId(moment + 100 * rng.random_range(1..=overlap) + 1);
@@ -35,11 +36,11 @@ pub fn honest(seed: u64) -> Made {
         let returns = rng.random_bool(0.85);
         // Without an answer it may have had its effect or not.
         let took_effect = returns || rng.random_bool(0.5);
-        let answer = took_effect.then(|| carry_out(&mut history, &mut balances, id, asked));
+        let answer = took_effect.then(|| execute(&mut history, &mut balances, id, asked));
         let returned = answer.filter(|_| returns).map(|answer| Returned { at, answer });
         history.operations.push(Operation { id, asked, invoked, returned });
     }
-    Made { history, rng }
+    Generated { history, rng }
 }
 
 fn draw(rng: &mut Rng, client: ClientId) -> bank::Operation {
@@ -51,7 +52,7 @@ fn draw(rng: &mut Rng, client: ClientId) -> bank::Operation {
     bank::Operation::Transfer { to, amount: rng.random_range(1..5) }
 }
 
-fn carry_out(
+fn execute(
     history: &mut History,
     balances: &mut raftbank::base::Map<AccountId, u64>,
     id: RequestId,
@@ -69,15 +70,14 @@ fn carry_out(
     Answer::Transfer(Outcome::Applied)
 }
 
-/// A true history in which something was changed afterwards: an answer, a moment, or the order of
-/// the writes.
+/// Generates a history and then changes an answer, a time, or the order of the writes.
 pub fn altered(seed: u64) -> History {
-    let Made { mut history, mut rng } = honest(seed);
+    let Generated { mut history, mut rng } = honest(seed);
     let at = rng.random_range(0..history.operations.len() as u64) as usize;
     match rng.random_range(0..4) {
         0 => alter_answer(&mut history.operations[at], &mut rng),
         1 => {
-            // It is now said to have happened much later, or to have returned at once.
+            // Move the operation to a much later time.
             let operation = &mut history.operations[at];
             if let Some(returned) = &mut operation.returned {
                 let later = 1000 * rng.random_range(1..8);
