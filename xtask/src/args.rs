@@ -131,8 +131,8 @@ mod tests {
             ("xtask serve --port 65536", false),
             ("xtask measure --hours 0", false),
             ("xtask test --only everything", false),
-("xtask test --quick --yes", true),
-("xtask test --quick --only e2e", false),
+            ("xtask test --quick --yes", true),
+            ("xtask test --quick --only e2e", false),
         ] {
             assert_eq!(Task::try_parse_from(line.split(' ')).is_ok(), is_valid, "{line}");
         }

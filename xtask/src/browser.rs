@@ -1,7 +1,7 @@
 //! Finds the browsers and WebDriver servers that the browser tests need.
 
-use crate::error::{Result, TaskError};
 use crate::build_env::find_on_path;
+use crate::error::{Result, TaskError};
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -68,5 +68,7 @@ fn named(variable: &'static str) -> Result<Option<PathBuf>> {
     if program.is_file() {
         return Ok(Some(program));
     }
-    find_on_path(&value.to_string_lossy()).map(Some).ok_or(TaskError::NoSuchProgram { variable, program })
+    find_on_path(&value.to_string_lossy())
+        .map(Some)
+        .ok_or(TaskError::NoSuchProgram { variable, program })
 }

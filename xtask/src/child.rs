@@ -72,7 +72,10 @@ impl Background {
     /// Waits for the process to exit. If it fails, prints the output that was held back.
     pub fn wait(mut self) -> Result<()> {
         self.is_forwarding.store(true, Ordering::SeqCst);
-        let status = self.child.wait().map_err(|source| TaskError::Spawn { command: self.name.clone(), source })?;
+        let status = self
+            .child
+            .wait()
+            .map_err(|source| TaskError::Spawn { command: self.name.clone(), source })?;
         let silent =
             self.lines.take().map_or_else(Vec::new, |lines| lines.join().unwrap_or_default());
         if status.success() {
@@ -130,7 +133,7 @@ fn check(command: &Command, status: ExitStatus) -> Result<()> {
 }
 
 fn cannot_start(command: &Command, source: io::Error) -> TaskError {
-TaskError::Spawn { command: shown(command), source }
+    TaskError::Spawn { command: shown(command), source }
 }
 
 fn shown(command: &Command) -> String {

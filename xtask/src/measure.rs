@@ -1,11 +1,11 @@
 //! `cargo xtask measure`: measures the page's download size, speed and memory.
 
-use crate::error::{Result};
 use crate::args::MeasureOptions;
 use crate::build_env::BuildEnv;
 use crate::child::run;
+use crate::error::Result;
 use crate::page;
-use crate::steps::{test_program, chromium, check_weight};
+use crate::steps::{check_weight, chromium, test_program};
 use crate::test_counts::TestCounts;
 use crate::tools::{Need, provide_all};
 

@@ -1,8 +1,8 @@
 //! `cargo xtask semver`: compares the public API of each library crate with the last release's.
 
-use crate::error::{TaskError};
 use crate::build_env::BuildEnv;
 use crate::child::{output_of, run};
+use crate::error::TaskError;
 use crate::tools::{self, Need};
 
 /// The commit of the last release, 0.2.0.
@@ -30,7 +30,7 @@ pub enum SemverError {
     )]
     MissingBaseline(&'static str),
     #[error(transparent)]
-Install(TaskError),
+    Install(TaskError),
     #[error("the API check failed for {}; the reasons are above", .0.join(", "))]
     Failed(Vec<&'static str>),
 }

@@ -1,8 +1,8 @@
 //! The steps of `cargo xtask test`, cheapest first.
 
-use crate::error::{Result, cannot};
 use crate::build_env::BuildEnv;
 use crate::child::{run, run_counting};
+use crate::error::{Result, cannot};
 
 use crate::page;
 use crate::test_counts::TestCounts;

@@ -1,8 +1,8 @@
 //! `cargo xtask test`: runs the steps and prints a summary.
 
-use crate::error::{Result, TaskError};
 use crate::args::TestOptions;
 use crate::build_env::BuildEnv;
+use crate::error::{Result, TaskError};
 use crate::steps::{QUICK_STEPS, STEPS, Step};
 use crate::test_counts::TestCounts;
 use crate::tools::{Need, provide_all};

@@ -1,8 +1,8 @@
 //! Finds or installs the tools that the build and the tests need besides cargo.
 
-use crate::error::{Result, TaskError, cannot};
 use crate::build_env::{BuildEnv, cache_folder, find_on_path};
 use crate::child::{Background, output_of, run, run_with_progress};
+use crate::error::{Result, TaskError, cannot};
 use crate::{browser, system_packages};
 use std::env;
 use std::fs;
@@ -68,15 +68,21 @@ pub fn provide(build_env: &mut BuildEnv, need: Need) -> Result<()> {
             provide_tool(build_env, &tool)
         }
         Need::Browser => {
-let missing = || TaskError::MissingPrograms(format!("  {}", browser::CHROMIUM_ADVICE));
-build_env.browser = Some(browser::find_chromium()?.ok_or_else(missing)?);
-Ok(())
-}
+            let missing = || TaskError::MissingPrograms(format!("  {}", browser::CHROMIUM_ADVICE));
+            build_env.browser = Some(browser::find_chromium()?.ok_or_else(missing)?);
+            Ok(())
+        }
         Need::Firefox => provide_tool(build_env, &geckodriver()),
         // System packages are all that these need.
-Need::WebKit | Need::Languages => Ok(()),
-Need::Npm => run(build_env.command(NPM).args(["ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"])),
-Need::Etcd => system_packages::provide_etcd(build_env),
+        Need::WebKit | Need::Languages => Ok(()),
+        Need::Npm => run(build_env.command(NPM).args([
+            "ci",
+            "--prefer-offline",
+            "--ignore-scripts",
+            "--no-audit",
+            "--no-fund",
+        ])),
+        Need::Etcd => system_packages::provide_etcd(build_env),
         Need::SemverChecks => provide_tool(build_env, &semver_checks()),
     }
 }
@@ -152,12 +158,10 @@ fn semver_checks() -> Tool {
 /// The wasm-bindgen CLI must have exactly the version of the crate in `Cargo.lock`.
 fn wasm_bindgen(root: &Path) -> Result<Tool> {
     let path = root.join("Cargo.lock");
-let lock = fs::read_to_string(&path).map_err(cannot("read", &path))?;
+    let lock = fs::read_to_string(&path).map_err(cannot("read", &path))?;
     Ok(Tool {
         package: "wasm-bindgen-cli",
-        version: locked_version(&lock, "wasm-bindgen")
-            .ok_or(TaskError::NoWasmBindgen)?
-            .to_owned(),
+        version: locked_version(&lock, "wasm-bindgen").ok_or(TaskError::NoWasmBindgen)?.to_owned(),
         programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
         duration: "about a minute",
         is_on_conda_forge: false,

@@ -18,9 +18,9 @@
 //!   a term, and the run is then checked by its answers alone.
 //! - A rule that is broken without any consequence in the run goes unnoticed.
 
+mod checker;
 mod generate;
 mod infer;
-mod checker;
 pub mod lockstep;
 mod plan;
 mod protocol;
@@ -28,8 +28,8 @@ mod shrink;
 mod trace;
 mod world;
 
-pub use generate::{FaultKind, Settings};
 pub use checker::{Coverage, Failure, Property, Report};
+pub use generate::{FaultKind, Settings};
 pub use plan::{Plan, PlanError};
 pub use protocol::{Node, ProtocolError, excerpt};
 pub use shrink::shrink;

@@ -1,8 +1,8 @@
 //! Assembles the published `index.html`: inlines styles and scripts, and links the WebAssembly
 //! module.
 
-use crate::error::{Result, TaskError};
 use super::policy::{integrity, with_policy};
+use crate::error::{Result, TaskError};
 use sha2::{Digest, Sha256};
 
 /// The start of a Trunk directive in `index.html`.
@@ -61,16 +61,13 @@ pub struct Page {
 }
 
 /// Executes the Trunk directives in `index.html`. `read` returns the text of a file in the clone.
-pub fn assemble(
-    source: &str,
-    code: &Code,
-    read: impl Fn(&str) -> Result<String>,
-) -> Result<Page> {
+pub fn assemble(source: &str, code: &Code, read: impl Fn(&str) -> Result<String>) -> Result<Page> {
     let (mut html, mut styles, mut copies) = (String::new(), String::new(), Vec::new());
     let mut parts = source.split(DIRECTIVE);
     html.push_str(parts.next().unwrap_or_default());
     for part in parts {
-        let (tag, after) = part.split_once('>').ok_or_else(|| TaskError::Directive(part.to_owned()))?;
+        let (tag, after) =
+            part.split_once('>').ok_or_else(|| TaskError::Directive(part.to_owned()))?;
         let href = || attribute(tag, "href").ok_or_else(|| TaskError::Directive(tag.to_owned()));
         match (attribute(tag, "rel"), attribute(tag, "type")) {
             (Some("copy-file"), _) => copies.push(href()?.to_owned()),

@@ -1,8 +1,8 @@
 //! Bundles the texts of all lessons into one file, which the page fetches on demand.
 
-use crate::error::{Result, TaskError, cannot};
 use super::{read_text, write};
 use crate::build_env::BuildEnv;
+use crate::error::{Result, TaskError, cannot};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -32,7 +32,6 @@ pub fn texts(build_env: &BuildEnv) -> Result<String> {
 }
 
 fn find(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
-    
     for entry in fs::read_dir(folder).map_err(cannot("read", folder))? {
         let path = entry.map_err(cannot("read", folder))?.path();
         if path.is_dir() {

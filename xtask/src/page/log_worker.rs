@@ -1,8 +1,8 @@
 //! The Web Worker that reads logs: a second WebAssembly module, which runs once a log is opened.
 
-use crate::error::{Result, TaskError};
 use super::{PUBLISHED, bind, compile_programs, read, write};
 use crate::build_env::BuildEnv;
+use crate::error::{Result, TaskError};
 use crate::tools::{Need, provide};
 use std::env;
 use std::path::Path;

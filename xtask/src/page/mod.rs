@@ -9,9 +9,9 @@ pub mod lessons;
 pub mod log_worker;
 mod policy;
 
-use crate::error::{Result, TaskError, cannot};
 use crate::build_env::BuildEnv;
 use crate::child::{run, run_with_progress};
+use crate::error::{Result, TaskError, cannot};
 use crate::tools::{Need, WASM, provide, provide_wasm_bindgen_during};
 use document::{Code, File, assemble};
 use std::fs;
@@ -46,11 +46,7 @@ pub fn compile(build_env: &BuildEnv, profile: &str) -> Result<()> {
 }
 
 /// Compiles `(package, binary)` pairs for WebAssembly.
-fn compile_programs(
-    build_env: &BuildEnv,
-    profile: &str,
-    programs: &[(&str, &str)],
-) -> Result<()> {
+fn compile_programs(build_env: &BuildEnv, profile: &str, programs: &[(&str, &str)]) -> Result<()> {
     let mut command = build_env.cargo();
     command.args(["build", "--target", WASM, "--profile", profile]);
     for (package, program) in programs {

@@ -10,10 +10,10 @@ mod bugs;
 mod copy;
 mod directed;
 
-use crate::error::{TaskError};
 use crate::args::PlantedOptions;
 use crate::build_env::BuildEnv;
 use crate::child::run_with_progress;
+use crate::error::TaskError;
 use bugs::{BUGS, Mode};
 use directed::DIRECTED_TESTS;
 use std::io::{self, BufRead, BufReader};
@@ -39,7 +39,7 @@ pub enum PlantedError {
     #[error("the text that '{bug}' replaces occurs {count} times in {file}, and must occur once")]
     Stale { bug: &'static str, file: &'static str, count: usize },
     #[error(transparent)]
-Build(TaskError),
+    Build(TaskError),
     #[error("the swarm fails without a bug")]
     Control,
     #[error("the test {test} is missing, or fails without a bug")]

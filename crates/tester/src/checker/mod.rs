@@ -197,7 +197,11 @@ impl Record {
         self.lag_ms > (self.plan.election_timeout_ms / 4).max(MIN_LAG_MS)
     }
 
-    fn check_invariants(&self, source: Source, checked: &mut BTreeSet<Property>) -> Option<Finding> {
+    fn check_invariants(
+        &self,
+        source: Source,
+        checked: &mut BTreeSet<Property>,
+    ) -> Option<Finding> {
         let log =
             self.trace.render(&self.plan.name, &[Source::Tester, Source::Start, source], u64::MAX);
         let report = raftbank_logs::examine(log.text.as_bytes()).ok()?;

@@ -15,16 +15,16 @@ pub(crate) use clients::Answered;
 pub(crate) use clients::Request;
 pub use error::{NodeFailure, RunError};
 
-use crate::infer::Inference;
 use crate::checker::{self, Ending, Record, Report};
+use crate::infer::Inference;
 use crate::plan::Plan;
 use crate::protocol::{Message, Node, Operation, excerpt};
 use crate::trace::{Source, Trace};
 use clients::Clients;
 use network::Network;
-use recovery::Recovery;
 use raftbank_engine::base::random::stream;
 use rand::RngExt;
+use recovery::Recovery;
 use route::Flight;
 use serde_json::json;
 use serde_json::value::RawValue;
@@ -264,7 +264,8 @@ impl World {
             Due::FaultEnds => self.network.update(&mut self.trace),
             Due::Heal => {
                 self.waiting.clear();
-                self.recovery = Some(Recovery::new(&self.plan, self.trace.last() + 1, self.trace.now_ms));
+                self.recovery =
+                    Some(Recovery::new(&self.plan, self.trace.last() + 1, self.trace.now_ms));
                 self.retry();
             }
             Due::Retry => self.retry(),

@@ -3,6 +3,8 @@
 mod audit;
 mod check;
 mod lab;
+#[cfg(all(test, unix))]
+mod manual;
 mod run;
 mod search;
 #[cfg_attr(not(feature = "page"), path = "no_page.rs")]
@@ -28,18 +30,38 @@ enum Command {
     /// Serves the page on this machine, and opens it in the browser.
     Serve(serve::Arguments),
     /// Looks for bugs in random runs with faults.
+    #[command(after_help = "Exit code: 0 if all seeds passed, 1 if one failed.")]
     Swarm(swarm::Arguments),
     /// Finds a short run that violates an invariant under the given settings.
+    #[command(
+        after_help = "Exit code: 0 if no failure was found, 1 if one was, 2 if the search could not run."
+    )]
     Search(search::Arguments),
     /// Replays an exported run, or plays a scenario from a file or from the library.
+    #[command(
+        after_help = "Exit code: 0 if the run played as recorded and no invariant was violated, otherwise 1."
+    )]
     Run(run::Arguments),
     /// Reads the logs of a Raft cluster: who led when, what went wrong, and whether it was safe.
+    #[command(
+        after_help = "Exit code: 0 if all checkable invariants held, 1 if one was violated, 2 if nothing could be checked."
+    )]
     Check(check::Arguments),
     /// Runs your own Raft as a cluster under faults, and finds a short run in which it fails.
+    #[cfg_attr(
+        unix,
+        command(
+            after_help = "Exit code: 0 if all runs passed, 1 if one failed, 2 if there is no verdict."
+        )
+    )]
     Test(Box<test::Arguments>),
     /// Checks receipts and chains without their bank, and names the servers that lied.
+    #[command(
+        after_help = "Exit code: 0 if the files verify and agree, 1 if they contradict each other, 2 if the evidence cannot tell."
+    )]
     Audit(audit::Arguments),
     /// Answers exam questions about a few logs: who can win, and which entries are safe.
+    #[command(after_help = "Exit code: 0 whatever the answers are, 2 for bad input.")]
     Lab(lab::Arguments),
 }
 

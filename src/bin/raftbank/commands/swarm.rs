@@ -87,9 +87,7 @@ fn parse_revision(text: &str) -> Result<Revision, ArgumentError> {
 
 pub fn parse_seeds(text: &str) -> Result<Seeds, ArgumentError> {
     let (first, end) = text.split_once("..").ok_or(ArgumentError::NotARange)?;
-    let number = |text: &str| {
-        text.parse().map_err(|_| ArgumentError::Seed(text.to_owned()))
-    };
+    let number = |text: &str| text.parse().map_err(|_| ArgumentError::Seed(text.to_owned()));
     let seeds = Seeds { first: number(first)?, end: number(end)? };
     if seeds.first >= seeds.end {
         return Err(ArgumentError::EmptyRange);

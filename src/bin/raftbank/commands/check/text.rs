@@ -1,10 +1,10 @@
 //! Formats a log analysis for the terminal: test results, violated invariants, the diagnosis, and
 //! how much of the log was understood.
 
-use raftbank_text::count;
 use raftbank::logs::{
     Analysis, Diagnosis, FINDINGS_KEPT, Finding, Format, Log, Outcome, Property, Statement,
 };
+use raftbank_text::count;
 
 /// The most failed tests, suspicions, malformed lines and unrecognised line shapes to show.
 const ITEMS_SHOWN: usize = 3;

@@ -35,7 +35,7 @@ pub struct Arguments {
         "concurrency", "latency", "nemesis",
     ])]
     pub replay: Option<PathBuf>,
-    /// [default: 3 or 5, by seed]
+    /// The number of nodes [default: 3 or 5, by seed].
     #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=9))]
     node_count: Option<u8>,
     /// The length of a run in real time [default: 10], or of the whole search in lockstep.

@@ -2,8 +2,8 @@
 
 use super::search::{Found, Summary};
 use super::{Error, Files};
-use raftbank_text::count;
 use raftbank::logs::Outcome;
+use raftbank_text::count;
 use serde_json::{Value, json};
 use std::ffi::OsString;
 use std::path::Path;
