@@ -1,8 +1,8 @@
-//! Raftbank: a bank that servers replicate with Raft, on a proof-of-work chain.
+//! Raftbank: a bank on a proof-of-work blockchain that servers replicate with Raft.
 //!
 //! This crate holds the page and the command line, and re-exports the libraries behind them. Start
 //! with [`sim`] to run a bank, [`scenario`] to script one, [`raft`] for consensus alone, or
-//! [`logs`] to check the log of another Raft implementation.
+//! [`logs`] to check the logs of another Raft implementation. `docs/library.md` has examples.
 
 pub use raftbank_engine::{
     action, audit, bank, base, chain, channel, check, client, disk, scenario, server, sign, sim,
@@ -10,12 +10,17 @@ pub use raftbank_engine::{
 };
 pub use raftbank_input as input;
 pub use raftbank_logs as logs;
-#[doc(hidden)]
-#[deprecated(since = "0.3.0", note = "renamed to `logs`")]
-pub use raftbank_logs as foreign;
 pub use raftbank_raft as raft;
 pub use raftbank_view as view;
 
 // Public for the page's own program. It is not part of the library's API.
 #[doc(hidden)]
 pub mod ui;
+
+#[doc(hidden)]
+#[deprecated(since = "0.3.0", note = "renamed to `logs`")]
+pub use raftbank_logs as foreign;
+
+#[cfg(doctest)]
+#[doc = include_str!("../docs/library.md")]
+struct LibraryExamples;

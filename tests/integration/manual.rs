@@ -1,6 +1,10 @@
-//! Checks that the engine accepts the examples in `docs/scenarios.md`.
+//! Checks the manual: its scenarios play, its example block is real, and its links resolve.
 
+use raftbank::base::Index;
+use raftbank::chain::Block;
 use raftbank::scenario::{Scenario, play_exactly};
+use std::fs;
+use std::path::Path;
 
 const MANUAL: &str = include_str!("../../docs/scenarios.md");
 
@@ -34,4 +38,43 @@ fn the_conditions_and_optional_settings_parse() {
             parse(&format!("# A claim.\n{prefix} {entry}\n"));
         }
     }
+}
+
+#[test]
+fn the_block_in_how_it_works_is_one_that_the_bank_mines() {
+    let page = include_str!("../../docs/how-it-works.md");
+    let json = page.split("```json").nth(1).unwrap().split("```").next().unwrap();
+    let text = "# A claim.\ncluster servers=3 leader=S1\nAlice: transfer Bob 10\nrun until quiet\n";
+    let (_, bank) = play_exactly(&parse(text)).unwrap();
+    let mined = bank.checkers().committed().block(Index(2)).unwrap();
+    assert_eq!(serde_json::from_str::<Block>(json).ok().as_ref(), Some(mined), "{}", mined.text());
+}
+
+#[test]
+fn every_link_between_pages_leads_to_a_file_and_a_heading() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let docs = fs::read_dir(root.join("docs")).unwrap().map(|entry| entry.unwrap().path());
+    let others = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "crates/raft/README.md"];
+    let pages = docs.filter(|path| path.is_file()).chain(others.map(|name| root.join(name)));
+    let (mut count, mut broken) = (0, Vec::new());
+    for page in pages {
+        let text = fs::read_to_string(&page).unwrap();
+        let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        for link in links.filter(|link| !link.contains("://")) {
+            let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
+            let target = if file.is_empty() { page.clone() } else { page.with_file_name(file) };
+            if !target.exists() || !anchor.is_empty() && !has_heading(&target, anchor) {
+                broken.push(format!("{}: {link}", page.display()));
+            }
+            count += 1;
+        }
+    }
+    assert!(count > 50 && broken.is_empty(), "{broken:#?}");
+}
+
+fn has_heading(page: &Path, anchor: &str) -> bool {
+    fs::read_to_string(page).unwrap().lines().filter(|line| line.starts_with('#')).any(|line| {
+        let title = line.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        title.replace(|it: char| !it.is_alphanumeric() && it != '-', "") == anchor
+    })
 }

@@ -1,10 +1,13 @@
 //! Compatibility tests: files from earlier releases still open, and programs written for them still
 //! work.
 
+#[allow(deprecated, reason = "it was written for the names of that release")]
 #[path = "../released/b2d0f07/api/mod.rs"]
 mod api_b2d0f07;
+#[allow(deprecated, reason = "it was written for the names of that release")]
 #[path = "../released/bef1916/api.rs"]
 mod api_bef1916;
+#[allow(deprecated, reason = "it was written for the names of that release")]
 #[path = "../released/fa2ac1b/api.rs"]
 mod api_fa2ac1b;
 mod command_line;
