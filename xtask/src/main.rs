@@ -15,6 +15,7 @@ mod error;
 mod measure;
 mod page;
 mod planted;
+mod quick;
 mod semver;
 mod serve;
 mod steps;

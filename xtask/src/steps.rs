@@ -55,7 +55,7 @@ pub const STEPS: &[Step] = &[
     },
     Step {
         name: "docs",
-        about: "the documentation builds, and its links lead somewhere",
+        about: "the documentation builds, and its links resolve",
         needs: &[],
         run: docs,
     },
@@ -73,7 +73,7 @@ pub const STEPS: &[Step] = &[
     },
     Step {
         name: "weight",
-        about: "what a visitor downloads is small",
+        about: "the page's download stays within its limit",
         needs: &[Need::Npm],
         run: check_weight,
     },
@@ -85,7 +85,7 @@ pub const STEPS: &[Step] = &[
     },
     Step {
         name: "firefox",
-        about: "what must work in every browser works in Firefox",
+        about: "the cross-browser tests pass in Firefox",
         needs: &[Need::Browser, Need::Npm, Need::Firefox],
         run: |build_env, test_counts| e2e(build_env, &build_env.dist(), "firefox::", test_counts),
     },
@@ -93,7 +93,7 @@ pub const STEPS: &[Step] = &[
     #[cfg(target_os = "linux")]
     Step {
         name: "webkit",
-        about: "and in WebKit",
+        about: "the same tests pass in WebKit",
         needs: &[Need::Browser, Need::Npm, Need::WebKit],
         run: |build_env, test_counts| e2e(build_env, &build_env.dist(), "webkit::", test_counts),
     },
@@ -119,11 +119,11 @@ pub const STEPS: &[Step] = &[
     },
 ];
 
-fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
+pub fn fmt(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env.cargo().args(["fmt", "--all", "--check"]))
 }
 
-fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
+pub fn clippy(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
     run(build_env
         .cargo()
         .args(["clippy", "--quiet", "--workspace", "--all-targets"])
@@ -140,9 +140,16 @@ fn clippy_wasm(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {
 }
 
 fn native(build_env: &BuildEnv, test_counts: &mut TestCounts) -> Result<()> {
+    run_counting(&mut cargo_test(build_env), test_counts)?;
+    // The ignored tests need other programs, except for one that is a long measurement.
+    let ignored = ["--test", "integration", "--", "--ignored", "--skip", "most_planted_bugs"];
+    run_counting(cargo_test(build_env).args(ignored), test_counts)
+}
+
+pub fn cargo_test(build_env: &BuildEnv) -> Command {
     let mut command = build_env.cargo();
     command.args(["test", "--quiet", "--no-fail-fast", "--workspace"]);
-    run_counting(&mut command, test_counts)
+    command
 }
 
 fn docs(build_env: &BuildEnv, _: &mut TestCounts) -> Result<()> {

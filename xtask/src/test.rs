@@ -3,7 +3,8 @@
 use crate::args::TestOptions;
 use crate::build_env::BuildEnv;
 use crate::error::{Result, TaskError};
-use crate::steps::{QUICK_STEPS, STEPS, Step};
+use crate::quick::QUICK_STEPS;
+use crate::steps::{STEPS, Step};
 use crate::test_counts::TestCounts;
 use crate::tools::{Need, provide_all};
 use std::time::{Duration, Instant};
