@@ -1,19 +1,19 @@
-//! Reads and judges logs for the page, in a Web Worker.
+//! Runs the log reader for the page, in a Web Worker.
 //!
-//! The page sends files and a [`Wording`], and [`decode`]s the reply. Only the worker's module links
-//! the parsers, so a visit that opens no log never compiles them, and a long log never blocks the
-//! page. `www/log-worker.js` drives a [`Job`].
+//! The page sends files and a [`Wording`], and [`decode`]s the reply. Only the worker's module
+//! links the parsers, so a visit that opens no log never compiles them, and a long log never blocks
+//! the page. `www/log-worker.js` drives a [`Job`].
 
 use raftbank_logs::{Analysis, Examination, FileSet, Options, Pattern};
 use serde::{Deserialize, Serialize};
 
-/// What the user says about a log's own wording.
+/// User-defined keywords and patterns for a log's own wording.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Wording {
-    /// Words, each with the kind of line that it stands for.
+    /// Keywords, each with the line kind that it maps to.
     pub words: Vec<(String, String)>,
-    /// As `--line` takes them.
+    /// Patterns in the syntax of `raftbank check --line`.
     pub patterns: Vec<String>,
 }
 
@@ -27,7 +27,7 @@ pub enum Failure {
     Protocol,
 }
 
-/// Reads one set of files.
+/// The reading and analysis of one set of files.
 pub struct Job(Result<FileSet, Failure>);
 
 impl Wording {
@@ -53,7 +53,8 @@ impl Wording {
 }
 
 impl Job {
-    /// Takes a [`Wording`] as JSON. If that has a mistake, nothing is read and the reply names it.
+    /// Starts a job from a [`Wording`] in JSON. If that is invalid, nothing is read and the reply
+    /// holds the error.
     pub fn new(wording: &str) -> Self {
         let wording = Wording::from_json(wording).ok_or(Failure::Protocol);
         Self(wording.and_then(Wording::options).map(|options| FileSet::new(&options)))
@@ -65,12 +66,13 @@ impl Job {
         }
     }
 
-    /// False if the rest of the file is not needed.
+    /// Parses the next chunk. Returns false if the rest of the file is not needed.
     pub fn push(&mut self, piece: &[u8]) -> bool {
         self.0.as_mut().is_ok_and(|files| files.push(piece))
     }
 
-    /// The reply. A log without events is no failure: its unread lines can still be given a meaning.
+    /// Analyses the log and returns the encoded reply. A log without events is not a failure,
+    /// because the user can still write patterns for its unread lines.
     pub fn finish(self) -> Vec<u8> {
         let log = self
             .0
@@ -80,7 +82,7 @@ impl Job {
     }
 }
 
-/// Reads what [`Job::finish`] wrote.
+/// Decodes a reply from [`Job::finish`].
 ///
 /// # Errors
 /// If the job failed.

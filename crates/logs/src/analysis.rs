@@ -1,4 +1,4 @@
-//! Everything that can be said about a log: the verdict, the findings and the diagnoses.
+//! The full result for a log: the safety outcome, the violations and a diagnosis of each run.
 
 use crate::diagnosis::{self, Diagnosis, Health};
 use crate::property::Finding;
@@ -11,21 +11,22 @@ use serde::{Deserialize, Serialize};
 pub struct Analysis {
     pub report: Report,
     pub outcome: Outcome,
-    /// What looks like a broken promise but is not proven. It does not count for the outcome.
+    /// Apparent violations that the log does not prove. They do not affect the outcome.
     pub suspicions: Vec<Suspicion>,
-    /// One for each of [`Log::run_details`](crate::Log::run_details).
+    /// One diagnosis for each of [`Log::run_details`](crate::Log::run_details).
     pub diagnoses: Vec<Diagnosis>,
-    /// What `raftbank test` says that it found. It does not count for the outcome.
+    /// Failures that `raftbank test` recorded in the log. They do not affect the outcome.
     pub test_failures: Vec<TestFailure>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TestFailure {
-    /// Its position in [`Log::tests`].
+    /// The test's position in [`Log::tests`].
     pub test: usize,
     pub text: String,
-    /// Empty if lines were added to the file or removed, so that its numbers no longer fit.
+    /// The line numbers that show the failure. Empty if lines were added to the file or removed
+    /// since, which invalidates the recorded numbers.
     pub proof: Vec<u32>,
 }
 
@@ -46,10 +47,11 @@ impl TestFailure {
 /// The verdict on a log's safety.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
-    /// Something could be checked, and held. The cluster may still be stuck.
+    /// At least one invariant could be checked, and none was violated. The cluster may still be
+    /// stuck.
     Holds,
     Broken,
-    /// Nothing could be checked.
+    /// No invariant could be checked.
     CannotTell,
 }
 
@@ -57,12 +59,12 @@ pub enum Outcome {
 #[non_exhaustive]
 pub struct Suspicion {
     pub finding: Finding,
-    /// Why it is no proof, as a clause: "lines are missing from the log".
+    /// The reason why the finding is unproven, as a clause: "lines are missing from the log".
     pub reason: String,
 }
 
 impl Outcome {
-    /// Its name for programs.
+    /// Returns the identifier used in JSON output.
     pub fn name(self) -> &'static str {
         match self {
             Self::Holds => "holds",
@@ -76,7 +78,7 @@ impl Analysis {
     pub(crate) fn new(report: Report, suspicions: Vec<Suspicion>) -> Self {
         let diagnoses = diagnosis::of_runs(&report);
         let is_checked = report.verdicts.iter().any(|it| it.is_checked() && it.checks > 0);
-        // A cluster without a leader has little to check but that its terms only rise.
+        // In a cluster that never elects a leader, rising terms are almost all there is to check.
         let terms_rise = report.verdicts[Property::NothingGoesBack as usize].checks > 1;
         let is_stuck = diagnoses.iter().any(|it| it.health == Health::Stuck);
         let outcome = if !report.findings.is_empty() {
@@ -92,7 +94,8 @@ impl Analysis {
         Self { report, outcome, suspicions, diagnoses, test_failures }
     }
 
-    /// The run to look at first: that of the first finding, of a failed test, or in the worst health.
+    /// Returns the run to show first: the one with the first violation, else a failed test, else
+    /// the one in the worst health.
     pub fn main_run(&self) -> Option<usize> {
         let log = &self.report.log;
         let finding = self.report.findings.first();

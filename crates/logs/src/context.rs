@@ -1,11 +1,12 @@
-//! What a line says beyond its [`Event`]: the format, the server's own clock, and the
-//! details that a diagnosis needs.
+//! Per-event metadata that does not fit in an [`Event`]: the line's format, the server's own
+//! timestamp, and the details that a diagnosis needs.
 
 use crate::event::{Event, EventKind, Position, Server};
 use crate::read::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// Accompanies the event at the same position of [`Log::events`](crate::Log::events).
+/// Metadata for the event at the same position of [`Log::events`](crate::Log::events). The event's
+/// *speaker* is the server that printed its line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Context {
@@ -13,16 +14,18 @@ pub struct Context {
     pub detail: Option<Detail>,
     /// The time as the server printed it. `Event::at_us` is on the merged timeline instead.
     pub time: Option<Timestamp>,
-    /// The speaker, the term or the meaning was inferred. No accusation rests on such an event.
+    /// Whether the speaker, the term or the meaning was inferred. Such an event never proves a
+    /// violation.
     pub is_guess: bool,
-    /// Lines of this server may be missing before this one: its clock jumped back, or a file began.
+    /// Whether lines of this server may be missing before this one, because its clock jumped back
+    /// or a new file began.
     pub(crate) follows_gap: bool,
-    /// Where the message stands in the line without colours, in bytes. Empty if that is not known.
+    /// The byte range of the message in the line, after colour codes are removed. Empty if unknown.
     pub(crate) message: (u16, u16),
 }
 
 impl Context {
-    /// The speaker of its event, and all that it names.
+    /// Returns the event's speaker and every server that the event mentions.
     pub(crate) fn named(&self, event: &Event) -> Servers {
         let mut servers = match self.detail {
             Some(Detail::Members(members)) => members,
@@ -33,7 +36,7 @@ impl Context {
         servers
     }
 
-    /// A term that the speaker of its event has reached, or 0.
+    /// Returns a term that the event's speaker has reached, or 0 if the event shows none.
     pub fn own_term(&self, event: &Event) -> u32 {
         let stated = self.detail.map_or(0, Detail::own_term);
         if matches!(event.what, EventKind::Received(_)) {
@@ -48,13 +51,13 @@ impl Context {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Format {
-    /// `000412 VOTE S1 -> S2 term=4`.
+    /// Raftbank's own line format: `000412 VOTE S1 -> S2 term=4`.
     Own,
-    /// What `raftbank run --trace` prints.
+    /// The output of `raftbank run --trace`.
     Trace,
-    /// A pattern that the user gave.
+    /// A user-defined [`Pattern`](crate::Pattern).
     Pattern,
-    /// A student's debug output.
+    /// Free text, such as a student's debug output.
     Prose,
     Etcd,
     EtcdTrace,
@@ -78,34 +81,35 @@ impl Format {
         }
     }
 
-    /// True if users cannot change what is printed, and each server has a process of its own.
+    /// Whether this is a production system's format: users cannot change what is printed, and each
+    /// server has its own process.
     pub fn is_production(self) -> bool {
         matches!(self, Self::Etcd | Self::HashiCorp | Self::RaftRs | Self::Kraft)
     }
 
-    /// True if servers print a term or a vote before it is on their disk.
+    /// Whether servers print a term or a vote before they persist it.
     pub(crate) fn prints_before_saving(self) -> bool {
         matches!(self, Self::Etcd | Self::EtcdTrace | Self::RaftRs)
     }
 }
 
-/// What [`EventKind`] has no variant for. It comes with a `EventKind::Note` unless stated
+/// A fact for which [`EventKind`] has no variant. Its event is an `EventKind::Note` unless stated
 /// otherwise. A term of 0 is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Detail {
     /// The server's current term. It may come with any event, such as a commit.
     Term(u32),
-    /// Where the server's own log ends. It may come with any event, such as a vote.
+    /// The end of the server's own log. It may come with any event, such as a vote.
     LogEnd(Position),
-    /// It begins a round of pre-votes, and stays in this term.
+    /// The server starts a pre-vote round, and stays in this term.
     PreCandidate {
         term: u32,
     },
     PreVoteRequest {
         to: Server,
     },
-    /// It answers a pre-vote. `refusal` is `None` if it says yes.
+    /// The server answers a pre-vote request. `refusal` is `None` if it grants it.
     PreVoteAnswer {
         to: Option<Server>,
         refusal: Option<Refusal>,
@@ -114,28 +118,28 @@ pub enum Detail {
         from: Server,
         is_granted: bool,
     },
-    /// It refuses or ignores a vote request. It comes with the `Deny` if there is one.
+    /// The server refuses or ignores a vote request. Comes with the `Deny` event if there is one.
     Refused {
         candidate: Option<Server>,
         reason: Refusal,
     },
-    /// It learned who leads.
+    /// The server learned who the leader is.
     LeaderIs {
         leader: Server,
         term: u32,
     },
-    /// It no longer has a leader: the heartbeats stopped, or a new term began.
+    /// The server no longer has a leader: the heartbeats stopped, or a new term began.
     LostLeader {
         leader: Option<Server>,
     },
-    /// It led, and stepped down because no majority answered.
+    /// The leader stepped down because no majority answered.
     QuorumLost,
-    /// It heard of a higher term.
+    /// The server saw a higher term.
     HigherTerm {
         from: Option<Server>,
         term: u32,
     },
-    /// Leadership is handed over on purpose.
+    /// A deliberate leadership transfer.
     Transfer {
         to: Option<Server>,
     },
@@ -147,27 +151,28 @@ pub enum Detail {
     },
     /// The voters, as this server knows them.
     Members(Servers),
-    /// How many votes it needs to win.
+    /// The number of votes needed to win an election.
     Quorum(u8),
-    /// A hash of the ID of the cluster that it belongs to.
+    /// A hash of the ID of the server's cluster.
     Cluster(u64),
-    /// It met a peer of another cluster.
+    /// The server contacted a peer of another cluster.
     ClusterMismatch,
-    /// It is no voter, or knows no peers, so it does not stand for election.
+    /// The server cannot start an election, because it is not a voter or knows no peers.
     NotAVoter,
-    /// It found that entries it should have are gone.
+    /// The server found that entries it should have are gone.
     DataLoss,
-    /// Its disk or its heartbeats were late.
+    /// The server reported a slow disk or late heartbeats.
     Slow,
-    /// It stops on request. It comes with a `EventKind::Crash`.
+    /// A requested shutdown. Comes with an `EventKind::Crash`.
     Shutdown,
-    /// It stops on an error. It comes with a `EventKind::Crash`.
+    /// A fatal error. Comes with an `EventKind::Crash`.
     Panic,
-    /// The line comes from a server of an earlier test, and is left out.
+    /// The line comes from a server of an earlier test, and is ignored.
     Straggler,
-    /// `raftbank test` starts its process, and knows nothing of its Raft.
+    /// `raftbank test` started the server's process. Its Raft state is unknown.
     Boot,
-    /// `raftbank test` changes its link to a server, in that direction.
+    /// `raftbank test` cut the one-way link from this server to `to`. The next two variants degrade
+    /// and restore it.
     LinkCut {
         to: Server,
     },
@@ -177,30 +182,30 @@ pub enum Detail {
     LinkMended {
         to: Server,
     },
-    /// Its message of this number did not arrive.
+    /// The server's message with this number was lost.
     Lost {
         message: u32,
     },
-    /// A client sends it a request.
+    /// A client sends the server a request.
     Request {
         client: u32,
     },
-    /// It answers a client.
+    /// The server answers a client.
     Answer {
         client: u32,
     },
 }
 
-/// Why a server did not give its vote.
+/// The reason why a server refused its vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Refusal {
     AlreadyVoted,
     OutdatedLog,
     StaleTerm,
-    /// It still hears from a leader.
+    /// The voter is still in contact with a leader.
     HasLeader,
-    /// The candidate is no voter in its configuration.
+    /// The candidate is not a voter in the refusing server's configuration.
     NotAMember,
     Unstated,
 }
@@ -256,7 +261,7 @@ impl FromIterator<Server> for Servers {
 }
 
 impl Detail {
-    /// The speaker's own term, or 0.
+    /// Returns the speaker's own term, or 0 if the detail has none.
     pub fn own_term(self) -> u32 {
         match self {
             Self::Term(term) | Self::PreCandidate { term } | Self::LeaderIs { term, .. } => term,
@@ -264,7 +269,7 @@ impl Detail {
         }
     }
 
-    /// The other server that it names.
+    /// Returns the other server that the detail mentions.
     pub fn peer(mut self) -> Option<Server> {
         self.peer_mut().copied()
     }

@@ -1,4 +1,5 @@
-//! What a diagram of a log needs: who was what when, and which messages went where.
+//! The data for a space-time diagram of a log: each server's roles over time, and the messages
+//! between servers.
 
 use super::event::{Content, Event, EventKind, Message as Said, Server};
 use super::judge::replica::Role;
@@ -6,84 +7,84 @@ use raftbank_raft::base::shared_sort;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// How many messages of one kind from one server to another may be on their way. If there are more,
-/// the oldest is taken for lost.
+/// The maximum number of in-flight messages with the same sender, receiver, kind and term. Beyond
+/// that, the oldest counts as lost.
 const ON_THEIR_WAY: usize = 64;
 
-/// A log as a picture.
+/// A space-time diagram of a log.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Diagram {
-    /// What each server was, by its number: stretches one behind the other.
+    /// For each server, by number, its consecutive intervals of constant role and term.
     pub lanes: Vec<Vec<Stretch>>,
-    /// All messages, in the order in which they are first heard of.
+    /// All messages, in the order of their first mention.
     pub messages: Vec<Message>,
-    /// When the highest commit index rose.
+    /// The points at which the highest commit index rose.
     pub commits: Vec<Point>,
 }
 
-/// A moment, and the line that tells of it.
+/// A point in time, and the log line that it comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
     pub at_us: u64,
     pub line: u32,
 }
 
-/// A time in which a server was the same. It lasts until the next begins.
+/// An interval in which a server's role and term are constant. It lasts until the next one begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stretch {
     pub from: Point,
     pub role: Role,
-    /// The latest term that the server spoke of by then; 0 if none.
+    /// The latest term that the server had mentioned by then; 0 if none.
     pub term: u32,
 }
 
-/// The time in which a server led a term.
+/// The interval in which a server led a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaderSpan {
     pub leader: Server,
     pub term: u32,
     pub from: Point,
-    /// None if it led to the end of the log.
+    /// `None` if the server led until the end of the log.
     pub until_us: Option<u64>,
 }
 
-/// A message. An end that the log does not tell of is loose.
+/// A message in the diagram. `sent` or `received` is `None` if the log does not show that end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
     pub from: Server,
     pub to: Server,
     pub content: Content,
     pub sent: Option<Point>,
-    /// When it arrived; or, if the log does not say, when its receiver answered or acted on it.
+    /// The arrival or, if the log has no arrivals, the point at which the receiver reacted.
     pub received: Option<Point>,
 }
 
-/// Which messages may be the same one: sender, receiver, kind and term.
+/// The key that matches a send with its arrival: sender, receiver, kind and term.
 type Key = (Server, Server, u8, u32);
 
-/// Draws a diagram event by event.
+/// Builds a [`Diagram`] one event at a time.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Draft {
     diagram: Diagram,
-    /// Messages that were sent and have not arrived, the oldest first.
+    /// Messages that were sent and have not arrived, oldest first.
     open: BTreeMap<Key, Vec<usize>>,
-    /// The same for messages that the log numbers.
+    /// In-flight messages that the log identifies by number.
     numbered: BTreeMap<u32, usize>,
-    /// The log says when messages arrive.
+    /// Whether the log records arrivals.
     tells_arrivals: bool,
     commit: u64,
-    /// The next event is the first of a run.
+    /// Whether the next event is the first of a run.
     begins_run: bool,
 }
 
 impl Draft {
-    /// A diagram of this many servers.
+    /// Creates an empty diagram with one lane for each server.
     pub fn new(servers: usize) -> Self {
         let diagram = Diagram { lanes: vec![Vec::new(); servers], ..Diagram::default() };
         Self { diagram, ..Self::default() }
     }
 
-    /// What follows has nothing to do with what was.
+    /// Starts a new run, discarding the in-flight messages of the previous one.
     pub fn begin_run(&mut self) {
         self.open.clear();
         self.numbered.clear();
@@ -95,12 +96,12 @@ impl Draft {
         self.diagram
     }
 
-    /// The process of a server starts, in a role that is not known.
+    /// Records that a server's process started, in an unknown role.
     pub fn boot(&mut self, event: &Event) {
         self.turn(event, Role::Unknown, 0);
     }
 
-    /// Draws the next event.
+    /// Adds the next event.
     pub fn observe(&mut self, event: &Event) {
         let Event { server, .. } = *event;
         if std::mem::take(&mut self.begins_run) {
@@ -140,7 +141,8 @@ impl Draft {
         }
     }
 
-    /// Whoever sends this in a new term must have a role in it, though it may not print that.
+    /// Infers the sender's role from a message in a new term, since the log may not print role
+    /// changes.
     fn infer_role(&mut self, event: &Event, content: Content) {
         let lane = &self.diagram.lanes[event.server.place()];
         let (before, known) = lane.last().map_or((Role::Unknown, 0), |it| (it.role, it.term));
@@ -201,7 +203,7 @@ impl Draft {
         }
     }
 
-    /// A server answers: so what it answers has arrived, if the log does not say when.
+    /// Infers from a reply that its request has arrived, if the log has no arrivals.
     fn answer(&mut self, event: &Event, message: Said) {
         let question = match message.content {
             Content::Grant { term } | Content::Deny { term } => Content::Vote { term, last: None },
@@ -215,7 +217,7 @@ impl Draft {
         }
     }
 
-    /// A server won: so the votes for it have arrived, if the log does not say when.
+    /// Infers from a win that the votes have arrived, if the log has no arrivals.
     fn count_votes(&mut self, event: &Event, term: u32) {
         if self.tells_arrivals {
             return;
@@ -226,8 +228,8 @@ impl Draft {
         }
     }
 
-    /// One of these messages arrives: the latest one of this index, else the latest. Those of the
-    /// same index that were sent before are lost. False if there is none.
+    /// Marks an in-flight message with this key as arrived: the latest with this index, else the
+    /// latest. Earlier ones with that index count as lost. Returns false if none is in flight.
     fn arrive(&mut self, event: &Event, key: Key, index: u64) -> bool {
         let Some(open) = self.open.get_mut(&key) else { return false };
         let messages = &mut self.diagram.messages;
@@ -266,7 +268,7 @@ impl From<&Event> for Point {
 }
 
 impl Diagram {
-    /// Who led when, in the order in which it began.
+    /// Returns the intervals in which servers led, ordered by their start.
     pub fn reigns(&self) -> Vec<LeaderSpan> {
         let mut reigns = Vec::new();
         for (server, lane) in self.lanes.iter().enumerate() {

@@ -1,8 +1,8 @@
-//! Lengths of time in words.
+//! Formats durations for people to read.
 
 use std::fmt;
 
-/// Microseconds, rounded as people say them: `340 ms`, `2.4 s`, `41 s`, `12 min`, `3.5 h`.
+/// A duration in microseconds, displayed rounded: `340 ms`, `2.4 s`, `41 s`, `12 min`, `3.5 h`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span(pub u64);
 

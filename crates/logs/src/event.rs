@@ -1,29 +1,29 @@
-//! What a line of a log says.
+//! The events that log lines are parsed into, independent of the log's format.
 //!
-//! A million of these are held at once, so they are small: terms have 32 bits, servers and values
-//! are numbers.
+//! A million events may be in memory at once, so they are compact: terms have 32 bits, and servers
+//! and values are numbers.
 
 use serde::{Deserialize, Serialize};
 use std::num::NonZeroU64;
 
-/// A server, by its place in [`Log::servers`](super::Log::servers).
+/// A server, identified by its index in [`Log::servers`](super::Log::servers).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Server(pub u8);
 
 impl Server {
-    /// Its place in lists that have an element for each server.
+    /// Returns the server's index into per-server lists.
     pub fn place(self) -> usize {
         self.0.into()
     }
 }
 
-/// What an entry contains, as a hash of the word that the log gives for it. Two contents are
-/// compared, and never read.
+/// A hash of the text that the log gives for an entry's command. Values are only compared, never
+/// interpreted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Value(pub(crate) NonZeroU64);
 
 impl Value {
-    /// The value that this word stands for (FNV-1a).
+    /// Hashes `word` with FNV-1a.
     pub fn of(word: &str) -> Self {
         let hash = word.bytes().fold(0xcbf2_9ce4_8422_2325, |hash: u64, byte| {
             (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
@@ -32,60 +32,61 @@ impl Value {
     }
 }
 
-/// Where a log ends. The order is the one in which a voter compares logs: the later term first,
-/// then the longer log (paper §5.4.1).
+/// The term and index of a log's last entry. Positions are ordered as a voter compares logs: by
+/// term, then by index (Raft paper, §5.4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Position {
     /// The term of the last entry; 0 if there is none.
     pub term: u32,
-    /// Its index, or 0.
+    /// The index of the last entry; 0 if there is none.
     pub index: u64,
 }
 
-/// Something that a server did, according to one line.
+/// An action of a server, parsed from one line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// When, in microseconds. If the log has the times of a clock, its first event is at 0.
+    /// The time in microseconds. If the log has wall-clock times, its first event is at 0.
     pub at_us: u64,
-    /// The line that says so, from 1 on.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// Who did it. Of a message that arrives this is the receiver.
+    /// The acting server. For a received message, this is the receiver.
     pub server: Server,
     pub what: EventKind,
 }
 
-/// The kinds of events. Where a line may leave out its term, 0 stands for none.
+/// The kind of an event. Where a line may omit its term, 0 means unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EventKind {
-    /// It sent a message.
+    /// The server sent a message.
     Sent(Message),
-    /// It got a message. Most logs do not say that: the answer does.
+    /// The server received a message. Most logs show this only indirectly, by the reply.
     Received(Message),
-    /// It began a life, in this term, with a log that ends here.
+    /// The server started or restarted in this term, with a log that ends at `last`.
     Start { term: u32, last: Option<Position> },
-    /// It stopped.
+    /// The server stopped.
     Crash,
-    /// It follows.
+    /// The server became a follower.
     Follow { term: u32 },
-    /// It waited long enough for a leader, and stands for election.
+    /// The server's election timeout expired, and it started an election.
     Timeout { term: u32 },
-    /// It won the election of this term.
+    /// The server won the election of this term.
     Lead { term: u32 },
-    /// This entry is in its log; what the log had from this index on is void if it differs.
+    /// The server stored this entry. If it conflicts with the log, it replaces all entries from its
+    /// index on.
     Store { index: u64, term: u32, value: Option<Value> },
-    /// It removed its entries from this index on.
+    /// The server removed its entries from this index on.
     Truncate { from: u64 },
-    /// It took a leader's snapshot in the place of its entries up to this one.
+    /// The server installed a leader's snapshot, which replaces its entries up to this index.
     Snapshot { index: u64, term: u32 },
-    /// It takes the log for committed up to this index.
+    /// The server's commit index is `index`.
     Commit { index: u64, value: Option<Value> },
-    /// It applied the entry at this index.
+    /// The server applied the entry at this index.
     Apply { index: u64, value: Option<Value> },
-    /// It said something that has no meaning here. It is drawn, not judged.
+    /// Any other line of the server. It is displayed but not checked.
     Note,
 }
 
-/// A message, as its sender or its receiver speaks of it.
+/// A message, as its sender or its receiver logged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
     /// The server at the other end.
@@ -95,27 +96,27 @@ pub struct Message {
     pub content: Content,
 }
 
-/// What a message says.
+/// The type and fields of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Content {
-    /// It asks for a vote, for a log that ends here.
+    /// A vote request from a candidate whose log ends at `last`.
     Vote { term: u32, last: Option<Position> },
-    /// It gives the vote.
+    /// A granted vote.
     Grant { term: u32 },
-    /// It refuses the vote.
+    /// A refused vote.
     Deny { term: u32 },
-    /// It brings entries up to this index; none of them in a heartbeat.
+    /// An AppendEntries request with entries up to `index`. A heartbeat has none.
     Append { term: u32, index: u64, is_heartbeat: bool },
-    /// It says that the sender has stored everything up to this index.
+    /// An acknowledgement that the sender has stored everything up to `index`.
     Ack { term: u32, index: u64 },
-    /// It refuses entries.
+    /// A rejection of an AppendEntries request.
     Reject { term: u32, index: u64 },
-    /// Anything else.
+    /// Any other message.
     Other,
 }
 
 impl Content {
-    /// The term that it carries; 0 if none.
+    /// Returns the message's term; 0 if it has none.
     pub fn term(self) -> u32 {
         match self {
             Self::Vote { term, .. }
@@ -128,7 +129,7 @@ impl Content {
         }
     }
 
-    /// The index that it speaks of; 0 if none.
+    /// Returns the message's log index; 0 if it has none.
     pub fn index(self) -> u64 {
         match self {
             Self::Append { index, .. } | Self::Ack { index, .. } | Self::Reject { index, .. } => {
@@ -140,7 +141,7 @@ impl Content {
 }
 
 impl EventKind {
-    /// The latest term that it mentions; 0 if none.
+    /// Returns the term that the event mentions; 0 if none.
     pub fn term(self) -> u32 {
         match self {
             Self::Sent(message) | Self::Received(message) => message.content.term(),
@@ -153,7 +154,7 @@ impl EventKind {
         }
     }
 
-    /// The server at the other end of a message.
+    /// Returns the server at the other end of a message.
     pub(crate) fn peer(self) -> Option<Server> {
         match self {
             Self::Sent(message) | Self::Received(message) => Some(message.peer),
@@ -161,7 +162,7 @@ impl EventKind {
         }
     }
 
-    /// The highest index that it mentions.
+    /// Returns the highest log index that the event mentions.
     pub(crate) fn highest_index(self) -> u64 {
         match self {
             Self::Sent(message) | Self::Received(message) => match message.content {

@@ -1,4 +1,4 @@
-//! Names from earlier releases. The rest of the crate uses none of them.
+//! Deprecated names from earlier releases. The rest of the crate uses none of them.
 
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `EventKind`")]

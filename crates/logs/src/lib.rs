@@ -1,18 +1,17 @@
-//! Logs of other people's Rafts: reads them, judges them, and makes them fit to be drawn.
+//! The log reader: parses the logs of any Raft implementation, checks them and diagnoses failures.
 //!
-//! Whoever writes a Raft spends much of the time reading its logs. This module reads them instead.
-//! It keeps what their lines say as [`Event`]s, checks [eight
-//! promises](Promise) that every Raft makes, and names the first that was broken with the lines that
-//! prove it.
+//! It turns log lines into [`Event`]s, checks [eight safety invariants](Property), and reports each
+//! violation with the lines that prove it. `raftbank check` and the page's log viewer are built on
+//! it.
 //!
 //! ```
 //! use raftbank_logs::{Examination, Reader};
 //!
 //! let mut reader = Reader::new();
 //! reader.push(b"000425 LEAD S1 term=4\n")?;
-//! reader.push(b"000431 LEAD S3 term=4\n")?; // pieces as they come, of any size
+//! reader.push(b"000431 LEAD S3 term=4\n")?; // chunks may have any size
 //! let mut examination = Examination::new(reader.finish()?);
-//! while !examination.advance(10_000) {} // between two calls, there is time for other things
+//! while !examination.advance(10_000) {} // the caller can do other work between calls
 //! let report = examination.finish();
 //! assert_eq!(report.findings[0].text, "S1 and S3 both led term 4.");
 //! assert_eq!(report.findings[0].proof, [1, 2]);
@@ -21,19 +20,20 @@
 //!
 //! # Stages
 //!
-//! 1. `read` decodes files, removes the prefixes of collectors, and finds each line's time.
+//! 1. `read` decodes files, strips the prefixes of log collectors, and finds each line's timestamp.
 //! 2. `format` parses a line into events. `docs/log-viewer.md` lists the formats.
-//! 3. `assemble` finds out who printed each line, and splits the log into runs: tests or Raft groups.
-//! 4. `judge` checks the promises in each run. It uses each server's own order and the terms, and
-//!    never compares two servers' clocks.
-//! 5. `diagnosis` says who led when, and why nobody did.
+//! 3. `assemble` determines each line's *speaker* (the server that printed it), and splits the log
+//!    into *runs*, one for each test or Raft group.
+//! 4. `checker` checks the invariants in each run. It relies on terms and on the order of each
+//!    server's own lines, and never compares two servers' clocks.
+//! 5. `diagnosis` reports who led when, and why the cluster had no leader.
 //!
-//! [`FileSet`] and [`Examination::analyze`] give all of it for several files.
+//! [`FileSet`] and [`Examination::analyze`] run all stages on several files.
 //!
 //! # Caveats
 //!
-//! - A log says less than a server knows. What rests on a guess, or on lines that may be missing, is
-//!   a [`Suspicion`] and no [`Finding`].
+//! - A log shows only part of a server's state. An apparent violation that depends on a guessed
+//!   interpretation, or on lines that may be missing, is a [`Suspicion`] and not a [`Finding`].
 
 mod analysis;
 mod assemble;
@@ -75,37 +75,37 @@ use diagram::Draft;
 use judge::Checkers;
 use serde::{Deserialize, Serialize};
 
-/// A log that is being judged and drawn.
+/// An incremental pass over a log that checks the invariants and builds the space-time diagram.
 #[derive(Clone, Debug)]
 pub struct Examination {
     log: Log,
     checkers: Checkers,
     draft: Draft,
-    /// How many events were looked at, and how many runs have begun.
+    /// The numbers of events processed and of runs begun so far.
     seen: usize,
     runs: usize,
 }
 
-/// What a log shows.
+/// The result of checking a log.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Report {
     pub log: Log,
-    /// The broken promises, the first first, at most [`FINDINGS_KEPT`].
+    /// The invariant violations in time order, at most [`FINDINGS_KEPT`].
     pub findings: Vec<Finding>,
-    /// What became of each promise, in the order of [`Property::ALL`].
+    /// The verdict on each invariant, in the order of [`Property::ALL`].
     pub verdicts: [Verdict; Property::ALL.len()],
     pub diagram: Diagram,
 }
 
 impl Examination {
-    /// Begins with a log.
+    /// Starts a pass over `log`.
     pub fn new(log: Log) -> Self {
         let checkers = Checkers::default();
         let draft = Draft::new(log.servers.len());
         Self { log, checkers, draft, seen: 0, runs: 0 }
     }
 
-    /// Looks at this many more events. True if that was all.
+    /// Processes up to `events` more events. Returns true when none are left.
     pub fn advance(&mut self, events: usize) -> bool {
         let until = self.seen.saturating_add(events).min(self.log.events.len());
         for place in self.seen..until {
@@ -126,17 +126,17 @@ impl Examination {
         until == self.log.events.len()
     }
 
-    /// How much of the log was looked at, from 0 to 1.
+    /// Returns the fraction of events processed, from 0 to 1.
     pub fn progress(&self) -> f64 {
         self.seen as f64 / self.log.events.len().max(1) as f64
     }
 
-    /// Looks at the rest, and says what the log shows.
+    /// Processes the remaining events and returns the report.
     pub fn finish(self) -> Report {
         self.conclude().0
     }
 
-    /// The same, with the verdict and a diagnosis of each run.
+    /// Like [`Self::finish`], but adds the overall outcome and a diagnosis of each run.
     pub fn analyze(self) -> Analysis {
         let (report, suspicions) = self.conclude();
         Analysis::new(report, suspicions)
@@ -149,10 +149,10 @@ impl Examination {
     }
 }
 
-/// Reads and judges a log that is there as a whole.
+/// Reads and checks a complete log in one call.
 ///
 /// # Errors
-/// If nothing can be said about it.
+/// If the input is empty, is not text, or contains no events.
 pub fn examine(text: &[u8]) -> Result<Report, Unusable> {
     let mut reader = Reader::new();
     reader.push(text)?;

@@ -1,4 +1,4 @@
-//! A log that was read: its text, its servers and its events.
+//! [`Log`], the result of reading log files: their text, servers, events and runs.
 
 use crate::context::{Context, Format, Servers};
 use crate::event::{Event, Server};
@@ -9,29 +9,29 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Range;
 
-/// A log from elsewhere.
+/// The parsed log of a Raft cluster, read from one or more files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Log {
     #[serde(with = "serde_bytes")]
     pub(crate) text: Vec<u8>,
-    /// Where each line begins.
+    /// The byte offset at which each line begins.
     pub(crate) lines: Vec<u32>,
     /// The servers' names, in order. See [`Log::name_in`] for logs of many Raft groups.
     pub servers: Vec<String>,
-    /// What happened: each server's events in its own order, merged by time within each run.
+    /// The events: each server's in its own order, merged by time within each run.
     pub events: Vec<Event>,
-    /// Where runs begin among the events. A log of several tests has several; they have nothing to
-    /// do with each other.
+    /// The position in `events` at which each run begins. Runs, such as separate tests, are
+    /// independent.
     pub runs: Vec<usize>,
-    /// How many lines are about something else.
+    /// The number of lines without a Raft event.
     pub skipped: usize,
-    /// Words of its own. [`Reader::with_words`](super::Reader::with_words) gives them a meaning.
+    /// Unrecognised keywords. [`Reader::with_words`](super::Reader::with_words) maps them to kinds.
     pub unknown_words: UnknownWords,
-    /// Lines that almost say something: the first [`FAULTS_KEPT`](crate::FAULTS_KEPT).
+    /// The first [`FAULTS_KEPT`](crate::FAULTS_KEPT) malformed lines.
     pub faults: Vec<Fault>,
-    /// How many of those there are.
+    /// The total number of malformed lines.
     pub fault_count: usize,
-    /// True if the log goes on where reading had to stop.
+    /// Whether reading stopped at a size limit before the end of the input.
     pub is_cut: bool,
     pub(crate) files: Vec<SourceFile>,
     pub(crate) contexts: Vec<Context>,
@@ -46,54 +46,56 @@ pub struct Log {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct SourceFile {
-    /// Empty if it has none. It may be any text, so escape it.
+    /// The file's name, or empty. It is untrusted text, so escape it.
     pub name: String,
-    /// Lines are numbered through all files, from 1 on. [`Log::locate`] gives the file's own number.
+    /// The file's lines, numbered from 1 across all files. [`Log::locate`] gives the number within
+    /// the file.
     pub lines: Range<u32>,
 }
 
-/// The events of one cluster: a test, a TiKV region, or the whole log. Each is judged by itself.
+/// The events of one cluster: a test, a TiKV region, or the whole log. Each run is checked
+/// separately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Run {
-    /// Its positions in [`Log::events`]. There is at least one.
+    /// The run's positions in [`Log::events`]. Never empty.
     pub events: Range<usize>,
-    /// The name of its test, its Raft group or its file, if one tells it from the other runs.
+    /// The name of the test, Raft group or file, if one distinguishes this run from the others.
     pub name: Option<String>,
-    /// Its position in [`Log::tests`].
+    /// The position of the run's test in [`Log::tests`].
     pub test: Option<usize>,
-    /// All servers that it names.
+    /// All servers that the run mentions.
     pub servers: Servers,
-    /// Those whose own lines it has.
+    /// The servers that printed lines in the run.
     pub speakers: Servers,
-    /// True if the first entry has index 0. Events keep the log's own indexes.
+    /// Whether the first entry has index 0. Events keep the log's own indexes.
     pub is_zero_based: bool,
     /// The servers' names, if they are not those of [`Log::servers`].
     pub(crate) names: Option<Vec<String>>,
-    /// Why it may be several clusters in truth.
+    /// The reason, if any, why the run may really be several clusters.
     pub(crate) ambiguity: Option<String>,
 }
 
-/// A test as its tester reports it.
+/// A test, as its test harness reported it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Test {
     pub name: String,
     /// `None` if the log ends before the verdict.
     pub passed: Option<bool>,
-    /// The tester's lines that give the verdict and its reasons.
+    /// The harness's lines that give the verdict and its reasons.
     pub lines: Vec<u32>,
 }
 
-/// Words that stand where a kind of line should, with how often they do, the most frequent first.
+/// Unrecognised words found in the position of a line kind, with their counts, most frequent first.
 pub type UnknownWords = Vec<(String, usize)>;
 
-/// A line that almost says something.
+/// A malformed line: one that nearly matches a format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fault {
-    /// Which, from 1 on.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// What it lacks.
+    /// A description of the problem.
     pub why: String,
 }
 
@@ -103,14 +105,14 @@ impl fmt::Display for Fault {
     }
 }
 
-/// Why nothing can be said about a log.
+/// The reason why a log cannot be analysed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unusable {
-    /// There is no text in it.
+    /// The input is empty or only whitespace.
     Empty,
-    /// It is no text.
+    /// The input is not text.
     Binary,
-    /// No line says what a server did.
+    /// No line contains a Raft event.
     NoEvent { lines: usize, nearest: Option<Fault>, unknown_words: UnknownWords },
 }
 
@@ -142,22 +144,22 @@ impl fmt::Display for Unusable {
 impl std::error::Error for Unusable {}
 
 impl Log {
-    /// The name of a server.
+    /// Returns the name of a server.
     pub fn name(&self, server: Server) -> &str {
         &self.servers[server.place()]
     }
 
-    /// How many lines it has.
+    /// Returns the number of lines.
     pub fn line_count(&self) -> usize {
         self.lines.len()
     }
 
-    /// The text of a line, from 1 on, without its end.
+    /// Returns the text of a line, numbered from 1, without its line ending.
     pub fn line(&self, number: u32) -> Option<Cow<'_, str>> {
         self.line_bytes(number).map(String::from_utf8_lossy)
     }
 
-    /// The same as it was read.
+    /// Like [`Self::line`], but returns the raw bytes.
     pub fn line_bytes(&self, number: u32) -> Option<&[u8]> {
         let place = (number as usize).checked_sub(1)?;
         let from = *self.lines.get(place)? as usize;
@@ -165,13 +167,14 @@ impl Log {
         Some(self.text[from..until].trim_ascii_end())
     }
 
-    /// The text of a line without colours.
+    /// Returns the text of a line without colour codes.
     pub fn plain_line(&self, number: u32) -> Option<String> {
         let line = String::from_utf8_lossy(trim(self.line_bytes(number)?));
         Some(without_colours(line.trim_start_matches('\u{feff}')).trim_ascii().to_owned())
     }
 
-    /// The line of the event at this position, without its prefixes, time and JSON if possible.
+    /// Returns the line of the event at this position, if possible without prefixes, timestamp and
+    /// JSON.
     pub fn message(&self, event: usize) -> String {
         let line = self.plain_line(self.events[event].line).unwrap_or_default();
         let (start, end) = self.contexts[event].message;
@@ -185,28 +188,28 @@ impl Log {
         &self.files
     }
 
-    /// The file of a line, and the line's number in that file.
+    /// Returns the file of a line, and the line's number in that file.
     pub fn locate(&self, line: u32) -> Option<(&SourceFile, u32)> {
         let file = self.files.get(self.files.partition_point(|file| file.lines.end <= line))?;
         Some((file, line.checked_sub(file.lines.start)? + 1))
     }
 
-    /// One for each of [`Self::events`].
+    /// Returns the metadata for each of [`Self::events`].
     pub fn contexts(&self) -> &[Context] {
         &self.contexts
     }
 
-    /// One for each of [`Self::runs`].
+    /// Returns the details for each of [`Self::runs`].
     pub fn run_details(&self) -> &[Run] {
         &self.run_details
     }
 
-    /// The run of the event at this position.
+    /// Returns the run of the event at this position.
     pub fn run_of(&self, event: usize) -> &Run {
         &self.run_details[self.run_details.partition_point(|run| run.events.end <= event)]
     }
 
-    /// The names of the servers by their numbers. If the Raft groups of a log have more than
+    /// Returns the names of a run's servers, by number. If the Raft groups of a log have more than
     /// [`MAX_SERVERS`](crate::MAX_SERVERS) servers together, each group numbers its own, and
     /// [`Self::servers`] only has placeholders.
     pub fn names_in<'a>(&'a self, run: &'a Run) -> &'a [String] {
@@ -217,33 +220,34 @@ impl Log {
         &self.names_in(run)[server.place()]
     }
 
-    /// How many different servers it names in all its runs.
+    /// Returns the number of distinct servers over all runs.
     pub fn server_count(&self) -> usize {
         let names = self.run_details.iter().flat_map(|run| self.names_in(run));
         names.collect::<BTreeSet<_>>().len()
     }
 
-    /// The formats of its events.
+    /// Returns the formats in which events were found.
     pub fn formats(&self) -> BTreeSet<Format> {
         self.formats.clone()
     }
 
-    /// The tests in the order of the log, including those without events.
+    /// Returns the tests in the order of the log, including those without events.
     pub fn tests(&self) -> &[Test] {
         &self.tests
     }
 
-    /// The shapes of the lines that were not understood, the most frequent first.
+    /// Returns the shapes of the lines that were not understood, most frequent first.
     pub fn unread_shapes(&self) -> &[Shape] {
         &self.shapes
     }
 
-    /// Sentences on how the log was read: skipped files, reversed order, clocks that disagree.
+    /// Returns sentences on how the log was read: skipped files, reversed order, clocks that
+    /// disagree.
     pub fn notices(&self) -> &[String] {
         &self.notices
     }
 
-    /// Why nothing can be said about it, if it has no events.
+    /// Returns the error to report if the log has no events.
     pub fn unusable(&self) -> Option<Unusable> {
         self.events.is_empty().then(|| Unusable::NoEvent {
             lines: self.lines.len(),

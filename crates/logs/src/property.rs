@@ -1,9 +1,9 @@
-//! What every Raft promises, and what a log says of it.
+//! The safety invariants that the log reader checks, and the types that report the results.
 
 use serde::{Deserialize, Serialize};
 
-/// A promise. The first five are the paper's safety properties (figure 3), as far as servers' logs
-/// can show them; the others are the rules that they rest on.
+/// A safety invariant. The first five are the Raft paper's safety properties (figure 3), as far as
+/// logs can show them; the others are rules that those depend on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Property {
     OneLeader,
@@ -17,7 +17,7 @@ pub enum Property {
 }
 
 impl Property {
-    /// All of them, in the order of the enum.
+    /// All invariants, in declaration order.
     pub const ALL: [Self; 8] = [
         Self::OneLeader,
         Self::LogMatching,
@@ -29,22 +29,22 @@ impl Property {
         Self::CompleteLogWins,
     ];
 
-    /// Its name for programs.
+    /// Returns the identifier used in JSON output.
     pub fn name(self) -> &'static str {
         self.text()[0]
     }
 
-    /// What is promised, in a few words.
+    /// Returns the invariant as a short sentence.
     pub fn meaning(self) -> &'static str {
         self.text()[1]
     }
 
-    /// A few words for a mark in a diagram, once it is broken.
+    /// Returns a short label for a violation, for use in a diagram.
     pub fn broken(self) -> &'static str {
         self.text()[2]
     }
 
-    /// What a log must have to show whether it is kept.
+    /// Returns the kinds of lines that a log needs for this invariant to be checked.
     pub fn needs(self) -> &'static [Need] {
         match self {
             Self::OneLeader => &[Need::Lead],
@@ -98,40 +98,40 @@ impl Property {
     }
 }
 
-/// A broken promise.
+/// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     pub promise: Property,
-    /// What happened, and why as far as the log shows it.
+    /// A description of the violation, with its cause if the log shows one.
     pub text: String,
-    /// The line at which the promise is broken.
+    /// The line at which the invariant is violated.
     pub line: u32,
-    /// When that was, in microseconds.
+    /// The time of that line, in microseconds.
     pub at_us: u64,
-    /// The lines that prove it, in order; `line` is among them.
+    /// The lines that prove the violation, in order, including `line`.
     pub proof: Vec<u32>,
 }
 
-/// What became of a promise.
+/// The result of checking one invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
     pub promise: Property,
-    /// How often it was put to the test.
+    /// The number of times that the invariant was checked.
     pub checks: u64,
-    /// How often it was broken.
+    /// The number of violations.
     pub broken: u64,
-    /// What the log lacks to show whether it is kept. Nothing, if it suffices.
+    /// The kinds of lines that the log lacks for this check. Empty if the log suffices.
     pub missing: Vec<Need>,
 }
 
 impl Verdict {
-    /// True if the log says enough to check it.
+    /// Whether the log has enough information to check the invariant.
     pub fn is_checked(&self) -> bool {
         self.missing.is_empty()
     }
 }
 
-/// Something that a log should tell.
+/// A kind of line that a check requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Need {
     Lead,
@@ -140,13 +140,13 @@ pub enum Need {
     Start,
     Store,
     Commit,
-    /// What is committed, not only how much.
+    /// The contents of committed entries, not just the commit index.
     Committed,
     LastOfCandidate,
 }
 
 impl Need {
-    /// What to print.
+    /// Returns advice on which line to print.
     pub fn print(self) -> &'static str {
         match self {
             Self::Lead => "LEAD when a server becomes leader",

@@ -1,11 +1,11 @@
-//! Says in words how a line was read, so that users can check the evidence.
+//! Describes in words how a line was interpreted, so that users can verify the evidence.
 
 use crate::context::{Detail, Refusal};
 use crate::event::{Content, EventKind, Position, Server};
 use crate::log::Log;
 
 impl Log {
-    /// How the event at this position was read: `S1 votes for S0 in term 3`.
+    /// Describes the event at this position: `S1 votes for S0 in term 3`.
     pub fn reading(&self, position: usize) -> String {
         let (event, context) = (&self.events[position], &self.contexts[position]);
         let run = self.run_of(position);
@@ -19,7 +19,7 @@ impl Log {
         format!("{} {action}{certainty}", name(event.server))
     }
 
-    /// The position of the event that a line is most about, if it has one. This searches all events.
+    /// Returns the position of a line's main event, if it has one. This searches all events.
     pub fn event_of_line(&self, line: u32) -> Option<usize> {
         let first = self.events.iter().position(|event| event.line == line)?;
         let events = self.events[first..].iter().take_while(|event| event.line == line);
@@ -36,7 +36,8 @@ impl Log {
 }
 
 impl Refusal {
-    /// `, because it has voted`; empty if the reason is not stated.
+    /// Returns the reason as a clause, such as `, because it has already voted`. Empty if it is not
+    /// stated.
     pub fn clause(self) -> &'static str {
         match self {
             Self::AlreadyVoted => ", because it has already voted",

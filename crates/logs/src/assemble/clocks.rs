@@ -1,4 +1,7 @@
-//! Shifts servers' clocks so that no answer comes before its request. This serves the timeline only.
+//! Corrects clock skew between servers, so that no reply appears before its request.
+//!
+//! Only the displayed timeline depends on this; the checkers ignore clocks. A *lane* is the list of
+//! one server's event positions.
 
 use crate::context::Detail;
 use crate::duration::Span;
@@ -7,14 +10,15 @@ use crate::read::Records;
 use crate::read::time::{Clock, DAY_US, SECOND_US};
 use std::collections::BTreeMap;
 
-/// A log with fewer lines than one in so long counts microseconds, not milliseconds: any Raft says
-/// more than that in its heartbeats.
+/// If unitless times, read as milliseconds, put lines further apart than this on average, they are
+/// microseconds: heartbeats alone make any Raft print more often.
 const SPARSE_US: u64 = 2 * SECOND_US;
 
-/// An effect may be printed this much before its cause. Whole seconds allow a second more.
+/// The margin by which an effect may be printed before its cause. Timestamps in whole seconds get
+/// one second more.
 const TOLERANCE_US: i128 = 50_000;
 
-/// If every vote of a server comes this much after the request, its clock is ahead.
+/// A server whose votes all come this long after the request has a clock that runs ahead.
 const LONGEST_DELAY_US: i128 = 60 * SECOND_US as i128;
 
 /// Decides whether plain numbers count milliseconds or microseconds.
@@ -35,12 +39,13 @@ pub(super) fn choose_unit(records: &mut Records) {
     }
 }
 
-/// Shifts the lanes, which hold each server's events. Returns the largest shift that causality asked for.
+/// Shifts each lane's times to a common clock. Returns the largest shift that causality required.
 pub(super) fn align(lanes: &[Vec<u32>], kinds: &[Option<Clock>], records: &mut Records) -> u64 {
     shift(lanes, &common_origin(lanes, kinds, records), records);
     let bounds = bounds(lanes, records);
     let mut shifts = vec![0; lanes.len()];
-    // Bellman-Ford. If it does not settle, the clocks drift or terms repeat, and no shift is right.
+    // Bellman-Ford. If it does not converge, the clocks drift or terms repeat, and no shift is
+    // right.
     for _ in 0..=lanes.len() {
         let mut is_settled = true;
         for ((cause, effect), bound) in &bounds {
@@ -78,7 +83,8 @@ fn shift(lanes: &[Vec<u32>], shifts: &[i128], records: &mut Records) {
     }
 }
 
-/// Brings servers that print no date or no clock to the time of those that print the most.
+/// Returns the shifts that move lanes with no date or no wall clock to the origin of the lane with
+/// the most complete timestamps.
 fn common_origin(lanes: &[Vec<u32>], kinds: &[Option<Clock>], records: &Records) -> Vec<i128> {
     let start = |lane: &Vec<u32>| lane.first().map_or(0, |it| i128::from(records.at(*it).0.at_us));
     let Some((reference, best)) = lanes.iter().zip(kinds).max_by_key(|(_, kind)| **kind) else {
@@ -96,13 +102,13 @@ fn common_origin(lanes: &[Vec<u32>], kinds: &[Option<Clock>], records: &Records)
     lanes.iter().zip(kinds).map(shift).collect()
 }
 
-/// How much later one server's clock must be set than another's.
+/// The minimum shift of one server's clock relative to another's.
 struct Bound {
     exact_us: i128,
     tolerated_us: i128,
 }
 
-/// What one server does in a term, and another prints an effect of.
+/// An action of one server in a term, whose effect shows in another server's lines.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
     Stands,
@@ -110,9 +116,9 @@ enum Step {
     VotesFor(usize),
 }
 
-/// The bounds by the server of the cause and that of the effect.
+/// Derives the bounds from cause-effect pairs, keyed by (causing server, affected server).
 fn bounds(lanes: &[Vec<u32>], records: &Records) -> BTreeMap<(usize, usize), Bound> {
-    // The first time of each, by term, server and step; effects also by their own server.
+    // Earliest times, keyed by (term, causing server, step); effects also by the affected server.
     let (mut causes, mut effects) = (BTreeMap::new(), BTreeMap::new());
     let mut has_whole_seconds = false;
     for (event, context) in lanes.iter().flatten().map(|position| records.at(*position)) {

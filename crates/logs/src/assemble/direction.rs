@@ -1,4 +1,4 @@
-//! Reverses the files that have their newest line first.
+//! Detects files that have their newest line first, and reverses their events.
 
 use super::sections::PlacedMark;
 use crate::log::Log;
@@ -6,7 +6,7 @@ use crate::read::Records;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// Reverses the events of such files, and returns the tester's lines in the resulting order.
+/// Reverses the events of newest-first files. Returns each file's test markers in the new order.
 pub(super) fn restore(records: &mut Records, log: &mut Log) -> Vec<Vec<PlacedMark>> {
     let mut marks = std::mem::take(&mut records.marks).into_iter().peekable();
     let mut by_file = Vec::new();
@@ -31,7 +31,7 @@ pub(super) fn restore(records: &mut Records, log: &mut Log) -> Vec<Vec<PlacedMar
     by_file
 }
 
-/// How much more often a number fell than it rose.
+/// The number of times that a value fell, minus the number of times that it rose.
 #[derive(Default)]
 struct Trend<K> {
     last: BTreeMap<K, u64>,
@@ -61,14 +61,14 @@ fn is_newest_first(records: &Records, range: Range<usize>) -> bool {
         }
     }
     match (times.falls, file_times.falls) {
-        // One term that goes back may be the bug that the user is looking for.
+        // A single falling term may be the very bug that the user is looking for.
         (0, 0) => terms.falls > 1,
         (0, 1..) => terms.falls > 0,
         (falls, _) => falls > 0 && terms.falls >= 0,
     }
 }
 
-/// The events of one line keep their order.
+/// Reverses the lines in `range`, keeping the order of the events within each line.
 fn reverse(records: &mut Records, range: Range<usize>) {
     let reverse_all = |records: &mut Records, range: Range<usize>| {
         records.events[range.clone()].reverse();

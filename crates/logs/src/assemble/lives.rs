@@ -1,5 +1,8 @@
-//! Follows each server's starts and terms: which term a leader won, where a whole cluster is
-//! replaced, and which lines come from servers of an earlier test.
+//! Tracks server restarts and terms, in order to:
+//!
+//! - give an election win without a term the term of the server's earlier lines,
+//! - split a run where the whole cluster is replaced by a new one,
+//! - ignore stragglers: lines from the killed servers of an earlier test.
 
 use super::sections::Section;
 use crate::context::{Context, Detail, Format, Servers};
@@ -9,17 +12,17 @@ use crate::read::names::MAX_SERVERS;
 use crate::read::time::SECOND_US;
 use std::ops::Range;
 
-/// No other election fits between a candidacy and a victory that are this close.
+/// If a win follows a candidacy within this time, no other election can lie between them.
 const SHORTEST_ELECTION_US: u64 = SECOND_US / 2;
 
-/// A server of an earlier test is further ahead of the new cluster's term than this.
+/// A server more than this many terms ahead of a new cluster belongs to an earlier test.
 const TERM_MARGIN: u32 = 2;
 
 const REBUILT: &str = "every server came back empty, so this may be a new cluster";
 const RESTORED: &str = "a member was restored from a backup, which begins a new cluster";
 const TERMS_RESTART: &str = "the terms begin again, so this may be another test";
 
-/// Gives a victory without a term that of the server's earlier lines, and counts a start once.
+/// Fills in the term of wins that lack one, and merges the lines of one start into a single event.
 pub(super) fn tidy(part: &[u32], records: &mut Records) {
     let mut terms: [Option<Event>; MAX_SERVERS] = [None; MAX_SERVERS];
     let mut previous: [Option<usize>; MAX_SERVERS] = [None; MAX_SERVERS];
@@ -38,7 +41,7 @@ pub(super) fn tidy(part: &[u32], records: &mut Records) {
         }
         match (event.what, context.own_term(event)) {
             (EventKind::Lead { .. }, 1..) if !context.is_guess => terms[own] = Some(*event),
-            // It is in a later term by now, or soon will be.
+            // The server has moved to a later, unknown term, or soon will.
             (EventKind::Follow { .. } | EventKind::Timeout { .. }, 0) => terms[own] = None,
             (_, 0) => {}
             (EventKind::Timeout { .. }, _) => terms[own] = Some(*event),
@@ -50,7 +53,7 @@ pub(super) fn tidy(part: &[u32], records: &mut Records) {
         if event.what == EventKind::Note {
             continue;
         }
-        // etcd's Raft prints its first role before the state that it starts with.
+        // etcd's Raft prints its first role before its initial state.
         let what = event.what;
         if let (EventKind::Start { term, .. }, Some(before)) =
             (what, previous[own].replace(position))
@@ -62,8 +65,8 @@ pub(super) fn tidy(part: &[u32], records: &mut Records) {
     }
 }
 
-/// In etcd, term 1 has only the first configuration. A cluster that is restored from a backup begins
-/// there again, with the same IDs.
+/// Returns the term in which a new cluster starts. In etcd that is term 1, which holds only the
+/// initial configuration; a cluster restored from a backup starts there again, with the same IDs.
 fn first_term(context: &Context) -> u32 {
     u32::from(context.format == Format::Etcd)
 }
@@ -78,8 +81,8 @@ fn starts_empty(event: &Event, context: &Context) -> bool {
     })
 }
 
-/// Cuts where all servers start again with nothing. A piece may come with a reason why it could
-/// still be more than one cluster.
+/// Splits the events wherever all servers restart with empty state. A range comes with a reason if
+/// it could still hold more than one cluster.
 pub(super) fn split(
     part: &[u32],
     records: &Records,
@@ -126,7 +129,7 @@ pub(super) fn split(
     pieces
 }
 
-/// Signs that a cluster was replaced where no cut could be made.
+/// Evidence that the cluster was replaced at a point where the run could not be split.
 #[derive(Default)]
 struct Restarts {
     terms: [u32; MAX_SERVERS],
@@ -173,17 +176,18 @@ impl Restarts {
     }
 }
 
-/// Testers do not wait for the servers that they kill, which go on printing into the next test.
+/// A filter for lines from the servers of an earlier test. Test harnesses do not wait for the
+/// servers that they kill, so those keep printing into the next test.
 #[derive(Default)]
 pub(super) struct Stragglers {
-    /// The term in which each server of an earlier test was last seen, and the term that it led.
+    /// For each server of an earlier test, its last term and the term that it led.
     terms: [u32; MAX_SERVERS],
     led: [u32; MAX_SERVERS],
     count: usize,
 }
 
 impl Stragglers {
-    /// Leaves out the events of a run that fit an earlier test and not this one.
+    /// Marks as stragglers the events that fit an earlier test but not this run.
     pub fn mark(&mut self, part: &[u32], records: &mut Records, section: &Section) {
         if !section.follows_test {
             (self.terms, self.led) = Default::default();

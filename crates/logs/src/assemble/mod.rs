@@ -1,7 +1,8 @@
-//! Turns the events of lines into runs: who printed each, which cluster it belongs to, and when it
-//! happened.
+//! Assembles parsed events into runs. It determines each event's speaker (the server that printed
+//! it), its cluster, and its time on a common timeline.
 //!
-//! A server's own order is the truth. Clocks only decide how servers are merged for display.
+//! The order of one server's lines is authoritative. Timestamps only decide how the servers are
+//! interleaved for display.
 
 mod clocks;
 mod direction;
@@ -20,10 +21,11 @@ use lives::Stragglers;
 use sections::Section;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A log whose first event is later than this begins at 0 instead: its times are a clock's.
+/// A first event later than this implies wall-clock times, so the timeline is shifted to start at
+/// 0.
 const HOUR_US: u64 = 3600 * SECOND_US;
 
-/// Completes a log that has its text and files.
+/// Fills in the events, runs and server names of a log that so far has only its text and files.
 pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
     let mut groups = records.take_groups();
     let marks = direction::restore(&mut records, &mut log);
@@ -86,7 +88,8 @@ fn permute(log: &mut Log, mut positions: Vec<u32>) {
     }
 }
 
-/// The events of a section by Raft group and cluster ID, each with a name if it needs one.
+/// Partitions a section's events by Raft group and cluster ID. Each part has a name if one is
+/// needed to tell it from the others.
 fn clusters<T>(
     section: &Section,
     records: &Records,
@@ -117,7 +120,7 @@ fn clusters<T>(
     named.collect()
 }
 
-/// A run of these events, which will stand from `start` on.
+/// Builds the [`Run`] for these events, which will begin at position `start` of the log.
 fn describe(part: &[u32], records: &Records, start: usize) -> Run {
     let (mut servers, mut speakers) = (Servers::default(), Servers::default());
     let mut is_zero_based = false;
@@ -137,7 +140,7 @@ fn describe(part: &[u32], records: &Records, start: usize) -> Run {
     Run { events, name, test, servers, speakers, is_zero_based, names, ambiguity }
 }
 
-/// Puts the runs one behind the other on one timeline.
+/// Lays the runs end to end on one timeline.
 fn chain_runs(log: &mut Log) {
     let first_us = log.events.first().map_or(0, |event| event.at_us);
     let origin_us = if first_us >= HOUR_US { first_us } else { 0 };

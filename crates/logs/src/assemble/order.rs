@@ -1,23 +1,26 @@
-//! Merges the servers of one cluster into one timeline, keeping each server's own order.
+//! Merges the events of one cluster's servers into one timeline, keeping each server's own order.
+//!
+//! A *lane* is the list of one server's event positions.
 
 use super::clocks;
 use crate::read::Records;
 use crate::read::time::{Clock, SECOND_US, Timestamp};
 use std::collections::BTreeMap;
 
-/// What is assumed to lie between two lines of a log without times.
+/// The assumed interval between two lines of a log without timestamps.
 const UNTIMED_US: u64 = 1000;
 
-/// Threads read the clock before they print, and some lines have whole seconds. A clock that goes
-/// back by more than this was reset, or the lines were joined out of order.
+/// Tolerance for timestamps that go backwards: threads read the clock before they print, and some
+/// lines have whole seconds. A larger step means that the clock was reset or that excerpts were
+/// concatenated out of order.
 const JITTER_US: u64 = 2 * SECOND_US;
 
-/// Sets the time of these events and sorts them by it. Returns by how much clocks were shifted.
+/// Assigns timeline times to these events and sorts them. Returns the largest clock correction.
 pub(super) fn merge(part: &mut [u32], records: &mut Records) -> u64 {
     let mut lanes: Vec<Vec<u32>> = Vec::new();
     let mut previous: Option<(usize, Option<u64>, u64)> = None;
     for position in part.iter().copied() {
-        // A line without a time is as late as the line before it.
+        // A line without a timestamp inherits that of the previous line.
         let file = records.file_of(position);
         let (last_us, count) =
             previous.filter(|it| it.0 == file).map_or((None, 0), |it| (it.1, it.2));
@@ -40,7 +43,8 @@ pub(super) fn merge(part: &mut [u32], records: &mut Records) -> u64 {
     skew_us
 }
 
-/// Local time and UTC cannot be told apart when only some lines give the zone.
+/// Returns the kind of clock, treating local time as UTC: the two cannot be told apart when only
+/// some lines give the zone.
 fn kind(time: Timestamp) -> Clock {
     match time.clock {
         Clock::Local => Clock::Utc,
@@ -49,7 +53,7 @@ fn kind(time: Timestamp) -> Clock {
     }
 }
 
-/// The kind of clock that most of a server's lines have.
+/// Returns the kind of clock that most of a server's lines use.
 fn main_clock(lane: &[u32], records: &Records) -> Option<Clock> {
     let mut counts = BTreeMap::new();
     for time in lane.iter().filter_map(|position| records.at(*position).1.time) {
@@ -58,7 +62,7 @@ fn main_clock(lane: &[u32], records: &Records) -> Option<Clock> {
     counts.into_iter().max_by_key(|(_, count)| *count).map(|(clock, _)| clock)
 }
 
-/// Lines of one server that follow each other without a break.
+/// A contiguous stretch of one server's lines.
 #[derive(Clone)]
 struct Excerpt {
     events: std::ops::Range<usize>,
@@ -67,8 +71,8 @@ struct Excerpt {
     terms: Option<(u32, u32)>,
 }
 
-/// Rotated files and pasted excerpts come in any order. They are sorted by their own clock, unless
-/// the terms speak against it.
+/// Sorts a server's excerpts by their timestamps, unless the terms contradict that order. Rotated
+/// files and pasted excerpts may come in any order.
 fn arrange_excerpts(lane: &mut Vec<u32>, clock: Option<Clock>, records: &mut Records) {
     let mut excerpts: Vec<Excerpt> = Vec::new();
     let (mut last_file, mut last_us, mut files) = (None, 0, 0);
@@ -110,7 +114,7 @@ fn arrange_excerpts(lane: &mut Vec<u32>, clock: Option<Clock>, records: &mut Rec
     *lane = excerpts.into_iter().flat_map(|it| &lane[it.events]).copied().collect();
 }
 
-/// Lets a server's time go on where its clock went back.
+/// Makes a server's times monotonic by adding an offset wherever its clock jumps back.
 fn make_monotonic(lane: &[u32], clock: Option<Clock>, records: &mut Records) {
     let on_clock = |records: &Records, position: u32| {
         let (event, context) = records.at(position);
@@ -130,7 +134,7 @@ fn make_monotonic(lane: &[u32], clock: Option<Clock>, records: &mut Records) {
         let follows_gap = &mut records.contexts[position as usize].follows_gap;
         *follows_gap |= restarts && is_timed;
         if *follows_gap {
-            // A process that starts in a shared file does so after the line before it.
+            // In a shared file, a restarted process started after the preceding line.
             let before = position.checked_sub(1).filter(|it| {
                 restarts && is_counter && records.file_of(*it) == records.file_of(position)
             });

@@ -1,4 +1,5 @@
-//! Splits a log where the tester begins another test, and between files that each hold a cluster.
+//! Splits a log into independent sections: at each new test, and between files that each hold a
+//! whole cluster.
 
 use crate::context::Servers;
 use crate::event::EventKind;
@@ -7,35 +8,35 @@ use crate::read::Records;
 use crate::read::tester::Mark;
 use std::ops::Range;
 
-/// How many of the tester's lines are kept for a test.
+/// The maximum number of test-harness lines kept for one test.
 const TESTER_LINES_KEPT: usize = 6;
 
 const UNTITLED: &str = "A test without a title";
 const PARALLEL: &str = "tests ran in parallel, so their lines may be mixed";
 const SHARDED: &str = "the test runs several Raft groups, whose servers have the same numbers";
 
-/// A line of the tester, and the position of the first event after it.
+/// A test marker, and the position of the first event after it.
 pub(super) struct PlacedMark {
     pub before: usize,
     pub line: u32,
     pub mark: Mark,
 }
 
-/// Events that have nothing to do with those of other sections.
+/// A group of events that is independent of all other sections.
 #[derive(Default)]
 pub(super) struct Section {
     /// Positions in the records, in the order of the lines.
     pub events: Vec<u32>,
     pub name: Option<String>,
     pub test: Option<usize>,
-    /// The section before it is an earlier test of the same process.
+    /// Whether the previous section is an earlier test of the same process.
     pub follows_test: bool,
-    /// The position of the first event after the title. Those before are printed while it starts.
+    /// The position of the first event after the test's title. Earlier events are from its setup.
     pub title_at: usize,
     pub ambiguity: Option<&'static str>,
 }
 
-/// The sections that have events. The tests go into the log.
+/// Returns the non-empty sections, and records the tests in `log`.
 pub(super) fn split(records: &Records, marks: &[Vec<PlacedMark>], log: &mut Log) -> Vec<Section> {
     let mut sections = Vec::new();
     let (mut shared, mut shared_speakers) = (Section::default(), Servers::default());
@@ -48,7 +49,8 @@ pub(super) fn split(records: &Records, marks: &[Vec<PlacedMark>], log: &mut Log)
             sections.extend(Splitter::new(records, range, &mut log.tests).split(marks));
             continue;
         }
-        // A file for each server makes one cluster. Files that each have several make several.
+        // Files with one server each form one cluster. A file with several servers is a cluster by
+        // itself.
         let speakers: Servers = records.events[range.clone()].iter().map(|it| it.server).collect();
         let is_production =
             records.contexts[range.clone()].iter().any(|it| it.format.is_production());
@@ -68,25 +70,26 @@ pub(super) fn split(records: &Records, marks: &[Vec<PlacedMark>], log: &mut Log)
     sections
 }
 
-/// Follows the tester's lines through one file.
+/// Splits one file into sections at its test markers.
 struct Splitter<'a> {
     records: &'a Records,
     range: Range<usize>,
     tests: &'a mut Vec<Test>,
     /// The file's first test in `tests`.
     first_test: usize,
-    /// Where each section begins, with all of it but its events.
+    /// Each section's start position, and the section with its events not yet filled in.
     sections: Vec<(usize, Section)>,
-    /// Where the current test got its verdict.
+    /// The position of the current test's verdict.
     verdict_at: Option<usize>,
-    /// `=== RUN` began the current section, and no title has followed.
+    /// Whether `=== RUN` began the current section and no title has followed yet.
     awaits_title: bool,
-    /// `=== RUN` marks each new cluster.
+    /// Whether the file marks each new cluster with `=== RUN`.
     has_runs: bool,
-    /// Where the last title stood, and the last term that was led before it in the current section.
+    /// The position of the last title, and the last term with a leader before it in the current
+    /// section.
     title_at: usize,
     led_term: Option<u32>,
-    /// How far the events after a verdict were searched for an election.
+    /// The position up to which the events after a verdict were searched for an election.
     searched: usize,
 }
 
@@ -156,7 +159,7 @@ impl<'a> Splitter<'a> {
         (self.verdict_at, self.led_term) = (None, None);
     }
 
-    /// An election after a verdict is of another test, even if its title is missing.
+    /// Begins an untitled test if a leader is elected after a verdict.
     fn begin_untitled(&mut self, until: usize) {
         let Some(start) = self.verdict_at else { return };
         let events = &self.records.events[start.max(self.searched)..until];
@@ -166,7 +169,7 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// A title stands before these events.
+    /// Handles a test title that precedes the events in `part`.
     fn title(&mut self, part: Range<usize>, title: &str, may_share_cluster: bool) {
         if std::mem::take(&mut self.awaits_title) {
             self.current().1.title_at = part.start;
@@ -199,7 +202,8 @@ impl<'a> Splitter<'a> {
         self.begin(start, part.start, title);
     }
 
-    /// True if a new cluster would have shown, and the terms continue.
+    /// Whether the previous cluster continues: a new one would be visible, and the terms do not
+    /// restart.
     fn goes_on(&self, section_start: usize, after: Range<usize>) -> bool {
         let (events, last_term) = (&self.records.events, self.led_term);
         let prints_starts =
@@ -240,7 +244,8 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// True if the current test has had its `--- FAIL`, so that another one is of another test.
+    /// Whether the current test already has its named verdict line, so that a further `--- FAIL`
+    /// belongs to another test.
     fn has_own_verdict_line(&self) -> bool {
         let test = self.tests[self.first_test..].last();
         test.is_some_and(|test| test.passed.is_some() && !test.name.contains(' '))

@@ -1,4 +1,7 @@
-//! Finds out who printed the lines that do not say it, and gives the servers their final numbers.
+//! Determines the speaker (the printing server) of lines that do not name it, and gives the servers
+//! their final numbers.
+//!
+//! A *stream* is the lines of one file that have the same prefix, such as a container name.
 
 use crate::context::{Detail, Format, Servers};
 use crate::event::{EventKind, Server};
@@ -8,17 +11,17 @@ use crate::read::names::{MAX_SERVERS, Names, compare, is_name_character};
 use crate::read::output::Groups;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The lines of one stream about one group.
+/// The speaker state of one stream and Raft group.
 #[derive(Default)]
 struct Stream {
     speakers: Servers,
     current: Option<Server>,
-    /// Events that wait for the next line that names its speaker.
+    /// Events that will get the speaker of the next line that names one.
     waiting: Vec<usize>,
 }
 
-/// A line belongs to the last server that named itself in its stream, or after a start to the next.
-/// If several servers share the stream, that is a guess.
+/// Attributes each line without a speaker to the last server named in its stream, or to the next
+/// one after a start. If several servers share the stream, the result is marked as a guess.
 pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[SourceFile]) {
     if records.origins.iter().all(|origin| origin.has_speaker) {
         return;
@@ -61,8 +64,9 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
     match_addresses(records, &mut groups.names[0].1);
 }
 
-/// HashiCorp's JSON has no speaker, so a server has the name of its file and, in the others' lines,
-/// an address. A server names every member's address as a peer but its own.
+/// Matches file names to addresses. HashiCorp's JSON names no speaker, so a server appears under
+/// its file's name and, in the others' lines, under its address. Its own address is the only one
+/// that it never mentions as a peer.
 fn match_addresses(records: &Records, names: &mut Names) {
     let mut peers: BTreeMap<Server, Servers> = BTreeMap::new();
     let (mut addresses, mut self_named, mut voters) = (Servers::default(), Servers::default(), 0);
@@ -89,7 +93,7 @@ fn match_addresses(records: &Records, names: &mut Names) {
     let mut open: Vec<Server> =
         peers.keys().copied().filter(|it| !self_named.contains(*it)).collect();
     let mut free: Vec<Server> = addresses.iter().filter(|it| !peers.contains_key(it)).collect();
-    // Otherwise the own address may be one that no line has.
+    // Unless all addresses are known, a server's own may be one that no line mentions.
     if free.len() + self_named.len() < voters.max(peers.len()) {
         return;
     }
@@ -108,8 +112,8 @@ fn match_addresses(records: &Records, names: &mut Names) {
     }
 }
 
-/// A server's name for each file: the same for `a.log` and `a.log.1.gz`, and with the folder if
-/// `a/consul.log` and `b/consul.log` are both there.
+/// Derives a server name from each file name. `a.log` and `a.log.1.gz` get the same name; the
+/// folder is included if both `a/consul.log` and `b/consul.log` exist.
 fn labels(files: &[SourceFile]) -> Vec<String> {
     let split = |file: &SourceFile| {
         let (folder, name) = file.name.rsplit_once(['/', '\\']).unwrap_or(("", &file.name));
@@ -136,7 +140,7 @@ fn labels(files: &[SourceFile]) -> Vec<String> {
 /// The names of the servers by their final numbers.
 pub(super) struct Naming {
     pub servers: Vec<String>,
-    /// Each group's own names, if all together are too many.
+    /// Separate names for each Raft group, if the total exceeds [`MAX_SERVERS`].
     by_group: Option<Vec<Vec<String>>>,
 }
 
@@ -146,7 +150,7 @@ impl Naming {
     }
 }
 
-/// Numbers the servers that events name, in the order of their names.
+/// Renumbers the servers that occur in events, in the order of their names.
 pub(super) fn renumber(records: &mut Records, groups: &Groups) -> Naming {
     let resolved: Vec<_> = groups.names.iter().map(|(_, names)| names.resolved()).collect();
     let mut used = vec![Servers::default(); resolved.len()];

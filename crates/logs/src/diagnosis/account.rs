@@ -1,4 +1,5 @@
-//! Says what happened in a run, in a few statements.
+//! Writes [`Diagnosis::account`](super::Diagnosis::account): a few sentences that describe a run's
+//! leaderships, failed elections and restarts in order.
 
 use super::Statement;
 use super::case::{Case, capitalized, list, repeatedly, statement, times};
@@ -15,10 +16,10 @@ const LEADERSHIPS_LISTED: usize = 7;
 /// With more restarts than this, each server's are summarised.
 const RESTARTS_LISTED: usize = 5;
 
-/// Servers that stop or restart within this time do so together.
+/// Servers that stop or restart within this time are reported in one sentence.
 const TOGETHER_US: u64 = 100_000;
 
-/// What is kept first if there is too much to say.
+/// The order in which statements are kept when there are more than [`MAX_STATEMENTS`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Priority {
     Essential,
@@ -26,7 +27,7 @@ enum Priority {
     Minor,
 }
 
-/// A statement, and the event by which it is sorted.
+/// A statement, and the event position by which it is sorted.
 struct Item {
     priority: Priority,
     position: usize,
@@ -38,7 +39,7 @@ pub(super) fn account(case: &Case) -> Vec<Statement> {
     let mut position = 0;
     let mut add = |priority, statement: Statement, until: usize| {
         let event = statement.events[0];
-        // The order of terms counts more than that of clocks.
+        // Term order takes precedence over clock order.
         position = event.min(until).max(position);
         items.push(Item { priority, position: position.max(event), statement });
     };
@@ -78,7 +79,8 @@ fn beginning(case: &Case, leadership: &Leadership, before: &LeaderPeriod) -> Sta
         (false, true) => format!("{name} led{term}"),
         (false, false) => format!("{name} led{term}, according to {}", case.speaker(begin)),
     };
-    // Otherwise it would only be how long the election took.
+    // Without a failure, the leaderless time is just the length of the election, and is not
+    // reported.
     let has_ended = before.leadership.and_then(|it| it.end).is_some_and(|end| {
         Some(end.event) == before.vacant_from
             && !matches!(end.kind, EndKind::SteppedDown(new) if new == leadership.term)
@@ -148,7 +150,7 @@ fn ending(case: &Case, era: &LeaderPeriod) -> Option<Statement> {
     }
 }
 
-/// The terms without a winner, and the pre-votes that led to nothing.
+/// Describes the terms without a winner, and the unsuccessful pre-votes.
 fn elections(case: &Case, era: &LeaderPeriod) -> Vec<Statement> {
     let won = era.next.map_or(0, |next| next.term);
     let is_lost = |round: &&Round| round.term == 0 || round.term != won;
@@ -179,7 +181,7 @@ fn lost_votes(case: &Case, era: &LeaderPeriod, rounds: &[&Round]) -> String {
     let all_terms = || rounds.iter().map(|round| round.term);
     let highest = all_terms().max().unwrap_or_default();
     let is_one_term = all_terms().all(|term| term == highest);
-    // Another server may have won a term of which the log shows one side only.
+    // If the log shows only one server, another may have won the term.
     let is_complete = case.run.speakers.len() > 1 && case.history.shows.victories;
     let is_open = era.next.is_none() && rounds.iter().all(|round| !round.is_over);
     let Some(terms) = case.terms(all_terms()) else {
@@ -208,7 +210,7 @@ fn lost_votes(case: &Case, era: &LeaderPeriod, rounds: &[&Round]) -> String {
     }
 }
 
-/// Restarts, and the stops that [`ending`] does not mention.
+/// Describes the restarts, and the stops that [`ending`] does not cover.
 fn lives(case: &Case) -> Vec<Item> {
     let history = case.history;
     let mut items = Vec::new();

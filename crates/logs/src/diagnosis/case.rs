@@ -1,4 +1,5 @@
-//! A run under diagnosis, and the words for its servers, terms and durations.
+//! [`RunContext`], the input shared by all steps of a diagnosis, with helpers that format server
+//! names, terms and durations for its sentences.
 
 use super::Statement;
 use super::history::{History, Leadership};
@@ -9,10 +10,10 @@ use crate::{Detail, Format, Log, Run, Server, Servers, Span};
 /// A list names at most this many items.
 const ITEMS_LISTED: usize = 5;
 
-/// The servers of a cluster that is shut down stop within this time.
+/// Servers that all stop within this time count as one cluster shutdown.
 const SHUTDOWN_US: u64 = 30 * SECOND_US;
 
-/// Stands for a server that has only the name of its file.
+/// The phrase for a server whose only name is that of its file.
 const ANONYMOUS: &str = "this server";
 
 pub(super) struct Case<'a> {
@@ -20,14 +21,14 @@ pub(super) struct Case<'a> {
     pub run: &'a Run,
     pub history: &'a History,
     pub eras: &'a [LeaderPeriod<'a>],
-    /// True if elections may have been won in lines that were not understood.
+    /// Whether elections may have been won in lines that were not understood.
     pub may_miss_victories: bool,
-    /// The only speaker, if no line gives its name.
+    /// The only server that printed lines, if none of them gives its name.
     anonymous: Option<Server>,
 }
 
 impl<'a> Case<'a> {
-    /// `has_victories` says that a line of the log, in any run, was read as a victory.
+    /// `has_victories` tells whether any line of the log, in any run, was read as an election win.
     pub fn new(
         log: &'a Log,
         run: &'a Run,
@@ -55,12 +56,12 @@ impl<'a> Case<'a> {
         format.is_production() && is_label && !is_id && !name.contains(':')
     }
 
-    /// True if any kind of line may be there without having been understood.
+    /// Whether the format is free text, in which any kind of line may have gone unrecognised.
     pub fn is_free_text(&self) -> bool {
         matches!(self.history.format, Format::Prose | Format::Pattern)
     }
 
-    /// The tester's verdict.
+    /// Returns the test harness's verdict, if there is one.
     pub fn has_passed(&self) -> Option<bool> {
         self.log.tests()[self.run.test?].passed
     }
@@ -73,17 +74,17 @@ impl<'a> Case<'a> {
         self.eras.iter().filter_map(|era| era.leadership)
     }
 
-    /// The leader at the end.
+    /// Returns the leadership that is still in place at the end of the run.
     pub fn incumbent(&self) -> Option<&'a Leadership> {
         self.last_era().leadership.filter(|_| self.last_era().vacant_from.is_none())
     }
 
-    /// The servers whose last word is that they stop.
+    /// Returns the servers that are stopped at the end of the run.
     pub fn stopped(&self) -> Servers {
         self.run.speakers.iter().filter(|it| self.history.member(*it).stopped.is_some()).collect()
     }
 
-    /// True if the run ends with all its servers being stopped, and not with an outage.
+    /// Whether the run ends with an orderly shutdown of all servers, as opposed to an outage.
     pub fn has_shut_down(&self) -> bool {
         let stops = self.run.speakers.iter().map(|it| self.history.member(it).stopped);
         let Some(stops) = stops.collect::<Option<Vec<_>>>() else { return false };
@@ -98,13 +99,13 @@ impl<'a> Case<'a> {
                     && self.last_era().challenge.is_none_or(|it| it.begin > *first))
     }
 
-    /// True if the rest is known to be no majority.
+    /// Whether the remaining servers are known not to form a majority without `servers`.
     pub fn is_blocking(&self, servers: Servers) -> bool {
         self.history.size.is_some_and(|size| servers.len() >= size.blocking)
     }
 
-    /// True if the log would have this server's lines at the time of this event. A file of its own
-    /// may simply end earlier.
+    /// Whether the log covers `server` at the time of `event`. A server's separate file may simply
+    /// end earlier.
     pub fn is_recorded(&self, server: Server, event: usize) -> bool {
         let member = self.history.member(server);
         member.last_event.is_some_and(|last| {
@@ -118,7 +119,7 @@ impl<'a> Case<'a> {
         file(event) == file(other)
     }
 
-    /// True if its lines were written for this reader, so that each means exactly what it says.
+    /// Whether the lines were written for this reader, so that their meaning is exact.
     pub fn prints_own_lines(&self) -> bool {
         matches!(self.history.format, Format::Own | Format::Trace)
     }
@@ -131,12 +132,12 @@ impl<'a> Case<'a> {
         self.log.events[until].at_us.saturating_sub(self.log.events[from].at_us)
     }
 
-    /// The time between two events, if the log has times and they differ.
+    /// Returns the time between two events, if the log has timestamps and they differ.
     pub fn span(&self, from: usize, until: usize) -> Option<Span> {
         Some(Span(self.elapsed_us(from, until))).filter(|it| self.history.shows.times && it.0 > 0)
     }
 
-    /// ` in 3 s`, or nothing.
+    /// Formats a duration as ` in 3 s`, or as an empty string if it is unknown.
     pub fn lasting(&self, preposition: &str, from: usize, until: usize) -> String {
         self.span(from, until).map(|span| format!(" {preposition} {span}")).unwrap_or_default()
     }
@@ -153,17 +154,18 @@ impl<'a> Case<'a> {
         list(servers.iter().map(|server| self.name(server).to_owned()).collect())
     }
 
-    /// Kafka says epoch.
+    /// Returns "term", or "epoch" for Kafka.
     pub fn term_word(&self) -> &'static str {
         if self.history.format == Format::Kraft { "epoch" } else { "term" }
     }
 
-    /// ` term 4` after a verb, or nothing if it is unknown.
+    /// Formats a term as ` term 4`, to follow a verb, or as an empty string if it is unknown.
     pub fn term(&self, term: u32) -> String {
         if term == 0 { String::new() } else { format!(" {} {term}", self.term_word()) }
     }
 
-    /// `term 4`, `terms 3 and 5` or `terms 7 to 14`. `None` if none is known.
+    /// Formats terms as `term 4`, `terms 3 and 5` or `terms 7 to 14`. Returns `None` if none is
+    /// known.
     pub fn terms(&self, terms: impl IntoIterator<Item = u32>) -> Option<String> {
         let mut terms: Vec<_> = terms.into_iter().filter(|term| *term > 0).collect();
         terms.sort_unstable();
@@ -183,12 +185,12 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// ` in terms 3 and 5`, or nothing.
+    /// Formats terms as ` in terms 3 and 5`, or as an empty string if none is known.
     pub fn in_terms(&self, terms: impl IntoIterator<Item = u32>) -> String {
         self.terms(terms).map(|terms| format!(" in {terms}")).unwrap_or_default()
     }
 
-    /// The verb for the line with which a server stops.
+    /// Returns the verb that describes a stop event, such as "shut down".
     pub fn stop_verb(&self, event: usize) -> &'static str {
         match self.log.contexts()[event].detail {
             Some(Detail::Shutdown) => "shut down",
@@ -242,7 +244,7 @@ pub(super) fn times(count: usize) -> String {
     }
 }
 
-/// ` 3 times`, or nothing for once.
+/// Formats a count as ` 3 times`, or as an empty string for 1.
 pub(super) fn repeatedly(count: usize) -> String {
     if count > 1 { format!(" {}", times(count)) } else { String::new() }
 }

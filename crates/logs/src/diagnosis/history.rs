@@ -1,9 +1,10 @@
-//! What one pass over a run collects: leaderships, rounds of votes, restarts and warnings.
+//! The facts that `scan` collects from a run: leaderships, election rounds, restarts and warnings.
 
 use crate::{Format, Position, Refusal, Server, Servers};
 use std::collections::VecDeque;
 
-/// Fields of type `usize` that name an event are positions in [`Log::events`](crate::Log::events).
+/// The facts about one run. In all of these types, a `usize` that denotes an event is a position in
+/// [`Log::events`](crate::Log::events).
 pub(super) struct History {
     pub format: Format,
     pub shows: Shows,
@@ -14,14 +15,15 @@ pub(super) struct History {
     pub answers: Vec<Answer>,
     pub restarts: Vec<Restart>,
     pub warnings: Vec<Warning>,
-    /// By [`Server::place`].
+    /// Indexed by [`Server::index`].
     pub members: Vec<Member>,
     pub size: Option<Size>,
-    /// The highest index that any server committed or applied, and where one first did.
+    /// The highest index that any server committed or applied, and the first event that shows it.
     pub commit: Option<(u64, usize)>,
 }
 
-/// Which kinds of lines the run has. A missing line means something only if its kind is printed.
+/// The kinds of lines that occur in the run. A missing line is evidence only if its kind is
+/// printed.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Shows {
     pub times: bool,
@@ -37,7 +39,7 @@ pub(super) struct Shows {
 #[derive(Clone, Copy)]
 pub(super) struct Size {
     pub quorum: usize,
-    /// Without this many voters, the rest is no majority.
+    /// The smallest number of voters whose absence leaves no majority.
     pub blocking: usize,
 }
 
@@ -56,17 +58,17 @@ pub(super) struct Leadership {
     /// 0 if unknown.
     pub term: u32,
     pub begin: usize,
-    /// True if `begin` is the leader's own line that it won.
+    /// Whether `begin` is the leader's own announcement of its win.
     pub has_victory: bool,
-    /// The last event that shows it in office, before a successor appears.
+    /// The last event that shows this leader active before a successor appears.
     pub alive: usize,
     pub end: Option<End>,
     pub transfer: Option<usize>,
-    /// By [`Server::place`]. Empty if the log shows no replication.
+    /// Indexed by [`Server::index`]. Empty if the log shows no replication.
     pub links: Vec<Link>,
 }
 
-/// The leader's own line after which it no longer leads.
+/// The leader's own event that ends its leadership.
 #[derive(Clone, Copy)]
 pub(super) struct End {
     pub event: usize,
@@ -76,44 +78,45 @@ pub(super) struct End {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum EndKind {
     Stopped,
-    /// It starts, with no line that it had stopped.
+    /// The leader started again without a line that it had stopped.
     Restarted,
     QuorumLost,
-    /// It follows or campaigns, in this term if that is known.
+    /// The leader became follower or candidate in this term (0 if unknown).
     SteppedDown(u32),
 }
 
-/// The replication from a leader to one follower.
+/// Replication statistics from a leader to one follower.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Link {
     pub sent: u32,
     pub answered: u32,
-    /// The first and the last of each.
+    /// The first and last events of the requests and of the replies.
     pub requests: Option<(usize, usize)>,
     pub answers: Option<(usize, usize)>,
-    /// How many requests were sent since the last answer.
+    /// The number of requests sent since the last reply.
     pub pending: u32,
-    /// The index up to which the last request reached.
+    /// The last log index that the latest request covered.
     pub last_index: u64,
     pub highest_index: u64,
-    /// How many heartbeats in a row stayed below entries sent before, and the last one's index.
+    /// The number of consecutive heartbeats whose index was below entries already sent, and that
+    /// index.
     pub lagging: Option<(u32, u64)>,
-    /// The highest index that the follower acknowledged, and where.
+    /// The highest index that the follower acknowledged, and the event.
     pub acknowledged: Option<(u64, usize)>,
-    /// How many requests it rejected since, and the last rejection.
+    /// The number of rejections since the last acknowledgement, and the latest one's event.
     pub rejected: Option<(u32, usize)>,
 }
 
-/// One attempt to be elected.
+/// One candidate's attempt to win an election or a pre-vote.
 pub(super) struct Round {
     pub candidate: Server,
-    /// The term that it wants to lead; 0 if unknown.
+    /// The term that the candidate wants to lead; 0 if unknown.
     pub term: u32,
     pub is_pre_vote: bool,
     pub begin: usize,
-    /// False if only the voters' lines show it.
+    /// Whether the candidate's own lines show the round, and not only the voters'.
     pub is_own: bool,
-    /// False if the candidate's log ends during it, so that answers may still come.
+    /// False if the candidate's log ends during the round, so that replies may still come.
     pub is_over: bool,
     pub size: Option<Size>,
     pub request: Option<usize>,
@@ -121,7 +124,7 @@ pub(super) struct Round {
     pub asked: Servers,
     pub unreachable: Servers,
     pub failed_send: Option<usize>,
-    /// Those that were down when it began.
+    /// The servers that were down when the round began.
     pub down: Servers,
     /// The last heartbeat that the candidate got, if the next one was not yet overdue.
     pub fresh_heartbeat: Option<usize>,
@@ -137,18 +140,19 @@ pub(super) struct Answer {
     pub candidate: Option<Server>,
     pub term: u32,
     pub is_pre_vote: bool,
-    /// `None` for a vote that is given.
+    /// `None` if the vote was granted.
     pub refusal: Option<Refusal>,
-    /// Where the voter's log ended, if it had its vote to give and the log tells.
+    /// The end of the voter's log, if it is known and the voter had not voted yet.
     pub free_with: Option<Position>,
-    /// True if the candidate printed it.
+    /// Whether the candidate printed the line, rather than the voter.
     pub is_received: bool,
 }
 
 pub(super) struct Restart {
     pub server: Server,
     pub event: usize,
-    /// If it came back with nothing: the term that it had, and an event that shows it.
+    /// If the server restarted with empty state: its previous term, and an event that shows that
+    /// term.
     pub lost: Option<(u32, usize)>,
 }
 
@@ -163,7 +167,7 @@ pub(super) struct Warning {
 pub(super) enum WarningKind {
     Stopped,
     Unreachable(Server),
-    /// This peer came with a term many above the server's own, which was `former`.
+    /// `peer` sent a term far above the server's own term, `former`.
     FarAhead {
         peer: Server,
         term: u32,
@@ -175,23 +179,23 @@ pub(super) enum WarningKind {
     NotAVoter,
 }
 
-/// A server at the end of the run.
+/// The state of a server at the end of the run.
 #[derive(Clone, Default)]
 pub(super) struct Member {
     pub last_event: Option<usize>,
-    /// The last line of another server that shows a message from it.
+    /// The last event of another server that shows a message from this one.
     pub last_heard: Option<usize>,
     pub term: u32,
-    /// Where it first showed that term.
+    /// The first event that shows `term`.
     pub term_event: usize,
-    /// All terms that it was in, sorted.
+    /// All terms that the server was in, sorted.
     pub terms: Vec<u32>,
     pub stopped: Option<usize>,
     pub last_commit: Option<usize>,
     pub unreachable: Servers,
-    /// True if the log shows that it gets heartbeats, and not only entries.
+    /// Whether the log shows the server receiving heartbeats, and not only entries.
     pub shows_heartbeats: bool,
-    /// The entries that it stored and that nobody committed: index, term and event.
+    /// The entries that the server stored and that nobody committed, as (index, term, event).
     pub uncommitted: VecDeque<(u64, u32, usize)>,
 }
 
@@ -200,7 +204,8 @@ impl History {
         &self.members[server.place()]
     }
 
-    /// True if all voters' lines are there, so that this can only be another name for one of them.
+    /// Whether `server` must be a second name for one of `speakers`, because these already include
+    /// all voters.
     pub fn is_alias(&self, server: Server, speakers: Servers) -> bool {
         self.format == Format::HashiCorp
             && !speakers.contains(server)
@@ -218,7 +223,7 @@ impl History {
         self.warnings.iter().filter(move |warning| warning.kind == kind)
     }
 
-    /// The warnings between two events.
+    /// Returns the warnings between two events.
     pub fn warnings_in(&self, from: usize, until: usize) -> &[Warning] {
         let position = |event| self.warnings.partition_point(|it| it.event < event);
         &self.warnings[position(from)..position(until.max(from))]
@@ -248,7 +253,7 @@ impl Link {
         self.answers.get_or_insert((event, event)).1 = event;
     }
 
-    /// The last answer and the last request.
+    /// Returns the events of the last reply and the last request.
     pub fn last_events(&self) -> impl Iterator<Item = usize> + use<> {
         self.answers.into_iter().chain(self.requests).map(|(_, last)| last)
     }

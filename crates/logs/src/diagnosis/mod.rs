@@ -1,13 +1,16 @@
-//! Says what happened in a run and why, keeping what the log shows apart from what it suggests.
+//! Diagnoses a run: who led when, what went wrong, and why. It keeps what the log shows separate
+//! from what the log merely suggests.
 //!
-//! `scan` collects a `history` in one pass. `timeline` cuts it into eras, one for each leadership.
-//! `account` tells them, `causes` explains them, and `summary` gives the health and the headline.
+//! 1. `scan` collects a `history` of leaderships and elections in one pass.
+//! 2. `timeline` divides it into leader periods, one for each leadership.
+//! 3. `account` describes those in sentences, `causes` explains the failures, and `summary` derives
+//!    the health and the headline.
 //!
 //! # Caveats
 //!
-//! - Only each server's own order is exact. Leaderships and answers are matched by term wherever the
-//!   log has terms, and by time only where it has none.
-//! - A missing line is evidence only if the run shows that such lines are printed.
+//! - Only the order of each server's own lines is exact. Leaderships and replies are matched by
+//!   term where the log has terms, and by time only where it has none.
+//! - A missing line counts as evidence only if the run shows that such lines are printed.
 
 mod account;
 mod case;
@@ -23,38 +26,40 @@ use crate::{EventKind, Log, Report, Run, Server};
 use case::Case;
 use serde::{Deserialize, Serialize};
 
-/// The account of one run.
+/// The diagnosis of one run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Diagnosis {
     pub health: Health,
-    /// One or two short sentences: how it ended, and the main cause.
+    /// One or two short sentences: the state at the end, and its main cause.
     pub headline: String,
-    /// Who led when and when nobody did, in order and without overlap. Unknown times are left out.
+    /// The periods with and without a leader, in order and without overlap. Times for which the
+    /// leader is unknown are left out.
     pub periods: Vec<Period>,
-    /// What happened, in order. Long runs are summarised.
+    /// A chronological description of the run. Long runs are summarised.
     pub account: Vec<Statement>,
-    /// The most important first. Empty if there was no trouble, or if the log does not tell why.
+    /// The causes, most important first. Empty if nothing went wrong, or if the log does not show
+    /// why.
     pub causes: Vec<Cause>,
 }
 
-/// How a run ends, from the best to the worst.
+/// The state in which a run ends, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Health {
-    /// The log does not tell.
+    /// The log does not show the state.
     Unknown,
-    /// It ends with a leader, and had no trouble.
+    /// The run had no failures and ends with a leader.
     Steady,
-    /// It had trouble, and ends with a leader.
+    /// The run had failures but ends with a leader.
     Recovered,
     /// Leaders keep changing.
     Unstable,
-    /// It ends without a leader, or commits nothing any more.
+    /// The run ends without a leader, or no longer commits entries.
     Stuck,
 }
 
-/// A time with one leader, or with none.
+/// A time interval with one leader, or with none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Period {
@@ -62,16 +67,16 @@ pub struct Period {
     pub leader: Option<(Server, u32)>,
     pub from_us: u64,
     pub until_us: u64,
-    /// The line at which it begins.
+    /// The line at which the period begins.
     pub line: u32,
 }
 
-/// Something that the log shows.
+/// A sentence about the run, with the events that support it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Statement {
     pub text: String,
-    /// Positions in [`Log::events`](crate::Log::events) that show it: a few, the main one first.
+    /// A few positions in [`Log::events`](crate::Log::events), the main evidence first.
     pub events: Vec<usize>,
 }
 
@@ -79,11 +84,11 @@ pub struct Statement {
 #[non_exhaustive]
 pub struct Cause {
     pub kind: CauseKind,
-    /// What the log shows.
+    /// The facts that the log shows.
     pub shown: Vec<Statement>,
-    /// What that suggests, but does not prove.
+    /// A likely explanation that the log does not prove.
     pub suggests: Option<String>,
-    /// What to look at next.
+    /// Advice on what to investigate next.
     pub next_step: String,
 }
 
@@ -110,7 +115,7 @@ pub enum CauseKind {
 }
 
 impl Health {
-    /// Its name for programs.
+    /// Returns the identifier used in JSON output.
     pub fn name(self) -> &'static str {
         match self {
             Self::Unknown => "unknown",
@@ -123,7 +128,7 @@ impl Health {
 }
 
 impl CauseKind {
-    /// Its name for programs.
+    /// Returns the identifier used in JSON output.
     pub fn name(self) -> &'static str {
         match self {
             Self::Unanswered => "unanswered",

@@ -1,4 +1,4 @@
-//! Decides how a run ends, and says so in a headline.
+//! Determines a run's [`Health`] and writes the headline of its diagnosis.
 
 use super::case::{Case, times};
 use super::causes::{Explanation, LeaderLoss, attempts};
@@ -6,11 +6,11 @@ use super::{CauseKind, Health};
 use crate::read::time::SECOND_US;
 use crate::{Server, Servers};
 
-/// With this many changes of leader that nobody intended, each after a short while, it is unstable.
+/// A run is unstable after this many unplanned leader changes, each after a short tenure.
 const UNSTABLE_CHANGES: usize = 3;
 const SHORT_TENURE_US: u64 = 600 * SECOND_US;
 
-/// A leader that has lasted this many times as long as those before it has settled.
+/// A leader that has lasted this many times the median tenure counts as stable.
 const SETTLED_FACTOR: u64 = 5;
 
 const NO_REASON: &str = "The log does not tell why.";
@@ -77,7 +77,7 @@ fn is_stuck(case: &Case, causes: &[Explanation]) -> bool {
     if era.vacant_from.is_none() || case.has_shut_down() {
         return false;
     }
-    // Entries are committed under a leader, even one that no line names.
+    // A commit implies a leader, even if no line names it.
     let commit = case.history.commit.map(|(_, event)| event);
     let rounds = era.failed.iter().copied().filter(|round| Some(round.begin) > commit);
     let rounds = rounds.filter(|round| round.is_own || round.term > 0);
@@ -115,7 +115,7 @@ fn stuck(case: &Case) -> String {
     };
     let span = case.span(from, case.last_event());
     let since = span.map_or("at the end".to_owned(), |span| format!("for the last {span}"));
-    // The servers that the log does not show may have a leader among them.
+    // Servers that the log does not show may have elected a leader among themselves.
     let mut known: Servers = case.stopped();
     known.extend(era.challengers.iter());
     known.extend(era.leadership.filter(|it| it.end.is_some()).map(|it| it.leader));
@@ -132,7 +132,7 @@ fn unstable(case: &Case) -> String {
     format!("{} leaderships{span}.", case.leaderships().count())
 }
 
-/// The leader before the last, if the log gives both the same term.
+/// Returns the previous leader, if the log gives it the same term as the last one.
 fn rival(case: &Case) -> Option<Server> {
     let mut latest = case.leaderships().rev();
     let (last, before) = (latest.next()?, latest.next()?);
@@ -140,7 +140,7 @@ fn rival(case: &Case) -> Option<Server> {
         .then_some(before.leader)
 }
 
-/// How a run ends that is neither stuck nor unstable.
+/// Describes the end of a run that is neither stuck nor unstable.
 fn ending(case: &Case) -> String {
     let era = case.last_era();
     let Some(last) = era.leadership else {

@@ -1,27 +1,29 @@
-//! Puts the leaderships in order, and finds out when each ceased to work.
+//! Orders a run's leaderships, divides the run into [`LeaderPeriod`]s, and finds when each leader
+//! stopped being effective.
 
 use super::Period;
 use super::history::{EndKind, History, Leadership, Round};
 use crate::{Log, Run, Server, Servers};
 
-/// A leadership, or the time before the first, and the rounds up to the next one.
+/// One leadership (or the time before the first), with the election rounds up to the next one.
 pub(super) struct LeaderPeriod<'a> {
     pub leadership: Option<&'a Leadership>,
-    /// The event from which nobody leads. `None` if the leader stays until its successor or the end.
+    /// The event from which there is no leader. `None` if the leader lasts until its successor or
+    /// the end of the run.
     pub vacant_from: Option<usize>,
-    /// Its rounds, without the one that the next leader won.
+    /// The period's rounds, except the one that the next leader won.
     pub failed: Vec<&'a Round>,
     /// The first round whose candidate never came back to this leader.
     pub challenge: Option<&'a Round>,
-    /// Those that left the leader for good, or stood when there was none.
+    /// The candidates that left the leader for good, or started an election when there was none.
     pub challengers: Servers,
     pub next: Option<&'a Leadership>,
 }
 
-/// There is always the era before the first leader.
+/// Divides the run into leader periods. The first is always the time before any leader.
 pub(super) fn eras<'a>(history: &'a History, run: &Run) -> Vec<LeaderPeriod<'a>> {
     let all = &history.leaderships;
-    // Terms order leaderships whatever the clocks say, unless servers forgot theirs.
+    // Terms order leaderships regardless of clocks, unless servers lost their terms.
     let by_term = all.iter().all(|it| it.term > 0)
         && history.restarts.iter().all(|it| it.lost.is_none())
         && run.ambiguity.is_none();
@@ -34,7 +36,7 @@ pub(super) fn eras<'a>(history: &'a History, run: &Run) -> Vec<LeaderPeriod<'a>>
         let by_time = || order.partition_point(|it| all[*it].begin <= round.begin);
         let era = if by_term && round.term > 0 {
             let era = order.partition_point(|it| all[*it].term < round.term);
-            // A server that is cut off may pass through a term before the others elect a leader in it.
+            // A partitioned server may pass through a term before the others elect a leader in it.
             let is_ahead = |earlier: &usize| {
                 let end = earlier.checked_sub(1).and_then(|it| all[order[it]].end);
                 let is_felt = end.is_some_and(
@@ -98,7 +100,8 @@ fn era<'a>(
     }
 }
 
-/// A leadership is over when the leader says so, or when its followers have left it.
+/// Returns the event from which the cluster has no leader: the leader's own stop or step-down, or
+/// its followers' departure.
 fn vacancy(
     history: &History,
     leadership: &Leadership,
@@ -125,7 +128,7 @@ fn vacancy(
     end.map(|end| end.event).into_iter().chain(by_followers).min()
 }
 
-/// True if the leader or a loyal follower is still there after the others have left.
+/// Whether the leader or one of its followers is still active after the candidates have left it.
 fn has_supporter(history: &History, leadership: &Leadership, rounds: &[&Round]) -> bool {
     let Some(first) = rounds.first() else { return true };
     let left: Servers = rounds.iter().map(|round| round.candidate).collect();
@@ -144,7 +147,7 @@ impl<'a> LeaderPeriod<'a> {
         self.challenge.filter(is_own).or_else(|| self.failed.iter().copied().find(is_own))
     }
 
-    /// True if the log skips terms before the next leader, so that others may have led in between.
+    /// Whether the log skips terms before the next leader, so that others may have led in between.
     pub fn skips_terms(&self) -> bool {
         let own = self.leadership.map(|leadership| leadership.term);
         let known = self.failed.iter().map(|round| round.term).chain(own);

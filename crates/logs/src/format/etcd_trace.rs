@@ -1,7 +1,7 @@
-//! The state trace of etcd's Raft.
+//! Parses the JSON state trace that etcd's Raft library writes when built with `with_tla`.
 //!
-//! Every event has the server's term, vote, commit index, last index and configuration. It does not
-//! say what is in the entries, nor anything about pre-votes.
+//! Every record has the server's term, vote, commit index, last index and configuration. The trace
+//! shows neither the contents of entries nor pre-votes.
 
 use crate::context::{Detail, Servers};
 use crate::event::{Content, EventKind, Message, Position};
@@ -22,12 +22,12 @@ struct Event<'a> {
     nid: &'a str,
     #[serde(borrow)]
     state: State<'a>,
-    /// The last index.
+    /// The last log index.
     log: Option<u64>,
     /// The voters, and the outgoing ones of a joint configuration.
     #[serde(borrow, default)]
     conf: [Vec<&'a str>; 2],
-    /// The trace's message is an object. The logger's own is a text.
+    /// The traced Raft message if this is an object, or the logger's own message if it is a string.
     #[serde(borrow)]
     msg: Option<&'a RawValue>,
     #[serde(borrow)]
@@ -60,7 +60,7 @@ struct TracedMessage<'a> {
     term: u32,
     from: &'a str,
     to: &'a str,
-    /// Their number, or the index of a snapshot.
+    /// The number of entries, or the index of a snapshot.
     #[serde(default)]
     entries: u64,
     #[serde(default, rename = "logTerm")]
@@ -96,7 +96,7 @@ impl Event<'_> {
         if (is_role || may_advance) && term > 0 && commit > 0 {
             out.event_with(EventKind::Commit { index: commit, value: None }, Detail::Term(term));
         }
-        // The vote that a server restored from its disk has no message in this life.
+        // A vote restored from disk has no message since the restart, so one is synthesized.
         if let Some(vote) = self.state.vote.filter(|it| is_role && !["0", self.nid].contains(it)) {
             let candidate = out.server(vote)?;
             out.sent(candidate, Content::Grant { term });
@@ -115,7 +115,7 @@ impl Event<'_> {
 
     fn message(&self, out: &mut Output) -> Option<EventKind> {
         let message: TracedMessage = serde_json::from_str(self.msg?.get()).ok()?;
-        // A server's messages to itself never leave it.
+        // Messages to the server itself never reach the network.
         if message.from == message.to {
             return None;
         }

@@ -1,4 +1,5 @@
-//! The lines that `raftbank test` adds about faults and clients: `000412ms CUT n0 -> n1`.
+//! Parses the lines that `raftbank test` writes about faults and clients, such as `000412ms CUT n0
+//! -> n1`.
 
 use crate::context::Detail;
 use crate::event::EventKind;

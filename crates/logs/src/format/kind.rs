@@ -1,8 +1,9 @@
-//! The kinds of lines that users print or map, and the fields that each needs to become an event.
+//! The line kinds (`VOTE`, `LEAD`, …) of Raftbank's own format and of user patterns, and the fields
+//! that each needs to become an event.
 
 use crate::event::{Content, EventKind, Message, Position, Server, Value};
 
-/// The kinds of lines, each with an example, which says what it needs.
+/// The name of each line kind, with an example that shows its required fields.
 pub const KINDS: [(&str, &str); 17] = [
     ("VOTE", "000412 VOTE S1 -> S2 term=4"),
     ("GRANT", "000424 GRANT S2 -> S1 term=4"),
@@ -23,7 +24,7 @@ pub const KINDS: [(&str, &str); 17] = [
     ("NOTE", "000690 NOTE S1 any words"),
 ];
 
-/// In the order of [`KINDS`].
+/// A line kind. The variants are in the order of [`KINDS`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Vote,
@@ -45,7 +46,7 @@ pub(super) enum Kind {
     Note,
 }
 
-/// What a kind needs and a line lacks.
+/// A required field that a line lacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Missing {
     Peer,
@@ -61,7 +62,7 @@ pub(super) enum Peer {
 }
 
 impl Kind {
-    /// The kind of this name, in any case.
+    /// Parses a kind's name, ignoring case.
     pub fn parse(word: &str) -> Option<Self> {
         let mut buffer = [0; 8];
         let upper = buffer.get_mut(..word.len())?;
@@ -96,7 +97,7 @@ impl Kind {
         KINDS[self as usize].1
     }
 
-    /// The event, or `None` for one about index -1, which comes before the first entry.
+    /// Builds the event. Returns `Ok(None)` for index -1, which precedes the first entry.
     pub fn event(self, peer: Option<Peer>, fields: &Fields) -> Result<Option<EventKind>, Missing> {
         if let Some(content) = self.content(fields)? {
             return Ok(Some(match peer.ok_or(Missing::Peer)? {
@@ -173,7 +174,7 @@ pub(super) enum Field {
 }
 
 impl Field {
-    /// The field of this name, in any case.
+    /// Parses a field's name, ignoring case.
     pub fn parse(name: &str) -> Option<Self> {
         let names = [
             ("term", Self::Term),
@@ -206,7 +207,7 @@ pub(super) struct Fields {
     last_term: Option<u32>,
     previous: Option<Index>,
     entries: Option<u64>,
-    /// The same number where a message is sent and where it arrives, or 0.
+    /// A message number that is the same at sender and receiver; 0 if absent.
     packet: u32,
 }
 
@@ -216,7 +217,7 @@ impl Fields {
             "-1" => Ok(Some(Index::BeforeFirst)),
             _ => number(text).map(|index| Some(Index::At(index))),
         };
-        // Some count terms from -1.
+        // Some programs count terms from -1.
         let term = || if text == "-1" { Ok(0) } else { number(text) };
         match field {
             Field::Term => self.term = Some(term()?),
@@ -231,7 +232,7 @@ impl Fields {
         Ok(())
     }
 
-    /// The last entry that a message is about, or 0.
+    /// Returns the last log index that a message covers, or 0.
     fn message_index(&self) -> u64 {
         let count = self.entries.unwrap_or_default();
         match (self.index, self.previous) {
@@ -242,7 +243,7 @@ impl Fields {
         }
     }
 
-    /// Where a log ends, if it is empty or both halves are there.
+    /// Returns the end of the log, if the log is empty or both index and term are given.
     fn last(&self) -> Option<Position> {
         match self.last? {
             Index::BeforeFirst => Some(Position::default()),

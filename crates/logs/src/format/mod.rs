@@ -1,5 +1,6 @@
-//! The formats of lines, one in each file. What a line is written in is found out by looking at it,
-//! so one log may mix them.
+//! Parsers for the supported line formats, one in each submodule.
+//!
+//! The format is detected for each line separately, so a log may mix formats.
 
 mod etcd_trace;
 #[cfg(test)]
@@ -24,14 +25,14 @@ use crate::read::line::Line;
 use crate::read::output::Output;
 use own::{Fit, OwnLine};
 
-/// What the user said about the log's own wording.
+/// User-defined keywords and patterns for a log's own wording.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Mappings {
     pub words: Words,
     pub patterns: Vec<Pattern>,
 }
 
-/// Lets one format after the other parse a line, until one finds an event.
+/// Tries each format in turn until one yields an event, and returns that format.
 pub(crate) fn parse(line: &Line, mappings: &Mappings, out: &mut Output) -> Option<Format> {
     let found = |out: &mut Output| {
         if !out.has_events() {
@@ -49,7 +50,7 @@ pub(crate) fn parse(line: &Line, mappings: &Mappings, out: &mut Output) -> Optio
     if found(out) {
         return Some(Format::Own);
     }
-    // `{Node 1} …` is no JSON.
+    // `{Node 1} …` is not JSON.
     if line.text.strip_prefix('{').is_some_and(|it| it.trim_start().starts_with(['"', '}'])) {
         return json(line, out).filter(|_| found(out));
     }
@@ -60,7 +61,7 @@ pub(crate) fn parse(line: &Line, mappings: &Mappings, out: &mut Output) -> Optio
         }
         out.discard();
     }
-    // A production server's line is never taken for prose, even if it means nothing here.
+    // A production server's line is never parsed as free text, even if it yields no event.
     if let Some(format) = production::parse(line, out) {
         return found(out).then_some(format);
     }

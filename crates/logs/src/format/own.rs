@@ -1,4 +1,8 @@
-//! The lines that anybody's Raft can print: `000412 VOTE S1 -> S2 term=4`.
+//! Parses Raftbank's own line format, which any Raft implementation can print: `000412 VOTE S1 ->
+//! S2 term=4`.
+//!
+//! The kinds (`VOTE`, `LEAD`, …) are everyday words, and MIT's 6.5840 guide uses some as *topics*
+//! (log categories) in front of free text. Much of this module tells such lines apart.
 
 use super::kind::{Field, Fields, Kind, Missing, NumberError, Peer};
 use super::prose;
@@ -7,25 +11,26 @@ use crate::read::names;
 use crate::read::output::Output;
 use crate::read::time::{self, Timestamp};
 
-/// Before the kind there may be this many words, such as a date.
+/// The maximum number of words, such as a date, before the kind.
 const WORDS_BEFORE: usize = 8;
 
 const LEVELS: [&str; 7] = ["trace", "debug", "info", "warn", "warning", "error", "raft"];
 
-/// Words that leave `LEAD` and `VOTE` their meaning, as in `LEAD S1 term=4 (3 votes)`.
+/// Extra words that do not change the meaning of `LEAD` and `VOTE`, as in `LEAD S1 term=4 (3
+/// votes)`.
 const REMARKS: [&str; 10] =
     ["", "votes", "with", "of", "by", "after", "ms", "majority", "quorum", "elected"];
 
-/// Fields that show that `LEAD` or `VOTE` is a topic.
+/// Field names which show that `LEAD` or `VOTE` is a topic rather than a kind.
 const TOPIC_FIELDS: [&str; 7] =
     ["granted", "votegranted", "votedfor", "reply", "success", "state", "role"];
 
-/// Words that a log uses for some of the kinds.
+/// User-defined keywords, each mapped to a kind.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Words(Vec<(String, Kind)>);
 
 impl Words {
-    /// Takes pairs of a log's word and the kind that it stands for. What is no kind is passed over.
+    /// Takes (keyword, kind name) pairs. Pairs with an unknown kind are ignored.
     pub fn new(pairs: &[(&str, &str)]) -> Self {
         let pair = |(word, kind): &(&str, &str)| Some(((*word).to_owned(), Kind::parse(kind)?));
         Self(pairs.iter().filter_map(pair).collect())
@@ -36,7 +41,8 @@ impl Words {
     }
 }
 
-/// The word that stands where the kind should, in a line that is else like one of these.
+/// Returns the word in the kind's position, if it is unknown but the line otherwise has this
+/// format.
 pub(crate) fn unknown_word(line: &str) -> Option<&str> {
     let mut words = line.split_whitespace();
     time::counter(words.next()?)?;
@@ -48,21 +54,21 @@ pub(crate) fn unknown_word(line: &str) -> Option<&str> {
     (is_unknown && rest.all(|word| word.contains('='))).then_some(word)
 }
 
-/// How surely a line is in this format.
+/// The confidence that a line is in this format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fit {
     Certain,
-    /// It is, unless it can be read as prose.
+    /// The line is in this format unless it can be parsed as free text.
     UnlessProse,
 }
 
-/// A line with a kind in it.
+/// A line that contains a kind, split into its parts.
 pub(super) struct OwnLine<'a> {
     pub fit: Fit,
     kind: Kind,
     time: Option<Timestamp>,
     speaker: &'a str,
-    /// The arrow, and what follows it.
+    /// The arrow and the peer's name.
     peer: Option<(&'a str, &'a str)>,
     body: Body<'a>,
     is_guess: bool,
@@ -130,7 +136,7 @@ impl<'a> OwnLine<'a> {
 
     fn in_capitals(mut self, is_first: impl Fn() -> bool) -> Option<Self> {
         let body = &self.body;
-        // The guide to MIT's course has these two as topics, with any sentence behind them.
+        // MIT's guide uses these two as topics, followed by any sentence.
         if matches!(self.kind, Kind::Lead | Kind::Vote) && body.has_words {
             (self.fit, self.is_guess) = (Fit::UnlessProse, body.has_sentence);
             return body.begins_with_field.then_some(self);
@@ -149,7 +155,8 @@ impl<'a> OwnLine<'a> {
         Some(self)
     }
 
-    /// The kinds are everyday words, so the rest of the line must leave no doubt.
+    /// Whether a line with a lower-case kind is in this format. The kinds are everyday words, so
+    /// the rest of the line must be unambiguous.
     fn fits_in_lower_case(&self) -> bool {
         let (name, body) = (self.speaker, &self.body);
         let is_numbered = name.starts_with(char::is_alphabetic) && names::number(name).is_some();
@@ -161,10 +168,10 @@ impl<'a> OwnLine<'a> {
         }
     }
 
-    /// True if the line is complete, even if it has no event.
+    /// Emits the line's event. Returns whether the line is complete, even if it yields no event.
     pub fn read(&self, out: &mut Output) -> bool {
         let Err(fault) = self.try_read(out) else { return true };
-        // Prose that happens to use a word of ours is no attempt to write such a line.
+        // Free text that happens to contain a kind is not a malformed line of this format.
         if !self.body.has_words && (self.time.is_some() || self.body.has_fields) {
             out.fault(format!("{} {fault}, as in '{}'", self.kind.name(), self.kind.example()));
         }
@@ -193,27 +200,27 @@ impl<'a> OwnLine<'a> {
     }
 }
 
-/// True for a time or a level, which may stand right before a kind.
+/// Whether `word` is a time or a log level, which may directly precede a kind.
 fn ends_header(word: &str, line: &Line) -> bool {
     let name = word.trim_matches(['[', ']', ':', '|']);
-    // Behind a time of day, a short number is a server.
+    // After a time of day, a short number is a server.
     let is_counter = time::counter(word).is_some() && (line.time.is_none() || name.len() > 2);
     let is_clock = line.time.is_some() && name.bytes().filter(|it| *it == b':').count() >= 2;
     let is_level = || LEVELS.iter().any(|level| level.eq_ignore_ascii_case(name));
     name.is_empty() || is_counter || is_clock || is_level()
 }
 
-/// What follows the servers.
+/// The part of a line after the server names.
 #[derive(Default)]
 struct Body<'a> {
     fields: Fields,
     bad_number: Option<BadNumber<'a>>,
     has_fields: bool,
-    /// A known field comes before any word.
+    /// Whether a known field comes before any plain word.
     begins_with_field: bool,
-    /// Something is no field.
+    /// Whether the body has words that are not fields.
     has_words: bool,
-    /// Some of that is more than a remark.
+    /// Whether any of those words is not in [`REMARKS`].
     has_sentence: bool,
     has_negation: bool,
 }
@@ -234,7 +241,7 @@ impl<'a> Body<'a> {
                 behind = behind.trim_start();
             }
             let (text, behind) = behind.split_at(match field {
-                // Measuring may take the rest of the line, so it is done once.
+                // `value_length` may scan the rest of the line, so it is called only once.
                 Field::Value if !std::mem::replace(&mut has_value, true) => value_length(behind),
                 _ => word_length(behind),
             });
@@ -252,7 +259,7 @@ impl<'a> Body<'a> {
         }
     }
 
-    /// Notes what a word that is no known field says about the line.
+    /// Updates the flags for a word that is not a known field.
     fn observe(&mut self, word: &str) {
         let is_in = |list: &[&str], word| list.iter().any(|it| it.eq_ignore_ascii_case(word));
         if word.split_once('=').is_some_and(|(name, _)| !is_in(&TOPIC_FIELDS, name)) {
@@ -265,14 +272,14 @@ impl<'a> Body<'a> {
     }
 }
 
-/// The field that a word such as `term=4` or `term:` begins, with its name as it is written.
+/// Returns the name, as written, and the field that a word such as `term=4` or `term:` begins.
 fn known_field(word: &str) -> Option<(&str, Field)> {
     let name = &word[..word.bytes().position(|byte| matches!(byte, b'=' | b':'))?];
     Some((name, Field::parse(name)?))
 }
 
-/// How long the value at the start of a text is. Outside brackets and quotes, it ends before the next
-/// field or remark, which may differ between servers that have the same value.
+/// Returns the length of the value at the start of `text`. Outside brackets and quotes, the value
+/// ends before the next field or remark, which may differ between servers that have the same value.
 fn value_length(text: &str) -> usize {
     let (mut depth, mut is_quoted, mut is_escaped) = (0_usize, false, false);
     let mut end = 0;

@@ -1,4 +1,5 @@
-//! Patterns with which users give their own lines a meaning: `LEAD=node {server} won term {term}`.
+//! User-defined patterns that map a program's log lines to events: `LEAD=node {server} won term
+//! {term}`.
 
 use super::kind::{Field, Fields, KINDS, Kind, Missing, Peer};
 use super::prose;
@@ -15,7 +16,7 @@ const MAX_BYTES: usize = 1000;
 const NAME: &str = "[A-Za-z0-9_](?:[A-Za-z0-9_.:/@-]*[A-Za-z0-9_])?";
 const TIME: &str = "(?:[0-9/-]{8,10}[ T])?[0-9](?:[0-9:.,+-]*[0-9])?(?:[mnuµ]?s|Z)?";
 
-/// The placeholders, each with what it matches.
+/// The placeholders, each with its regular expression.
 const PLACEHOLDERS: [(&str, &str); 8] = [
     ("server", NAME),
     ("peer", NAME),
@@ -27,12 +28,12 @@ const PLACEHOLDERS: [(&str, &str); 8] = [
     ("time", TIME),
 ];
 
-/// A kind of [`KINDS`], `=`, and a part of a line with placeholders.
+/// A user-defined line pattern: one of [`KINDS`], `=`, and part of a line with placeholders.
 ///
-/// The placeholders are `{server}`, `{peer}`, `{term}`, `{index}`, `{value}`, `{last}`, `{lastterm}`
-/// and `{time}`. `{_}` matches anything, `{{` and `}}` match braces, and a blank matches any number of
-/// blanks. Of a message, `{server}` is the sender and `{peer}` the receiver. Without `{server}`, the
-/// line belongs to the server of its file or prefix.
+/// The placeholders are `{server}`, `{peer}`, `{term}`, `{index}`, `{value}`, `{last}`,
+/// `{lastterm}` and `{time}`. `{_}` matches anything, `{{` and `}}` match braces, and a space
+/// matches any amount of whitespace. In a message, `{server}` is the sender and `{peer}` the
+/// receiver. Without `{server}`, the line belongs to the server of its file or prefix.
 #[derive(Clone, Debug)]
 pub struct Pattern {
     source: String,
@@ -67,10 +68,10 @@ pub enum PatternError {
 }
 
 impl Pattern {
-    /// A pattern on each line. Empty lines and those that begin with `#` are skipped.
+    /// Parses one pattern per line, skipping empty lines and those that begin with `#`.
     ///
     /// # Errors
-    /// At the first line that is no pattern.
+    /// At the first line that is not a valid pattern.
     pub fn parse_all(text: &str) -> Result<Vec<Self>, PatternError> {
         let lines = (1..).zip(text.lines().map(str::trim));
         let lines = lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#'));
@@ -116,12 +117,12 @@ impl Pattern {
 
 fn stated_time(text: &str, line: &Line) -> Option<Timestamp> {
     let ticks = prose::ticks(&line.message).filter(|_| line.message.starts_with(text));
-    // The line's own time of day has its date too.
+    // Prefer the line's own timestamp, which includes the date.
     let clock = || Finder::default().find(text).map(|(time, _)| line.time.unwrap_or(time));
     ticks.or_else(|| time::counter(text)).or_else(clock)
 }
 
-/// The counter that begins a line, unless a placeholder took it.
+/// Returns the time counter at the start of a line, unless a placeholder captured it.
 fn leading_time(captures: &Captures, line: &Line) -> Option<Timestamp> {
     let word = line.message.split_ascii_whitespace().next()?;
     let is_taken = captures.iter().skip(1).flatten().any(|it| it.start() < word.len());
@@ -144,7 +145,7 @@ impl FromStr for Pattern {
         let kind = Kind::parse(name).ok_or_else(|| PatternError::UnknownKind(name.to_owned()))?;
         let parts = split(template.trim_ascii())?;
         check_needs(kind, &parts)?;
-        // The expression is valid by construction, so only its size can be refused.
+        // The expression is valid by construction, so it can fail only by its size.
         let regex = Regex::new(&expression(&parts)).map_err(|_| PatternError::TooLong)?;
         Ok(Self { source: source.to_owned(), kind, regex })
     }
@@ -193,7 +194,8 @@ fn placeholder(name: &str, earlier: &[Part]) -> Result<Part, PatternError> {
     if earlier.contains(&part) { Err(PatternError::RepeatedPlaceholder(name)) } else { Ok(part) }
 }
 
-/// Builds an event from stand-ins, so that a kind needs here what it needs in the own format.
+/// Checks that the pattern has the placeholders that its kind requires. It builds an event from
+/// dummy values, so the requirements are the same as in Raftbank's own format.
 fn check_needs(kind: Kind, parts: &[Part]) -> Result<(), PatternError> {
     let (mut fields, mut peer) = (Fields::default(), None);
     for part in parts {

@@ -1,4 +1,5 @@
-//! The own format, patterns and shapes, and the helpers that the tests of prose share.
+//! Tests of Raftbank's own line format, user patterns and unread-line shapes, and helpers shared
+//! with the free-text tests.
 
 use crate::{Content, Event, EventKind, FileSet, KINDS, Log, Options, Pattern, Position, Value};
 use proptest::prelude::*;
@@ -21,7 +22,7 @@ pub(super) fn seeded() -> ProptestConfig {
     ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Default::default() }
 }
 
-/// The events in short, with `?` behind a guess.
+/// Describes the events briefly, with `?` after a guess.
 pub(super) fn summary(log: &Log) -> String {
     let describe = |event: &Event| match event.what {
         EventKind::Sent(it) => format!("-> {} {:?}", log.name(it.peer), it.content),

@@ -1,4 +1,4 @@
-//! Our own trace.
+//! Parses the JSON trace that `raftbank run --trace` prints.
 
 use crate::event::{Content, EventKind, Message, Position, Value};
 use crate::read::line::Line;
@@ -11,7 +11,7 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> Option<()> {
     serde_json::from_str::<Record>(line.text).ok()?.read(out)
 }
 
-/// A line, as far as it matters here.
+/// The fields of a trace line that the log reader needs.
 #[derive(Deserialize)]
 struct Record<'a> {
     at_us: u64,
@@ -26,7 +26,7 @@ struct Record<'a> {
     height: Option<u64>,
 }
 
-/// The server after the step.
+/// The server's state after the step.
 #[derive(Deserialize)]
 struct State<'a> {
     #[serde(borrow)]
@@ -69,7 +69,7 @@ struct Block<'a> {
 }
 
 impl Record<'_> {
-    /// What it says; nothing of clients, and of what only a bank does.
+    /// Emits the record's event. Client traffic is dropped, and bank-specific records become notes.
     fn read(self, out: &mut Output) -> Option<()> {
         let state = self.server.as_ref()?;
         out.speaker(&state.server)?;
@@ -125,7 +125,8 @@ impl Letter<'_> {
             _ => Content::Other,
         };
         let peer = out.server(if is_sent { &self.to } else { &self.from })?;
-        // Ids begin at 1 and are needed only to tell messages apart that are on their way.
+        // IDs begin at 1. They only have to tell in-flight messages apart, so truncation is
+        // harmless.
         Some(Message { peer, id: (self.id as u32).max(1), content })
     }
 }

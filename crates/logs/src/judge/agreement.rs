@@ -1,4 +1,5 @@
-//! What is committed, and whether everybody keeps to it.
+//! Checks that all servers commit the same entries (State Machine Safety), and that every later
+//! leader has them (Leader Completeness).
 
 use super::replica::Role;
 use super::survey::NextTerm;
@@ -8,11 +9,11 @@ use crate::event::{Event, Position, Server, Value};
 use crate::property::Property;
 use std::collections::BTreeMap;
 
-/// How many earlier terms' commit indexes are compared with a new leader's log.
+/// The number of earlier terms whose commit indexes are compared with a new leader's log.
 const TERMS_COMPARED: usize = 16;
 
-/// Which lines give an entry's value. Two kinds of lines may write the same entry differently, so a
-/// value is compared only with those of its own kind.
+/// The kind of line that gave an entry's value. Different kinds may print the same entry
+/// differently, so values are compared only within one kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Source {
     Store,
@@ -20,16 +21,16 @@ pub(super) enum Source {
     Apply,
 }
 
-/// A server's word that the log is committed up to an index.
+/// A server's statement that the log is committed up to an index.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Claim {
     event: Event,
     index: u64,
-    /// It was committed in this term or an earlier one.
+    /// An upper bound on the term in which the commit happened.
     term: u32,
-    /// The term that the server last said it leads.
+    /// The term that the server was leading, if any.
     led: Option<u32>,
-    /// The server mentions no term afterwards.
+    /// Whether the server mentions no term afterwards.
     is_last: bool,
     value: Option<(Source, Value)>,
 }
@@ -38,24 +39,26 @@ pub(super) struct Claim {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Committed {
     entries: BTreeMap<u64, Entry>,
-    /// The highest commit index that is known to be of each term or an earlier one.
+    /// For each term, the highest index known to be committed in that term or earlier.
     highest: BTreeMap<u32, (u64, Event)>,
-    /// The latest disagreement. Whoever commits an entry and applies it is accused once.
+    /// The latest reported disagreement, so that a commit and an apply of one entry give one
+    /// finding.
     accused: Option<(Server, u64)>,
 }
 
-/// A committed entry, as the first server said.
+/// A committed entry, as the first server to commit it reported it.
 #[derive(Clone, Copy, Debug)]
 struct Entry {
     server: Server,
     line: u32,
-    /// The line that says that the server has it, or 0.
+    /// The line at which the server stored the entry, or 0.
     stored: u32,
-    /// Its own term; 0 if that is not known.
+    /// The entry's term; 0 if unknown.
     term: u32,
-    /// It was committed in this term or an earlier one.
+    /// An upper bound on the term in which the entry was committed.
     committed_in: u32,
-    /// A leader of a later term counted copies of this very entry.
+    /// Whether a leader of a later term committed this entry by counting its replicas (Raft paper,
+    /// §5.4.2).
     is_counted_late: bool,
     values: [Option<Value>; 3],
 }
@@ -66,7 +69,8 @@ impl Entry {
         values.is_some_and(|(own, other)| own != other)
     }
 
-    /// What shows that these are two entries, if anything does.
+    /// Returns the basis for treating the two entries as different, or `None` if they may be the
+    /// same.
     fn differs(&self, other: &Self) -> Option<Basis> {
         let differ = |source| self.has_other_value(other, source);
         if differ(Source::Apply) || differ(Source::Commit) {
@@ -76,7 +80,7 @@ impl Entry {
         (terms || differ(Source::Store)).then_some(Basis::WholeLog)
     }
 
-    /// Learns what the other says beyond it.
+    /// Fills in what `other` adds about the same entry.
     fn learn(&mut self, other: &Self) {
         if self.term == 0 {
             self.term = other.term;
@@ -89,7 +93,7 @@ impl Entry {
 }
 
 impl Checkers {
-    /// A server takes the log for committed up to an index, or applies the entry there.
+    /// Records that a server committed up to `index`, or applied the entry there.
     pub(super) fn committed(
         &mut self,
         event: &Event,
@@ -101,7 +105,7 @@ impl Checkers {
         let Run { survey, replicas, .. } = &mut self.run;
         let replica = &mut replicas[event.server.place()];
         let own = replica.latest_term;
-        // It learned of the commit in its current term, which it may not have printed yet.
+        // The server learned of the commit in its current term, which it may not have printed yet.
         let is_current = next.term <= own || next.is_entered;
         let term = match context.detail {
             Some(Detail::Term(term)) => term,
@@ -126,7 +130,7 @@ impl Checkers {
         });
     }
 
-    /// Compares what a server takes for committed with what others do.
+    /// Compares a server's pending commit claim with the entries that others committed.
     pub(super) fn settle_claim(&mut self, server: Server) {
         let replica = &mut self.run.replicas[server.place()];
         let Some(mut claim) = replica.claim.take() else { return };
@@ -140,7 +144,8 @@ impl Checkers {
         }
         replica.log.hint(claim.index);
         let last = claim.index.min(replica.log.last_index());
-        // Beyond its entries, it may have replaced them without a word, as with a snapshot.
+        // If the commit reaches beyond its known entries, it may have replaced them silently, as
+        // with a snapshot.
         let is_reliable = !replica.log.has_leaps && claim.index <= last;
         let known =
             if is_reliable { replica.claimed.max(replica.log.base()).min(last) } else { last };
@@ -153,7 +158,7 @@ impl Checkers {
         }
     }
 
-    /// Compares one entry.
+    /// Compares one entry of a commit claim with the known committed entry.
     fn claim_entry(&mut self, claim: &Claim, index: u64) {
         let log = &self.run.replicas[claim.event.server.place()].log;
         let stored = log.get(index).filter(|_| !log.has_leaps).copied();
@@ -199,7 +204,8 @@ impl Checkers {
         }
     }
 
-    /// Says so if only a minority ever had a committed entry, or a snapshot in its place.
+    /// Returns an explanatory sentence if only a minority ever had a committed entry, or a snapshot
+    /// that covers it.
     fn minority_of(&self, index: u64, entry: &Entry) -> Option<String> {
         let servers =
             self.run.size.filter(|_| self.run.survey.followers_store && entry.term > 0)?;
@@ -213,7 +219,7 @@ impl Checkers {
         })
     }
 
-    /// A server leads. It must have what was committed in earlier terms (paper §5.4).
+    /// Checks that a new leader has every entry committed in earlier terms (Raft paper, §5.4).
     pub(super) fn look_for_committed(&mut self, event: &Event, context: &Context, term: u32) {
         for server in (0..self.run.replicas.len() as u8).map(Server) {
             let replica = self.replica(server);
@@ -233,7 +239,7 @@ impl Checkers {
         }
     }
 
-    /// Compares where a leader's log ends with the commit indexes of earlier terms.
+    /// Compares a leader's last index with the commit indexes of earlier terms.
     fn compare_length(&mut self, event: &Event, term: u32, last: u64, line: u32) {
         // Later terms reach further, so the latest few are enough.
         let earlier = self.run.committed.highest.range(1..term.max(1)).rev().take(TERMS_COMPARED);
@@ -260,7 +266,7 @@ impl Checkers {
         );
     }
 
-    /// Compares a leader's entries with the committed ones. True if one is missing.
+    /// Compares a leader's entries with the committed ones. Returns whether one is missing.
     fn compare_entries(&mut self, event: &Event, term: u32, stated_end: Option<Position>) -> bool {
         let followers_store = self.run.survey.followers_store;
         let Run { replicas, committed, .. } = &mut self.run;
@@ -292,7 +298,7 @@ impl Checkers {
         if !committed.entries.is_empty() {
             self.check(Property::LeaderHasCommitted);
         }
-        // In the leader's own term, an older entry can only have been committed by itself.
+        // In the leader's own term, only the leader itself can have committed an older entry.
         let is_earlier = |entry: &Entry| {
             entry.committed_in < term
                 || entry.committed_in == term && (1..term).contains(&entry.term)

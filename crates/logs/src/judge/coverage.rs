@@ -1,26 +1,26 @@
-//! Which kinds of lines a log has, to say what could be checked.
+//! Tracks which kinds of lines a log has, to report which invariants could be checked.
 
 use crate::context::{Context, Detail};
 use crate::event::{Content, Event, EventKind, Message};
 use crate::property::{Need, Property};
 
-/// What a log has shown so far.
+/// The kinds of lines seen so far.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Coverage {
     /// A bit for each [`Need`].
     needs: u16,
     /// A bit for each server that has stored something.
     storers: u32,
-    /// Voters say where their logs end.
+    /// Whether voters print where their logs end.
     has_voters_end: bool,
-    /// Leaders say where theirs do.
+    /// Whether leaders print where their logs end.
     has_leaders_end: bool,
-    /// The most servers of a run.
+    /// The largest number of servers in any run.
     pub servers: usize,
 }
 
 impl Coverage {
-    /// Notes what an event shows.
+    /// Records the kind of line that an event represents.
     pub fn observe(&mut self, event: &Event, context: &Context) {
         if let Some(Detail::LogEnd(_)) = context.detail {
             self.has_voters_end |= matches!(event.what, EventKind::Sent(_));
@@ -60,7 +60,7 @@ impl Coverage {
         self.needs |= 1 << need as u16;
     }
 
-    /// What is missing to check a promise.
+    /// Returns the kinds of lines that the log lacks to check an invariant.
     pub fn missing(self, promise: Property) -> Vec<Need> {
         let stores = self.storers.count_ones() as usize >= self.servers.clamp(1, 2);
         let has = |need: Need| self.needs & 1 << need as u16 != 0;

@@ -1,4 +1,5 @@
-//! Who voted for whom, and who led.
+//! Checks the election invariants: one vote per server and term, one leader per term (Election
+//! Safety), and no vote for a candidate whose log is behind.
 
 use super::{Basis, Checkers, Run, finding};
 use crate::context::{Context, Detail, Format, Servers};
@@ -7,7 +8,8 @@ use crate::property::Property;
 use crate::read::time::{SECOND_US, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many entries of its own term are skipped to find where a voter's log ended before it.
+/// The maximum number of current-term entries skipped to find where a voter's log ended when it
+/// voted.
 const STEPS_BACK: usize = 64;
 
 const SEPARATE: Basis = Basis::Doubtful("one of them was the only voter of a cluster of its own");
@@ -25,15 +27,15 @@ const STRANGERS: Basis =
 pub(super) struct Elections {
     /// The first vote of each server in each term.
     votes: BTreeMap<(u32, Server), Vote>,
-    /// Who voted for two servers in a term.
+    /// The double votes in each term.
     doubles: BTreeMap<u32, Vec<Double>>,
-    /// Who led each term: the first that said so, or that sent entries in it.
+    /// The leader of each term: the first server that announced a win or sent entries in it.
     leaders: BTreeMap<u32, Leader>,
-    /// Who did the same in a term that another led.
+    /// Further servers that acted as leader in a term that already had one.
     rivals: BTreeSet<(u32, Server)>,
-    /// The two leaders of a term that are settled, the lower number first.
+    /// The pairs of leaders already reported for a term, lower number first.
     accused: BTreeSet<(u32, [Server; 2])>,
-    /// Votes for a less complete log than the voter's own, by term and candidate: the first.
+    /// The first vote for a log less up to date than the voter's, by term and candidate.
     careless: BTreeMap<(u32, Server), (Server, u32)>,
 }
 
@@ -41,7 +43,7 @@ pub(super) struct Elections {
 struct Vote {
     candidate: Server,
     line: u32,
-    /// In which of its lives the voter gave it.
+    /// The voter's start count when it voted.
     life: u32,
 }
 
@@ -56,27 +58,28 @@ struct Double {
 struct Leader {
     server: Server,
     line: u32,
-    /// It said that it was elected. Else it sent entries.
+    /// Whether a line shows its election. Otherwise it only sent entries.
     is_elected: bool,
-    /// It was the only voter of its configuration.
+    /// Whether it was the only voter of its configuration.
     is_alone: bool,
-    /// When it said so, if its name may be only that of its file.
+    /// The time of its win, kept if its name may be only a file name, to detect copied files.
     time: Option<Timestamp>,
 }
 
 impl Elections {
-    /// A server that voted for both in a term.
+    /// Returns a double vote for `one` and `other` in this term.
     fn double(&self, term: u32, one: Server, other: Server) -> Option<Double> {
         let both = |it: &&Double| {
             let pair = (it.first.candidate, it.second.candidate);
             pair == (one, other) || pair == (other, one)
         };
-        // A third server's two votes explain more than a leader's own.
+        // A third server's double vote is a better explanation than a leader's own.
         let doubles = self.doubles.get(&term)?.iter().filter(both);
         doubles.min_by_key(|it| [one, other].contains(&it.voter)).copied()
     }
 
-    /// The lines of second votes that made two leaders. The finding of those covers them.
+    /// Returns the lines of second votes that produced two leaders. The two-leaders finding already
+    /// covers them.
     pub fn explained_votes(&self) -> BTreeSet<u32> {
         let doubles =
             self.doubles.iter().flat_map(|(term, all)| all.iter().map(move |it| (*term, it)));
@@ -89,7 +92,7 @@ impl Elections {
 }
 
 impl Checkers {
-    /// A server votes for a candidate. It has one vote a term (paper §5.2).
+    /// Records a vote, and checks that the voter has only one in the term (Raft paper, §5.2).
     pub(super) fn voted(
         &mut self,
         event: &Event,
@@ -110,7 +113,7 @@ impl Checkers {
         }
         let stood = first.candidate == voter || candidate == voter;
         if stood && first.life == life && self.replica(voter).restarted.is_some() {
-            // Its former life may have stood for election.
+            // The candidacy may have been printed by the server's killed predecessor.
             return;
         }
         let has_led = self.run.elections.leaders.get(&term).is_some_and(|it| it.server == voter);
@@ -141,7 +144,8 @@ impl Checkers {
         self.accuse(finding(event, Property::OneVote, text, &[first.line]), basis);
     }
 
-    /// A server leads, by its own word or another's. No other may lead the same term (paper §5.2).
+    /// Records a leader, announced by itself or by another server, and checks that the term has no
+    /// other (Raft paper, §5.2).
     pub(super) fn elected(&mut self, event: &Event, context: &Context, server: Server, term: u32) {
         if term == 0 {
             return;
@@ -199,13 +203,13 @@ impl Checkers {
         }
     }
 
-    /// A server sends entries, or a heartbeat: so it leads the term, or takes itself for its leader.
+    /// Checks a server that sends entries or a heartbeat, and so acts as the leader of `term`.
     pub(super) fn sent_entries(&mut self, event: &Event, term: u32) {
-        // A server that knows of a later term may print the entries' own.
+        // A server that knows of a later term may be printing the entries' term.
         if term == 0 || term < self.replica(event.server).term.what {
             return;
         }
-        // One that has never left term 0 cannot lead, so this is a server of an earlier test.
+        // A server that has never left term 0 cannot lead, so this line is from an earlier test.
         let replica = &self.run.replicas[event.server.place()];
         if replica.began_empty && replica.term.what == 0 && self.run.survey.prints_followers {
             return;
@@ -247,15 +251,16 @@ impl Checkers {
         }
     }
 
-    /// Says who of these led without a majority, if the log shows votes at all.
+    /// Returns an explanatory sentence if one of `leaders` won without a majority, provided that
+    /// the log shows votes.
     pub(super) fn minority(&self, term: u32, leaders: [Server; 2]) -> Option<String> {
         let counts = leaders.map(|leader| self.voters(leader, term).len());
         let servers = self.run.size?;
         let (leader, votes) = leaders.into_iter().zip(counts).min_by_key(|(_, votes)| *votes)?;
-        // Answers of an earlier election may have come late, and be counted in this one.
+        // The leader may have counted late replies from an earlier election.
         let late = self.late_votes(leader, term).filter(|(_, all)| all * 2 > servers);
         let shows_votes = late.is_some() || counts.iter().any(|votes| *votes > 0);
-        // Its own vote goes without saying.
+        // Add the leader's vote for itself, which is not logged.
         if (votes + 1) * 2 > servers || !shows_votes {
             return None;
         }
@@ -265,7 +270,8 @@ impl Checkers {
         Some(text + &late.unwrap_or_default())
     }
 
-    /// The last earlier term in which anybody voted for this server, and how many did in either.
+    /// Returns the last earlier term in which `leader` got votes, and its number of voters over
+    /// both terms.
     fn late_votes(&self, leader: Server, term: u32) -> Option<(u32, usize)> {
         let earlier = self.run.survey.voters.range((leader, 0)..(leader, term)).next_back();
         let ((_, earlier), voters) = earlier?;
@@ -277,20 +283,21 @@ impl Checkers {
         self.run.survey.voters.get(&(candidate, term)).copied().unwrap_or_default()
     }
 
-    /// Where a candidate's log ended when it asked for votes, and the line that says so.
+    /// Returns the end of a candidate's log when it asked for votes, and the line that shows it.
     pub(super) fn candidates_end(&self, candidate: Server, term: u32) -> Option<(Position, u32)> {
         let (mut last, line) = *self.run.survey.asked.get(&(term, candidate))?;
         last.index += if last.term > 0 { self.run.index_shift } else { 0 };
         Some((last, line))
     }
 
-    /// Who voted for this leader with a more complete log, and the line that says so.
+    /// Returns a server that voted for `leader` despite having a more up-to-date log, and the
+    /// vote's line.
     pub(super) fn careless_voter(&self, leader: Server, term: u32) -> Option<(&str, u32)> {
         let (voter, line) = self.run.elections.careless.get(&(term, leader))?;
         Some((self.name(*voter), *line))
     }
 
-    /// A voter's log must not be more complete than the candidate's (paper §5.4.1).
+    /// Checks that a voter's log is not more up to date than the candidate's (Raft paper, §5.4.1).
     pub(super) fn compare_logs(
         &mut self,
         event: &Event,
@@ -303,8 +310,8 @@ impl Checkers {
         let voter = self.replica(event.server);
         let (own, stored, basis) = match context.detail {
             Some(Detail::LogEnd(own)) => (own, 0, Basis::Stated),
-            // The answer may be printed late. What the voter heard of later leaders does not count,
-            // nor what the candidate sent it as leader.
+            // The vote may be printed late, so entries from later leaders, or from the candidate as
+            // leader, do not count.
             _ if voter.latest_term > term => return,
             _ => {
                 let Some(own) = voter.log.last_before(term, STEPS_BACK) else { return };
@@ -346,14 +353,15 @@ impl Checkers {
     }
 }
 
-/// `raftbank test` numbers the messages from which it infers a log. It sees no server's disk.
+/// Whether `raftbank test` inferred the event from network traffic, without seeing the server's
+/// disk. Such messages are numbered.
 fn is_inferred(event: &Event, context: &Context) -> bool {
     context.format == Format::Own
         && matches!(event.what, EventKind::Sent(message) if message.id > 0)
 }
 
 impl Double {
-    /// True if the voter restarted in between.
+    /// Whether the voter restarted between its two votes.
     fn is_forgotten(&self) -> bool {
         self.first.life != self.second.life
     }

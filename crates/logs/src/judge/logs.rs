@@ -1,4 +1,5 @@
-//! What servers put into their logs, and drop from them.
+//! Checks changes to the servers' logs for Log Matching and Leader Append-Only (Raft paper, figure
+//! 3).
 
 use super::replica::{Role, Stored};
 use super::{Basis, Checkers, finding};
@@ -7,7 +8,7 @@ use crate::event::{Event, EventKind, Server, Value};
 use crate::property::Property;
 use std::collections::BTreeMap;
 
-/// Every entry of one run, by index and term: as the first server had it.
+/// Every entry of one run by index and term, as the first server stored it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Entries(BTreeMap<(u64, u32), First>);
 
@@ -15,10 +16,10 @@ pub(super) struct Entries(BTreeMap<(u64, u32), First>);
 struct First {
     server: Server,
     value: Option<Value>,
-    /// The term of the entry before it; 0 if that is not known.
+    /// The term of the preceding entry; 0 if unknown.
     previous: u32,
     line: u32,
-    /// All that ever stored it.
+    /// All servers that ever stored the entry.
     holders: Servers,
 }
 
@@ -29,7 +30,7 @@ impl Entries {
 }
 
 impl Checkers {
-    /// A server has an entry.
+    /// Records and checks an entry that a server stored.
     pub(super) fn stored(&mut self, event: &Event, index: u64, term: u32, value: Option<Value>) {
         let Event { server, line, .. } = *event;
         if index == 0 {
@@ -54,7 +55,7 @@ impl Checkers {
         self.match_logs(event, index, entry);
     }
 
-    /// A server removes its entries from an index on.
+    /// Records and checks the removal of a server's entries from `from` on.
     pub(super) fn truncated(&mut self, event: &Event, from: u64) {
         let replica = self.replica(event.server);
         let before = replica.log.get(from).copied();
@@ -65,8 +66,8 @@ impl Checkers {
         }
     }
 
-    /// A server has other entries than before from an index on; the first is of this term now, or
-    /// of none. Leaders never do that (paper §5.3).
+    /// Checks a server that replaced or removed its entries from `index` on, which a leader must
+    /// never do (Raft paper, §5.3). `term` is the new entry's, or 0 for a removal.
     fn replaced(&mut self, event: &Event, index: u64, term: u32, before: Stored) {
         let replica = &self.run.replicas[event.server.place()];
         let reign = replica.term;
@@ -80,15 +81,15 @@ impl Checkers {
         let text = format!("{name} led term {}, and {did} entry {index} of its log.", reign.what);
         let finding = finding(event, Property::LeaderKeeps, text, &[reign.line, before.line]);
         if term == reign.what {
-            // An entry of its own term can come from nobody else.
+            // An entry of the leader's own term cannot come from another leader.
             self.accuse(finding, Basis::WholeLog);
         } else {
             self.replica(event.server).suspicion = Some(finding);
         }
     }
 
-    /// A server that is suspected speaks again. If it is in another term by now, it may have
-    /// followed already, without a word.
+    /// Resolves a pending suspicion at the server's next line with a term. If that term is higher,
+    /// the server may have stepped down silently before it changed its log.
     pub(super) fn settle_suspicion(&mut self, event: &Event) {
         let replica = self.replica(event.server);
         let says_term = !matches!(event.what, EventKind::Store { .. }) && event.what.term() > 0;
@@ -100,7 +101,8 @@ impl Checkers {
         }
     }
 
-    /// Two logs that have an entry of the same index and term are the same up to it (paper §5.3).
+    /// Checks that logs with an entry of the same index and term are identical up to it (Raft
+    /// paper, §5.3).
     fn match_logs(&mut self, event: &Event, index: u64, entry: Stored) {
         let replica = &self.run.replicas[event.server.place()];
         let previous = replica.log.get(index - 1).filter(|_| !replica.log.has_leaps);
@@ -144,7 +146,7 @@ impl Checkers {
 }
 
 impl Stored {
-    /// True if nothing shows that these are two entries.
+    /// Whether the two entries may be the same.
     fn is_same(&self, other: &Self) -> bool {
         let values = self.value.zip(other.value);
         self.term == other.term && values.is_none_or(|(one, other)| one == other)

@@ -1,28 +1,29 @@
-//! Judges of a Raft that is known by its log alone.
+//! Checks Raft's safety invariants against the events of a log.
 //!
-//! They decide by definitions: what a leader is, what a vote is, what committed means. From the
-//! events they keep what each server says of its own log ([`replica`]), who voted for whom and who
-//! led ([`elections`]), and which entries were committed ([`agreement`]).
+//! From the events, the checkers reconstruct each server's log ([`replica`]), the votes and leaders
+//! ([`elections`]), and the committed entries ([`agreement`]). They rely only on Raft's
+//! definitions.
 //!
-//! # In doubt, nothing is broken
+//! # No false positives
 //!
-//! A log says less than a server knows: a follower may not print what it stores, a restart may go
-//! unmentioned, a message may be printed after its server has moved on. So a server is held to what
-//! it says, and never to what it leaves out, unless other lines show that it would have said it.
-//! What a log lacks to check a promise is said: see [`Verdict`].
+//! A log shows only part of a server's state: a follower may not print what it stores, a restart
+//! may go unmentioned, and a message may be printed after its server has moved on. So a violation
+//! is derived from what a server prints, and from what it omits only if other lines show that it
+//! would have printed it. [`Verdict`] lists what a log lacks to check an invariant.
 //!
-//! Some findings hold only if the log has every line. They become suspicions if it shows holes
-//! ([`survey`]), and so does whatever rests on a guess.
+//! Some findings are valid only if no line is missing. They are downgraded to suspicions if the log
+//! shows gaps ([`prescan`]), as is any finding that depends on a guess.
 //!
 //! # No clocks
 //!
-//! Events are judged in the order of their servers' terms, each server's in its own order. Within a
-//! term, the order between servers may change the wording of a finding, but not whether there is one.
+//! Events are checked in the order of their servers' terms, and each server's events in their own
+//! order. Within a term, the order between servers may change a finding's wording, but not its
+//! existence.
 //!
-//! # What an event costs
+//! # Cost
 //!
-//! A little, whatever came before. Each server's log is compared with what is committed once, and
-//! again only from where it changed.
+//! The cost per event is small and does not grow with the log. Each server's log is compared with
+//! the committed entries once, and again only from where it changed.
 
 mod agreement;
 mod coverage;
@@ -48,34 +49,34 @@ const GUESS: &str = "the reading of a line is a guess";
 const HOLES: &str = "lines are missing from the log";
 const PASSED: &str = "the test passed, and free text may be misread";
 
-/// How many broken promises are described; the others are counted.
+/// The maximum number of violations that are described. Further ones are only counted.
 pub const FINDINGS_KEPT: usize = 100;
 
-/// Judges that look at one event after the other.
+/// The state of all invariant checkers, which consume one event at a time.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Checkers {
     findings: Vec<Finding>,
     suspicions: Vec<Suspicion>,
-    /// How often each promise was checked, and how often it was broken.
+    /// For each invariant, the numbers of checks and of violations.
     counts: [(u64, u64); Property::ALL.len()],
     coverage: Coverage,
     run: Run,
 }
 
-/// What is known of one run.
+/// The checkers' state for one run.
 #[derive(Clone, Debug, Default)]
 struct Run {
     names: Vec<String>,
-    /// Where it begins among the events, and how many of its own were judged.
+    /// The position of the run's first event, and the number of its events checked so far.
     start: usize,
     judged: usize,
     survey: Survey,
-    /// Why nothing in it is proof.
+    /// The reason, if any, why no finding in this run counts as proven.
     doubt: Option<String>,
     is_production: bool,
-    /// How many servers the cluster has, if the log has the lines of all.
+    /// The cluster size, if the log has the lines of all servers.
     size: Option<usize>,
-    /// What is added to the log's indexes, so that the first entry is 1.
+    /// The offset added to the log's indexes so that the first entry has index 1.
     index_shift: u64,
     replicas: Vec<Replica>,
     elections: Elections,
@@ -83,19 +84,19 @@ struct Run {
     committed: Committed,
 }
 
-/// What a finding rests on.
+/// The assumptions that a finding depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Basis {
-    /// Its proof alone.
+    /// None: the cited lines prove it.
     Stated,
-    /// Also that no line is missing.
+    /// No line is missing from the log.
     WholeLog,
-    /// It has an innocent explanation.
+    /// The given benign explanation does not apply. Such a finding is always a suspicion.
     Doubtful(&'static str),
 }
 
 impl Checkers {
-    /// What follows has nothing to do with what was.
+    /// Finishes the previous run and starts `run` with fresh state.
     pub fn begin_run(&mut self, log: &Log, run: &log::Run) {
         self.end_run();
         let (events, contexts) =
@@ -123,7 +124,7 @@ impl Checkers {
         self.coverage.servers = self.coverage.servers.max(run.servers.len());
     }
 
-    /// Judges the run's next event.
+    /// Checks the run's next event.
     pub fn step(&mut self, log: &Log) {
         let position = self.run.survey.order[self.run.judged] as usize;
         self.run.judged += 1;
@@ -146,7 +147,7 @@ impl Checkers {
         let context = &log.contexts[self.run.start + position];
         let event = &shifted(log.events[self.run.start + position], self.run.index_shift);
         let server = event.server;
-        // A server may say that something is committed before it says that it has it.
+        // A server may print a commit before it prints the entries that it covers.
         if !matches!(
             event.what,
             EventKind::Store { .. } | EventKind::Truncate { .. } | EventKind::Snapshot { .. }
@@ -218,7 +219,7 @@ impl Checkers {
         replica.latest_term = replica.latest_term.max(context.own_term(event));
     }
 
-    /// What was found and what is suspected, in the order of events, and what became of each promise.
+    /// Returns the findings and the suspicions in time order, and the verdict on each invariant.
     pub fn finish(mut self) -> (Vec<Finding>, Vec<Suspicion>, [Verdict; Property::ALL.len()]) {
         self.end_run();
         self.findings.sort_by_key(|finding| (finding.at_us, finding.line));
@@ -269,17 +270,18 @@ impl Checkers {
         &self.run.names[server.place()]
     }
 
-    /// Counts that a promise was looked at.
+    /// Counts one check of an invariant.
     fn check(&mut self, promise: Property) {
         self.counts[promise as usize].0 += 1;
     }
 
-    /// An index as the log prints it.
+    /// Converts an index back to the log's own numbering.
     fn printed(&self, index: u64) -> u64 {
         index.saturating_sub(self.run.index_shift)
     }
 
-    /// Records a finding, or a suspicion if it is not proven. True for a finding.
+    /// Records a violation as a finding, or as a suspicion if it is unproven. Returns true for a
+    /// finding.
     fn accuse(&mut self, finding: Finding, basis: Basis) -> bool {
         let Run { survey, doubt, .. } = &self.run;
         let reason = match basis {
@@ -305,7 +307,8 @@ impl Checkers {
     }
 }
 
-/// The event with indexes from 1 on. In messages, 0 also stands for no index, and stays.
+/// Shifts an event's indexes to start at 1. In messages, 0 also means "no index" and is left as it
+/// is.
 fn shifted(mut event: Event, shift: u64) -> Event {
     match &mut event.what {
         EventKind::Store { index, .. }
@@ -326,7 +329,7 @@ fn shifted(mut event: Event, shift: u64) -> Event {
     event
 }
 
-/// A promise that is broken at an event; the other lines prove it too, but for 0.
+/// Builds a finding at `event`, with the lines `others` as further proof. Line 0 means none.
 fn finding(event: &Event, promise: Property, text: String, others: &[u32]) -> Finding {
     let Event { line, at_us, .. } = *event;
     let mut proof: Vec<u32> = others.iter().copied().filter(|line| *line > 0).collect();

@@ -1,4 +1,4 @@
-//! Terms and commit indexes never go back while a server runs.
+//! Checks that a server's term, commit index and applied index never decrease while it runs.
 
 use super::agreement::Source;
 use super::replica::{Role, Said};
@@ -8,10 +8,11 @@ use crate::event::{Event, Position, Server};
 use crate::property::Property;
 use crate::read::time::SECOND_US;
 
-/// So long after a restart, by the server's own clock, its former life may still print.
+/// For this long after a restart, by the server's own clock, its killed predecessor may still
+/// print.
 const FORMER_LIFE_US: u64 = SECOND_US;
 
-/// The terms in which a new cluster has its first leader.
+/// A new cluster elects its first leader within this many terms.
 const FIRST_TERMS: u32 = 2;
 
 const RESTARTED: Basis =
@@ -31,7 +32,8 @@ impl Checkers {
         replica.restore(last, event.line);
     }
 
-    /// A server is something else, or the same in another term. Terms never go back (paper §5.1).
+    /// Records a change of role or term, and checks that the term does not decrease (Raft paper,
+    /// §5.1).
     pub(super) fn became(&mut self, event: &Event, context: &Context, role: Role, term: u32) {
         let replica = self.replica(event.server);
         let before = replica.term;
@@ -61,7 +63,7 @@ impl Checkers {
         self.accuse(finding(event, Property::NothingGoesBack, text, &[before.line]), basis);
     }
 
-    /// A server gives its commit index, or the index that it applies.
+    /// Records a commit index or an applied index, and checks that it does not decrease.
     pub(super) fn advanced(
         &mut self,
         event: &Event,
@@ -75,11 +77,11 @@ impl Checkers {
         let before = std::mem::replace(said, Said { what: index, line: event.line });
         let is_repeated = is_apply && !replica.applied_indexes.insert(index);
         let is_below_first = is_apply && replica.applied_indexes.first() == Some(&index);
-        // Without a word of its starts, a server may have restarted.
+        // If the log shows no starts of this server, it may have restarted unnoticed.
         if replica.lives == 0 || replica.is_newly_restarted(event, FORMER_LIFE_US) {
             return;
         }
-        // Applying from the beginning again is what a server does after a restart.
+        // A server applies from the beginning again after a restart.
         let looks_restarted = index < before.what && (is_repeated || is_below_first);
         if looks_restarted && let Some((_, basis)) = &mut replica.setback {
             *basis = RESTARTED;
@@ -105,7 +107,7 @@ impl Checkers {
         self.replica(event.server).setback = Some((finding, basis));
     }
 
-    /// Reports an index that went back, once it is clear what the server applied after it.
+    /// Reports a pending index regression, once it is clear what the server applied next.
     pub(super) fn settle_setback(&mut self, server: Server) {
         if let Some((finding, basis)) = self.replica(server).setback.take() {
             self.accuse(finding, basis);

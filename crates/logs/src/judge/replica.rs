@@ -1,4 +1,4 @@
-//! What a log tells of one server.
+//! The checkers' model of one server, reconstructed from the lines that it printed.
 
 use super::Basis;
 use super::agreement::Claim;
@@ -7,27 +7,27 @@ use crate::property::Finding;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeSet, VecDeque};
 
-/// What a server is.
+/// A server's role according to the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Role {
-    /// The log has not said yet.
+    /// The log has not shown the role yet.
     #[default]
     Unknown,
-    /// It is not running.
+    /// The server is not running.
     Down,
     Follower,
     Candidate,
     Leader,
 }
 
-/// A number, and the line that said it.
+/// A value, and the line that gave it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Said<T> {
     pub what: T,
     pub line: u32,
 }
 
-/// An entry that a server says it has.
+/// An entry that a server reported storing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stored {
     pub term: u32,
@@ -35,47 +35,47 @@ pub struct Stored {
     pub line: u32,
 }
 
-/// A server, as it speaks of itself.
+/// One server's state according to its own lines.
 #[derive(Clone, Debug, Default)]
 pub struct Replica {
     pub role: Role,
-    /// The latest term that it entered in this life.
+    /// The latest term that the server entered since it last started.
     pub term: Said<u32>,
-    /// How many times it started.
+    /// The number of times that the server started.
     pub lives: u32,
     /// The highest term that any of its lines has mentioned.
     pub latest_term: u32,
-    /// When it came back, and the last term of its former life. What it says now may still come from
-    /// that life: those who test a Raft kill servers in the middle of a sentence.
+    /// The time of the last restart, and the term before it. Lines shortly afterwards may still
+    /// come from the killed instance, which test harnesses do not wait for.
     pub restarted: Option<(u64, u32)>,
-    /// It began this life with no state.
+    /// Whether the server last started with empty state.
     pub began_empty: bool,
-    /// It is the only voter of its configuration.
+    /// Whether the server is the only voter of its configuration.
     pub is_alone: bool,
-    /// What it applied in this life.
+    /// The indexes applied since the last start.
     pub applied_indexes: BTreeSet<u64>,
-    /// A commit index that is judged once its log has caught up.
+    /// A commit index that will be checked once the server's log has caught up.
     pub(super) claim: Option<Claim>,
-    /// An index that went back, and is not reported yet.
+    /// An index regression that is not reported yet.
     pub(super) setback: Option<(Finding, Basis)>,
     pub commit: Said<u64>,
     pub applied: Said<u64>,
     pub log: KnownLog,
-    /// How far it said that it has its log durably.
+    /// The highest index that the server acknowledged as durably stored.
     pub promised: u64,
-    /// Entries that it had promised to have, and did not bring back from a crash.
+    /// Acknowledged entries that were missing after a crash.
     pub lost: Option<Lost>,
-    /// Entries that it had promised to have, and removed.
+    /// Acknowledged entries that the server removed.
     pub dropped: Option<Lost>,
-    /// It did what a leader must not do, if it still leads.
+    /// A pending finding that applies only if the server was still leader.
     pub suspicion: Option<Finding>,
-    /// How far its log is among what is committed.
+    /// The index up to which the server's entries have been recorded as committed.
     pub claimed: u64,
-    /// How far its log was found to have what is committed.
+    /// The index up to which the server's log was found to contain the committed entries.
     pub agreed: u64,
 }
 
-/// Entries that were gone, as this line says.
+/// A range of lost entries, and the line that shows the loss.
 #[derive(Clone, Copy, Debug)]
 pub struct Lost {
     pub from: u64,
@@ -89,70 +89,69 @@ impl Lost {
     }
 }
 
-/// The log of a server, as far as its lines show it.
+/// The part of a server's log that its lines reveal.
 ///
-/// What it says to have, it has. What it does not mention it may have all the same: it may have
-/// taken it from a snapshot, or never print it.
+/// The server has every entry that it reports. It may have others too, which came from a snapshot
+/// or were never printed.
 #[derive(Clone, Debug, Default)]
 pub struct KnownLog {
-    /// The index before the first entry that is known.
+    /// The index before the first known entry.
     base: u64,
     entries: VecDeque<Stored>,
-    /// It has something up to here, of whatever kind.
+    /// An index that the log is known to reach, although the entries may be unknown.
     hinted: u64,
-    /// It left out entries, so that what stands before one is not known.
+    /// Whether the server skipped entries in its output, so that an entry's predecessor is unknown.
     pub has_leaps: bool,
-    /// It has said where its log ends.
+    /// Whether the server has stated where its log ends.
     pub has_known_end: bool,
 }
 
 impl KnownLog {
-    /// The index of the last entry.
+    /// Returns the index of the last known entry.
     pub fn last_index(&self) -> u64 {
         self.base + self.entries.len() as u64
     }
 
-    /// True if an entry is known.
+    /// Whether any entry is known.
     pub fn has_entries(&self) -> bool {
         !self.entries.is_empty()
     }
 
-    /// The entry at an index.
     pub fn get(&self, index: u64) -> Option<&Stored> {
         let place = index.checked_sub(self.base + 1)?;
         self.entries.get(usize::try_from(place).ok()?)
     }
 
-    /// True if there is certainly no entry at an index.
+    /// Whether the log certainly has no entry at `index`.
     pub fn lacks(&self, index: u64) -> bool {
         (self.has_known_end || self.last_index() > 0) && index > self.last_index().max(self.hinted)
     }
 
-    /// The last entry that it has sent, acknowledged or committed.
+    /// Returns the last entry that the server has sent, acknowledged or committed.
     pub fn last_used(&self) -> Position {
         self.get(self.hinted)
             .map(|it| Position { term: it.term, index: self.hinted })
             .unwrap_or_default()
     }
 
-    /// Something shows that the log reaches an index.
+    /// Records that the log reaches at least `index`.
     pub fn hint(&mut self, index: u64) {
         self.hinted = self.hinted.max(index);
     }
 
-    /// The last entry of a term before `term`, unless more than `steps` others come after it.
+    /// Returns the last entry with a term below `term`, searching at most `steps` entries back.
     pub fn last_before(&self, term: u32, steps: usize) -> Option<Position> {
         let place = self.entries.iter().rev().take(steps).position(|entry| entry.term < term)?;
         let index = self.last_index() - place as u64;
         self.get(index).map(|entry| Position { term: entry.term, index })
     }
 
-    /// Puts an entry at an index; what was there and after it is void.
+    /// Stores an entry at `index`, discarding the entries from there on.
     pub fn put(&mut self, index: u64, entry: Stored) {
         let last = self.last_index();
         let is_below = index <= self.base;
         let is_beyond = index > last + 1;
-        // What lies between may be known to exist, from a restart or a snapshot.
+        // A restart or a snapshot may have shown that the entries in between exist.
         self.has_leaps |= is_beyond && last > 0 && index > self.hinted.saturating_add(1);
         self.truncate(index);
         if is_below || is_beyond {
@@ -160,7 +159,7 @@ impl KnownLog {
             self.base = index.saturating_sub(1);
         }
         if is_below {
-            // It may repeat what a snapshot stands for, and have the rest as before.
+            // The server may be repeating entries that a snapshot covers, and still have the rest.
             self.hint(last);
         }
         self.entries.push_back(entry);
@@ -173,9 +172,9 @@ impl KnownLog {
         self.hinted = self.hinted.min(from.saturating_sub(1));
     }
 
-    /// A snapshot that ends at this entry takes the place of all before it, and of those after it
-    /// unless they follow it (paper §7). If its term is not known, neither is what follows. False
-    /// if the log stays as it is.
+    /// Installs a snapshot that ends at this entry. It replaces the whole log unless the log
+    /// contains that entry (Raft paper, §7). If `term` is unknown (0), so are the later entries.
+    /// Returns whether the log changed.
     pub fn install(&mut self, index: u64, term: u32) -> bool {
         if term > 0 && self.get(index).is_some_and(|entry| entry.term == term) {
             return false;
@@ -187,14 +186,14 @@ impl KnownLog {
         true
     }
 
-    /// The index before the first entry that is known.
+    /// Returns the index before the first known entry.
     pub fn base(&self) -> u64 {
         self.base
     }
 }
 
 impl Replica {
-    /// Its entries from an index on are void, as this line says.
+    /// Records that `line` discards the entries from `from` on.
     pub fn drop_from(&mut self, from: u64, line: u32) {
         if from <= self.promised {
             self.dropped = Some(Lost { from, until: self.promised, line });
@@ -202,7 +201,7 @@ impl Replica {
         self.changed(from);
     }
 
-    /// Its log changes from an index on.
+    /// Invalidates what was established about the entries from `from` on.
     pub fn changed(&mut self, from: u64) {
         let kept = from.saturating_sub(1);
         self.claimed = self.claimed.min(kept);
@@ -214,9 +213,8 @@ impl Replica {
         self.restarted.is_some_and(|(at_us, _)| event.at_us.saturating_sub(at_us) < span_us)
     }
 
-    /// It comes back from a crash with a log that ends at `last`. If it does not say where, or if
-    /// that is not in the log that it was known to have, then what it had promised to have is there,
-    /// and perhaps more.
+    /// Restores the log after a restart, to end at `last`. If `last` is absent or does not match
+    /// the known log, the server is assumed to have its acknowledged entries, and perhaps more.
     pub fn restore(&mut self, last: Option<Position>, line: u32) {
         self.log.has_known_end |= last.is_some();
         let before = self.log.last_index();

@@ -1,4 +1,5 @@
-//! What the judges need to know of a whole run before they begin.
+//! A first pass over a run that collects what the checkers need in advance: the order of checking,
+//! the votes, the kinds of lines printed, and signs of missing lines.
 
 use crate::context::{Context, Detail, Servers};
 use crate::event::{Content, Event, EventKind, Message, Position, Server};
@@ -7,28 +8,29 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Survey {
-    /// The positions of the events in the order in which they are judged.
+    /// The positions of the events in the order in which they are checked.
     pub order: Vec<u32>,
     /// For each event, the next term that its server mentions.
     pub next_terms: Vec<NextTerm>,
     pub latest_term: u32,
-    /// Where a candidate's log ended when it asked for votes, and the line that says so.
+    /// The end of each candidate's log when it asked for votes, and the line that shows it.
     pub asked: BTreeMap<(u32, Server), (Position, u32)>,
-    /// Who voted for each candidate in each term, apart from itself.
+    /// The voters for each candidate and term, excluding the candidate.
     pub voters: BTreeMap<(Server, u32), Servers>,
-    /// The votes that their candidates say they received, by term, voter and candidate.
+    /// The votes that candidates reported receiving, as (term, voter, candidate).
     pub received: BTreeSet<(u32, Server, Server)>,
-    /// Whom each server names in its lines, with itself.
+    /// For each server, the servers that its lines mention, including itself.
     pub contacts: [Servers; MAX_SERVERS],
-    /// The lines whose reading is a guess.
+    /// The lines whose interpretation is a guess.
     pub guesses: BTreeSet<u32>,
-    /// Servers say so when they follow in a new term, so that one that does not still leads.
+    /// Whether servers print when they become followers, so that a leader without such a line still
+    /// leads.
     pub prints_followers: bool,
-    /// Servers print what they store even if they do not lead.
+    /// Whether followers print the entries that they store.
     pub followers_store: bool,
-    /// Servers print the entries that they send or acknowledge.
+    /// Whether servers print the entries that they send or acknowledge.
     pub prints_replication: bool,
-    /// There are signs that lines were dropped.
+    /// Whether there are signs that lines were dropped.
     pub has_holes: bool,
 }
 
@@ -36,7 +38,7 @@ pub(super) struct Survey {
 pub(super) struct NextTerm {
     /// 0 if there is none.
     pub term: u32,
-    /// The server says that it enters the term, so it was not in it before.
+    /// Whether the line shows the server entering the term, so that it was not in it before.
     pub is_entered: bool,
 }
 
@@ -81,8 +83,8 @@ impl Survey {
         survey.latest_term = terms.into_iter().max().unwrap_or_default();
         survey.followers_store = !led.is_empty() && !stored.is_subset(&led);
         survey.has_holes = holes.found(survey.followers_store);
-        // Terms order the servers' events without any clock. The sort is stable, and keys only rise
-        // for each server, so its own order stays.
+        // Terms order the servers' events without any clock. The sort is stable and each server's
+        // keys only rise, so its own order is kept.
         survey.order = (0..events.len() as u32).collect();
         survey.order.sort_by_key(|position| keys[*position as usize]);
         survey.next_terms = next_terms(events, contexts);
@@ -142,23 +144,23 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
     all
 }
 
-/// Looks for what neither a correct nor a faulty Raft prints, unless lines are missing in between.
+/// Detects missing lines, from sequences that neither a correct nor a faulty Raft would print.
 #[derive(Default)]
 struct Holes {
     servers: [Progress; MAX_SERVERS],
     is_found: bool,
-    /// A server used an entry that it never said it stored.
+    /// Whether a server used an entry that it never reported storing.
     has_unstored: bool,
-    /// Who applied each index.
+    /// The servers that applied each index.
     applied: BTreeMap<u64, Servers>,
-    /// Indexes that a server passed over when it applied.
+    /// Indexes that a server skipped when applying.
     passed_over: Vec<(Server, u64)>,
 }
 
 #[derive(Clone, Copy, Default)]
 struct Progress {
     stored: Option<u64>,
-    /// The highest index that it acknowledged, sent or applied since it last stored or removed one.
+    /// The highest index that the server acknowledged, sent or applied since its log last changed.
     used: u64,
     applied: Option<u64>,
     is_down: bool,
@@ -214,7 +216,8 @@ impl Holes {
 
     fn found(&self, followers_store: bool) -> bool {
         let has_unstored = self.has_unstored || self.servers.iter().any(Progress::has_unstored);
-        // Nobody applies a no-op, and a server that applies out of order makes up for it.
+        // A skipped index is no gap if nobody applies it (a no-op) or if the server applies it
+        // later.
         let is_missing = |(server, index): &(Server, u64)| {
             self.applied.get(index).is_some_and(|servers| !servers.contains(*server))
         };

@@ -1,5 +1,5 @@
-//! Removes what collectors put around a line: the prefixes of journalctl, compose, kubectl and grep,
-//! and the JSON of Docker, journald and `go test -json`.
+//! Strips the envelope that log collectors put around a line: the prefixes of journalctl, Docker
+//! Compose, kubectl and grep, and the JSON of Docker, journald and `go test -json`.
 
 use super::line::{Fields, Line};
 use super::time::{self, Finder, Timestamp};
@@ -7,7 +7,8 @@ use regex::Regex;
 use std::borrow::Cow;
 use std::sync::LazyLock;
 
-/// `name  | ` of compose, `[pod/name/container] ` of kubectl, or `name.log:12:` of grep.
+/// Matches a source prefix: Compose's `name  | `, kubectl's `[pod/name/container] `, or grep's
+/// `name.log:12:`.
 static SOURCE: LazyLock<Regex> = LazyLock::new(|| {
     let compose = r"[A-Za-z][\w.-]*(?:@[\w.-]+)? +\|(?: |$)";
     let pattern =
@@ -15,7 +16,8 @@ static SOURCE: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(&pattern).expect("it is valid")
 });
 
-/// ` host unit[pid]: ` behind the time of a journal, or ` stderr F ` behind that of a container.
+/// Matches what follows a collector's timestamp: a journal's ` host unit[pid]: `, or a container's
+/// ` stderr F `.
 static UNIT: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(r"(?-u)^\]?(?: [A-Z]{3,4})? (?:[\w.-]+ [\w.@/-]+(?:\[\d+\])?:|std(?:out|err) [FP]) ")
         .expect("it is valid")
@@ -26,16 +28,16 @@ const WRAPPED: [&str; 3] = ["Output", "log", "MESSAGE"];
 const MESSAGES: [&str; 3] = ["msg", "@message", "message"];
 const TIMES: [&str; 5] = ["ts", "@timestamp", "time", "timestamp", "Time"];
 
-/// What the prefixes of a line say.
+/// The information in a line's collector prefixes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Envelope<'a> {
     /// The container, pod, host or file.
     pub source: Option<&'a str>,
-    /// When the collector got the line.
+    /// The time at which the collector received the line.
     pub time: Option<Timestamp>,
 }
 
-/// A line without escape sequences.
+/// Removes ANSI escape sequences from a line.
 pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
     if !line.contains('\u{1b}') {
         return Cow::Borrowed(line);
@@ -44,7 +46,7 @@ pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
     Cow::Owned(strip_ansi_escapes::strip_str(line.replace('\t', " ")))
 }
 
-/// Calls `read` with what is inside a line.
+/// Strips the envelope from `whole`, and calls `read` with the inner line and the envelope.
 pub(super) fn open(whole: &str, finder: &mut Finder, read: impl FnOnce(&Line, Envelope)) {
     let mut envelope = Envelope::default();
     let text = strip_prefixes(whole, finder, &mut envelope);
@@ -64,10 +66,10 @@ pub(super) fn open(whole: &str, finder: &mut Finder, read: impl FnOnce(&Line, En
 }
 
 fn strip_prefixes<'a>(whole: &'a str, finder: &mut Finder, envelope: &mut Envelope<'a>) -> &'a str {
-    // Quoted in a mail or an issue.
+    // The line may be quoted in an email or an issue.
     let mut text = whole.trim_start_matches("> ");
     if text.starts_with('{') {
-        // An element of an exported array.
+        // The line may be an element of an exported JSON array.
         return text.strip_suffix(',').unwrap_or(text);
     }
     if let Some(prefix) = SOURCE.find(text).filter(|it| !is_level(it.as_str())) {
@@ -79,7 +81,7 @@ fn strip_prefixes<'a>(whole: &'a str, finder: &mut Finder, envelope: &mut Envelo
         envelope.source = name;
         text = text[prefix.end()..].trim_start();
     }
-    // Only a prefix in front of the time is a weekday.
+    // Only a weekday may precede a collector's timestamp.
     let Some((time, range)) = finder.find(text).filter(|(_, range)| range.start <= 4) else {
         return text;
     };
@@ -102,7 +104,7 @@ fn strip_prefixes<'a>(whole: &'a str, finder: &mut Finder, envelope: &mut Envelo
     text
 }
 
-/// `INFO | …` has a level in front, and no container.
+/// Whether a prefix such as `INFO | ` is a log level rather than a container name.
 fn is_level(prefix: &str) -> bool {
     prefix.contains('|')
         && prefix.bytes().take_while(|it| *it != b' ').all(|it| it.is_ascii_uppercase())

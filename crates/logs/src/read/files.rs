@@ -1,4 +1,4 @@
-//! Reads several files as one log, and unpacks those in gzip.
+//! Reads several files as one log, decompressing gzip files.
 
 use super::Reader;
 use crate::format::{Mappings, Pattern, Words};
@@ -8,22 +8,22 @@ use std::io::Write;
 
 const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
-/// Deflate expands at most about a thousandfold, so this much unpacks to a few megabytes.
+/// Deflate expands at most about a thousandfold, so this much input yields a few megabytes.
 const GZIP_STEP: usize = 4096;
 
-/// How the user's own wording is read.
+/// User-defined keywords and patterns for a log's own wording.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Options {
-    /// Words, each with the kind of [`KINDS`](crate::KINDS) that it stands for.
+    /// Keywords, each with the name in [`KINDS`](crate::KINDS) that it maps to.
     pub words: Vec<(String, String)>,
-    /// They are tried in order, before all built-in formats.
+    /// Patterns, tried in order before all built-in formats.
     pub patterns: Vec<Pattern>,
 }
 
-/// Reads files one after the other, each in pieces of any size.
+/// Reads files one after the other, each in chunks of any size.
 ///
-/// A file that is damaged or no text is named in [`Log::notices`], and the others are still read.
+/// A file that is damaged or not text is named in [`Log::notices`], and the others are still read.
 #[derive(Debug)]
 pub struct FileSet {
     reader: Reader,
@@ -34,7 +34,7 @@ pub struct FileSet {
 
 #[derive(Debug)]
 enum Packing {
-    /// The first bytes, until there are enough to tell.
+    /// The first bytes, buffered until there are enough to detect gzip.
     Unknown(Vec<u8>),
     Plain,
     Gzip(Box<MultiGzDecoder<Vec<u8>>>),
@@ -50,14 +50,14 @@ impl FileSet {
         Self { reader, current: None, notices: Vec::new(), has_binary: false }
     }
 
-    /// The following pieces are of this file.
+    /// Starts a new file, to which the following chunks belong.
     pub fn begin_file(&mut self, name: &str) {
         self.end_file();
         self.current = Some((name.to_owned(), Packing::Unknown(Vec::new())));
     }
 
-    /// Reads another piece. False if the rest of the file is not needed, because it is unusable or
-    /// the size limit is reached.
+    /// Parses the next chunk. Returns false if the rest of the file is not needed, because it is
+    /// unusable or the size limit is reached.
     pub fn push(&mut self, piece: &[u8]) -> bool {
         let unnamed = || (String::new(), Packing::Unknown(Vec::new()));
         let (_, packing) = self.current.get_or_insert_with(unnamed);
@@ -65,8 +65,8 @@ impl FileSet {
         !self.reader.is_cut && !matches!(packing, Packing::Damaged | Packing::Binary)
     }
 
-    /// The whole log. It may have no events, and still the tester's verdict and the unread lines:
-    /// see [`Log::unusable`].
+    /// Finishes reading and returns the log. A log without events may still have test verdicts and
+    /// unread lines: see [`Log::unusable`].
     ///
     /// # Errors
     /// If no file has any text.
@@ -121,9 +121,11 @@ impl Packing {
         }
     }
 
-    /// False if the file ends too early.
+    /// Flushes the rest of the file to the reader. Returns false if the file is truncated or
+    /// damaged.
     fn finish(self, reader: &mut Reader) -> bool {
-        // The reader finds out again at the end of the file whether it is text.
+        // Errors can be ignored, because the reader checks for binary data again at the end of the
+        // file.
         match self {
             Self::Unknown(head) => _ = reader.push(&head),
             Self::Gzip(decoder) => match decoder.finish() {

@@ -1,4 +1,4 @@
-//! One line as the formats see it.
+//! [`Line`], the input of the format parsers, and lazy access to its JSON fields.
 
 use super::time::Timestamp;
 use serde::de::{MapAccess, Visitor};
@@ -7,12 +7,12 @@ use serde_json::value::RawValue;
 use std::borrow::Cow;
 use std::fmt;
 
-/// A line without colours.
+/// One log line, with colour codes removed.
 #[derive(Debug)]
 pub(crate) struct Line<'a> {
-    /// With the prefixes of collectors.
+    /// The line including collectors' prefixes.
     pub whole: &'a str,
-    /// As the program printed it.
+    /// The line as the program printed it.
     pub text: &'a str,
     /// The message of a JSON record, or else what follows the date and the time of day.
     pub message: Cow<'a, str>,
@@ -37,12 +37,12 @@ impl<'a> Fields<'a> {
         serde_json::from_str(text).ok()
     }
 
-    /// The content of a string, or the JSON text of any other value.
+    /// Returns the content of a string field, or the JSON text of any other value.
     pub fn get(&self, name: &str) -> Option<Cow<'a, str>> {
         self.raw(name).map(|raw| string(raw).unwrap_or(Cow::Borrowed(raw)))
     }
 
-    /// The first of these fields that is a string.
+    /// Returns the first of these fields that is a string.
     pub fn first_string(&self, names: &[&str]) -> Option<Cow<'a, str>> {
         names.iter().find_map(|name| string(self.raw(name)?))
     }

@@ -1,4 +1,5 @@
-//! Turns bytes into lines, and lines into events in the order in which they stand.
+//! The first stage of the log reader: decodes bytes into lines, and parses each line into events in
+//! file order.
 
 mod envelope;
 mod files;
@@ -20,10 +21,10 @@ use crate::format::{Mappings, Words};
 use crate::log::{Log, SourceFile, Unusable};
 use raftbank_input::Decoder;
 
-/// The most bytes that are read of a log, after unpacking and over all its files.
+/// The maximum number of bytes read from a log, after decompression and over all its files.
 pub const MAX_BYTES: usize = 256 << 20;
 
-/// How many lines that almost say something are kept.
+/// The maximum number of malformed lines kept in [`Log::faults`].
 pub const FAULTS_KEPT: usize = 100;
 
 const MAX_LINES: usize = 16_000_000;
@@ -31,20 +32,21 @@ const MAX_LINES: usize = 16_000_000;
 /// Longer lines are skipped.
 const MAX_LINE_BYTES: usize = 1 << 20;
 
-/// So many bytes of a file show whether it is text.
+/// The number of bytes at the start of a file that decide whether it is text.
 const HEAD_BYTES: usize = 1024;
 
-/// Reads a log. Give it pieces of any size as they come: each call takes as long as its piece is.
+/// An incremental log parser. It accepts chunks of any size, in time proportional to each chunk.
 /// [`FileSet`] does the same for several files, which may be compressed.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
     decoder: Decoder,
-    /// How many bytes were pushed, before decoding.
+    /// The number of bytes pushed, before decoding.
     pushed: usize,
     text: Vec<u8>,
-    /// Where each parsed line begins.
+    /// The byte offset at which each parsed line begins.
     lines: Vec<u32>,
-    /// Where the current file begins, where its next line does, and how far it has no line feed.
+    /// Offsets into `text`: the start of the current file, the start of its next line, and the end
+    /// of the part already searched for a line feed.
     file_start: usize,
     line_start: usize,
     searched: usize,
@@ -54,13 +56,13 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// A reader that has read nothing.
+    /// Creates an empty reader.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// A reader of a log that has words of its own, each with the kind of [`KINDS`](super::KINDS)
-    /// that it stands for: `("RequestVote", "VOTE")`.
+    /// Creates a reader with custom keywords, each mapped to one of [`KINDS`](super::KINDS):
+    /// `("RequestVote", "VOTE")`.
     pub fn with_words(words: &[(&str, &str)]) -> Self {
         Self::with_mappings(Mappings { words: Words::new(words), patterns: Vec::new() })
     }
@@ -69,10 +71,10 @@ impl Reader {
         Self { records: Records::new(mappings), ..Self::default() }
     }
 
-    /// Reads another piece.
+    /// Parses the next chunk.
     ///
     /// # Errors
-    /// If this is no text.
+    /// If the input is not text.
     pub fn push(&mut self, piece: &[u8]) -> Result<(), Unusable> {
         if self.is_cut {
             return Ok(());
@@ -84,15 +86,15 @@ impl Reader {
         piece[..taken].chunks(MAX_LINE_BYTES).try_for_each(|step| self.decode(step, false))
     }
 
-    /// How many bytes were read.
+    /// Returns the number of bytes read so far.
     pub fn bytes(&self) -> usize {
         self.text.len()
     }
 
-    /// The whole log.
+    /// Finishes reading and returns the log.
     ///
     /// # Errors
-    /// If nothing in it says what a server did.
+    /// If the input is empty, is not text, or contains no events.
     pub fn finish(mut self) -> Result<Log, Unusable> {
         self.end_file(String::new())?;
         let log = self.into_log(Vec::new())?;
@@ -125,11 +127,11 @@ impl Reader {
         Ok(())
     }
 
-    /// Parses the rest of the current file. If it is no text, nothing of it is kept.
+    /// Parses the rest of the current file. A file that is not text is discarded.
     fn end_file(&mut self, name: String) -> Result<(), Unusable> {
         let result = self.decode(&[], true);
         if self.is_cut || result.is_err() {
-            // The last line is not whole.
+            // The last line is incomplete.
             self.text.truncate(self.line_start);
         } else if self.line_start < self.text.len() {
             self.parse_line(self.text.len());
@@ -151,14 +153,14 @@ impl Reader {
         if bytes.len() > MAX_LINE_BYTES {
             self.records.skipped += 1;
         } else if !bytes.is_empty() {
-            // The check for valid text is faster than the conversion.
+            // Validating UTF-8 is faster than the lossy conversion.
             let text =
                 str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Into::into);
             self.records.parse(self.lines.len() as u32, &text);
         }
     }
 
-    /// The log, even if it has no events.
+    /// Assembles the log, even if it has no events.
     fn into_log(self, notices: Vec<String>) -> Result<Log, Unusable> {
         if trim(&self.text).is_empty() {
             return Err(Unusable::Empty);
@@ -168,15 +170,15 @@ impl Reader {
     }
 }
 
-/// A crash, or a rotation that truncates, leaves one run of zero bytes in a log. Other files have
-/// several, or other control characters too.
+/// Whether a file's first bytes are binary. A crash or a truncating rotation leaves one run of zero
+/// bytes in a text log; binary files have several, or other control characters too.
 fn is_binary(head: &[u8]) -> bool {
     let zero_runs = head.chunk_by(|a, b| a == b).filter(|run| run[0] == 0).count();
     let is_control = |byte: &u8| matches!(byte, 1..=8 | 0x0e..=0x1a | 0x1c..=0x1f);
     zero_runs > 1 || zero_runs == 1 && head.iter().any(is_control)
 }
 
-/// Without blanks and zero bytes at its ends.
+/// Trims whitespace and zero bytes from both ends of a line.
 pub(crate) fn trim(line: &[u8]) -> &[u8] {
     let is_text = |byte: &u8| *byte != 0 && !byte.is_ascii_whitespace();
     let start = line.iter().position(is_text).unwrap_or(line.len());

@@ -1,30 +1,32 @@
-//! Gives servers' names their numbers.
+//! Interns server names and IDs as [`Server`] numbers, and recognises different spellings of one
+//! name.
 
 use crate::event::Server;
 use std::cmp::Ordering;
 
-/// The most servers that a log may speak of. In a log of several Raft groups, each may have so many.
+/// The maximum number of servers in a log, or in each of its Raft groups.
 pub const MAX_SERVERS: usize = 25;
 
-/// The most names and IDs together. It fits [`Servers`](crate::Servers).
+/// The maximum number of names and IDs together, which is the capacity of
+/// [`Servers`](crate::Servers).
 const MAX_NAMES: usize = 64;
 
-/// A host name with a port.
+/// Enough for a host name with a port.
 const MAX_LENGTH: usize = 260;
 
-/// The names of one Raft group, each with the number that it got when it was first seen.
+/// The names of one Raft group, numbered in the order of their first appearance.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Names(Vec<Name>);
 
 #[derive(Clone, Debug)]
 struct Name {
     text: String,
-    /// It may be another name of a server in the list.
+    /// Whether this is an ID, which may be an alias of another name in the list.
     is_id: bool,
     alias_of: Option<Server>,
 }
 
-/// Why a word is no server.
+/// The reason why a word cannot be used as a server name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NameError {
     Invalid,
@@ -32,12 +34,12 @@ pub(crate) enum NameError {
 }
 
 impl Names {
-    /// The server with this name, which may be new.
+    /// Returns the server with this name, adding it if it is new.
     pub fn server(&mut self, name: &str) -> Result<Server, NameError> {
         self.intern(name, false)
     }
 
-    /// The same for an ID, which [`Self::alias`] may tie to a name before or afterwards.
+    /// Like [`Self::server`], but for an ID, which [`Self::alias`] may link to a name at any time.
     pub fn id(&mut self, id: &str) -> Result<Server, NameError> {
         self.intern(id, true)
     }
@@ -48,14 +50,14 @@ impl Names {
         }
     }
 
-    /// The server of a file or a prefix, whose name may be the ID of a server.
+    /// Returns the server for a file name or prefix, which may be a server's ID.
     pub fn label(&mut self, label: &str) -> Result<Server, NameError> {
         let alias =
             self.0.iter().find(|it| it.is_id && it.text == label).and_then(|it| it.alias_of);
         alias.map_or_else(|| self.server(label), Ok)
     }
 
-    /// The server that a number stands for, unless it is an ID without a name.
+    /// Resolves an alias. Returns `None` for an ID that is not linked to a name.
     pub fn target(&self, server: Server) -> Option<Server> {
         let name = &self.0[server.place()];
         if name.is_id { name.alias_of } else { Some(server) }
@@ -93,7 +95,8 @@ impl Names {
         Ok(Server(self.0.len() as u8 - 1))
     }
 
-    /// `1` and `S1` are the same server as `node-1`, but `node-1` and `peer1` may be two.
+    /// Finds a known name that is another spelling of `text`. `1` and `S1` are the same server as
+    /// `node-1`, but `node-1` and `peer1` may be two.
     fn other_spelling(&self, text: &str) -> Option<usize> {
         let wanted = number(text)?;
         self.0.iter().position(|known| {
@@ -106,13 +109,14 @@ impl Names {
         self.0.len()
     }
 
-    /// Forgets those that came after the first `count`, which a line named that is not read.
+    /// Keeps only the first `count` names, undoing those added by a failed parse.
     pub fn truncate(&mut self, count: usize) {
         self.0.truncate(count);
         self.0.iter_mut().for_each(|it| _ = it.alias_of.take_if(|server| server.place() >= count));
     }
 
-    /// The name of each number, with IDs resolved. Unresolved IDs beyond the limit have none.
+    /// Returns the name for each number, with aliases resolved. Unresolved IDs beyond
+    /// [`MAX_SERVERS`] have none.
     pub fn resolved(&self) -> Vec<Option<&str>> {
         let mut room = MAX_SERVERS.saturating_sub(self.0.iter().filter(|it| !it.is_id).count());
         let mut names = 0;
@@ -129,7 +133,7 @@ impl Names {
     }
 }
 
-/// The number in `1`, `S1`, `node-1` or `Server1`.
+/// Extracts the number from a name such as `1`, `S1`, `node-1` or `Server1`.
 pub(crate) fn number(name: &str) -> Option<u16> {
     const NOUNS: [&str; 10] = ["", "s", "n", "p", "r", "server", "node", "peer", "raft", "replica"];
     let noun = name.trim_end_matches(|it: char| it.is_ascii_digit());
@@ -138,12 +142,13 @@ pub(crate) fn number(name: &str) -> Option<u16> {
     NOUNS.iter().any(|it| it.eq_ignore_ascii_case(noun)).then_some(number)
 }
 
-/// True for `1` and `S1`.
+/// Whether the name has a short form such as `1` or `S1`.
 fn is_short(name: &str) -> bool {
     name.strip_prefix(['S', 's']).unwrap_or(name).parse::<u16>().is_ok()
 }
 
-/// `S1`, `0`, `node-a`, `10.0.0.1:7000`, `[::1]:7000`.
+/// Whether `word` can be a server name, such as `S1`, `0`, `node-a`, `10.0.0.1:7000` or
+/// `[::1]:7000`.
 fn is_name(word: &str) -> bool {
     let is_ipv6 = word.starts_with('[') && word.contains("]:");
     let allowed = |it: char| is_name_character(it) || is_ipv6 && "[]%".contains(it);
@@ -154,7 +159,7 @@ pub(crate) fn is_name_character(character: char) -> bool {
     character.is_alphanumeric() || "-_.:/@".contains(character)
 }
 
-/// Orders names as people do, `S2` before `S10`.
+/// Compares names in natural order, with `S2` before `S10`.
 pub(crate) fn compare(a: &str, b: &str) -> Ordering {
     fn key(name: &str) -> (&str, Option<u64>, &str) {
         let letters = name.trim_end_matches(|it: char| it.is_ascii_digit());

@@ -1,4 +1,4 @@
-//! Where a format puts what a line says.
+//! [`Output`], into which the format parsers write the events of one line.
 
 use super::names::{NameError, Names};
 use super::time::Timestamp;
@@ -6,7 +6,7 @@ use crate::context::Detail;
 use crate::event::{Content, EventKind, Message, Server};
 use std::collections::BTreeMap;
 
-/// The most Raft groups in one log.
+/// The maximum number of Raft groups in one log.
 const MAX_GROUPS: usize = 1 << 16;
 
 /// The Raft groups of a log. The first has no name, and is the only one in most logs.
@@ -24,12 +24,12 @@ impl Default for Groups {
 
 /// Collects the events of one line. Formats keep no state, because lines may come in any order.
 ///
-/// A format that finds nothing just returns: the names that it asked for are forgotten.
+/// A format that finds nothing just returns, and the names that it registered are discarded.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Output {
     pub(super) groups: Groups,
     pub(super) group: usize,
-    /// How many names the group had before this line.
+    /// The number of names that the group had before this line.
     known: usize,
     pub(super) speaker: Option<Server>,
     pub(super) time: Option<Timestamp>,
@@ -39,7 +39,7 @@ pub(crate) struct Output {
 }
 
 impl Output {
-    /// The line is about this Raft group, such as `region 20`. Call it before naming servers.
+    /// Assigns the line to a Raft group, such as `region 20`. Call this before naming any server.
     pub fn group(&mut self, name: &str) -> Option<()> {
         let Groups { names, by_name } = &mut self.groups;
         self.group = match by_name.get(name) {
@@ -55,7 +55,8 @@ impl Output {
         Some(())
     }
 
-    /// The server of this name. If there are too many, that becomes the line's fault.
+    /// Returns the server with this name. If there are too many servers, marks the line as
+    /// malformed.
     pub fn server(&mut self, name: &str) -> Option<Server> {
         let server = self.names().server(name);
         if server == Err(NameError::TooMany) {
@@ -65,20 +66,21 @@ impl Output {
         server.ok()
     }
 
-    /// A server that the line names by its ID, where other lines give its address.
+    /// Returns the server for an ID, where other lines give its address.
     pub fn server_by_id(&mut self, id: &str) -> Option<Server> {
         self.names().id(id).ok()
     }
 
-    /// This ID belongs to that server. The line needs an event too.
+    /// Records `id` as an alias of `server`. The alias is kept only if the line also yields an
+    /// event.
     pub fn alias(&mut self, id: &str, server: Server) {
         if let Some(id) = self.server_by_id(id) {
             self.names().alias(id, server);
         }
     }
 
-    /// Who printed the line. Without one, it is whoever prints the other lines of the same file and
-    /// prefix, or else a server with the name of that.
+    /// Sets the server that printed the line. The default is the speaker of the other lines with
+    /// the same file and prefix, or else a server named after the file or prefix.
     pub fn speaker(&mut self, name: &str) -> Option<Server> {
         self.speaker = self.server(name);
         self.speaker
@@ -89,13 +91,13 @@ impl Output {
         self.time = Some(time);
     }
 
-    /// The line may mean something else, so no accusation may rest on it.
+    /// Marks the line's interpretation as uncertain, so that it cannot prove a violation.
     pub fn guess(&mut self) {
         self.is_guess = true;
     }
 
-    /// A `Lead` of term 0 gets the term of the server's earlier lines. A `Start` of term 0 means an
-    /// empty disk only if its log is known to be empty.
+    /// Emits an event. A `Lead` of term 0 later gets the term of the server's earlier lines. A
+    /// `Start` of term 0 means an empty disk only if its log is known to be empty.
     pub fn event(&mut self, what: EventKind) {
         self.events.push((what, None));
     }
@@ -116,7 +118,8 @@ impl Output {
         self.event(EventKind::Received(Message { peer, id: 0, content }));
     }
 
-    /// The line almost says something. The first reason is kept, and shown if no format reads it.
+    /// Marks the line as malformed. The first reason is kept, and shown if no format parses the
+    /// line.
     pub fn fault(&mut self, why: String) {
         self.fault.get_or_insert(why);
     }
@@ -129,7 +132,7 @@ impl Output {
         !self.events.is_empty()
     }
 
-    /// Undoes a format's attempt, except for its fault.
+    /// Undoes a format's attempt, except for its error message.
     pub fn discard(&mut self) {
         let known = self.known;
         if self.names().len() > known {

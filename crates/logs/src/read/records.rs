@@ -1,4 +1,4 @@
-//! The events of a log in the order of its lines, before speakers and clocks are resolved.
+//! Collects the events of a log in line order, before `assemble` resolves their speakers and times.
 
 use super::FAULTS_KEPT;
 use super::envelope::{self, Envelope};
@@ -14,20 +14,20 @@ use crate::format::{self, Mappings};
 use crate::log::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// No index is above this one, so that counting on from it never overflows.
+/// The largest accepted log index, low enough that arithmetic on it cannot overflow.
 const MAX_INDEX: u64 = u64::MAX / 4;
 
-/// Further prefixes of one file are not told apart.
+/// The maximum number of distinct prefixes tracked in one file.
 const MAX_SOURCES: usize = 1000;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Records {
-    /// These three have an element for each event. `Event::at_us` is not set yet.
+    /// `events`, `contexts` and `origins` are parallel vectors. `Event::at_us` is not set yet.
     pub events: Vec<Event>,
     pub contexts: Vec<Context>,
     pub origins: Vec<Origin>,
     pub streams: Vec<Stream>,
-    /// The tester's lines, with their numbers.
+    /// The test markers, with their line numbers.
     pub marks: Vec<(u32, Mark)>,
     pub skipped: usize,
     pub faults: Vec<Fault>,
@@ -41,7 +41,7 @@ pub(crate) struct Records {
     sources: BTreeMap<String, usize>,
 }
 
-/// Where an event comes from.
+/// The stream and Raft group that an event comes from.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Origin {
     pub stream: u32,
@@ -55,12 +55,12 @@ pub(crate) struct Origin {
 pub(crate) struct Stream {
     pub file: usize,
     pub source: Option<String>,
-    /// The last time of the program, and of the collector when it got that line.
+    /// The program's last timestamp, and the collector's timestamp for the same line.
     last: Option<Timestamp>,
     last_collected: Option<Timestamp>,
-    /// The format of its last event, if that is of a production server with one Raft group.
+    /// The format of the last event, if that is from a production server with one Raft group.
     production: Option<Format>,
-    /// Its last line with a time, if that is no event.
+    /// The last line with a timestamp, if it came after the last event.
     end: Option<(u32, Timestamp)>,
 }
 
@@ -69,8 +69,8 @@ impl Records {
         Self { mappings, ..Self::default() }
     }
 
-    /// A healthy server prints nothing about Raft for hours, so its last line becomes a note that
-    /// says how long it is known to have run.
+    /// Finishes a file. A healthy server prints nothing about Raft for hours, so each stream's last
+    /// line becomes a note that shows how long the server ran.
     pub fn end_file(&mut self) {
         for stream in std::mem::take(&mut self.sources).into_values().take(MAX_SERVERS) {
             let Stream { production: Some(format), end: Some((line, time)), .. } =
@@ -102,8 +102,8 @@ impl Records {
         self.streams[self.origins[position as usize].stream as usize].file
     }
 
-    /// Turns the events at these positions into notes of the first server, because they name one
-    /// beyond the limit.
+    /// Turns the events at these positions into notes of the first server, because they name a
+    /// server beyond the limit.
     pub fn void(&mut self, positions: &BTreeSet<usize>) {
         for position in positions {
             let event = &mut self.events[*position];
@@ -204,8 +204,9 @@ impl Records {
 }
 
 impl Stream {
-    /// The program's time. A line without one, such as a panic, goes by how long after the last line
-    /// the collector got it, because the collector may be in another zone.
+    /// Returns a line's time on the program's clock. A line without its own timestamp, such as a
+    /// panic, is placed by the collector's time since the previous line, because the collector may
+    /// be in another zone.
     fn time(&mut self, own: Option<Timestamp>, collected: Option<Timestamp>) -> Option<Timestamp> {
         let collected = collected.map(|it| it.nearest_to(self.last_collected));
         let time = match (own, self.last.zip(self.last_collected)) {
@@ -218,7 +219,7 @@ impl Stream {
     }
 }
 
-/// Where a part stands in the text that it is a slice of.
+/// Returns the byte range of `part` within `text`, if it is a slice of it.
 fn span(text: &str, part: &str) -> Option<(u16, u16)> {
     let start = part.as_ptr().addr().checked_sub(text.as_ptr().addr())?;
     let end = Some(start + part.len()).filter(|end| *end <= text.len())?;

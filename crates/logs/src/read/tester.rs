@@ -1,12 +1,14 @@
-//! Recognises the lines of `go test`, of `raftbank test`, and of the testers of MIT's 6.824 and 6.5840.
+//! Recognises test-harness lines: those of `go test`, of `raftbank test`, and of the testers of
+//! MIT's 6.824 and 6.5840 courses.
 
 use super::line::Line;
 use super::names;
 
-/// Followed by `12,40/57 A sentence.`: the lines of the proof, and this line's own number.
+/// The prefix of a failure line of `raftbank test`. It is followed by `12,40/57 A sentence.`: the
+/// lines of the proof, this line's own number, and a description.
 pub(crate) const FAILURE_PREFIX: &str = "RAFTBANK FAILED proof=";
 
-/// A line of the tester.
+/// A test-harness line that marks the start, the verdict or a property of a test.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Mark {
     /// `=== RUN TestName`, before the test's servers start.
@@ -18,7 +20,7 @@ pub(crate) enum Mark {
     Passed(Option<String>),
     /// `--- FAIL: TestName`, or a message with which the tester ends the process.
     Failed(Option<String>),
-    /// Why a test failed. It stands before or after the verdict.
+    /// The reason for a failure, printed before or after the verdict.
     Reason,
     /// `=== PAUSE`: tests run at the same time, so their lines are mixed.
     Parallel,
@@ -49,7 +51,7 @@ const SHARDED_TESTS: [&str; 15] = [
 const TESTER_FILES: [&str; 7] =
     ["config", "test", "testing", "kvtest", "tester", "annotation", "server"];
 
-/// How the testers' complaints begin, after the file's name or a date.
+/// The beginnings of the testers' failure messages, after the file name or date.
 const COMPLAINTS: [&str; 16] = [
     "apply error",
     "expected one leader",
@@ -70,7 +72,7 @@ const COMPLAINTS: [&str; 16] = [
 ];
 
 impl Mark {
-    /// True if the test runs several Raft groups, each of which counts its servers from 0.
+    /// Whether the test runs several Raft groups, each of which numbers its servers from 0.
     pub fn is_sharded(&self) -> bool {
         let name = match self {
             Self::Run(name) | Self::Title { title: name, .. } => name,
@@ -96,8 +98,8 @@ pub(super) fn parse(line: &Line) -> Option<Mark> {
     match text.as_bytes().first()? {
         b'=' | b'-' | b'.' | b'F' | b'o' => go_test(text).or_else(|| course(text, false)),
         b'{' => None,
-        // Of the lines behind a date, only those of `log.Fatalf` are the tester's. Students' own may
-        // look like a title, but stand elsewhere.
+        // After a date, only `log.Fatalf` lines are the tester's. A student's own line may look
+        // like a title, but not at the start of the line.
         _ if line.time.is_some() => fatal(&line.message).or_else(|| course(text, true)),
         _ => course(text, false),
     }
@@ -125,11 +127,11 @@ fn go_test(text: &str) -> Option<Mark> {
     package.contains("shardkv").then_some(Mark::Sharded)
 }
 
-/// `has_time` if a time stands somewhere in the line.
+/// Recognises a line of the MIT course's tester. `has_time` tells whether the line has a timestamp.
 fn course(text: &str, has_time: bool) -> Option<Mark> {
     let title = text.trim_end_matches(['.', ' ']);
     let is_title = text.starts_with("Test (") && text.contains("):") || text.starts_with("Test:");
-    // Since 2025 a title ends so, and may begin with anything.
+    // Since 2025, a title ends like this and may begin with anything.
     if is_title || text.ends_with("reliable network)...") {
         let may_share_cluster = text.starts_with("Test:");
         return Some(Mark::Title { title: title.to_owned(), may_share_cluster });
@@ -159,7 +161,8 @@ fn ends_process(text: &str) -> bool {
             .any(|it| text.strip_prefix("fatal error: ").is_some_and(|why| why.starts_with(it)))
 }
 
-/// The tester ends the process at once, without `--- FAIL`, when servers apply different commands.
+/// Recognises the messages with which the tester exits without `--- FAIL`, as when servers apply
+/// different commands.
 fn fatal(message: &str) -> Option<Mark> {
     let message = message.trim_start_matches(|it: char| it.is_ascii_digit() || it == ' ');
     let message = location(message).map_or(message, |(_, message)| message);
@@ -167,7 +170,7 @@ fn fatal(message: &str) -> Option<Mark> {
     is_fatal.iter().any(|it| message.starts_with(it)).then_some(Mark::Failed(None))
 }
 
-/// The file and the message of `config.go:12: message`, if it is one of the tester's.
+/// Splits `config.go:12: message` into file and message, if the file is one of the tester's.
 fn location(text: &str) -> Option<(&str, &str)> {
     let (word, message) = text.split_once(' ')?;
     let (file, line) = word.strip_suffix(':')?.split_once(".go:")?;
@@ -182,7 +185,7 @@ fn is_complaint(message: &str) -> bool {
         || parts.iter().any(|it| message.contains(it))
 }
 
-/// True if a message begins as students' lines do: with a bracket, a counter or a server.
+/// Whether a message begins as students' lines do: with a bracket, a counter or a server.
 fn is_debug_output(message: &str) -> bool {
     let mut words = message.split([' ', ':']).filter(|word| !word.is_empty());
     let (first, second) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());

@@ -10,10 +10,10 @@ use std::ops::Range;
 pub(crate) const SECOND_US: u64 = 1_000_000;
 pub(crate) const DAY_US: u64 = 86_400 * SECOND_US;
 
-/// The year of dates that have none. It has a 29 February.
+/// The year assumed for dates without one. It is a leap year, so that 29 February parses.
 const DEFAULT_YEAR: i16 = 2000;
 
-/// A timestamp begins within so many bytes of its line.
+/// A timestamp must begin within this many bytes of the start of its line.
 const SEARCH_BYTES: usize = 128;
 
 /// Date formats, each with the length of its text.
@@ -37,20 +37,20 @@ pub struct Timestamp {
     pub(crate) clock: Clock,
 }
 
-/// What a [`Timestamp`] counts from. Later ones say more.
+/// The origin of a [`Timestamp`]. Later variants carry more information.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Clock {
-    /// Some start, in a stated unit.
+    /// An arbitrary start, with a stated unit.
     Elapsed,
-    /// Some start, in a number without a unit that is taken for milliseconds.
+    /// An arbitrary start, with a unitless number that is assumed to be milliseconds.
     Unitless,
     /// Midnight.
     Day,
-    /// 1970, with [`DEFAULT_YEAR`] as the year.
+    /// The Unix epoch, for a date whose year is assumed to be [`DEFAULT_YEAR`].
     Year,
-    /// 1970, in an unknown zone.
+    /// The Unix epoch, in an unknown time zone.
     Local,
-    /// 1970.
+    /// The Unix epoch, in UTC.
     Utc,
 }
 
@@ -59,24 +59,24 @@ impl Timestamp {
         Self { us, clock: Clock::Elapsed }
     }
 
-    /// True if it is a time of day, and not the time since some start.
+    /// Whether this is a time of day, rather than the time since an arbitrary start.
     pub fn is_wall_clock(self) -> bool {
         !matches!(self.clock, Clock::Elapsed | Clock::Unitless)
     }
 
-    /// True if the line gave its zone, so that the time is shown in UTC.
+    /// Whether the line gave its time zone, so that the time is shown in UTC.
     pub fn is_utc(self) -> bool {
         self.clock == Clock::Utc
     }
 
-    /// The same clock, so many microseconds later.
+    /// Returns this time shifted by `us` microseconds.
     #[must_use]
     pub fn offset(self, us: i64) -> Self {
         Self { us: self.us.saturating_add_signed(us), ..self }
     }
 
-    /// Continues from the previous line over midnight or New Year, if the date or the year is not
-    /// printed. Logs that run backwards are continued backwards.
+    /// Picks the day or year, if that is not printed, that puts this time nearest to `previous`.
+    /// This carries a log over midnight or New Year in either direction.
     pub(crate) fn nearest_to(self, previous: Option<Self>) -> Self {
         let period = match self.clock {
             Clock::Day => DAY_US,
@@ -92,7 +92,8 @@ impl Timestamp {
     }
 }
 
-/// `14:03:05`, or `3.412 s`. With `{:#}`, a time of day has milliseconds if it has a fraction.
+/// Formats as `14:03:05` or `3.412 s`. With `{:#}`, a time of day has milliseconds if it has a
+/// fraction.
 impl fmt::Display for Timestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (seconds, ms) = (self.us / SECOND_US, self.us / 1000 % 1000);
@@ -108,14 +109,16 @@ impl fmt::Display for Timestamp {
     }
 }
 
-/// Finds dates and times of day. It remembers the last date, which the next line mostly repeats.
+/// Finds dates and times of day in text. It caches the last date, which the next line usually
+/// repeats.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Finder {
     last_dates: [Option<(String, u64, Clock)>; 2],
 }
 
 impl Finder {
-    /// The first time of day near the start of a text, with its date and zone, and where it stands.
+    /// Returns the first time of day near the start of `text`, with its date and zone, and its byte
+    /// range.
     pub fn find(&mut self, text: &str) -> Option<(Timestamp, Range<usize>)> {
         let bytes = text.as_bytes();
         let head = &bytes[..bytes.len().min(SEARCH_BYTES)];
@@ -144,7 +147,8 @@ impl Finder {
         Some((timestamp, start - length..end))
     }
 
-    /// The date at the end of a text: its length with the separator, and its midnight.
+    /// Parses the date at the end of `before`. Returns its length with the separator, its midnight
+    /// and its clock.
     fn date(&mut self, before: &str) -> Option<(usize, u64, Clock)> {
         let before = before
             .strip_suffix(" @ ")
@@ -167,13 +171,13 @@ impl Finder {
             let clock = if year.is_some() { Clock::Local } else { Clock::Year };
             Some((text, u64::try_from(midnight.as_microsecond()).ok()?, clock))
         })?;
-        // A prefix without a year and the line behind it each keep a date.
+        // Two cache slots: one for a collector's date without a year, one for the line's own date.
         self.last_dates[usize::from(clock == Clock::Year)] = Some((date.to_owned(), us, clock));
         Some((date.len() + separator, us, clock))
     }
 }
 
-/// The zone at the start of a text, and its length.
+/// Parses the time zone at the start of `text`, and returns it with its length.
 fn zone(text: &str) -> Option<(Offset, usize)> {
     if let Some(name) = ["Z", " UTC"].into_iter().find(|name| text.starts_with(name)) {
         return Some((Offset::UTC, name.len()));
@@ -188,7 +192,7 @@ fn zone(text: &str) -> Option<(Offset, usize)> {
     })
 }
 
-/// A word that counts time: `000412`, `412ms`, `412us`, `0.412s`, or a time since 1970.
+/// Parses a time counter: `000412`, `412ms`, `412us`, `0.412s`, or a Unix time.
 pub(crate) fn counter(word: &str) -> Option<Timestamp> {
     let word = word.trim_matches(['[', ']', '(', ')', ',', '|']);
     if !word.starts_with(|it: char| it.is_ascii_digit()) {
@@ -216,7 +220,7 @@ pub(crate) fn counter(word: &str) -> Option<Timestamp> {
     Some(Timestamp::elapsed((number.parse::<f64>().ok()? * unit_us).round() as u64))
 }
 
-/// Seconds since 1970, as zap prints them.
+/// Parses Unix time in seconds, as the zap logger prints it.
 pub(crate) fn unix_seconds(number: &str) -> Option<Timestamp> {
     let seconds: f64 = number.parse().ok()?;
     Some(Timestamp { us: (seconds * 1e6).round() as u64, clock: Clock::Utc })

@@ -1,4 +1,7 @@
-//! Counts the lines that no format understood, so that the user can give them a meaning.
+//! Groups and counts the lines that no format understood, so that the user can write patterns for
+//! them.
+//!
+//! A *shape* is the text of such a line with its numbers replaced by placeholders.
 
 use super::line::Line;
 use crate::format;
@@ -7,23 +10,23 @@ use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// How many words are kept that stand where a kind should.
+/// The maximum number of unknown keywords kept.
 const WORDS_KEPT: usize = 100;
 
-/// How many shapes are counted at once, and how many are reported.
+/// The maximum numbers of shapes counted at once and of shapes reported.
 const SHAPES_COUNTED: usize = 1024;
 const SHAPES_REPORTED: usize = 20;
 
-/// A shape ends after so many bytes, of which a number counts as one.
+/// The maximum length of a shape, where a number counts as one byte.
 const SHAPE_BYTES: usize = 120;
 
-/// No more of a line is looked at.
+/// The maximum number of bytes examined in a line.
 const SAMPLE_BYTES: usize = 512;
 
-/// A word of so many hexadecimal digits is an ID or a hash.
+/// A word with at least this many hexadecimal digits is an ID or a hash.
 const ID_DIGITS: usize = 8;
 
-/// A shorter number at the start of a line may be a server.
+/// The minimum length of a leading time counter. A shorter number may be a server.
 const COUNTER_DIGITS: usize = 4;
 
 const FNV_PRIME: u64 = 0x0100_0000_01b3;
@@ -45,7 +48,7 @@ const SERVER_WORDS: [&str; 14] = [
     "节点",
 ];
 
-/// Unread lines that differ only in their numbers.
+/// A group of unread lines that differ only in their numbers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Shape {
@@ -59,7 +62,7 @@ pub struct Shape {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Unread {
     words: BTreeMap<String, usize>,
-    /// By the hash of their pieces.
+    /// The shapes, keyed by a hash of their pieces.
     shapes: BTreeMap<u64, Sample>,
 }
 
@@ -128,7 +131,7 @@ impl Unread {
         self.shapes.retain(|_, sample| rank(sample) > median);
     }
 
-    /// Words and shapes, the most frequent first.
+    /// Returns the unknown keywords and the shapes, most frequent first.
     pub fn finish(self) -> (UnknownWords, Vec<Shape>) {
         let mut words: Vec<_> = self.words.into_iter().collect();
         words.sort_by_key(|(_, count)| Reverse(*count));
@@ -169,7 +172,7 @@ impl Sample {
     }
 }
 
-/// A message without the counter, the date and the source path in front of it.
+/// Strips the counter, the date and the source path from the start of a message.
 fn without_header(mut message: &str) -> &str {
     if let Some((first, rest)) = message.split_once([' ', '\t']) {
         let is_stamp = first.bytes().all(|it| it.is_ascii_digit() || b"/-".contains(&it));
@@ -181,7 +184,7 @@ fn without_header(mut message: &str) -> &str {
     path.map_or(message, |length| message[length..].trim_start_matches([':', ' ', '\t']))
 }
 
-/// True for the last lines of `go test`.
+/// Whether the line is one of `go test`'s closing summary lines.
 fn is_summary(text: &str) -> bool {
     matches!(text, "PASS" | "FAIL" | "ok")
         || ["ok  ", "ok\t", "FAIL\t", "FAIL  ", "exit status "]
@@ -189,7 +192,7 @@ fn is_summary(text: &str) -> bool {
             .any(|it| text.starts_with(it))
 }
 
-/// What a number may be, going by the word before it.
+/// Returns the placeholders that may fit a number, judging by the word before it.
 fn placeholders(label: &str, number: &str, before: &str) -> &'static [&'static str] {
     let label = label.to_ascii_lowercase().replace('_', "");
     let is_small = number.len() <= 2;
@@ -235,10 +238,10 @@ fn pieces(mut text: &str) -> impl Iterator<Item = (Piece, &str)> {
     })
 }
 
-/// True at the start of `LOG1`.
+/// Whether `text` starts with a numbered topic such as `LOG1`.
 fn is_numbered_topic(text: &str) -> bool {
     let letters = run(text.as_bytes(), u8::is_ascii_uppercase);
-    // Two more bytes show whether the word ends behind one digit.
+    // Two more bytes show whether the word ends after one digit.
     let head = &text.as_bytes()[..text.len().min(letters + 2)];
     let word = &text[..run(head, u8::is_ascii_alphanumeric)];
     let is_label = || !placeholders(&word[..letters], "", " ").is_empty();

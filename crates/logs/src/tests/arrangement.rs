@@ -1,4 +1,5 @@
-//! Logs as they come: behind prefixes, in several files, with any clocks, and of several tests.
+//! Tests of real-world input: collector prefixes, several files, skewed clocks, and several tests
+//! in one log.
 
 use super::*;
 use proptest::prelude::*;
@@ -250,7 +251,7 @@ fn many_groups_number_their_own_servers() {
     assert_eq!(log.reading(log.events.len() - 1), "3000 becomes leader in term 6");
 }
 
-/// Parts of lines that the stages after the formats react to.
+/// Generates lines from fragments that exercise the stages after parsing.
 fn any_line() -> impl Strategy<Value = String> {
     let prefix = prop::sample::select(vec![
         "",

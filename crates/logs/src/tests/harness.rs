@@ -1,4 +1,4 @@
-//! Logs that `raftbank test` wrote.
+//! Tests of reading the logs that `raftbank test` writes.
 
 use super::*;
 

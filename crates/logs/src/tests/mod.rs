@@ -1,4 +1,4 @@
-//! What the judges say of short logs, and what becomes of bad ones.
+//! Tests of the checkers on short logs, and of the handling of unusable or malformed input.
 
 mod arrangement;
 mod harness;
@@ -9,7 +9,7 @@ fn report(text: &str) -> Report {
     examine(text.as_bytes()).unwrap_or_else(|why| panic!("{why}\n{text}"))
 }
 
-/// What is found, as one text.
+/// Returns the texts of all findings, joined by spaces.
 fn found(text: &str) -> String {
     let found = report(text).findings;
     found.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(" ")
@@ -37,18 +37,18 @@ fn a_forgotten_vote_is_told_with_the_leaders_that_it_made() {
     assert_eq!(report.verdicts[Property::OneVote as usize].broken, 1);
 }
 
-/// Mistakes that people make who write a Raft, with the sentence that names each.
+/// Common implementation bugs, each with the sentence that should identify it.
 #[test]
 fn the_cause_is_named() {
     for (log, expected) in [
         (
-            // It goes on as leader, in the term of its successor.
+            // A deposed leader keeps sending in its successor's term.
             "1 LEAD S1 term=1\n2 APPEND S1 -> S2 term=1 n=0\n3 LEAD S3 term=2\n\
              4 FOLLOW S1 term=2\n5 APPEND S1 -> S2 term=2 n=0\n6 APPEND S1 -> S2 term=2 n=0\n",
             "S1 sent entries in term 2, which S3 led. S1 had led term 1, and did not stop.",
         ),
         (
-            // It counts answers that come late.
+            // A candidate counts late votes from an earlier term.
             "1 VOTE S1 -> S2 term=1\n1 VOTE S1 -> S3 term=1\n2 VOTE S1 -> S2 term=2\n\
              3 GRANT S2 -> S1 term=1\n3 GRANT S3 -> S1 term=1\n4 LEAD S1 term=2\n\
              5 VOTE S2 -> S3 term=2\n6 GRANT S3 -> S2 term=2\n7 LEAD S2 term=2\n",
@@ -56,7 +56,7 @@ fn the_cause_is_named() {
              term 1 it had 3.",
         ),
         (
-            // It counts itself, and one that refused.
+            // A leader counts itself and a follower that refused.
             "1 LEAD S1 term=1\n2 STORE S1 index=1 term=1 value=a\n3 COMMIT S1 index=1\n\
              4 LEAD S2 term=2\n5 STORE S2 index=1 term=2 value=b\n6 STORE S3 index=1 term=2 value=b\n\
              7 COMMIT S2 index=1\n",
@@ -64,7 +64,7 @@ fn the_cause_is_named() {
              had stored it.",
         ),
         (
-            // An old message makes it forget newer entries.
+            // A stale message makes a follower drop newer entries.
             "1 LEAD S1 term=1\n2 STORE S1 index=1 term=1\n2 STORE S1 index=2 term=1\n\
              3 STORE S2 index=1 term=1\n3 STORE S2 index=2 term=1\n4 ACK S2 -> S1 term=1 index=2\n\
              5 COMMIT S1 index=2\n6 TRUNCATE S2 index=2\n7 LEAD S2 term=2\n",
@@ -72,7 +72,7 @@ fn the_cause_is_named() {
              dropped it.",
         ),
         (
-            // It commits what it has sent, before anybody has it.
+            // A leader commits what it has sent, before any follower has stored it.
             "1 LEAD S1 term=1\n2 STORE S1 index=1 term=1\n3 STORE S2 index=1 term=1\n\
              4 STORE S1 index=2 term=1\n5 COMMIT S1 index=2\n6 LEAD S2 term=2\n",
             "S2 led term 2 without entry 2, which S1 had committed. S1 committed it when 1 of 2 \
@@ -83,7 +83,7 @@ fn the_cause_is_named() {
     }
 }
 
-/// What servers leave unsaid is never held against them.
+/// Information that servers omit never leads to a finding.
 #[test]
 fn in_doubt_nothing_is_broken() {
     for (why, text) in [
@@ -155,7 +155,7 @@ fn lines_out_of_order_are_put_in_order() {
     assert_eq!(found(&lines.join("\n")), expected);
 }
 
-/// Pieces of any size, and characters that they cut in two.
+/// Chunks may have any size, and may split a UTF-8 character.
 #[test]
 fn pieces_make_no_difference() {
     let text = format!("prose: grüße\r\n{FORGETFUL}");
@@ -209,7 +209,7 @@ fn what_cannot_be_used_is_explained() {
     }
 }
 
-/// Numbers that are meant to make a judge count to them, and a log that ends anywhere.
+/// Huge numbers must not make a checker overflow or loop up to them, wherever the log is truncated.
 #[test]
 fn hostile_logs_are_read_to_their_end() {
     for most in [u64::MAX, u64::MAX / 4] {
@@ -241,7 +241,7 @@ fn a_log_may_have_words_of_its_own() {
     assert_eq!(report.findings[0].text, "S1 and S2 both led term 1.");
 }
 
-/// Clocks count from midnight, or from 1970.
+/// Wall-clock times count from midnight or from 1970.
 #[test]
 fn a_log_with_the_times_of_a_clock_begins_at_zero() {
     let report = report("10:00:00.250 LEAD S1 term=4\n10:00:00.300 CRASH S1\n");
@@ -249,7 +249,7 @@ fn a_log_with_the_times_of_a_clock_begins_at_zero() {
     assert_eq!(times, [0, 50_000]);
 }
 
-/// Many print neither that they stand for election nor that they follow.
+/// Many programs print neither that they start an election nor that they become followers.
 #[test]
 fn roles_follow_from_what_is_sent() {
     let report = report(

@@ -1,23 +1,24 @@
-//! The messages that are in flight at a moment.
+//! Finds the messages that are in flight at a moment.
 //!
-//! A message has arrived once its receiver speaks of its sender. One that is followed by another
-//! before that, or whose receiver never does, is shown for a short while.
+//! A message has arrived once a line of its receiver mentions its sender. If the sender sends again
+//! before that, or the receiver never mentions it, the message is shown for a short fixed time.
 
 use super::Replay;
 use crate::{Content, Detail, EventKind, Log, Server};
 use raftbank_raft::base::{Index, Term};
 use raftbank_view::{MessageKind, MessageView, Party};
 
-/// So many events before a moment are searched for messages, and after each for its arrival.
+/// The number of events searched before a moment for messages, and after each message for its
+/// arrival.
 const SEARCHED: usize = 128;
 
-/// How long a message is shown whose arrival the log does not show.
+/// The display time of a message whose arrival is not in the log.
 const UNANSWERED_US: u64 = 20_000;
 
-/// No message is shown for longer.
+/// The maximum display time of a message.
 const FLIGHT_US_MAX: u64 = 1_000_000;
 
-/// A message that was just sent is already this far, so that it stands clear of its sender.
+/// The initial progress of a message, so that it is drawn clear of its sender.
 const HEAD_START: f64 = 0.3;
 
 pub(super) fn at(replay: &Replay, log: &Log, end: usize, at_us: u64) -> Vec<MessageView> {

@@ -1,7 +1,7 @@
-//! Any moment of a run as a [`ClusterView`], with what else the log says of each server by then.
+//! Reconstructs the cluster at any moment of a run as a [`ClusterView`], for the log viewer.
 //!
-//! A view holds what servers said of themselves. It stops holding it once that is stale: see
-//! [`ServerFacts::silent_since`]. A file that ends is never taken for a crash.
+//! A view shows what each server last printed about itself, until that becomes stale: see
+//! [`ServerFacts::silent_since`]. The end of a file is never treated as a crash.
 
 mod flights;
 mod state;
@@ -14,13 +14,14 @@ use raftbank_view::ClusterView;
 use state::{Cluster, State};
 use std::ops::Range;
 
-/// So many events lie between two checkpoints, and are replayed for a moment at most.
+/// The number of events between checkpoints, and so the most that are replayed for one moment.
 const CHECKPOINT_EVENTS: usize = 4096;
 
-/// Servers report one change within this time of each other, so a shorter silence means nothing.
+/// Servers report the same change within this time of each other, so a shorter silence is
+/// insignificant.
 const SILENCE_US: u64 = 2_000_000;
 
-/// Gives moments of one run in any order, each in a time that does not grow with the log.
+/// Random access to the moments of one run, each in a time that does not grow with the log.
 #[derive(Clone, Debug)]
 pub struct Replay {
     events: Range<usize>,
@@ -38,45 +39,47 @@ pub struct Replay {
 #[non_exhaustive]
 pub struct Moment {
     pub view: ClusterView,
-    /// One for each of the view's servers.
+    /// One element for each of the view's servers.
     pub facts: Vec<ServerFacts>,
 }
 
-/// What a [`ClusterView`] has no place for. Events are given by their positions in [`Log::events`].
+/// Facts about a server that a [`ClusterView`] cannot hold. Events are positions in
+/// [`Log::events`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ServerFacts {
-    /// Its latest event so far.
+    /// The server's latest event so far.
     pub latest: Option<usize>,
-    /// Its last event in the run, if the log has lines of its own.
+    /// The server's last event in the run, if it printed any line.
     pub last: Option<usize>,
-    /// The event with which it stopped, while it is down.
+    /// The event at which the server stopped, while it is down.
     pub stopped: Option<usize>,
-    /// The event since which nothing is known of it: its file ends there, or it has printed nothing
-    /// while the others moved on or failed to reach it.
+    /// The event after which the server's state is unknown: its file ends there, or it has printed
+    /// nothing while the others moved to a later term or failed to reach it.
     pub silent_since: Option<usize>,
-    /// It asks for pre-votes. The view shows it as a candidate.
+    /// Whether the server is asking for pre-votes. The view shows it as a candidate.
     pub is_pre_candidate: bool,
-    /// How many votes it needs, if the log says.
+    /// The number of votes needed to win, if the log shows it.
     pub quorum: Option<usize>,
-    /// How many elections it has begun since it last had a leader or an answer.
+    /// The number of elections that the server has started since it last had a leader or a reply.
     pub unanswered_rounds: u32,
-    /// The servers that it has asked in those.
+    /// The servers that it asked for votes in those elections.
     pub asked: Vec<ServerId>,
-    /// The servers that it says it cannot reach. Nothing is known of its other links.
+    /// The servers that it reports as unreachable. The state of its other links is unknown.
     pub unreachable: Vec<ServerId>,
-    /// The servers to which `raftbank test` has cut its link, and those to which it has made it bad.
+    /// The servers to which `raftbank test` has cut this server's link, and those to which it has
+    /// degraded it.
     pub cut: Vec<ServerId>,
     pub degraded: Vec<ServerId>,
-    /// Its latest request from a client, or answer to one.
+    /// The server's latest client request or reply.
     pub client_event: Option<usize>,
-    /// Where its log ends, if it said so. The term is 0 if it did not give one.
+    /// The end of the server's log, if it printed that. The term is 0 if it gave none.
     pub log_end: Option<Position>,
 }
 
 impl Replay {
-    /// Reads the run at this position of [`Log::run_details`] once. Of more than 25 servers, those
-    /// with lines of their own are preferred.
+    /// Indexes the run at this position of [`Log::run_details`] in one pass. If it has more than 25
+    /// servers, those that printed lines are preferred.
     pub fn new(log: &Log, run: usize) -> Self {
         let run = &log.run_details()[run];
         let mut servers: Vec<Server> = run.servers.iter().collect();
@@ -105,13 +108,13 @@ impl Replay {
         Self { events, servers, checkpoints, file_ends, server_ends }
     }
 
-    /// The servers in the order of the views.
+    /// Returns the servers in the order of the views.
     pub fn servers(&self) -> impl Iterator<Item = Server> + '_ {
         self.servers.iter().map(|(server, _)| *server)
     }
 
-    /// The cluster at a time, after the events before position `end`. Several events may have one
-    /// time, so both are needed. `log` is the one that [`Self::new`] was given.
+    /// Returns the cluster at `at_us`, after the events before position `end`. Both are needed
+    /// because several events may have the same time. `log` must be the one given to [`Self::new`].
     pub fn moment(&self, log: &Log, end: usize, at_us: u64) -> Moment {
         let end = end.clamp(self.events.start, self.events.end);
         let checkpoint = (end - self.events.start).saturating_sub(1) / CHECKPOINT_EVENTS;
@@ -140,7 +143,7 @@ impl Replay {
         moment
     }
 
-    /// Whether what the speaker of this event last said is too old to be shown.
+    /// Whether a server's `latest` event is too old for its state to be shown.
     fn is_silent(
         &self,
         log: &Log,
@@ -175,8 +178,9 @@ fn file_of(log: &Log, position: usize) -> usize {
 }
 
 impl Report {
-    /// The cluster after all events up to a time. What the log does not state is unknown, which always
-    /// includes links. Each call reads the whole run: for many moments, use a [`Replay`].
+    /// Returns the cluster after all events up to `at_us`. Whatever the log does not state is
+    /// unknown, which always includes links. Each call reads the whole run; for many moments, use a
+    /// [`Replay`].
     pub fn view_at(&self, at_us: u64) -> ClusterView {
         let log = &self.log;
         let end = log.events.partition_point(|event| event.at_us <= at_us);

@@ -1,4 +1,4 @@
-//! What each server has said of itself so far.
+//! Each server's state during a replay, accumulated from the events so far.
 
 use super::{Replay, ServerFacts};
 use crate::{Content, Detail, EventKind, Log, Position, Said, Server, Servers, Value};
@@ -7,15 +7,15 @@ use raftbank_raft::base::{Index, Membership, ServerId, Term};
 use raftbank_view::{Entry, ServerView, Slot, Status};
 use std::collections::VecDeque;
 
-/// How many of a server's newest entries a view holds.
+/// The number of a server's newest entries that a view holds.
 const WINDOW: usize = 64;
 
-/// A higher index is garbage, such as an unsigned -1. Drawings add to indexes.
+/// A higher index is garbage, such as an unsigned -1, and could overflow in the drawing code.
 const INDEX_MAX: u64 = 1 << 53;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cluster {
-    /// By the servers' numbers.
+    /// Indexed by server number.
     states: Vec<State>,
 }
 
@@ -23,7 +23,7 @@ pub(super) struct Cluster {
 pub(super) struct State {
     pub latest: Option<usize>,
     pub stopped: Option<usize>,
-    /// Since its latest event, another server has failed to reach it.
+    /// Whether another server has failed to reach this one since its latest event.
     is_missed: bool,
     role: Option<Role>,
     is_pre_candidate: bool,
@@ -37,15 +37,16 @@ pub(super) struct State {
     unanswered_rounds: u32,
     asked: Servers,
     unreachable: Servers,
-    /// Its links to these are faulty, whether it runs or not.
+    /// The servers to which its link is cut or degraded. This persists across restarts.
     cut: Servers,
     degraded: Servers,
     client_event: Option<usize>,
     commit: Option<u64>,
     log_end: Option<Position>,
-    /// It prints the entries that it stores. If not, its log grows unseen while it has a leader.
+    /// Whether the server prints the entries that it stores. If not, its log grows unseen while it
+    /// has a leader.
     prints_entries: bool,
-    /// Its newest entries, by rising index.
+    /// The server's newest entries, by ascending index.
     entries: VecDeque<(Position, Option<Value>)>,
 }
 
@@ -147,7 +148,7 @@ impl State {
         self.answered();
     }
 
-    /// A role and a vote last for one term.
+    /// Advances to a later term, which resets the role and the vote.
     fn enter_term(&mut self, term: u32) {
         if term <= self.term {
             return;
@@ -188,7 +189,8 @@ impl State {
         }
     }
 
-    /// A stated term is taken even if it is lower, because that is what the server said.
+    /// Changes the role. A stated term is adopted even if it is lower, because the view shows what
+    /// the server printed.
     fn take_role(&mut self, role: Role, term: u32) {
         if self.role == Some(Role::Leader) {
             self.leader = None;
@@ -249,7 +251,8 @@ impl State {
         }
     }
 
-    /// Whoever sends a message of its term has a role, though it may not print that.
+    /// Infers the role from a message sent in the current term, since the log may not print role
+    /// changes.
     fn send(&mut self, own: Server, Said { peer, content, .. }: Said) {
         let term = content.term();
         if term < self.term {

@@ -1,4 +1,5 @@
-//! Finds innocent explanations for what looks like a broken promise in free text.
+//! Looks for benign explanations of apparent invariant violations in free-text logs, such as
+//! several tests in one file, or a printed number that is not really the term.
 
 use super::{Lines, is_prose, prose};
 use crate::context::{Context, Detail};
@@ -7,17 +8,19 @@ use crate::read::names::MAX_SERVERS;
 use crate::read::time::SECOND_US;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Two winners of one election are closer than this, even by a clock of whole seconds.
+/// Two winners of the same election are closer in time than this, even with whole-second
+/// timestamps.
 const ELECTION_US: u64 = 2 * SECOND_US;
 
-/// The same for a log without times.
+/// The same bound in lines, for a log without timestamps.
 const ELECTION_LINES: u32 = 300;
 
 const SEVERAL_TESTS: &str =
     "the log may hold several tests, without the tester's lines between them";
 const CONSTANT: &str = "the printed term never changes, so it may be something else";
 
-/// A vote may be printed with the voter's old term. It is certain only if its candidate stood in it.
+/// Marks a vote as a guess unless its candidate ran in that term, because a voter may print its old
+/// term.
 pub(super) fn check_votes(lines: &mut Lines) {
     let stands = |event: &Event| match event.what {
         EventKind::Timeout { term }
@@ -36,7 +39,8 @@ pub(super) fn check_votes(lines: &mut Lines) {
     }
 }
 
-/// Why no finding in these lines is proof. `is_one_test` if the tester's lines enclose them.
+/// Returns the reason, if any, why these lines cannot prove a violation. `is_one_test` means that
+/// test markers enclose them.
 pub(super) fn ambiguity(lines: &Lines, is_one_test: bool) -> Option<&'static str> {
     let lines = || {
         let lines = lines.iter().filter(|(_, context)| is_prose(context));
@@ -51,7 +55,7 @@ pub(super) fn ambiguity(lines: &Lines, is_one_test: bool) -> Option<&'static str
     (is_constant && (has_distant_rivals || wins_again(lines()))).then_some(CONSTANT)
 }
 
-/// Two servers won the same term, but not in one election.
+/// Whether two servers won the same term too far apart to have been in one election.
 fn has_distant_rivals<'a>(
     lines: impl Iterator<Item = (&'a Event, &'a Context)>,
     is_one_test: bool,
@@ -79,7 +83,7 @@ fn has_distant_rivals<'a>(
     false
 }
 
-/// Terms or applied indexes fall back to where a new cluster has them.
+/// Whether terms or applied indexes fall back as they would in a new cluster.
 fn begins_again<'a>(mut lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> bool {
     let (mut terms, mut applied) = ([0; MAX_SERVERS], [None; MAX_SERVERS]);
     let (mut latest_led, mut followed) = (0, [0; MAX_SERVERS]);
@@ -110,7 +114,8 @@ fn begins_again<'a>(mut lines: impl Iterator<Item = (&'a Event, &'a Context)>) -
     })
 }
 
-/// The lead keeps changing hands, or a server stands after it has voted or followed.
+/// Whether the lines imply several terms: the leader keeps changing, or a server starts an election
+/// after it has voted or followed.
 fn wins_again<'a>(lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> bool {
     let mut has_followed = [false; MAX_SERVERS];
     let (mut leader, mut leaderships) = (None, 0);

@@ -1,8 +1,8 @@
-//! Completes free text with what only several lines can show: the terms that lines leave out, which
-//! lines repeat each other, and whether the log is of one cluster at all.
+//! Refines the events of free-text logs with information that spans several lines: omitted terms,
+//! duplicate announcements, and whether the log is of a single cluster at all.
 //!
-//! It goes by the order of the lines, since a student's servers share one process. All that it adds is
-//! a guess.
+//! It relies on the order of the lines, since a student's servers share one process. Everything
+//! that it infers is marked as a guess, so it cannot prove a violation.
 
 mod doubts;
 mod terms;
@@ -16,7 +16,7 @@ use crate::read::names::MAX_SERVERS;
 use crate::read::time::Clock;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The guide's ticks in a millisecond.
+/// The logging guide of MIT's 6.5840 counts time in ticks of 0.1 ms.
 const TICKS_PER_MS: u64 = 10;
 
 /// The events of one Raft group in one section.
@@ -53,7 +53,7 @@ pub(super) fn refine(sections: &mut [Section], records: &mut Records) {
             let ambiguity = doubts::ambiguity(&lines, section.test.is_some());
             section.ambiguity = section.ambiguity.or(ambiguity);
             drop_repeated_victories(&mut lines);
-            // Lines without a group may be those of any.
+            // A line that names no group may belong to any of them.
             for (_, context) in lines.iter_mut().filter(|_| has_groups && group == 0) {
                 context.is_guess |= is_prose(context);
             }
@@ -70,14 +70,14 @@ fn prose<'a>(lines: &'a mut Lines) -> impl Iterator<Item = (&'a mut Event, &'a m
     lines.map(|(event, context)| (&mut **event, &mut **context))
 }
 
-/// Leaves only the term of an event.
+/// Downgrades an event to a note that keeps only its term.
 fn demote(event: &mut Event, context: &mut Context) {
     let term = context.own_term(event);
     (event.what, context.detail) = (EventKind::Note, (term > 0).then_some(Detail::Term(term)));
 }
 
-/// `000412 LEAD S1 …` counts milliseconds in the own format and ticks in the guide's. One log has one
-/// unit, which is that of most lines.
+/// Converts all times to the unit of the majority of lines. The counter in `000412 LEAD S1 …` is
+/// milliseconds in Raftbank's format, but ticks in the style of MIT's guide.
 fn choose_unit(lines: &mut Lines) {
     let clock = |context: &Context| context.time.map(|time| time.clock);
     let is_ms = |it: &Context| it.format == Format::Own && clock(it) == Some(Clock::Unitless);
@@ -96,7 +96,8 @@ fn choose_unit(lines: &mut Lines) {
     }
 }
 
-/// Keeps the values of the most frequent wording, and none beside those of another format.
+/// Drops entry values that cannot be compared. Free text keeps only the values of its most frequent
+/// wording, and none if an exact format also gives values.
 fn keep_comparable_values(lines: &mut Lines) {
     let wording = |event: &Event, context: &Context| match event.what {
         EventKind::Apply { value: Some(value), .. }
@@ -121,8 +122,8 @@ fn keep_comparable_values(lines: &mut Lines) {
     }
 }
 
-/// Takes the best evidence that the log has of who leads: a line that says so, else one that counts
-/// the votes, else the first that a server prints as leader.
+/// Identifies leaders from the best evidence in the log: an explicit announcement, else a vote
+/// count, else the first line that a server prints as leader.
 fn find_leaders(lines: &mut Lines) {
     let is_victory = |event: &Event| matches!(event.what, EventKind::Lead { .. });
     if lines.iter().any(|(event, context)| is_victory(event) && !context.is_guess) {
@@ -176,8 +177,8 @@ fn has_victories(lines: &Lines) -> bool {
     lines.iter().any(|(event, _)| matches!(event.what, EventKind::Lead { .. }))
 }
 
-/// Names a candidate as leader at the vote that completes its majority. If one that had a majority goes
-/// straight on to stand again, votes elect nobody in this log, and no leader is named.
+/// Infers a leader from the vote that completes its majority. Infers none if some candidate with a
+/// majority immediately starts another election, since votes evidently elect nobody in this log.
 fn count_votes(lines: &mut Lines) {
     let servers: BTreeSet<_> = lines.iter().map(|(event, _)| event.server).collect();
     let needed = (servers.len() / 2).max(1);
@@ -216,7 +217,8 @@ fn count_votes(lines: &mut Lines) {
     }
 }
 
-/// Many announce a victory in several lines, or again with each further vote.
+/// Drops duplicate wins. Many programs announce a win in several lines, or again with each late
+/// vote.
 fn drop_repeated_victories(lines: &mut Lines) {
     let mut led: BTreeMap<Server, (u32, bool)> = BTreeMap::new();
     let mut latest = None;

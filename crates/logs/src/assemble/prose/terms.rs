@@ -1,4 +1,4 @@
-//! Gives events the terms that their lines leave out, or print before they change.
+//! Infers the terms of free-text events whose lines omit the term, or print it before it changes.
 
 use super::{Lines, demote, is_prose, prose};
 use crate::context::Detail;
@@ -13,7 +13,7 @@ pub(super) fn complete(lines: &mut Lines) {
     complete_messages(lines);
 }
 
-/// The candidate or leader whose term an event shows, and that term.
+/// Returns the candidate or leader whose term an event carries, and that term.
 fn campaign(event: &Event) -> Option<(Server, u32)> {
     use Content::{Append, Grant, Vote};
     let server = match event.what {
@@ -27,7 +27,7 @@ fn campaign(event: &Event) -> Option<(Server, u32)> {
     Some((server, event.what.term()))
 }
 
-/// If no line says that a server stands, an expired timer does.
+/// Treats an election timeout as the start of an election, if no line announces elections.
 fn use_timeouts(lines: &mut Lines) {
     let has_candidacies =
         lines.iter().any(|(event, _)| matches!(event.what, EventKind::Timeout { .. }));
@@ -47,8 +47,8 @@ fn use_timeouts(lines: &mut Lines) {
     }
 }
 
-/// `starts election, term 4` may be printed before or after the term is raised. The lines that follow
-/// show which.
+/// Corrects the terms of candidacies. `starts election, term 4` may be printed before or after the
+/// term is incremented; the following lines show which.
 fn raise_old_terms(lines: &mut Lines) {
     let (mut old, mut new) = (0_usize, 0_usize);
     let mut printed = [None; MAX_SERVERS];
@@ -72,7 +72,7 @@ fn raise_old_terms(lines: &mut Lines) {
             old += usize::from(term - 1 == printed);
         }
     }
-    // Nobody stands in a term in which it has followed or led.
+    // No server is a candidate in a term in which it has already followed or led.
     let mut settled = [0; MAX_SERVERS];
     for (event, context) in prose(lines) {
         let settled = &mut settled[event.server.place()];
@@ -94,7 +94,8 @@ fn raise_old_terms(lines: &mut Lines) {
     }
 }
 
-/// Leaves one event for an election that several lines announce, with the term that any of them gives.
+/// Merges several announcements of one election into one event, with the term that any of them
+/// gives.
 fn merge_candidacies(lines: &mut Lines) {
     let mut latest: [Option<usize>; MAX_SERVERS] = [None; MAX_SERVERS];
     for place in 0..lines.len() {
@@ -136,7 +137,7 @@ fn merge_candidacies(lines: &mut Lines) {
     }
 }
 
-/// A victory without a term is of the server's last term, or of the first in which it sends entries.
+/// Gives a win without a term the server's last term, or the first term in which it sends entries.
 fn complete_victories(lines: &mut Lines) {
     let mut terms = [0; MAX_SERVERS];
     let mut open: [Option<usize>; MAX_SERVERS] = [None; MAX_SERVERS];
@@ -170,7 +171,7 @@ fn complete_victories(lines: &mut Lines) {
     }
 }
 
-/// A message without a term is of the candidate's or leader's.
+/// Gives a message without a term the term of the candidate or leader involved.
 fn complete_messages(lines: &mut Lines) {
     let mut terms = [0; MAX_SERVERS];
     for (event, context) in prose(lines) {

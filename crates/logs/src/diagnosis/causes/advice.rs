@@ -1,8 +1,9 @@
-//! What to look at next, for an operator of each product or for somebody who writes a Raft.
+//! The "next step" advice for each cause: product-specific for operators of etcd, HashiCorp's
+//! products, TiKV and Kafka, and generic for people who implement Raft.
 
 use crate::{CauseKind, Format, Refusal};
 
-/// What an operator can look at.
+/// The product-specific commands, settings and metrics that advice refers to.
 struct Product {
     members: &'static str,
     peer_address: &'static str,
@@ -135,7 +136,7 @@ fn for_author(kind: CauseKind) -> &'static str {
     }
 }
 
-/// `None` if [`next_step`] fits.
+/// Returns advice for a specific reason of refusal, or `None` if [`next_step`] applies.
 pub(super) fn after_refusal(reason: Refusal, format: Format) -> Option<String> {
     Some(match (reason, product(format)) {
         (Refusal::OutdatedLog, Some(_)) => {

@@ -1,4 +1,4 @@
-//! Explains a commit index that stands still although the leader has newer entries.
+//! Explains a commit index that stops advancing although the leader has newer entries.
 
 use super::Explanation;
 use crate::diagnosis::case::{Case, statement};
@@ -6,13 +6,13 @@ use crate::diagnosis::history::Link;
 use crate::read::time::SECOND_US;
 use crate::{CauseKind, Server, Servers};
 
-/// An entry is overdue if the leader goes on for so long after storing it.
+/// An entry is overdue if it is still uncommitted this long after the leader stored it.
 const OVERDUE_US: u64 = SECOND_US;
 
-/// So many rejections in a row are more than the search for the first common entry should take.
+/// This many consecutive rejections are more than finding the last common entry should take.
 const REJECTIONS: u32 = 10;
 
-/// So many heartbeats at the same old index are not waiting for an answer that is on its way.
+/// This many heartbeats at the same old index cannot be explained by a reply still in flight.
 const LAGGING_HEARTBEATS: u32 = 4;
 
 pub(super) fn stalled(case: &Case) -> Option<Explanation> {
@@ -21,7 +21,7 @@ pub(super) fn stalled(case: &Case) -> Option<Explanation> {
     let (committed, commit_event) = history.commit?;
     let (leader, name) = (history.member(leadership.leader), case.name(leadership.leader));
     let mut waiting = leader.uncommitted.iter().filter(|entry| entry.0 > committed);
-    // Entries of earlier terms rightly wait for one of the leader's own (Raft paper, §5.4.2).
+    // Entries of earlier terms correctly wait for one of the leader's own (Raft paper, §5.4.2).
     let (index, _, stored) = *waiting.find(|entry| entry.1 == leadership.term)?;
     let last = leader.last_event?;
     let span = case.span(stored, last).filter(|span| span.0 >= OVERDUE_US)?;
@@ -37,7 +37,8 @@ pub(super) fn stalled(case: &Case) -> Option<Explanation> {
         links().filter_map(|(server, link)| Some((server, acknowledgement(link)?))).unzip();
     let rejection = links()
         .find_map(|(server, link)| Some((server, link.rejected.filter(|it| it.0 >= REJECTIONS)?)));
-    // It has counted answers in this term before, and now asks for less than they confirm.
+    // Followers whose acknowledgements the leader ignores: its requests stay below the acknowledged
+    // index.
     let ignored = leadership.followers(|_, link| {
         let lagging = link.lagging.filter(|it| it.0 >= LAGGING_HEARTBEATS && it.1 <= committed);
         let index = lagging.map_or(link.last_index, |it| it.1);

@@ -1,4 +1,4 @@
-//! Decides how each leadership ended.
+//! Classifies how each leadership ended, as a [`LeaderLoss`].
 
 use super::silence;
 use crate::diagnosis::case::Case;
@@ -8,34 +8,36 @@ use crate::read::time::SECOND_US;
 use crate::{Detail, Refusal, Server, Servers};
 use std::collections::BTreeMap;
 
-/// A warning this long before a leadership ends may have to do with it.
+/// A warning within this time before the end of a leadership may be related to it.
 const RECENT_US: u64 = 30 * SECOND_US;
 
-/// How many warnings before the end of a leadership are looked at.
+/// The maximum number of warnings examined before the end of a leadership.
 const RECENT_WARNINGS: usize = 200;
 
-/// How many events after a leader steps down are searched for the term that made it.
+/// The number of events after a step-down that are searched for the term that caused it.
 const NEXT_EVENTS: usize = 32;
 
-/// A server that alone ends this many leaderships is the trouble.
+/// A server that alone ends this many leaderships counts as disruptive.
 const REPEATED_CHALLENGES: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::diagnosis) enum LeaderLoss {
     Transfer,
     Stopped,
-    /// These followers no longer answered; none if only its stepping down shows it.
+    /// The leader lost its quorum. `silent` holds the followers that stopped answering, and is
+    /// empty if only the step-down shows the loss.
     MajorityLost {
         silent: Servers,
     },
     Disrupted(Server),
-    /// The leader refused this server its vote, as this event shows, and then met its newer term.
+    /// The leader refused this server a vote (at this event), and then saw its higher term.
     NewerTerm(Server, usize),
-    /// The challenger had just had a heartbeat.
+    /// A follower started an election just after receiving a heartbeat.
     EarlyTimeout,
-    /// The leader's requests to this challenger went unanswered.
+    /// This follower stopped answering the leader and started an election.
     Unheard(Server),
-    /// Deposed by an earlier leader that had lost its majority, and never got back in touch.
+    /// The leader was deposed by an earlier leader that had lost its majority and never regained
+    /// contact.
     Aftermath,
     /// Messages to the leader failed, as this event shows.
     Unreachable(usize),
@@ -71,7 +73,7 @@ pub(super) fn of_eras(case: &Case) -> Vec<Option<LeaderLoss>> {
     for (era, downfall) in case.eras.iter().zip(&downfalls) {
         challenger(era, *downfall).into_iter().for_each(|it| *counts.entry(it).or_default() += 1);
     }
-    // In one server's log, every challenge is its own.
+    // In the log of a single server, every election is that server's own.
     if let [(server, REPEATED_CHALLENGES..)] = counts.into_iter().collect::<Vec<_>>()[..]
         && case.run.speakers.len() > 2
     {
@@ -107,7 +109,8 @@ fn of_era(case: &Case, era: &LeaderPeriod) -> Option<LeaderLoss> {
     if resigns_unprompted(case, era, leadership) {
         return Some(LeaderLoss::MajorityLost { silent: Servers::default() });
     }
-    // Whoever stood first by the clocks, a follower that the leader had lost did so before the rest.
+    // Whatever the clocks say, a follower that had lost the leader started its election before the
+    // rest.
     let lost =
         era.failed.iter().copied().chain(era.challenge).find(|it| silent.contains(it.candidate));
     let lost =
@@ -130,14 +133,14 @@ fn of_era(case: &Case, era: &LeaderPeriod) -> Option<LeaderLoss> {
     })
 }
 
-/// The warnings around the end of an era's leadership, the latest first.
+/// Returns the warnings around the end of a period's leadership, latest first.
 pub(super) fn recent_warnings<'a>(
     case: &'a Case,
     era: &LeaderPeriod,
 ) -> impl Iterator<Item = &'a Warning> {
     let until = era.next.map_or(case.run.events.end, |next| next.begin);
     let vacant_from = era.vacant_from.unwrap_or(until.saturating_sub(1)).max(case.run.events.start);
-    // A leader that was frozen says so only when it wakes up.
+    // A frozen leader reports the delay only when it wakes up.
     let end = era.leadership.and_then(|it| it.end).filter(|it| it.kind != EndKind::Restarted);
     let until = until.max(end.map_or(0, |end| end.event));
     let warnings = case.history.warnings_in(era.leadership.map_or(0, |it| it.begin), until);
@@ -147,7 +150,7 @@ pub(super) fn recent_warnings<'a>(
 
 fn has_stopped(era: &LeaderPeriod, leadership: &Leadership) -> bool {
     leadership.end.is_some_and(|end| match end.kind {
-        // If its followers answered to the last, only the clocks put its successor first.
+        // If its followers answered until the end, only clock skew puts its successor first.
         EndKind::Stopped => {
             era.next.is_none_or(|next| end.event < next.begin)
                 || leadership.links.iter().any(|link| link.answered > 0 && link.missing() < 2)
@@ -157,13 +160,14 @@ fn has_stopped(era: &LeaderPeriod, leadership: &Leadership) -> bool {
     })
 }
 
-/// True if it follows in its own term, as a leader does only when no majority answers.
+/// Whether the leader stepped down within its own term, which it does only when no majority
+/// answers.
 fn resigns_unprompted(case: &Case, era: &LeaderPeriod, leadership: &Leadership) -> bool {
     let own_term = EndKind::SteppedDown(leadership.term);
     let Some(end) = leadership.end.filter(|end| end.kind == own_term && leadership.term > 0) else {
         return false;
     };
-    // Some print the term that they leave, and the new one in their next line.
+    // Some programs print the old term first, and the new one in their next line.
     let mut next = (end.event + 1..case.run.events.end).take(NEXT_EVENTS);
     let is_prompted = next.any(|at| {
         let event = &case.log.events[at];
@@ -176,7 +180,8 @@ fn resigns_unprompted(case: &Case, era: &LeaderPeriod, leadership: &Leadership) 
     case.prints_own_lines() && !is_prompted && (is_unchallenged || case.is_blocking(waiting))
 }
 
-/// The server whose term, raised in elections that nobody joined, deposed a working leader.
+/// Returns the server that raised its term in elections nobody joined, and so deposed a working
+/// leader.
 fn disruptor(
     case: &Case,
     era: &LeaderPeriod,
@@ -186,7 +191,8 @@ fn disruptor(
     let EndKind::SteppedDown(term) = leadership.end?.kind else { return None };
     let early = era.challenge.filter(|round| round.begin < leadership.alive);
     let server = lost.or(early.map(|round| round.candidate))?;
-    // Followers that answered to the end stood only after the leader had stepped down.
+    // Followers that answered until the end started elections only after the leader had stepped
+    // down.
     let counts = |round: &&&Round| {
         !round.is_pre_vote
             && (1..=term).contains(&round.term)
@@ -198,7 +204,8 @@ fn disruptor(
         let is_ignored = answers.all(|it| it.refusal.is_some() && it.term < round.term);
         round.candidate == server && (round.term == term || is_ignored)
     };
-    // Its later rounds belong to the next era if the others then elect a leader in a lower term.
+    // If the others elect a leader in a lower term, the server's later rounds fall in the next
+    // period.
     let has_overtaken = lost.is_some() && era.next.is_some_and(|next| next.term < term);
     if has_overtaken && rounds.clone().any(|round| round.term == term) {
         return Some(server);
@@ -214,7 +221,7 @@ fn disruptor(
     (is_repeated && rounds.all(is_alone)).then_some(server)
 }
 
-/// Finds a lone challenger in the leader's own lines, which need not have terms.
+/// Detects a disruptive server from the leader's own lines alone, which need not have terms.
 fn newer_term(case: &Case, era: &LeaderPeriod, leadership: &Leadership) -> Option<LeaderLoss> {
     let end = leadership.end?.event;
     let Detail::HigherTerm { from: Some(server), .. } = case.log.contexts()[end].detail? else {

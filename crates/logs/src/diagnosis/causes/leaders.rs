@@ -1,4 +1,4 @@
-//! Explains why leaders lost their office.
+//! Turns the ways in which leaderships ended ([`LeaderLoss`]) into explanations with evidence.
 
 use super::downfall::{LeaderLoss, recent_warnings};
 use super::{Explanation, members, silence};
@@ -8,10 +8,10 @@ use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{CauseKind, Servers, Span, Statement};
 use std::mem::discriminant;
 
-/// The leaderships that ended in one way. There is at least one.
+/// A non-empty set of leaderships that ended in the same way.
 struct Group<'a> {
     all: Vec<(&'a LeaderPeriod<'a>, &'a Leadership, LeaderLoss)>,
-    /// The latest, which serves as the example.
+    /// The latest of them, which serves as the example.
     era: &'a LeaderPeriod<'a>,
     leadership: &'a Leadership,
     downfall: LeaderLoss,
@@ -47,7 +47,7 @@ pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Expl
 }
 
 impl Group<'_> {
-    /// Says that the example is not the only case, and cites the first.
+    /// States how often the same thing happened, and cites the first occurrence.
     fn repetitions(&self, case: &Case) -> Option<Statement> {
         let alike =
             self.all.iter().filter(|it| discriminant(&it.2) == discriminant(&self.downfall));
@@ -248,7 +248,8 @@ fn transferred(case: &Case, group: &Group) -> Option<Explanation> {
     Some(Explanation::new(case, CauseKind::PlannedTransfer, text, shown))
 }
 
-/// A single early timeout may be a race with a heartbeat, or ordered by the leader.
+/// Explains repeated timeouts despite heartbeats. A single one may be a race with a heartbeat, or
+/// part of a leadership transfer.
 fn early_timeouts(case: &Case) -> Option<Explanation> {
     let rounds = case.history.rounds.iter();
     let early: Vec<_> = rounds.filter_map(|it| Some((it, it.fresh_heartbeat?))).collect();

@@ -1,4 +1,4 @@
-//! Explains trouble with members: stopped, unreachable, emptied or misconfigured ones.
+//! Explains problems with individual servers: stopped, unreachable, wiped or misconfigured ones.
 
 use super::Explanation;
 use crate::diagnosis::case::{Case, statement};
@@ -7,10 +7,11 @@ use crate::read::time::SECOND_US;
 use crate::{CauseKind, Format, Refusal, Server, Servers, Statement};
 use std::collections::BTreeMap;
 
-/// Logs that end closer together than this were just collected or stopped one after the other.
+/// Logs that end within this time of each other were merely collected or stopped one after the
+/// other.
 const GONE_US: u64 = 3 * SECOND_US;
 
-/// The line with which a server had stopped before this event, unless it has started since.
+/// Returns the server's last stop before `event`, unless it has restarted since.
 fn stop_before(case: &Case, server: Server, event: usize) -> Option<usize> {
     let mut stops = case.history.warnings_of(WarningKind::Stopped);
     let stop = stops.rfind(|it| it.server == server && it.event <= event)?.event;
@@ -22,7 +23,7 @@ pub(super) fn down_at(case: &Case, event: usize) -> Servers {
     case.run.speakers.iter().filter(|it| stop_before(case, *it, event).is_some()).collect()
 }
 
-/// Says which of these servers had stopped before this event.
+/// States which of `servers` had stopped before `event`.
 pub(super) fn stops(case: &Case, servers: Servers, event: usize) -> Option<Statement> {
     let stops = servers.iter().filter_map(|it| Some((it, stop_before(case, it, event)?)));
     let (servers, events): (Servers, Vec<_>) = stops.unzip();
@@ -45,7 +46,7 @@ pub(super) fn majority_down(case: &Case) -> Option<Explanation> {
     )
 }
 
-/// Peers that a running server still cannot reach at the end.
+/// Reports the peers that a running server still cannot reach at the end.
 pub(super) fn unreachable(case: &Case) -> Option<Explanation> {
     let history = case.history;
     let (mut peers, mut speakers, mut events) =
@@ -55,7 +56,7 @@ pub(super) fn unreachable(case: &Case) -> Option<Explanation> {
         let WarningKind::Unreachable(peer) = warning.kind else { continue };
         let (own, other) = (history.member(warning.server), history.member(peer));
         let is_lasting = own.unreachable.contains(peer) && own.stopped.is_none();
-        // A peer that goes on printing may be back without a line that says so.
+        // A peer that keeps printing may be reachable again without a line that says so.
         let is_gone = other.stopped.is_none()
             && other.last_heard < Some(warning.event)
             && other.last_event.is_none_or(|last| {
@@ -79,7 +80,7 @@ pub(super) fn unreachable(case: &Case) -> Option<Explanation> {
     Some(explanation.suggesting(format!("{} {verb} down or cut off.", case.names(peers))))
 }
 
-/// A candidate that came many terms ahead of a voter, and with an older log.
+/// Reports a candidate that was many terms ahead of a voter but had an older log.
 pub(super) fn far_ahead(case: &Case) -> Option<Explanation> {
     let outdated =
         case.history.answers.iter().filter(|it| it.refusal == Some(Refusal::OutdatedLog));
@@ -164,7 +165,8 @@ pub(super) fn cluster_mismatch(case: &Case) -> Option<Explanation> {
     ))
 }
 
-/// Servers say so while they wait to join, too, so it counts only if no leader follows.
+/// Reports servers that cannot start an election. They also print this while waiting to join, so it
+/// counts only if no leader follows.
 pub(super) fn not_a_voter(case: &Case) -> Option<Explanation> {
     let era = case.last_era();
     let since = era.leadership.map_or(0, |leadership| leadership.alive);

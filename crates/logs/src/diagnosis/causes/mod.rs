@@ -1,4 +1,6 @@
-//! Names the causes for which the log has evidence.
+//! Finds and ranks the causes of a run's failures for which the log has evidence.
+//!
+//! Each submodule covers one area, and returns [`Explanation`]s.
 
 mod advice;
 mod commit;
@@ -18,23 +20,25 @@ use std::collections::BTreeSet;
 
 const MAX_CAUSES: usize = 4;
 
-/// A cause, with what the headline and the ranking need.
+/// A cause, with the data needed to rank it and to write the headline.
 pub(super) struct Explanation {
     pub cause: Cause,
-    /// One short sentence.
+    /// One short sentence for the headline.
     pub summary: String,
-    /// True if it concerns the last leadership, or the time since.
+    /// Whether the cause concerns the last leadership or the time after it.
     pub is_current: bool,
-    /// True if it only says what is wrong. It counts for the health and the headline, not as a cause.
+    /// Whether this only describes a symptom. It then affects the health and the headline, but is
+    /// not listed as a cause.
     pub is_symptom: bool,
 }
 
-/// How the leadership of each era ended. `None` if there is none, or if it lasts.
+/// Classifies how the leadership of each leader period ended. An element is `None` if the period
+/// has no leadership, or if it has not ended.
 pub(super) fn downfalls(case: &Case) -> Vec<Option<LeaderLoss>> {
     downfall::of_eras(case)
 }
 
-/// The most important first.
+/// Returns the explanations, most important first.
 pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Explanation> {
     let mut found =
         if case.may_miss_victories { Vec::new() } else { votes::explain(case, downfalls) };
@@ -59,7 +63,7 @@ pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Expl
     let is_failing = case.incumbent().is_none()
         || has(&found, CauseKind::MajorityLost)
         || has(&found, CauseKind::CommitStalled);
-    // A leader often hands over in order to shut down, and is then unreachable.
+    // A leader often transfers leadership in order to shut down, and is then unreachable.
     let is_handed_over = matches!(downfalls, [.., Some(LeaderLoss::Transfer), None]);
     found.sort_by_key(|it| {
         let is_expected = is_handed_over && it.cause.kind == CauseKind::Unreachable;
@@ -75,7 +79,8 @@ pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Expl
     found
 }
 
-/// What explains other trouble, or will not pass by itself, comes first.
+/// Returns the sort key of a cause. Causes that explain other failures, or that will not clear by
+/// themselves, come first.
 fn rank(kind: CauseKind) -> u8 {
     use CauseKind::*;
     match kind {

@@ -1,40 +1,41 @@
 //! Finds the followers that stopped answering their leader.
 //!
-//! It compares how often and how long the leader sent with how often and how long each follower
-//! answered. Neither depends on the offset between their clocks.
+//! It compares the number and time span of the leader's requests with those of each follower's
+//! replies. Neither depends on the offset between their clocks.
 
 use crate::diagnosis::case::Case;
 use crate::diagnosis::history::{Leadership, Link};
 use crate::read::time::SECOND_US;
 use crate::{Server, Servers};
 
-/// So many requests, sent over so long, are not merely still on their way.
+/// This many unanswered requests, over this much time, cannot all be still in flight.
 const SILENT_REQUESTS: u32 = 4;
 const SILENT_US: u64 = SECOND_US * 15 / 100;
 const SILENT_REQUESTS_UNTIMED: u32 = 10;
 
-/// Two clocks may differ in speed by one part in this many.
+/// Two clocks may drift apart by one part in this many.
 const DRIFT: u64 = 20;
 
 pub(super) fn followers(case: &Case, leadership: &Leadership) -> Servers {
     leadership.followers(|follower, link| is_silent(case, follower, link))
 }
 
-/// The silent followers, and those that answered for a while and missed several requests. With
-/// other evidence that one has left, its clock need not confirm that.
+/// Returns the silent followers, plus those that answered for a while and then missed several
+/// requests. For use where other evidence shows the loss of contact, so timestamps need not confirm
+/// it.
 pub(super) fn dropouts(case: &Case, leadership: &Leadership) -> Servers {
     leadership.followers(|follower, link| {
         link.answered.min(link.missing()) >= SILENT_REQUESTS || is_silent(case, follower, link)
     })
 }
 
-/// True if enough followers answered nearly every request.
+/// Whether enough followers for a majority answered nearly every request.
 pub(super) fn has_majority(case: &Case, leadership: &Leadership) -> bool {
     let loyal = leadership.followers(|_, it| it.answered > 0 && it.missing() < SILENT_REQUESTS);
     case.history.size.is_some_and(|size| loyal.len() + 1 >= size.quorum)
 }
 
-/// How much longer the leader sent than the follower answered.
+/// Returns how much longer the leader kept sending than the follower kept answering.
 pub(super) fn duration_us(case: &Case, link: &Link) -> u64 {
     let length =
         |events: Option<(usize, usize)>| events.map_or(0, |it| case.elapsed_us(it.0, it.1));
@@ -56,7 +57,7 @@ fn is_silent(case: &Case, follower: Server, link: &Link) -> bool {
         let margin_us = SILENT_US + delay_us.min(SECOND_US);
         let drift_us =
             if is_in_one_file { 0 } else { case.elapsed_us(first_sent, last_sent) / DRIFT };
-        // If both end together, it joined late.
+        // If requests and replies end together, the follower merely joined late.
         let apart_us = case.elapsed_us(last_answer.min(last_sent), last_answer.max(last_sent));
         duration_us(case, link) >= margin_us + drift_us && apart_us >= SILENT_US
     } else {

@@ -1,4 +1,4 @@
-//! Counts the answers to a round, and decides why it failed.
+//! Counts the votes and refusals of each failed election round, and classifies why it failed.
 
 use super::silence;
 use crate::diagnosis::case::Case;
@@ -7,32 +7,32 @@ use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{Format, Refusal, Server, Servers};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Candidates that stand this close together cannot have heard of each other.
+/// Candidates that start elections within this time cannot have received each other's requests.
 const SIMULTANEOUS_US: u64 = 20_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Failure {
     Unanswered,
     Refused(Refusal),
-    /// The voter had its vote to give, and its log was not ahead.
+    /// The voter refused although it had not voted and its log was not ahead.
     RefusedWithoutReason,
     Split,
     Uncounted,
-    /// The voters still have a leader, whose requests the candidate no longer answers.
+    /// The voters still have a leader, but the candidate has lost contact with it.
     LeaderUnheard,
 }
 
 pub(super) struct Tally<'a> {
     pub round: &'a Round,
     pub grants: Vec<&'a Answer>,
-    /// One for each voter that refused.
+    /// One refusal for each voter that refused.
     pub refusals: Vec<&'a Answer>,
-    /// Those that did not answer, by evidence and not merely for lack of a line.
+    /// The voters that demonstrably did not answer. A missing line alone is not enough.
     pub silent: Servers,
     pub failure: Option<Failure>,
 }
 
-/// How many elections these rounds are. Candidates of one term share one.
+/// Counts the elections in these rounds. Candidates of the same term count as one election.
 pub(in crate::diagnosis) fn attempts<'a>(rounds: impl Iterator<Item = &'a Round>) -> usize {
     let mut terms = BTreeSet::new();
     let mut by_candidate: BTreeMap<Server, usize> = BTreeMap::new();
@@ -44,7 +44,8 @@ pub(in crate::diagnosis) fn attempts<'a>(rounds: impl Iterator<Item = &'a Round>
     by_candidate.into_values().max().unwrap_or_default().max(terms.len())
 }
 
-/// `is_cut_off` says that the servers are known to have lost contact.
+/// Tallies the failed rounds of a period. `is_cut_off` means that the servers are known to have
+/// lost contact.
 pub(super) fn of_era<'a>(
     case: &Case<'a>,
     era: &LeaderPeriod<'a>,
@@ -66,11 +67,11 @@ pub(super) fn of_era<'a>(
     let mut unanswered = BTreeSet::new();
     let tallies = era.failed.iter().map(|round| {
         let mut tally = count(case, round);
-        // To lose against a winner needs no explanation.
+        // A round lost to the term's winner needs no explanation.
         if round.is_pre_vote || round.term == 0 || Some(round.term) != won {
             tally.failure = classify(case, &tally, !round.is_pre_vote && is_simultaneous(round));
         }
-        // A mere voter's lines do not show that the one it voted for lost, too.
+        // A voter's lines alone do not show that the candidate it voted for lost too.
         if tally.failure == Some(Failure::Split)
             && !round.is_own
             && !rivals.contains_key(&round.term)
@@ -82,7 +83,7 @@ pub(super) fn of_era<'a>(
         {
             tally.failure = Some(Failure::LeaderUnheard);
         }
-        // The round in which the log ends is like those before it.
+        // A round that the end of the log cuts short is assumed to fail like those before it.
         if unanswered.remove(&round.candidate) && !round.is_over && round.answers.is_empty() {
             (tally.failure, tally.silent) = (
                 Some(Failure::Unanswered),
@@ -102,7 +103,7 @@ pub(super) fn of_era<'a>(
 
 fn count<'a>(case: &Case<'a>, round: &'a Round) -> Tally<'a> {
     let mut by_voter: BTreeMap<Server, &Answer> = BTreeMap::new();
-    // A vote counts more than a refusal, and the voter's line says more than the candidate's.
+    // A grant outranks a refusal, and the voter's line is more informative than the candidate's.
     let weight = |it: &Answer| (it.refusal.is_none(), it.refusal != Some(Refusal::Unstated));
     for answer in case.history.answers_to(round) {
         let known = by_voter.entry(answer.voter).or_insert(answer);

@@ -1,4 +1,5 @@
-//! Explains elections that failed again and again.
+//! Explains repeatedly failing elections: unanswered requests, refusals, split votes and uncounted
+//! votes.
 
 use super::tally::{self, Failure, Tally, attempts};
 use super::{Explanation, LeaderLoss, advice};
@@ -12,7 +13,7 @@ use std::collections::BTreeMap;
 /// A healthy cluster may need a second or third election by chance.
 const REPEATED: usize = 3;
 
-/// The terms in which a new cluster waits for its servers to start.
+/// A new cluster may spend this many terms waiting for its servers to start.
 const FIRST_TERMS: u32 = 2;
 
 pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Explanation> {
@@ -31,7 +32,7 @@ pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Expl
         of_era.retain(|failure, tallies| is_trouble(case, era, *failure, tallies));
         for (failure, tallies) in of_era {
             let group = groups.entry(failure).or_default();
-            // The trouble at the end is told by itself.
+            // Failures at the end of the run are reported without the earlier ones.
             if era.next.is_none() {
                 *group = (true, Vec::new());
             }
@@ -75,7 +76,7 @@ fn in_terms(case: &Case, tallies: &[Tally]) -> String {
     case.in_terms(tallies.iter().filter(|it| !it.round.is_pre_vote).map(|it| it.round.term))
 }
 
-/// `S1 asked for votes 3 times`.
+/// Formats the start of a sentence, such as `S1 asked for votes 3 times`.
 fn asked(case: &Case, tallies: &[Tally]) -> String {
     let what = if tallies.iter().all(|it| it.round.is_pre_vote) { "pre-votes" } else { "votes" };
     format!("{} asked for {what}{}", case.names(candidates(tallies)), repeatedly(tallies.len()))
@@ -143,7 +144,7 @@ fn unanswered(case: &Case, tallies: &[Tally]) -> Explanation {
     }
 }
 
-/// `reason` is `None` if the log shows that there was no valid one.
+/// Explains refused votes. `reason` is `None` if the log shows that there was no valid reason.
 fn refused(case: &Case, tallies: &[Tally], reason: Option<Refusal>) -> Explanation {
     let refusals = tallies.iter().flat_map(|tally| &tally.refusals);
     let is_cited = |it: &&&Answer| it.refusal == Some(reason.unwrap_or(Refusal::Unstated));

@@ -1,4 +1,4 @@
-//! Finds the rounds of votes and pre-votes, and the answers to each.
+//! The part of the scan that finds election and pre-vote rounds, and matches replies to them.
 
 use super::{Scan, State};
 use crate::diagnosis::history::{Answer, History, Round};
@@ -73,7 +73,7 @@ impl Scan<'_> {
         }
     }
 
-    /// Begins a round, unless the line only says more about the current one.
+    /// Begins a round, unless the line only adds information about the current one.
     fn stand(&mut self, at: usize, server: Server, term: u32, is_pre_vote: bool) {
         let format = self.history.format;
         if !is_pre_vote && term > 0 {
@@ -121,7 +121,7 @@ impl Scan<'_> {
         let decided = last_round.filter(|it| term > 0 && self.history.rounds[*it].term == term);
         let current = round.or(decided).map(|round| &mut self.history.rounds[round]);
         match current {
-            // The line of a timeout may give the term that it leaves.
+            // A timeout line may give the term before the increment.
             Some(round) if round.is_pre_vote == pre && round.asked.is_empty() => {
                 round.term = round.term.max(term);
             }
@@ -169,7 +169,7 @@ impl Scan<'_> {
     }
 }
 
-/// Gives each answer to its round: by term if it has one, and else to the candidate's latest.
+/// Attaches each reply to its round: by term if it has one, else to the candidate's latest round.
 pub(super) fn attach_answers(log: &Log, history: &mut History) {
     let History { rounds, answers, members, .. } = history;
     let mut by_term = BTreeMap::new();
@@ -200,7 +200,7 @@ pub(super) fn attach_answers(log: &Log, history: &mut History) {
             }
             (None, Some(round)) if answer.term == 0 || rounds[round].term == 0 => round,
             (None, Some(round)) if answer.refusal.is_some() => {
-                // A voter takes the candidate's term, unless its own is higher or it has a leader.
+                // A voter adopts the candidate's term, unless its own is higher or it has a leader.
                 if !history.format.is_production() && !rounds[round].is_pre_vote {
                     let is_ahead = answer.term > rounds[round].term;
                     let reason = if is_ahead { Refusal::StaleTerm } else { Refusal::HasLeader };
@@ -211,7 +211,7 @@ pub(super) fn attach_answers(log: &Log, history: &mut History) {
                 }
                 round
             }
-            // It cannot be placed among the candidate's own rounds.
+            // The reply matches none of the candidate's own rounds.
             _ if (answer.term == 0 || answer.refusal.is_some()) && !own.is_empty() => continue,
             _ => {
                 if answer.term > 0 {
@@ -222,7 +222,7 @@ pub(super) fn attach_answers(log: &Log, history: &mut History) {
             }
         };
         let round = &mut rounds[round];
-        // The pre-votes of a round that went on to real votes are of no interest.
+        // Pre-vote replies are irrelevant once the round has gone on to a real vote.
         if !answer.is_pre_vote || round.is_pre_vote || history.format == Format::HashiCorp {
             round.answers.push(position);
         }
@@ -234,7 +234,7 @@ pub(super) fn attach_answers(log: &Log, history: &mut History) {
     rounds.sort_by_key(|round| round.begin);
 }
 
-/// A voter that stands in the same term has voted for itself, though the candidate is not told so.
+/// Marks an unexplained refusal as `AlreadyVoted` if the voter was itself a candidate in that term.
 fn explain_rivals(rounds: &[Round], answers: &mut [Answer]) {
     let votes = || rounds.iter().filter(|round| !round.is_pre_vote && round.term > 0);
     // Other refusals may carry a term that the candidate never had.

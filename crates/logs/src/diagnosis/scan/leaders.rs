@@ -1,21 +1,22 @@
-//! Finds leaderships in the leaders' own lines and in those of their followers.
+//! The part of the scan that finds leaderships, in the lines of both leaders and followers.
 
 use super::{Scan, State};
 use crate::diagnosis::history::{End, EndKind, Leadership, Link};
 use crate::event::Message;
 use crate::{Content, Context, Detail, Event, EventKind, Server};
 
-/// When a follower last heard from its leader.
+/// The timing of the latest messages that a follower received from its leader.
 #[derive(Clone, Default)]
 pub(super) struct Heartbeats {
-    /// The event, its time, and the index that it mentions.
+    /// The last message's event, time and log index.
     last: Option<(usize, u64, u64)>,
-    /// The latest intervals between them; 0 if unknown.
+    /// The latest intervals between messages; 0 if unknown.
     intervals_us: [u64; 3],
 }
 
 impl Heartbeats {
-    /// The last heartbeat, unless the next one is overdue at this time.
+    /// Returns the last heartbeat unless the next one is overdue at `now_us`, and resets the
+    /// record.
     pub fn take_fresh(&mut self, now_us: u64) -> Option<usize> {
         let Self { last, mut intervals_us } = std::mem::take(self);
         let (event, at_us, _) = last?;
@@ -73,7 +74,8 @@ impl Scan<'_> {
             EventKind::Received(message) => self.replicate(at, event, context, message, false),
             _ => {}
         }
-        // Production leaders step down without a majority, so any line of one is a sign of office.
+        // Production leaders step down without a majority, so any line of theirs shows that they
+        // still lead.
         let is_sign =
             context.format.is_production() || matches!(event.what, EventKind::Commit { .. });
         if let Some(leadership) = self.state(server).leading
@@ -110,8 +112,9 @@ impl Scan<'_> {
         self.accept(at, server, position);
     }
 
-    /// A running server cannot win a lower term than it has led, so a guess at either is wrong.
-    /// True if this victory is such a repetition of the last.
+    /// Merges a win into the server's previous one if its term is lower, and returns whether it
+    /// did. A running server cannot win a lower term than it has led, so one of the two guessed
+    /// terms is wrong.
     fn merge_misread_victory(&mut self, at: usize, server: Server, term: u32) -> bool {
         let State { last_won, last_round, .. } = *self.state(server);
         let Some(position) = last_won else { return false };
@@ -120,7 +123,7 @@ impl Scan<'_> {
         if !(1..former.term).contains(&term) || !was_guess && !is_guess {
             return false;
         }
-        // The line of a timeout may give the term that it leaves.
+        // A timeout line may give the term before the increment.
         let has_stood =
             last_round.is_some_and(|it| (term - 1..=term).contains(&self.history.rounds[it].term));
         if was_guess && (has_stood || !is_guess) {
@@ -137,7 +140,8 @@ impl Scan<'_> {
     fn step_down(&mut self, at: usize, server: Server, term: u32) {
         let Some(leadership) = self.state(server).leading else { return };
         let leadership = &self.history.leaderships[leadership];
-        // By another server's clock, a leader may be known before its own candidacy.
+        // With clock skew, another server's line may name the leader before its own candidacy
+        // appears.
         let is_earlier = term < leadership.term
             || term == leadership.term
                 && matches!(self.log.events[at].what, EventKind::Timeout { .. });
@@ -206,7 +210,7 @@ impl Scan<'_> {
                     self.confirm(at, position);
                 }
             }
-            // A follower that has moved on answers, but not as a follower.
+            // A follower in a later term does reply, but no longer follows this leader.
             _ if term > *led => link.answered += 1,
             _ => {
                 link.answer(at);
@@ -215,7 +219,7 @@ impl Scan<'_> {
         }
     }
 
-    /// A follower gets a message from its leader.
+    /// Records that a follower received a message from its leader.
     fn hear(&mut self, at: usize, follower: Server, leadership: usize, index: u64) {
         let now_us = self.log.events[at].at_us;
         let heartbeats = &mut self.states[follower.place()].heartbeats;
@@ -229,7 +233,7 @@ impl Scan<'_> {
         self.accept(at, follower, leadership);
     }
 
-    /// A server takes this leadership for the current one.
+    /// Records that `server` accepts this leadership as the current one.
     fn accept(&mut self, at: usize, server: Server, position: usize) {
         self.confirm(at, position);
         self.close_round(server);
@@ -271,7 +275,7 @@ impl Scan<'_> {
         Some(position)
     }
 
-    /// The leadership that a line implies.
+    /// Returns the leadership that a line implies, adding it if it is new.
     fn leadership(&mut self, at: usize, leader: Server, term: u32) -> usize {
         self.find(leader, term).unwrap_or_else(|| {
             let position = self.add(at, leader, term);

@@ -1,4 +1,7 @@
-//! Collects a run's [`History`]. A server's state changes only by its own lines, in its own order.
+//! Collects a run's [`History`] in one pass over its events.
+//!
+//! A server's state is changed only by its own lines, in their order, so clock skew does not
+//! matter.
 
 mod elections;
 mod leaders;
@@ -9,7 +12,7 @@ use crate::{
 };
 use std::collections::BTreeMap;
 
-/// A split vote or two do not put a server this many terms ahead.
+/// A lead of this many terms is more than a split vote or two can explain.
 const MANY_TERMS: u32 = 4;
 
 pub(super) fn history(log: &Log, run: &Run) -> History {
@@ -61,28 +64,30 @@ struct Scan<'a> {
     down: Servers,
 }
 
-/// What matters about a server only while the run is scanned.
+/// Per-server state that is needed only during the scan.
 #[derive(Clone, Default)]
 struct State {
     leading: Option<usize>,
-    /// The last leadership that it won since it started.
+    /// The last leadership that the server won since it started.
     last_won: Option<usize>,
-    /// True from its start until it accepts a leader.
+    /// True from the server's start until it accepts a leader.
     is_joining: bool,
-    /// Where it was told to take over, by a leader that the log has not named yet.
+    /// The event at which a leader, not yet named in the log, transferred leadership to this
+    /// server.
     transfer: Option<usize>,
-    /// The round that it is in, and its latest even if that is over.
+    /// The server's current round, and its latest round even if that is over.
     round: Option<usize>,
     last_round: Option<usize>,
-    /// Its rounds since it last accepted a leader.
+    /// The server's rounds since it last accepted a leader.
     open_rounds: Vec<usize>,
-    /// The last term in which it voted, stood or accepted a leader, and for whom.
+    /// The last term in which the server voted, was a candidate or accepted a leader, and for whom.
     vote: Option<(u32, Server)>,
     log_end: Option<Position>,
     heartbeats: leaders::Heartbeats,
-    /// True once it has printed more than what may precede the line of its start.
+    /// Whether the server has printed more than the lines that may precede its start line.
     has_lived: bool,
-    /// Its last restart, and the term before it, until its next term shows whether that was kept.
+    /// The server's last restart and its term before that, kept until its next term shows whether
+    /// the term was persisted.
     unconfirmed: Option<(usize, (u32, usize))>,
 }
 
@@ -128,7 +133,7 @@ impl Scan<'_> {
         if let Some(detail) = context.detail {
             self.observe_detail(at, server, detail);
         }
-        // An entry's term is not its server's.
+        // An entry's term is not its server's current term.
         if !matches!(event.what, EventKind::Store { .. } | EventKind::Start { .. }) {
             self.enter_term(at, server, context.own_term(event));
         }
@@ -158,7 +163,7 @@ impl Scan<'_> {
             }
             Detail::HigherTerm { from: Some(peer), term } => {
                 let former = self.member(server).term;
-                // A server that was down is behind by its own absence.
+                // A server that was just down is behind for that reason alone.
                 let is_current = former > 0 && !self.state(server).is_joining;
                 if !is_current || term.saturating_sub(former) < MANY_TERMS {
                     return;
@@ -274,7 +279,7 @@ impl Scan<'_> {
     }
 }
 
-/// The server whose message this line receives or answers.
+/// Returns the sender of the message that this line receives or answers.
 fn sender(event: &Event, context: &Context) -> Option<Server> {
     use Content::{Ack, Deny, Grant, Reject};
     match (event.what, context.detail) {

@@ -1,4 +1,4 @@
-//! What counts as evidence in free text, in excerpts, and across clocks.
+//! Tests of the evidence that a diagnosis requires in free text, in excerpts, and across clocks.
 
 use super::{ELECTED, analyze, diagnose, etcd, heartbeats, repeat};
 use crate::{CauseKind, Diagnosis, Examination, FileSet, Health, Options};
@@ -25,7 +25,8 @@ fn hashicorp(lines: &[&str]) -> String {
     (10..).zip(lines).map(line).collect()
 }
 
-/// Free text in which server 0 stands in terms 2 to 6, and server 1 answers with this verb.
+/// Builds free text in which server 0 starts elections in terms 2 to 6 and server 1 answers with
+/// `verb`.
 fn campaigns(verb: &str) -> String {
     let round = |term| {
         format!(
@@ -128,7 +129,7 @@ fn a_member_that_returns_with_a_newer_term_deposes_the_leader() {
         "Node at 10.9.0.1:8300 [Follower] entering Follower state",
     ];
     assert_eq!(kinds(&diagnose(&hashicorp(&lines[1..]))), [CauseKind::DisruptiveServer]);
-    // It has lost another follower too, so the others may have elected a leader.
+    // The leader has lost another follower too, so the others may have elected a new one.
     let both = [lines[2], lines[0], lines[3], lines[4]];
     assert!(!kinds(&diagnose(&hashicorp(&both))).contains(&CauseKind::DisruptiveServer));
 }

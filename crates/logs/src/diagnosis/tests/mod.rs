@@ -1,4 +1,4 @@
-//! The wording of diagnoses, and what they must not claim.
+//! Tests of diagnoses on short logs: their exact wording, and claims that they must not make.
 
 mod evidence;
 
@@ -46,8 +46,8 @@ fn check(text: &str, expected: Expect) {
     expected.assert_eq(&(lines.join("\n") + "\n"));
 }
 
-/// The lines once for each of these numbers, which replaces `#`. Each line begins with the
-/// milliseconds that it comes after `number * period_ms`.
+/// Repeats `lines` once for each of `numbers`, substituting it for `#`. Each line begins with its
+/// offset in milliseconds from `number * period_ms`.
 fn repeat(numbers: std::ops::RangeInclusive<u64>, period_ms: u64, lines: &[&str]) -> String {
     let lines = numbers.flat_map(|number| {
         lines.iter().map(move |line| {
@@ -67,7 +67,7 @@ fn heartbeats(numbers: std::ops::RangeInclusive<u64>, answering: &[&str]) -> Str
     repeat(numbers, 50, &lines)
 }
 
-/// Lines of etcd, each with its second.
+/// Builds an etcd log from (second, message) pairs.
 fn etcd(lines: &[(u32, &str)]) -> String {
     let line =
         |(second, text): &(u32, &str)| format!("raft2031/05/06 07:00:{second:02} INFO: {text}\n");

@@ -1,4 +1,4 @@
-//! The events of sending and receiving messages in etcd's Raft and in raft-rs, which is a port of it
+//! Event construction shared by the parsers for etcd's Raft and for raft-rs, which is a port of it
 //! and logs at the same places.
 
 use crate::context::{Detail, Refusal, Servers};
@@ -31,21 +31,22 @@ impl MessageType {
     }
 }
 
-/// A message that a line is about.
+/// The Raft message that a line describes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Exchange {
     pub kind: MessageType,
     pub peer: Server,
-    /// The term of the server that prints the line. That of a pre-vote or an ignored vote differs.
+    /// The term of the server that prints the line. A pre-vote or an ignored request carries a
+    /// different one.
     pub own_term: u32,
 }
 
-/// What a voter compares.
+/// The state on which a voter bases its answer.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Ballot {
     pub own_end: Position,
     pub candidate_end: Position,
-    /// It has voted for another server in its term.
+    /// Whether the voter has voted for another server in its term.
     pub has_voted: bool,
 }
 
@@ -64,7 +65,8 @@ impl Exchange {
         Some(())
     }
 
-    /// A candidate also counts its own vote this way, which is no message.
+    /// Emits a received vote reply. A candidate logs its own vote the same way, which is not a
+    /// message.
     pub fn response_received(self, own: Server, is_granted: bool, out: &mut Output) -> Option<()> {
         let Self { peer, own_term: term, .. } = self;
         match self.kind {
@@ -88,7 +90,7 @@ impl Exchange {
         let Self { peer, own_term: term, .. } = self;
         let reason = match self.kind {
             _ if ballot.candidate_end < ballot.own_end => Refusal::OutdatedLog,
-            // A pre-vote for a later term is granted whoever has the vote of this one.
+            // A pre-vote for a later term is granted regardless of the vote in the current one.
             MessageType::PreVote => Refusal::StaleTerm,
             _ if ballot.has_voted => Refusal::AlreadyVoted,
             _ => Refusal::HasLeader,
@@ -147,7 +149,7 @@ impl Exchange {
     }
 }
 
-/// A detail that has no field for the server's own term.
+/// Emits a detail that has no term field, preceded by the server's own term.
 pub(super) fn note_in_term(term: u32, detail: Detail, out: &mut Output) {
     if term > 0 {
         out.detail(Detail::Term(term));
@@ -155,7 +157,7 @@ pub(super) fn note_in_term(term: u32, detail: Detail, out: &mut Output) {
     out.detail(detail);
 }
 
-/// `None` if the word is no role.
+/// Emits a role change. Returns `None` if `role` is unknown.
 pub(super) fn became(role: &str, term: u32, out: &mut Output) -> Option<()> {
     match role {
         "follower" if term == 0 => {
@@ -170,7 +172,7 @@ pub(super) fn became(role: &str, term: u32, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// The state that a server loaded from its disk.
+/// Emits a start with the state that the server loaded from disk.
 pub(super) fn started(term: u32, commit: u64, last: Position, out: &mut Output) {
     out.event(EventKind::Start { term, last: Some(last) });
     if commit > 0 {
@@ -178,14 +180,15 @@ pub(super) fn started(term: u32, commit: u64, last: Position, out: &mut Output) 
     }
 }
 
-/// A server that has yet to replay its log knows no voters, which says nothing about the cluster.
+/// Emits the voters, unless there are none: a server that has yet to replay its log knows no
+/// voters.
 pub(super) fn members(voters: Option<Servers>, out: &mut Output) {
     if let Some(voters) = voters.filter(|it| !it.is_empty()) {
         out.detail(Detail::Members(voters));
     }
 }
 
-/// The server panics because a leader knows it to have entries that it lacks.
+/// Emits the panic of a server that lacks entries which the leader knows it to have had.
 pub(super) fn lost_log(out: &mut Output) {
     out.detail(Detail::DataLoss);
     out.event_with(EventKind::Crash, Detail::Panic);

@@ -1,14 +1,14 @@
-//! The logs of production servers.
+//! Parsers for the logs of production systems: etcd, HashiCorp's Raft, raft-rs and Kafka's KRaft.
 //!
-//! Each format lists the wordings of its library as [`Rule`]s. One pass over a message finds the
-//! rules that may match it, so a line costs the same however many formats there are.
+//! Each format lists the messages of its library as [`Rule`]s. One pass over a line finds the rules
+//! that may match, so the cost per line does not depend on the number of formats.
 //!
 //! # Caveats
 //!
-//! - Students print some of the same sentences. A rule with a common wording also requires a sign of
-//!   its library, such as a long hexadecimal ID or a field.
-//! - A process may run many Raft groups. A line that may be from such a process and does not name its
-//!   group is a guess.
+//! - Students print some of the same sentences. A rule with a common wording therefore also
+//!   requires a sign of its library, such as a long hexadecimal ID or a field.
+//! - A process may run many Raft groups. A line that may be from such a process and does not name
+//!   its group is marked as a guess.
 
 mod etcd;
 mod hashicorp;
@@ -37,14 +37,14 @@ const RULES: [(Format, &[Rule]); 5] = [
 
 static TABLE: LazyLock<Table> = LazyLock::new(|| Table::new(&RULES));
 
-/// The format of a line that a production server printed, even if it has no event.
+/// Parses a production server's line. Returns its format even if the line yields no event.
 pub(super) fn parse(line: &Line, out: &mut Output) -> Option<Format> {
     let parsed = TABLE.find_map(line, |format, rule, found| {
         if (rule.parse)(found, out).is_none() {
             out.discard();
             return None;
         }
-        // Early versions of raft-rs print etcd's sentences behind a tag.
+        // Early versions of raft-rs print etcd's messages after a region tag.
         Some(raft_rs::tagged_region(found.before).map_or(format, |_| Format::RaftRs))
     });
     parsed

@@ -1,8 +1,8 @@
-//! Matches messages against templates such as `{} became leader at term {}`.
+//! Matches log messages against templates such as `{} became leader at term {}`.
 //!
-//! `{}` stands for a run of ASCII letters and digits. `{*}` stands for any text up to the next
-//! literal, or up to the end. A template may match anywhere in a message, and ignores case except
-//! behind `{*}`. Unlike a regular expression with captures, it neither backtracks nor allocates.
+//! `{}` matches a run of ASCII letters and digits. `{*}` matches any text up to the next literal,
+//! or up to the end. A template may match anywhere in a message, and ignores case except directly
+//! after `{*}`. Unlike a regular expression with captures, it neither backtracks nor allocates.
 
 use crate::context::Format;
 use crate::event::Position;
@@ -12,12 +12,13 @@ use aho_corasick::{AhoCorasick, AhoCorasickKind};
 use std::borrow::Cow;
 use std::str::FromStr;
 
-/// A template's first literal ends within so many bytes of the message.
+/// A template's first literal must end within this many bytes of the message's start.
 const SEARCH_BYTES: usize = 384;
 
 const MAX_CAPTURES: usize = 10;
 
-/// A wording, and the function that turns it into events. It returns `None` if the line is not its own.
+/// A template, and the function that turns a match into events. The function returns `None` to
+/// reject the match.
 pub(super) struct Rule {
     pub template: &'static str,
     pub parse: fn(&Match, &mut Output) -> Option<()>,
@@ -40,7 +41,7 @@ pub(super) struct Match<'a> {
 }
 
 impl<'a> Match<'a> {
-    /// What the template's placeholder at this position stands for.
+    /// Returns the text of the placeholder at this position.
     pub fn text(&self, capture: usize) -> &'a str {
         self.captures[capture]
     }
@@ -49,12 +50,12 @@ impl<'a> Match<'a> {
         self.captures[capture].parse().ok()
     }
 
-    /// The term is the capture at this position, and the index the next.
+    /// Parses a log position, with the term at position `capture` and the index at the next.
     pub fn place(&self, capture: usize) -> Option<Position> {
         Some(Position { term: self.number(capture)?, index: self.number(capture + 1)? })
     }
 
-    /// A field behind the template, or in the line's JSON object.
+    /// Returns a field from the line's JSON object, or from the text after the template.
     pub fn field(&self, name: &str) -> Option<Cow<'a, str>> {
         self.line.json_field(name).or_else(|| field(self.after, name).map(Cow::Borrowed))
     }
@@ -64,7 +65,8 @@ impl<'a> Match<'a> {
     }
 }
 
-/// The value of `name=value`, `name="a b"`, `[name=value]`, `["a name"=value]` or `, name: value`.
+/// Returns the value in `name=value`, `name="a b"`, `[name=value]`, `["a name"=value]` or `, name:
+/// value`.
 pub(super) fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     let (bytes, name) = (text.as_bytes(), name.as_bytes());
     let value = memchr::memchr2_iter(b'=', b':', bytes).find_map(|separator| {
@@ -89,9 +91,9 @@ pub(super) fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
 
 /// The templates of all formats.
 pub(super) struct Table {
-    /// Finds the first literals.
+    /// Searches for the first literal of every template at once.
     searcher: AhoCorasick,
-    /// The templates that begin with each of them.
+    /// For each literal, the templates that begin with it.
     templates: Vec<Vec<Template>>,
 }
 
@@ -119,7 +121,7 @@ impl Table {
         Self { searcher, templates }
     }
 
-    /// Calls `accept` for each rule that matches, from the left, until it returns something.
+    /// Calls `accept` for each matching rule, from left to right, until it returns `Some`.
     pub fn find_map<T>(
         &self,
         line: &Line,
@@ -142,7 +144,7 @@ struct Template {
     format: Format,
     rule: &'static Rule,
     begins_with_word: bool,
-    /// What follows the first literal: placeholders, each with the literal behind it.
+    /// The rest after the first literal: placeholders, each with the literal that follows it.
     parts: Vec<(Placeholder, &'static str)>,
 }
 
@@ -153,7 +155,7 @@ enum Placeholder {
 }
 
 impl Template {
-    /// Returns the first literal too.
+    /// Compiles a rule's template, and returns it with its first literal.
     fn compile(format: Format, rule: &'static Rule) -> (&'static str, Self) {
         let text = rule.template.strip_prefix("{}");
         let mut pieces = text.unwrap_or(rule.template).split('{');

@@ -1,4 +1,4 @@
-//! Shows what lines are parsed into.
+//! Test helpers that parse production log lines and describe the resulting events.
 
 use crate::context::{Detail, Format};
 use crate::event::EventKind;
@@ -9,7 +9,7 @@ pub(in crate::format) fn analyze(lines: &[&str]) -> Analysis {
     Examination::new(read(&lines.join("\n")).expect("a line has an event")).analyze()
 }
 
-/// Compares the events of one line of this format with their description.
+/// Asserts that `line` has this format and yields the expected events.
 #[track_caller]
 pub(in crate::format) fn check(format: Format, line: &str, expected: Expect) {
     let log = read(line).unwrap_or_else(|| panic!("no event in {line}"));
@@ -23,7 +23,8 @@ pub(super) fn read(text: &str) -> Option<Log> {
     reader.finish().ok().filter(|log| !log.events.is_empty())
 }
 
-/// The group, the speaker with `?` for a guess, and the events without the syntax of `Debug`.
+/// Describes a one-line log: the group, the speaker (with `?` for a guess), and the events in a
+/// shortened `Debug` form.
 fn describe(log: &Log) -> String {
     let events = log.events.iter().zip(log.contexts()).map(|(event, context)| {
         let detail = context.detail.map(|detail| match detail {

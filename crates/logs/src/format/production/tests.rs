@@ -60,7 +60,8 @@ fn a_field_is_found_by_its_whole_name() {
     }
 }
 
-/// A template with anything in its placeholders, between things that the formats look for.
+/// Generates a rule's template with arbitrary placeholder values, and a prefix and fields that the
+/// parsers look for.
 fn any_line() -> impl Strategy<Value = String> {
     let templates = RULES.iter().flat_map(|(_, rules)| rules.iter().map(|rule| rule.template));
     let prefix = prop::sample::select(

@@ -1,4 +1,5 @@
-//! Heartbeats, commits, and the commands that are applied.
+//! Recognises free-text statements about replication: heartbeats, entries, commits and applied
+//! commands.
 
 use super::sentence::Sentence;
 use super::vocabulary::{IndexKind, Word};
@@ -8,10 +9,11 @@ use crate::event::{Content, EventKind, Value};
 use crate::read::output::Output;
 use std::num::NonZeroU64;
 
-/// A value's highest bits stand for the wording of its line.
+/// The top 16 bits of a [`Value`] hash the wording of its line.
 const WORDING_SHIFT: u32 = 48;
 
-/// Two lines may print one command differently, so only values of one wording can be compared.
+/// Returns the wording hash of a value. Two lines may print one command differently, so only values
+/// with the same wording can be compared.
 pub(crate) fn wording(value: Value) -> u16 {
     (value.0.get() >> WORDING_SHIFT) as u16
 }
@@ -20,7 +22,7 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     let is_own = sentence.speaker.is_some() && !sentence.has(Word::Snapshot);
     let progress = is_own.then(|| applied(sentence).or_else(|| committed(sentence))).flatten();
     let Some(reading) = progress else { return append(sentence, out) };
-    // Behind the header, the term may be the entry's.
+    // A term after the header may be the entry's.
     Some(match sentence.header_term() {
         Some(term @ 1..) if state::has_leader_title(sentence) => {
             let leader = out.server(sentence.name(sentence.speaker?))?;
@@ -31,7 +33,7 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     })
 }
 
-/// `sets lastApplied to 4`. Among other variables, it is no news.
+/// Recognises `sets lastApplied to 4`, but not the same variable in a state dump.
 fn last_applied(sentence: &Sentence) -> Option<Reading> {
     let (place, index) = sentence.index(IndexKind::Applied)?;
     let is_alone = place == sentence.header_end && place + 1 == sentence.items.len();
@@ -40,7 +42,8 @@ fn last_applied(sentence: &Sentence) -> Option<Reading> {
         .then(|| Reading::new(EventKind::Apply { index, value: None }, false))
 }
 
-/// The course's `ApplyMsg` as `%v` prints it: `{true 100 4}`. Students may have changed its fields.
+/// Recognises the MIT course's `ApplyMsg` as Go's `%v` prints it: `{true 100 4}`. The result is a
+/// guess, because students may have changed its fields.
 fn apply_message(sentence: &Sentence, verb: usize) -> Option<Reading> {
     let valid = sentence.items[verb..].iter().find(|it| it.word == Word::True)?;
     let is_struct = sentence.text[..valid.end].ends_with("{true");
@@ -54,7 +57,7 @@ fn apply_message(sentence: &Sentence, verb: usize) -> Option<Reading> {
         .then(|| Reading::new(EventKind::Apply { index, value }, false))
 }
 
-/// The number that ends `applies entry 4: 100`.
+/// Returns the offset and text of the trailing number in `applies entry 4: 100`.
 fn unlabelled_command<'a>(sentence: &Sentence<'a>, index: usize) -> Option<(usize, &'a str)> {
     let [entry, last] = sentence.items.get(index..)? else { return None };
     let rest = sentence.text[entry.end..].trim_start_matches(']');
@@ -83,7 +86,7 @@ fn applied(sentence: &Sentence) -> Option<Reading> {
     });
     let last = range_end(sentence, place);
     let value = command.filter(|_| has_one_index && last.is_none()).map(|it| value(sentence, it));
-    // `executes` and `delivered` may be said of other things.
+    // `executes` and `delivered` may refer to other things.
     let is_apply = sentence.name(verb).starts_with(['a', 'A', '应']);
     let is_plain = is_apply
         && unlabelled.is_none()
@@ -95,7 +98,7 @@ fn applied(sentence: &Sentence) -> Option<Reading> {
 fn committed(sentence: &Sentence) -> Option<Reading> {
     use Word::{Append, Become, Foreign, Heartbeat, Send, Service, Start, Update};
     let (place, index) = match sentence.index(IndexKind::Commit) {
-        // Otherwise it is one variable among others.
+        // Anywhere else, it is just one variable of a state dump.
         Some((place, index)) if place == sentence.header_end => (place, index),
         Some((place, index))
             if place == sentence.header_end + 1 && sentence.word(place - 1) == Word::New =>
@@ -115,14 +118,14 @@ fn committed(sentence: &Sentence) -> Option<Reading> {
     if sentence.is_unreal(place) || sentence.has(Service) {
         return None;
     }
-    // Some say "commit" when a leader takes a command, which may yet be lost.
+    // Some programs say "commit" when a leader accepts a command, which may yet be lost.
     let value = command(sentence, place).map(|it| value(sentence, it));
     let is_certain = value.is_none() && sentence.peer().is_none();
     let index = range_end(sentence, place).unwrap_or(index);
     Some(Reading::new(EventKind::Commit { index, value }, is_certain))
 }
 
-/// The place and the number of the index that a verb is about.
+/// Returns the token position and the value of the log index that a verb refers to.
 fn index_of(sentence: &Sentence, verb: usize, kind: IndexKind) -> Option<(usize, u64)> {
     let stated = sentence.index(IndexKind::Entry).or_else(|| sentence.index(kind));
     stated.or_else(|| match sentence.word(verb + 1) {
@@ -134,7 +137,7 @@ fn index_of(sentence: &Sentence, verb: usize, kind: IndexKind) -> Option<(usize,
     })
 }
 
-/// The second number of `3-5`, `3 to 5` or `3 -> 5`.
+/// Returns the second number of `3-5`, `3 to 5` or `3 -> 5`.
 fn range_end(sentence: &Sentence, first: usize) -> Option<u64> {
     match sentence.items.get(first + 1..)? {
         [last, ..] if last.gap.is_empty() && last.word == Word::Opaque => {
@@ -152,7 +155,8 @@ fn is_counted(sentence: &Sentence, place: usize) -> bool {
     next.is_some_and(|it| !it.gap.has_assignment && it.word != Word::At)
 }
 
-/// Where the command begins in the line, and its text. It follows its label, or the index as a struct.
+/// Returns the offset and text of the command, which follows either its label or, as a struct, the
+/// index.
 fn command<'a>(sentence: &Sentence<'a>, index: usize) -> Option<(usize, &'a str)> {
     let at = |place: usize, skipped: &[char]| {
         let rest = sentence.text[sentence.items[place].end..].trim_start_matches(skipped);
@@ -179,7 +183,8 @@ fn command<'a>(sentence: &Sentence<'a>, index: usize) -> Option<(usize, &'a str)
     (!text.is_empty() && !text.contains("0x")).then_some((start, text))
 }
 
-/// A word, or a whole bracket. `None` if the line is cut off in it.
+/// Returns the length of the word or bracketed group at the start of `text`, or `None` if the line
+/// is truncated inside it.
 fn command_length(text: &str) -> Option<usize> {
     let mut depth = 0_usize;
     for (place, character) in text.char_indices() {
@@ -207,7 +212,7 @@ fn value(sentence: &Sentence, (start, text): (usize, &str)) -> Value {
     Value(NonZeroU64::new(bits).unwrap_or(NonZeroU64::MIN))
 }
 
-/// Entries or a heartbeat on their way, but not the answer.
+/// Recognises an AppendEntries request or a heartbeat, but not the reply.
 fn append(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     use Word::{ArrowLeft, ArrowRight, Deny, Fail, From, Not, Receive, Reply, Send, Timeout, To};
     let previous = sentence.index(IndexKind::Previous).map(|(_, index)| index);

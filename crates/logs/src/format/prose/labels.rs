@@ -1,9 +1,11 @@
-//! Joins numbers with the words that say what they are: servers, terms, indexes and groups.
+//! Binds the numbers in a free-text line to their labels: the tokens `term` and `4` become one
+//! `Word::Term`. The same goes for servers, indexes and groups.
 
 use super::lexer::{Gap, Token};
 use super::vocabulary::{IndexKind, Label, Role, TermKind, Word};
 
-/// A number without a label is no server from here on: it is a line number, a time or a group.
+/// An unlabelled number of at least this value is not a server, but a line number, a time or a
+/// group.
 pub(super) const BARE_SERVERS: u64 = 16;
 
 pub(super) fn bind<'a>(line: &'a str, tokens: &[Token<'a>]) -> Vec<Token<'a>> {
@@ -31,10 +33,10 @@ struct Bound<'a> {
 }
 
 impl<'a> Bound<'a> {
-    /// How many more tokens belong to a tag, such as `[RequestVote]`, or `AppendEntries:` at the
-    /// start. It names the function that prints, and not what happened.
+    /// If `first` begins a tag such as `[RequestVote]` or a leading `AppendEntries:`, returns how
+    /// many more tokens belong to it. A tag names the printing function, not what happened.
     fn tag_length(&self, first: &Token, behind: &[Token]) -> Option<usize> {
-        // `votes for S1 [RequestVote]`
+        // As in `votes for S1 [RequestVote]`.
         let is_handler = first.gap.has_opening
             && first.word == Word::Request
             && matches!(behind, [Token { word: Word::Vote, .. }]);
@@ -54,13 +56,14 @@ impl<'a> Bound<'a> {
         let is_plain = |it: &Token| it.text.starts_with(char::is_alphabetic);
         let is_kept = matches!(first.word, Word::Role(_) | Word::Service | Word::Server(_));
         let is_name = is_plain(first) && behind[..length].iter().all(is_plain);
-        // `[VOTE-3]`
+        // As in `[VOTE-3]`.
         let is_numbered = matches!(behind[..length], [Token { word: Word::Number(_), .. }])
             && matches!(first.word, Word::Vote | Word::Election | Word::Append | Word::Heartbeat);
         (is_tag && (is_name || is_numbered) && !is_kept).then_some(length)
     }
 
-    /// True for `sets votedFor = 1` and `S2 voteFor S1`, but not for the variable in a dump.
+    /// Whether the token casts a vote, as in `sets votedFor = 1` and `S2 voteFor S1`, rather than
+    /// naming the variable in a state dump.
     fn is_vote_cast(&self, token: &Token, next: Option<&Token>) -> bool {
         let is = |name: &str| token.text.eq_ignore_ascii_case(name);
         if token.word != Word::Field || !is("votefor") && !is("votedfor") {
@@ -76,7 +79,7 @@ impl<'a> Bound<'a> {
 
     fn word(&mut self, token: Token<'a>) {
         let is_letter = matches!(token.text.as_bytes(), [b'A'..=b'H']);
-        // `第3任期`
+        // As in `第3任期`.
         if let [.., ordinal, Token { word: Word::Number(number), .. }] = &mut self.items[..]
             && (ordinal.text, token.word) == ("第", Word::TermLabel(TermKind::Own))
             && let Ok(term) = u32::try_from(*number)
@@ -86,13 +89,13 @@ impl<'a> Bound<'a> {
             return;
         }
         match (self.items.last_mut(), token.word) {
-            // `node B`
+            // As in `node B`.
             (Some(last @ Token { word: Word::Noun(_), .. }), _)
                 if is_letter && token.gap.binds() =>
             {
                 *last = Token { word: Word::Server(Label::Noun), gap: last.gap, ..token };
             }
-            // `time out`
+            // As in `time out`.
             (Some(last), Word::Unknown)
                 if token.text.eq_ignore_ascii_case("out")
                     && ["time", "times"].iter().any(|it| it.eq_ignore_ascii_case(last.text)) =>
@@ -118,7 +121,7 @@ impl<'a> Bound<'a> {
         let is_server = match self.items.last().map(|it| it.word) {
             Some(Word::To | Word::For | Word::From | Word::By) => token.gap.binds() && !is_count,
             Some(Word::ArrowLeft | Word::ArrowRight) => true,
-            // `leader elected: 2`
+            // As in `leader elected: 2`.
             Some(Word::Elected) => {
                 let subject = self.before(self.items.len() - 1);
                 token.gap.has_assignment && subject == Some(Word::Role(Role::Leader))
@@ -133,7 +136,8 @@ impl<'a> Bound<'a> {
         self.items.push(Token { word, text: without_zeros(token.text), ..token });
     }
 
-    /// True before the number of `applied up to 4` or the first of `commits entries from 2 to 4`.
+    /// Whether the next number is a log index, as in `applied up to 4` or `commits entries from 2
+    /// to 4`.
     fn is_progress(&self, next: Option<&Token>) -> bool {
         let [earlier @ .., before, link] = &self.items[..] else { return false };
         let is_bound = match link.word {
@@ -145,7 +149,8 @@ impl<'a> Bound<'a> {
         is_bound && verb.is_some_and(|it| matches!(it.word, Word::Apply | Word::Commit))
     }
 
-    /// The second number of `term 3 -> 4` or `commitIndex from 3 to 4`.
+    /// Binds the second number of `term 3 -> 4` or `commitIndex from 3 to 4`. Returns whether it
+    /// did.
     fn change(&mut self, token: Token<'a>, number: u64) -> bool {
         let [earlier @ .., old, link] = &mut self.items[..] else { return false };
         let is_change = |it: &Token| matches!(it.word, Word::Become | Word::Update);
@@ -169,13 +174,13 @@ impl<'a> Bound<'a> {
         true
     }
 
-    /// Replaces the label before a number, if it has one.
+    /// Merges a number with the label before it. Returns false if there is none.
     fn labelled(&mut self, token: Token<'a>, number: u64, next: Option<&Token>) -> bool {
         let is_link = |it: &&Token| {
             it.gap.binds() && matches!(it.word, Word::Is | Word::To | Word::From | Word::Become)
                 || it.gap.binds() && it.word == Word::At && it.text == "at"
         };
-        // `index of 4`, `commitIndex updated: 4`, `commitIndex is now 4`
+        // As in `index of 4`, `commitIndex updated: 4`, `commitIndex is now 4`.
         let is_index_link = |it: &&Token| {
             is_link(it)
                 || it.gap.binds()
@@ -195,7 +200,7 @@ impl<'a> Bound<'a> {
         let is_direct = matches!(link, None | Some(Word::Is));
         let begins_struct = self.line[..token.end - token.text.len()].ends_with('{');
         let word = match label.word {
-            // `higher term from 2`
+            // As in `higher term from 2`.
             Word::TermLabel(_)
                 if link == Some(Word::From) && next.is_none_or(|it| it.word != Word::To) =>
             {
@@ -225,7 +230,8 @@ impl<'a> Bound<'a> {
         true
     }
 
-    /// In `<- S1 RequestVote T3, myTerm=2`, the first term is the message's.
+    /// Reassigns earlier terms to the received message, as for `T3` in `<- S1 RequestVote T3,
+    /// myTerm=2`.
     fn disown_received_terms(&mut self) {
         let is_incoming = |it: &Token| matches!(it.word, Word::ArrowLeft | Word::Receive);
         for item in self.items.iter_mut().skip_while(|it| !is_incoming(it)) {
@@ -237,7 +243,7 @@ impl<'a> Bound<'a> {
 
     fn server(&mut self, mut place: usize, token: Token<'a>, number: u64) -> bool {
         let noun = self.items[place];
-        // `candidate node 1`, `server id 1`
+        // As in `candidate node 1`, `server id 1`.
         let before =
             |place: usize| self.before(place).filter(|_| !self.items[place].gap.has_opening);
         let follows_change = |place: usize| self.is_new_role(place);
@@ -254,7 +260,7 @@ impl<'a> Bound<'a> {
             (Word::Role(_), _) if follows_change(place) => return false,
             (Word::Role(role), _) => Label::Role(role),
             (Word::Noun(label), _) => label,
-            // `client id 1`
+            // As in `client id 1`.
             _ if matches!(before(place), Some(Word::Unknown | Word::Service | Word::Request)) => {
                 return false;
             }
@@ -272,7 +278,8 @@ impl<'a> Bound<'a> {
         true
     }
 
-    /// The number behind `becomes leader` may be anything.
+    /// Whether the token is a role being assumed, as in `becomes leader`. A number after it need
+    /// not be a server.
     fn is_new_role(&self, place: usize) -> bool {
         let is_skipped = |it: &&Token| matches!(it.word, Word::Filler | Word::To | Word::New);
         let verb = self.items[..place].iter().rev().find(|it| !is_skipped(it));
@@ -312,14 +319,14 @@ impl<'a> Bound<'a> {
         }
     }
 
-    /// The word before an item, unless punctuation separates them.
+    /// Returns the word before an item, unless punctuation separates them.
     fn before(&self, place: usize) -> Option<Word> {
         let before = self.items[..place].last().filter(|_| self.items[place].gap.binds());
         before.map(|it| it.word)
     }
 }
 
-/// False for what may stand in the header of a line, before its sentence.
+/// Whether `word` starts the sentence proper, as opposed to being part of the line's header.
 pub(super) fn is_verb(word: Word) -> bool {
     use Word::*;
     !matches!(

@@ -1,10 +1,11 @@
-//! Splits a line into words and numbers. Punctuation becomes a property of the token behind it.
+//! Splits a free-text line into word and number tokens. Punctuation is recorded in the [`Gap`] of
+//! the following token.
 
 use super::vocabulary::{self, CHINESE, IndexKind, Label, Role, TermKind, Word};
 use aho_corasick::{AhoCorasick, Anchored, Input, MatchKind, StartKind};
 use std::sync::LazyLock;
 
-/// What lies beyond these is a dump of some state, and no part of the sentence.
+/// Limits on the parsed part of a line. Anything beyond them is assumed to be a state dump.
 const MAX_BYTES: usize = 400;
 const MAX_TOKENS: usize = 64;
 
@@ -21,14 +22,14 @@ static CHINESE_WORDS: LazyLock<(AhoCorasick, Vec<&[Word]>)> = LazyLock::new(|| {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Token<'a> {
     pub word: Word,
-    /// Of a server, its name.
+    /// The token's text; for a server, its name.
     pub text: &'a str,
-    /// Where it ends in the line.
+    /// The byte offset of the token's end in the line.
     pub end: usize,
     pub gap: Gap,
 }
 
-/// What stands between a token and the one before it.
+/// The whitespace and punctuation between a token and the previous one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Gap {
     pub has_blank: bool,
@@ -41,7 +42,7 @@ pub(super) struct Gap {
 }
 
 impl Gap {
-    /// True if a label before it may own a number behind it.
+    /// Whether a label before this gap can bind a number after it.
     pub fn binds(self) -> bool {
         !self.has_break && !self.has_closing
     }
@@ -112,7 +113,7 @@ impl<'a> Lexer<'a> {
             self.gap.has_closing = true;
             return;
         }
-        // `got 2/3 votes`
+        // As in `got 2/3 votes`.
         if count(b'/') == 1 && self.tokens.last().is_some_and(|it| it.word == Word::Receive) {
             return self.push(&[Word::Opaque], chain.len());
         }
@@ -150,7 +151,7 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// The letters of `C->L` and of `p2(L,4)`.
+    /// Recognises a role abbreviated to its initial, as in `C->L` and `p2(L,4)`.
     fn abbreviated_role(&self, word: &str, behind: &str) -> Option<Role> {
         let role = initial(word)?;
         let target = behind.trim_start().trim_start_matches(['-', '=']);
@@ -168,7 +169,7 @@ impl<'a> Lexer<'a> {
         ((is_source || is_placed) && !is_name && run(behind, is_name_byte) == 0).then_some(role)
     }
 
-    /// `sendRequestVote`, `become_leader`.
+    /// Splits an identifier such as `sendRequestVote` or `become_leader` into words.
     fn compound(&mut self, mut word: &str) {
         while !word.is_empty() {
             let capitals = run(word, |it| it.is_ascii_uppercase());
@@ -226,7 +227,8 @@ impl<'a> Lexer<'a> {
         self.at += 1;
     }
 
-    /// The hyphen of `raft-1` is no minus, but that of `S-1` is.
+    /// Whether a hyphen here follows a noun: in `raft-1` it is a separator, but in `S-1` a minus
+    /// sign.
     fn follows_noun(&self) -> bool {
         let is_noun = |it: &Token| it.text.len() > 1 && !matches!(it.word, Word::Number(_));
         self.gap.is_empty() && self.tokens.last().is_some_and(is_noun)
@@ -246,19 +248,20 @@ fn is_name_byte(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'_'
 }
 
-/// The length of a source path with its line, such as `/src/6.824/raft.go:12`, at the start of a text.
+/// Returns the length of a source location, such as `/src/6.824/raft.go:12`, at the start of
+/// `text`.
 pub(crate) fn path_length(text: &str) -> Option<usize> {
     let path = &text[..run(text, |it| is_name_byte(it) || b"/.-@~".contains(&it))];
     let extension = path.rfind('.').filter(|_| text[path.len()..].starts_with(':'))?;
     Some(extension + location_length(&text[extension..])?)
 }
 
-/// True for a word of the vocabulary.
+/// Whether `word` is in the vocabulary.
 pub(crate) fn is_known_word(word: &str) -> bool {
     word.len() > 1 && look_up(word).is_some()
 }
 
-/// The rest of `raft.go:12` or `ticker()`, which say where a line was printed.
+/// Returns the remaining length of a source location such as `raft.go:12` or `ticker()`.
 fn location_length(behind: &str) -> Option<usize> {
     if behind.starts_with("()") {
         return Some(2);
@@ -268,7 +271,7 @@ fn location_length(behind: &str) -> Option<usize> {
     Some(behind.len() - line.len() + run(line, |it| it.is_ascii_digit()))
 }
 
-/// The rest of `localhost:7001` or `node-b`.
+/// Returns the remaining length of a server name such as `localhost:7001` or `node-b`.
 fn name_length(word: &str, behind: &str) -> Option<usize> {
     let tail = behind.get(1..)?;
     if word == "localhost" && behind.starts_with(':') {
@@ -280,7 +283,7 @@ fn name_length(word: &str, behind: &str) -> Option<usize> {
     (is_lettered && matches!(look_up(word), Some([Word::Noun(_)]))).then_some(2)
 }
 
-/// A single letter is a label only if its number follows closely.
+/// Interprets a single letter as a label, but only if its number follows closely.
 fn letter(word: &str, behind: &str) -> Option<Word> {
     let [letter] = *word.as_bytes() else { return None };
     let number = behind.trim_start_matches([' ', ':', '=', '[', '(']);
@@ -307,7 +310,7 @@ fn look_up(word: &str) -> Option<&'static [Word]> {
     }
     let word = str::from_utf8(&buffer[..length]).ok()?;
     vocabulary::english(word).or_else(|| match buffer[..length] {
-        // `leaderr`
+        // Tolerates a doubled last letter, as in `leaderr`.
         [_, _, _, _, _, .., last, extra] if last == extra && last.is_ascii() => {
             vocabulary::english(&word[..length - 1])
         }
@@ -315,7 +318,7 @@ fn look_up(word: &str) -> Option<&'static [Word]> {
     })
 }
 
-/// How many bytes at the start of a text are of one sort.
+/// Counts the bytes at the start of `text` that satisfy `belongs`.
 fn run(text: &str, belongs: impl Fn(u8) -> bool) -> usize {
     text.bytes().take_while(|byte| belongs(*byte)).count()
 }

@@ -1,17 +1,21 @@
-//! Students' debug output: free text in English or Chinese, with or without the header that the guide
-//! to MIT's 6.5840 recommends: `008260 LEAD S1 Achieved Majority for T1 (3), converting to Leader`.
+//! Parses free-text debug output ("prose") in English or Chinese, as students print it.
 //!
-//! A line is reduced to known words ([`lexer`], [`vocabulary`]), its numbers are joined with their
-//! labels ([`labels`]), and its speaker is found ([`sentence`]). Then [`roles`], [`votes`],
-//! [`entries`] and [`state`] each look for their own statements, in a bounded number of words.
+//! A line may have the header that the logging guide of MIT's 6.5840 recommends, with a tick
+//! counter and a *topic*: `008260 LEAD S1 Achieved Majority for T1 (3), converting to Leader`.
+//!
+//! The line is reduced to known words ([`lexer`], [`vocabulary`]), its numbers are bound to their
+//! labels ([`labels`]), and its *speaker*, the server that printed it, is found ([`sentence`]).
+//! Then [`roles`], [`votes`], [`entries`] and [`state`] each look for their own statements, in a
+//! bounded number of words.
 //!
 //! # Caveats
 //!
-//! - Only three statements can prove a broken promise: that the speaker became leader, gave its vote
-//!   or applied a command. They must be plain, and have one speaker and one term. All else is a guess.
-//! - Messages are guesses, because they are often printed without the lock, with a later term.
-//! - One line cannot show whether it gives the term before or after a change, or whether the log goes
-//!   on with another cluster. `assemble::prose` decides that.
+//! - Only three statements can prove a violation: that the speaker became leader, granted its vote
+//!   or applied a command. They must be unambiguous, with one speaker and one term. Everything else
+//!   is marked as a guess.
+//! - Messages are guesses, because they are often printed outside the lock, with a later term.
+//! - One line cannot show whether it gives the term before or after a change, or whether the log
+//!   continues with another cluster. `assemble::prose` decides that.
 
 mod entries;
 mod labels;
@@ -37,10 +41,10 @@ use crate::read::time::{self, Timestamp};
 use sentence::Sentence;
 use vocabulary::{Label, TermKind, Word};
 
-/// The guide counts time in tenths of a millisecond.
+/// MIT's guide counts time in tenths of a millisecond.
 const TICK_US: u64 = 100;
 
-/// What a sentence says.
+/// The event that a sentence was understood to mean.
 struct Reading {
     what: EventKind,
     detail: Option<Detail>,
@@ -69,10 +73,10 @@ impl Reading {
     }
 }
 
-/// Reads a line. True if it says more than who printed it, and in which term.
+/// Parses a line. Returns whether it says more than who printed it and in which term.
 pub(super) fn parse(line: &Line, out: &mut Output) -> bool {
     let header = Header::parse(line);
-    // A line of the own format with a word of the user's is left for the user to map.
+    // A line in Raftbank's format with an unknown keyword is left for the user to map.
     if header.topic.is_none() && has_own_word(line.text) {
         return false;
     }
@@ -126,7 +130,8 @@ fn name_speaker(sentence: &Sentence, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// Without a name, a line is its file's server's, unless it has a subject that was not recognised.
+/// Attributes a line without a server name to its file's server, unless it has an unrecognised
+/// subject.
 fn without_speaker(reading: Reading, sentence: &Sentence) -> Option<Reading> {
     let header = &sentence.items[..sentence.header_end];
     let has_subject = header.last().is_some_and(|it| {
@@ -144,7 +149,7 @@ fn without_speaker(reading: Reading, sentence: &Sentence) -> Option<Reading> {
     Some(Reading { is_certain: reading.is_certain && is_plain && is_role, ..reading })
 }
 
-/// A line that is not understood may still give its speaker's term, or be drawn.
+/// Extracts the speaker's term, or a plain note, from a line that is otherwise not understood.
 fn remark(sentence: &Sentence) -> Option<Reading> {
     let speaker = sentence.speaker?;
     // `S1's state is {term 4, …}` goes on describing the speaker.
@@ -173,9 +178,9 @@ fn remark(sentence: &Sentence) -> Option<Reading> {
 struct Header<'a> {
     time: Option<Timestamp>,
     topic: Option<&'a str>,
-    /// A term between the two.
+    /// A term between the counter and the topic.
     term: Option<u32>,
-    /// The rest, or the whole line if it has neither.
+    /// The rest of the line, or all of it if there is no header.
     text: &'a str,
 }
 
@@ -186,7 +191,7 @@ impl<'a> Header<'a> {
         }
         let mut header = Self { time: None, topic: None, term: None, text: line.text };
         let (first, rest) = split_word(&line.message);
-        // A shorter number is a server, or the number of a line of code.
+        // A shorter number is a server or a source line number.
         let is_long = first.trim_matches(['[', ']']).len() >= 4;
         if let Some(time) = time::counter(first).filter(|_| is_long) {
             (header.time, header.text) = (line.time.or(Some(time)), rest);
@@ -208,7 +213,7 @@ impl<'a> Header<'a> {
     }
 }
 
-/// The time at the start of a line in the guide's style.
+/// Returns the time at the start of a line in the style of MIT's guide.
 pub(super) fn ticks(message: &str) -> Option<Timestamp> {
     Header::of_guide(message)?.time
 }
@@ -217,7 +222,7 @@ fn split_word(text: &str) -> (&str, &str) {
     text.split_once([' ', '\t']).map_or((text, ""), |(word, rest)| (word, rest.trim_start()))
 }
 
-/// `TIMR`, `LOG1`.
+/// Whether `word` looks like a topic, such as `TIMR` or `LOG1`.
 pub(crate) fn is_topic(word: &str) -> bool {
     let (letters, rest) = word.split_at(word.bytes().take_while(u8::is_ascii_uppercase).count());
     let is_role = ["LEADER", "FOLLOWER", "NODE", "PEER", "SERVER"].contains(&letters);

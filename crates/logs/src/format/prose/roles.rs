@@ -1,4 +1,5 @@
-//! Statements about a server's role: it wins, stands or follows.
+//! Recognises free-text statements about role changes: a server wins an election, starts one, or
+//! becomes a follower.
 
 use super::Reading;
 use super::sentence::Sentence;
@@ -9,10 +10,11 @@ use crate::read::output::Output;
 
 pub(super) const LEADER: Word = Word::Role(Role::Leader);
 
-/// Verbs that need `to` before a role that the speaker takes.
+/// Verb stems that mean a role change only with `to`: `changes to leader`, but not `changes
+/// leader`.
 const REPLACES: [&str; 5] = ["chang", "switch", "mov", "切换", "变更"];
 
-/// In `new leader: 2` the leader takes the place of the speaker, which is not named.
+/// Treats the leader in `new leader: 2` as the speaker, if the line names no other.
 pub(super) fn find_announced_leader(sentence: &mut Sentence) {
     let Some(place) = announced_leader(sentence).filter(|_| sentence.speaker.is_none()) else {
         return;
@@ -28,7 +30,7 @@ fn announced_leader(sentence: &Sentence) -> Option<usize> {
     (is_announced && !sentence.is_unreal(place) && !sentence.is_object(before)).then_some(place)
 }
 
-/// The server takes another role.
+/// Recognises a role change.
 pub(super) fn change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     if sentence.has(Word::Pre) {
         return None;
@@ -42,17 +44,18 @@ pub(super) fn change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     }
 }
 
-/// The last role that the sentence says somebody takes, and the place of the word that says so.
+/// Returns the verb's position and the role, for the last role that the sentence says a server
+/// assumes.
 fn new_role(sentence: &Sentence) -> Option<(usize, Role)> {
     (0..sentence.items.len()).rev().find_map(|place| {
         let Word::Role(role) = sentence.word(place) else { return None };
         let verb = verb_of(sentence, place).filter(|verb| !sentence.is_unreal(*verb))?;
-        // `starts leader election`
+        // As in `starts leader election`.
         let next = sentence.items.get(place + 1).filter(|it| it.gap.binds());
         let is_compound = next.is_some_and(|it| {
             matches!(it.word, Word::Election | Word::Vote | Word::Commit | Word::Id | Word::Timeout)
         });
-        // `changes leader to S2`
+        // As in `changes leader to S2`.
         let is_pointer = next.is_some_and(|it| matches!(it.word, Word::To | Word::From))
             && sentence.word(place - 1) == Word::Become
             && matches!(sentence.word(place + 2), Word::Server(_));
@@ -64,7 +67,7 @@ fn verb_of(sentence: &Sentence, role: usize) -> Option<usize> {
     let is_skipped = |place: &usize| {
         let word = sentence.word(*place);
         matches!(word, Word::Filler | Word::New | Word::Now | Word::State)
-            // `成为第3任期的领导者`
+            // As in `成为第3任期的领导者`.
             || matches!(word, Word::Term(..)) && !sentence.name(*place).is_ascii()
     };
     let link = (0..role).rev().find(|place| !is_skipped(place))?;
@@ -88,7 +91,7 @@ fn verb_of(sentence: &Sentence, role: usize) -> Option<usize> {
         Word::To if !is_message => {
             let follows_role = link > 0 && matches!(sentence.word(link - 1), Word::Role(_));
             let changes = [Word::Become, Word::Elected, Word::StepDown, Word::State];
-            // `S1 toLeader`
+            // As in `S1 toLeader`.
             let is_call = link == sentence.header_end
                 && sentence.items[role].gap.is_empty()
                 && sentence.name(link).is_ascii()
@@ -119,12 +122,12 @@ fn verb_of(sentence: &Sentence, role: usize) -> Option<usize> {
     }
 }
 
-/// True if another server stands right before the verb.
+/// Whether another server directly precedes the verb.
 fn follows_peer(sentence: &Sentence, verb: usize) -> bool {
     other_subject(sentence, verb).is_some_and(|peer| peer < verb && verb - peer <= 2)
 }
 
-/// Another server that the verb at this place may be about.
+/// Returns another server that may be the subject of the verb.
 fn other_subject(sentence: &Sentence, verb: usize) -> Option<usize> {
     let clause = sentence.clause(verb);
     sentence.peers().find(|peer| {
@@ -136,11 +139,12 @@ fn other_subject(sentence: &Sentence, verb: usize) -> Option<usize> {
     })
 }
 
-/// `is_stated` is false if the line only says that the server has the votes.
+/// Interprets an election win. `is_stated` is false if the line only says that the server has the
+/// votes.
 fn victory(sentence: &Sentence, verb: usize, is_stated: bool, out: &mut Output) -> Option<Reading> {
-    // Winning does not change the term, so of two the speaker's tag is the safer one.
+    // Winning does not change the term, so of two terms the one in the header is safer.
     let term = sentence.header_term().filter(|term| *term > 0).unwrap_or(sentence.sent_term());
-    // `needs two votes to become leader`
+    // As in `needs two votes to become leader`.
     let is_purpose = verb > 0 && sentence.word(verb - 1) == Word::To;
     if is_purpose && !sentence.has(Word::Majority) {
         return None;
@@ -158,7 +162,7 @@ fn victory(sentence: &Sentence, verb: usize, is_stated: bool, out: &mut Output) 
     {
         return None;
     }
-    // `there is a new leader`, `leader elected`
+    // As in `there is a new leader`, `leader elected`.
     let has_subject = verb > 0
         && sentence.items[verb].gap.binds()
         && matches!(sentence.word(verb - 1), Word::Unknown | LEADER);
@@ -170,7 +174,8 @@ fn victory(sentence: &Sentence, verb: usize, is_stated: bool, out: &mut Output) 
     Some(Reading::new(EventKind::Lead { term }, is_stated && is_plain && is_own && is_raft))
 }
 
-/// Many print the term before they raise it, so it is certain only if it is called the new one.
+/// Interprets the start of an election. Many programs print the term before they increment it, so
+/// it is certain only if the line calls it the new one.
 pub(super) fn candidacy(sentence: &Sentence) -> Reading {
     let term = sentence.own_term();
     let is_certain = term.is_none() || term == sentence.term_of(TermKind::New);
@@ -180,7 +185,7 @@ pub(super) fn candidacy(sentence: &Sentence) -> Reading {
     }
 }
 
-/// It follows in the highest term that it knows of.
+/// Interprets a change to follower, in the highest term that the line mentions.
 fn following(sentence: &Sentence) -> Reading {
     let term = sentence.terms().map(|(_, term)| term).max().unwrap_or_default();
     Reading::new(
@@ -189,14 +194,15 @@ fn following(sentence: &Sentence) -> Reading {
     )
 }
 
-/// Changes that name no new role: `won the election`, `steps down`, `starts an election`.
+/// Recognises changes that name no new role: `won the election`, `steps down`, `starts an
+/// election`.
 fn implied_change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     let real = |word| sentence.find(word).filter(|place| !sentence.is_unreal(*place));
     let has_election = sentence.has(Word::Election);
     let is_election = has_election || sentence.has_any(&[LEADER, Word::Vote, Word::Majority]);
     if let Some(verb) = real(Word::Elected).or(real(Word::Win)) {
         let is_selection = sentence.name(verb).starts_with(['s', 'S', 'c', 'C']);
-        // `wins the vote of S2`
+        // As in `wins the vote of S2`.
         let is_one_vote = sentence.word(verb) == Word::Win
             && sentence.has_in(sentence.clause(verb), &[Word::Vote])
             && !sentence.has_any(&[Word::Majority, Word::Election]);
@@ -239,7 +245,7 @@ fn has_the_votes(sentence: &Sentence) -> bool {
         && (sentence.has(Word::Vote) || sentence.topic == Some("VOTE"))
         && !sentence.has_any(&others)
         && !sentence.has_doubt()
-        // `got 1 vote, majority is 2`
+        // As in `got 1 vote, majority is 2`.
         && sentence.find(Word::Majority).is_some_and(|it| {
             let is_number = |it| matches!(sentence.word(it), Word::Number(_) | Word::Is);
             !is_number(it + 1) && sentence.has_in(sentence.clause(it), &[Word::Receive, Word::Has])
@@ -261,7 +267,7 @@ fn begins_election(sentence: &Sentence) -> bool {
     let Some(verb) = verb else { return false };
     let clause = sentence.clause(verb);
     let has = |words: &[Word]| sentence.has_in(clause.clone(), words);
-    // What is started follows the verb, as in `starts election`, or else precedes it.
+    // The thing that is started follows the verb, as in `starts election`, or else precedes it.
     let is_active = sentence.has_in(verb..clause.end, &[Word::Election]);
     let object = if is_active { verb..clause.end } else { clause.clone() };
     let is_timer = sentence.items[object.clone()].iter().any(|it| {

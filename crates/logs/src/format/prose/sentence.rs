@@ -1,25 +1,25 @@
-//! A line as a speaker, its terms, and what it says about them.
+//! [`Sentence`]: a tokenized free-text line, with queries for its speaker (the server that printed it), its peers, terms and clauses.
 
 use super::labels::{self, BARE_SERVERS, is_verb};
 use super::lexer::{self, Gap, Token};
 use super::vocabulary::{IndexKind, Label, TermKind, Word};
 use std::ops::Range;
 
-/// From here on, a number without a label is more likely a clock reading than a term: if only a blank
-/// stands before it, and if punctuation joins it to its server.
+/// Limits above which an unlabelled number is more likely a time than a term: the first for a
+/// number after a space, the second for one that punctuation joins to its server.
 const LOOSE_TERMS: u64 = 50;
 const TAGGED_TERMS: u64 = 1000;
 
 pub(super) struct Sentence<'a> {
     pub text: &'a str,
-    /// The guide's topic, such as `VOTE`.
+    /// The log category in the style of MIT's guide, such as `VOTE`.
     pub topic: Option<&'a str>,
     pub items: Vec<Token<'a>>,
-    /// Where the first verb stands. What comes before it describes the speaker.
+    /// The position of the first verb. The tokens before it, the header, describe the speaker.
     pub header_end: usize,
-    /// Where the speaker stands.
+    /// The position of the speaker's token.
     pub speaker: Option<usize>,
-    /// Another reading of the header would give another speaker or term.
+    /// Whether another interpretation of the header would give a different speaker or term.
     pub is_ambiguous: bool,
 }
 
@@ -33,7 +33,7 @@ impl<'a> Sentence<'a> {
         sentence
     }
 
-    /// Adds a term that stood before the text.
+    /// Adds a term that preceded the text.
     pub fn prepend_term(&mut self, term: u32) {
         let word = Word::Term(TermKind::Own, term);
         self.items.insert(0, Token { word, text: "", end: 0, gap: Gap::default() });
@@ -73,7 +73,8 @@ impl<'a> Sentence<'a> {
         }
     }
 
-    /// Most who print `[1][4]`, `1(4)`, `p1(F,4)` or `[Leader 1 at 4]` mean the server and its term.
+    /// Finds the unlabelled term in a header such as `[1][4]`, `1(4)`, `p1(F,4)` or `[Leader 1 at
+    /// 4]`, where the second number is usually the server's term.
     fn unlabelled_term(&self, speaker: usize, unexplained: Option<usize>) -> Option<(usize, u32)> {
         let is_term = |word| matches!(word, Word::Term(..));
         let ends_tag = self.items.get(speaker + 3).is_some_and(|it| it.gap.has_closing);
@@ -91,13 +92,13 @@ impl<'a> Sentence<'a> {
         }
     }
 
-    /// A number that does not belong to the word before it.
+    /// Whether the token is a number that does not belong to the word before it.
     fn is_bare_number(&self, place: usize) -> bool {
         let gap = self.items[place].gap;
         let before = place.checked_sub(1).map(|it| self.word(it));
         let is_label =
             matches!(before, Some(Word::Unknown | Word::Service | Word::Id | Word::Shard));
-        // `now:540`, `time=540`
+        // As in `now:540`, `time=540`.
         let is_label = is_label
             || gap.has_assignment
                 && matches!(before, Some(Word::Now | Word::Filler))
@@ -108,7 +109,7 @@ impl<'a> Sentence<'a> {
         matches!(self.word(place), Word::Number(_)) && (!is_label || is_apart)
     }
 
-    /// `election won by 2`, `became leader node=2`.
+    /// Finds a speaker named after the verb, as in `election won by 2` or `became leader node=2`.
     fn late_speaker(&self) -> Option<usize> {
         (self.header_end..self.items.len()).find(|place| match self.word(*place) {
             Word::Server(Label::Raft | Label::Noun) => !self.is_object(*place),
@@ -124,7 +125,7 @@ impl<'a> Sentence<'a> {
         })
     }
 
-    /// True if a preposition or an arrow governs the server.
+    /// Whether the token follows a preposition or an arrow.
     pub fn is_object(&self, place: usize) -> bool {
         use Word::{ArrowLeft, ArrowRight, For, From, To};
         matches!(self.word_before(place), To | From | For | ArrowLeft | ArrowRight)
@@ -134,7 +135,7 @@ impl<'a> Sentence<'a> {
         self.items.get(place).map_or(Word::Unknown, |it| it.word)
     }
 
-    /// The word before a place, without fillers and roles, as in `to the candidate S1`.
+    /// Returns the preceding word, skipping fillers and roles: `to` in `to the candidate S1`.
     pub fn word_before(&self, place: usize) -> Word {
         let mut before = self.items[..place].iter().rev().map(|it| it.word);
         let is_skipped =
@@ -166,14 +167,14 @@ impl<'a> Sentence<'a> {
         self.find_in(range, |word| words.contains(&word)).is_some()
     }
 
-    /// The places between the commas around one.
+    /// Returns the token range of the comma-delimited clause around a position.
     pub fn clause(&self, place: usize) -> Range<usize> {
         let begins = |it: &usize| self.items[*it].gap.has_break;
         let start = (0..=place).rev().find(begins).unwrap_or(0);
         start..(place + 1..self.items.len()).find(begins).unwrap_or(self.items.len())
     }
 
-    /// True if what the word at this place says is negated, failed, or only intended.
+    /// Whether the action at this position is negated, failed, or only intended.
     pub fn is_unreal(&self, place: usize) -> bool {
         let clause = self.clause(place);
         let is_question = self.items[place..clause.end].iter().any(|it| it.text == "?");
@@ -190,12 +191,12 @@ impl<'a> Sentence<'a> {
             || is_question
     }
 
-    /// True if anything in the line might turn it around.
+    /// Whether any word in the line might reverse its meaning.
     pub fn has_doubt(&self) -> bool {
         self.has_any(&[Word::Not, Word::Modal, Word::Fail, Word::False, Word::Deny, Word::Lower])
     }
 
-    /// The places of the servers other than the speaker.
+    /// Returns the positions of the servers other than the speaker.
     pub fn peers(&self) -> impl Iterator<Item = usize> {
         let own = self.speaker.map(|place| number(self.name(place)));
         (0..self.items.len()).filter(move |place| {
@@ -207,7 +208,7 @@ impl<'a> Sentence<'a> {
         self.peers().next()
     }
 
-    /// All terms but those of entries.
+    /// Returns all terms except those of entries.
     pub fn terms(&self) -> impl Iterator<Item = (TermKind, u32)> {
         self.items.iter().filter_map(|it| match it.word {
             Word::Term(kind, term) if kind != TermKind::Entry => Some((kind, term)),
@@ -219,12 +220,12 @@ impl<'a> Sentence<'a> {
         self.terms().find(|(kind, _)| *kind == wanted).map(|(_, term)| term)
     }
 
-    /// The term that the speaker is in after this line.
+    /// Returns the speaker's term after this line.
     pub fn own_term(&self) -> Option<u32> {
         self.term_of(TermKind::New).max(self.term_of(TermKind::Own))
     }
 
-    /// The term with which the line tags its speaker.
+    /// Returns the speaker's term as given in the header.
     pub fn header_term(&self) -> Option<u32> {
         self.items[..self.header_end].iter().find_map(|it| match it.word {
             Word::Term(TermKind::Own, term) => Some(term),
@@ -232,12 +233,13 @@ impl<'a> Sentence<'a> {
         })
     }
 
-    /// The term of a message that the speaker sends, or 0.
+    /// Returns the term of a message that the speaker sends, or 0.
     pub fn sent_term(&self) -> u32 {
         self.own_term().or_else(|| self.term_of(TermKind::Message)).unwrap_or_default()
     }
 
-    /// The term of a message that it gets, or 0. Its own term comes first in the line.
+    /// Returns the term of a message that the speaker receives, or 0. The speaker's own term comes
+    /// first in a line.
     pub fn received_term(&self) -> u32 {
         let last = || self.terms().last().map(|(_, term)| term);
         self.term_of(TermKind::Message).or_else(last).unwrap_or_default()
@@ -248,7 +250,7 @@ impl<'a> Sentence<'a> {
         self.terms().all(|(_, term)| Some(term) == first)
     }
 
-    /// The place and the number of the first index of a kind.
+    /// Returns the position and the value of the first index of this kind.
     pub fn index(&self, wanted: IndexKind) -> Option<(usize, u64)> {
         self.items.iter().enumerate().find_map(|(place, it)| match it.word {
             Word::Index(kind, index) if kind == wanted => Some((place, index)),
@@ -256,7 +258,8 @@ impl<'a> Sentence<'a> {
         })
     }
 
-    /// False if no statement can be found, so that the line's numbers need no names.
+    /// Whether the line could hold a Raft statement. If not, its numbers are not registered as
+    /// servers.
     pub fn may_be_raft(&self) -> bool {
         use Word::{Append, Apply, Commit, Elected, Election, Heartbeat, Vote};
         self.is_about_raft()
@@ -264,7 +267,7 @@ impl<'a> Sentence<'a> {
             || self.index(IndexKind::Commit).or(self.index(IndexKind::Applied)).is_some()
     }
 
-    /// True if the line is surely a Raft's, so that everyday words such as `start` count.
+    /// Whether the line is certainly about Raft, so that everyday words such as `start` count.
     pub fn is_about_raft(&self) -> bool {
         let is_raft = self.speaker.is_some_and(|it| self.word(it) == Word::Server(Label::Raft));
         let has_role = |it: &Token| matches!(it.word, Word::Role(_) | Word::Server(Label::Role(_)));
@@ -275,7 +278,7 @@ impl<'a> Sentence<'a> {
     }
 }
 
-/// `S1` and `1` are the same server.
+/// Strips the `S` from a server's name, so that `S1` and `1` compare equal.
 pub(super) fn number(name: &str) -> &str {
     name.strip_prefix('S').unwrap_or(name)
 }

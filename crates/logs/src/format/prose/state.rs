@@ -1,4 +1,5 @@
-//! Statements about a server's state: it leads, times out, starts or is killed.
+//! Recognises free-text statements about a server's state: it leads, times out, starts or is
+//! killed.
 
 use super::Reading;
 use super::lexer::Token;
@@ -9,7 +10,7 @@ use crate::context::Detail;
 use crate::event::EventKind;
 use crate::read::output::Output;
 
-/// What is left when a line is about no change of role, no vote and no entry.
+/// Interprets a line that is not about a role change, a vote or an entry.
 pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     let speaker = sentence.speaker.filter(|_| !sentence.has(Word::Service))?;
     if is_timed_out(sentence) {
@@ -37,7 +38,7 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
 
 fn is_timed_out(sentence: &Sentence) -> bool {
     let Some(place) = sentence.find(Word::Timeout) else { return false };
-    // `election timeout: 300 ms`
+    // As in `election timeout: 300 ms`.
     let is_value = |it| matches!(it, Word::Number(_) | Word::Opaque | Word::Is | Word::To);
     let clause = sentence.clause(place);
     let has_value = sentence.find_in(place..clause.end, is_value).is_some();
@@ -52,7 +53,8 @@ fn is_timed_out(sentence: &Sentence) -> bool {
         && sentence.peer().is_none()
 }
 
-/// `S1 timeout, term 3, state follower`: the election timer is the only one of such a server.
+/// Whether the line is like `S1 timeout, term 3, state follower`. A follower's or candidate's only
+/// timer is the election timer.
 fn times_out_in_role(sentence: &Sentence) -> bool {
     let is_state = |it: &Token| {
         use Word::{At, Filler, State, Term};
@@ -66,7 +68,7 @@ fn times_out_in_role(sentence: &Sentence) -> bool {
         && sentence.peer().is_none()
 }
 
-/// True if the header calls the speaker a leader.
+/// Whether the header calls the speaker a leader.
 pub(super) fn has_leader_title(sentence: &Sentence) -> bool {
     let Some(speaker) = sentence.speaker else { return false };
     // `leader S2`, `leader commit` and `follower of leader` are about another server.
@@ -84,7 +86,7 @@ pub(super) fn has_leader_title(sentence: &Sentence) -> bool {
         || sentence.find_in(0..end, |it| it == LEADER).is_some_and(is_title)
 }
 
-/// The line calls its speaker a leader, or has it send heartbeats.
+/// Whether the line calls its speaker a leader, or has it send heartbeats.
 fn is_leading(sentence: &Sentence, speaker: usize) -> bool {
     let denials = [Word::Not, Word::False, Word::Hear, Word::Lower, Word::Higher, Word::Kill];
     if sentence.has_any(&denials) {
@@ -107,12 +109,13 @@ fn is_leading(sentence: &Sentence, speaker: usize) -> bool {
         sentence.word_before(place) == Word::Send && !sentence.is_unreal(place)
     });
     let is_titled = sentence.word(speaker) == Word::Server(Label::Role(Role::Leader));
-    // `leader: 2`
+    // As in `leader: 2`.
     let is_alone = is_titled && sentence.items.len() == 1;
     is_described || is_alone || (is_titled || sends) && sentence.own_term().is_some()
 }
 
-/// `Start` is also the call that submits a command, and timers start too, so little may follow.
+/// Whether the line says that the server starts. Little may follow the verb, because `Start` is
+/// also the call that submits a command, and timers start too.
 fn is_start(sentence: &Sentence) -> bool {
     let verb = sentence.header_end;
     let is_state = |place: usize| {
@@ -123,7 +126,7 @@ fn is_start(sentence: &Sentence) -> bool {
     };
     let rest = verb + 1..sentence.items.len();
     match sentence.word(verb) {
-        // `initialized nextIndex`
+        // As in `initialized nextIndex`.
         Word::Create if sentence.word(verb + 1) == Word::Field => false,
         Word::Create => rest.take_while(|it| !sentence.items[*it].gap.has_break).all(is_state),
         Word::Start => {

@@ -2,7 +2,8 @@ use crate::format::tests::{read, seeded, summary};
 use crate::{Analysis, Examination};
 use proptest::prelude::*;
 
-/// Each row is a line, ` => `, and what it says.
+/// Checks a table whose rows are `line => expected events`. ` ~ ` separates the lines of a longer
+/// log, and `?` marks a guess.
 fn check(table: &str) {
     let rows = table.lines().filter_map(|row| row.trim().split_once(" =>"));
     let wrong = rows.filter_map(|(line, expected)| {

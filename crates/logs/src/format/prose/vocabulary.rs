@@ -1,4 +1,5 @@
-//! The words of debug output, in English and Chinese, reduced to what they mean for Raft.
+//! The vocabulary of the free-text parser: maps English and Chinese words to their meaning for
+//! Raft.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
@@ -7,14 +8,14 @@ pub(super) enum Role {
     Leader,
 }
 
-/// Whose term a number is.
+/// The owner of a term that a line mentions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TermKind {
     Own,
-    /// The one that the speaker enters or stands for.
+    /// The term that the speaker enters or campaigns for.
     New,
     Old,
-    /// That of a message or of another server.
+    /// The term of a message or of another server.
     Message,
     Entry,
 }
@@ -24,13 +25,13 @@ pub(super) enum IndexKind {
     Entry,
     Commit,
     Applied,
-    /// The entry before those of a message.
+    /// The index of the entry before those in a message.
     Previous,
-    /// How many entries a message has.
+    /// The number of entries in a message.
     Count,
 }
 
-/// How a server is referred to.
+/// The way in which a line refers to a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Label {
     /// A number alone.
@@ -52,16 +53,16 @@ pub(super) enum Word {
     /// A duration, a hash, a negative number.
     Opaque,
 
-    // Labels, which take the number behind them.
+    // Labels, which bind the number after them.
     Noun(Label),
     Id,
     Role(Role),
     TermLabel(TermKind),
     IndexLabel(IndexKind),
     GroupLabel,
-    /// It may tell one Raft of a process from another.
+    /// A word that may distinguish several Raft groups in one process.
     Shard,
-    /// A variable that means nothing here.
+    /// A variable that is irrelevant here.
     Field,
     State,
     Command,
@@ -82,14 +83,14 @@ pub(super) enum Word {
     ArrowRight,
 
     Already,
-    /// `args`, `its`: what follows belongs to another server.
+    /// A word such as `args` or `their`, which attributes what follows to another server.
     Foreign,
     Has,
     Higher,
     Itself,
     Last,
     Lower,
-    /// `if`, `try`, `will`: it has not happened.
+    /// A word such as `if`, `try` or `will`, which marks an action that has not happened.
     Modal,
     New,
     Not,
@@ -118,7 +119,7 @@ pub(super) enum Word {
     Request,
     Reset,
     Send,
-    /// The key/value layer, its clients, or the tester.
+    /// The key/value layer, its clients, or the test harness.
     Service,
     Snapshot,
     Start,
@@ -138,7 +139,8 @@ const FOLLOWER: Word = W::Role(Role::Follower);
 const TERM: Word = W::TermLabel(TermKind::Own);
 const NOUN: Word = W::Noun(Label::Noun);
 
-/// What a word in lower case and without underscores means. Common misspellings are included.
+/// Looks up an English word, given in lower case and without underscores. Common misspellings are
+/// included.
 pub(super) fn english(word: &str) -> Option<&'static [Word]> {
     label(word).or_else(|| particle(word)).or_else(|| action(word)).or_else(|| variable(word))
 }
@@ -293,7 +295,7 @@ fn action(word: &str) -> Option<&'static [Word]> {
     })
 }
 
-/// Variables such as `prevLogTerm`, `peerTerm` and `nextIndex`.
+/// Classifies variables such as `prevLogTerm`, `peerTerm` and `nextIndex`.
 fn variable(word: &str) -> Option<&'static [Word]> {
     if let Some(owner) = word.strip_suffix("term") {
         let is_entry = ["log", "last", "prev", "entry", "conflict", "snap", "x"];
@@ -305,7 +307,8 @@ fn variable(word: &str) -> Option<&'static [Word]> {
     (word.ends_with("index") || word.ends_with("idx")).then_some(&[W::Field])
 }
 
-/// Chinese has no blanks, so these are searched for. The longest match wins.
+/// The Chinese vocabulary. Chinese has no spaces, so these words are searched for, and the longest
+/// match wins.
 pub(super) const CHINESE: &[(&str, &[Word])] = &[
     ("节点 服务器 实例 机器 结点", &[NOUN]),
     ("领导者 领导人 领导 领袖 主节点", &[LEADER]),

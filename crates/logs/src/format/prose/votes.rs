@@ -1,4 +1,4 @@
-//! Requests for votes and their answers, as the candidate or the voter prints them.
+//! Recognises vote requests and replies in free text, as the candidate or the voter prints them.
 
 use super::Reading;
 use super::sentence::{Sentence, number};
@@ -29,11 +29,11 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
         Word::ArrowLeft | Word::By => true,
         _ => sentence.has(Word::Receive) || link == Word::From && !is_request,
     };
-    // `asked S2 for its vote, result: true`
+    // As in `asked S2 for its vote, result: true`.
     let has_result = sentence.has_in(0..place, &[Word::Send, Word::Start, Word::Request])
         && sentence.find(Word::Reply).is_some_and(|reply| reply > place)
         && !sentence.has(Word::Receive);
-    // `-> S2 RequestVote, result={1 true}`
+    // As in `-> S2 RequestVote, result={1 true}`.
     let has_result = has_result
         || link == Word::ArrowRight
             && sentence.find(Word::Request).zip(sentence.find(Word::Reply)).is_some_and(
@@ -66,12 +66,12 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     })
 }
 
-/// True for a vote that is given, false for one that is refused.
+/// Returns `Some(true)` for a granted vote and `Some(false)` for a refused one.
 fn answer(sentence: &Sentence) -> Option<bool> {
     let verb = sentence.find(Word::Grant).or_else(|| sentence.find(Word::Vote));
     let is_negated = verb.is_some_and(|verb| {
         let before = sentence.clause(verb).start..verb;
-        // A vote that does not arrive, or a request that is not sent, is no refusal.
+        // A vote that does not arrive, or a request that is not sent, is not a refusal.
         sentence.word(verb + 1) == Word::Not
             && sentence.name(verb + 1).eq_ignore_ascii_case("no")
             && sentence.items[verb + 1].gap.binds()
@@ -96,7 +96,8 @@ fn answer(sentence: &Sentence) -> Option<bool> {
     (sentence.word(verb) == Word::Grant || is_bare_vote || is_confirmed).then_some(true)
 }
 
-/// `rejects vote from S2` is the voter's line, and `vote rejected from S2` the candidate's.
+/// Whether the speaker is the voter: `rejects vote from S2` is the voter's line, and `vote rejected
+/// from S2` the candidate's.
 fn is_own_answer(sentence: &Sentence) -> bool {
     let verb = sentence.find(Word::Deny).or_else(|| sentence.find(Word::Grant));
     let is_active = verb.zip(sentence.find(Word::Vote)).is_some_and(|(verb, vote)| verb < vote);
@@ -127,7 +128,7 @@ fn is_plain_grant(sentence: &Sentence, peer: usize) -> bool {
         && !sentence.has_any(&[Already, Has, Hear, Last, Receive, Reply])
 }
 
-/// `votedFor` may be set before the term is.
+/// Whether the line only assigns `votedFor`, which may happen before the term is updated.
 fn is_assignment(sentence: &Sentence) -> bool {
     sentence.items.iter().any(|it| it.word == Word::For && it.text.starts_with(['v', 'V']))
 }

@@ -1,7 +1,7 @@
-//! etcd from 2.0 to 3.6, k3s, rke2, and other users of etcd's Raft library.
+//! Parses the logs of etcd 2.0 to 3.6, k3s, rke2, and other users of etcd's Raft library.
 //!
-//! The library's sentences are the same behind every logger, and begin with the hexadecimal ID of
-//! the server that prints them. [`server`] has the lines of the etcd server around it.
+//! The library's messages are the same with every logger, and begin with the hexadecimal ID of the
+//! server that prints them. [`server`] handles the lines of the surrounding etcd server.
 
 mod origin;
 mod server;
@@ -126,8 +126,8 @@ fn response(found: &Match, is_granted: bool, out: &mut Output) -> Option<()> {
     exchange(found, [1, 2, 3], out)?.response_received(own, is_granted, out)
 }
 
-/// `cast MsgVote for B`, `rejected MsgVote from B` or `ignored MsgVote from B`. Before 3.1 it is
-/// `voted for B`, `rejected vote from B` or `ignored vote from B`.
+/// Parses a voter's answer: `cast MsgVote for B`, `rejected MsgVote from B` or `ignored MsgVote
+/// from B`. Before 3.1 these were `voted for B`, `rejected vote from B` and `ignored vote from B`.
 fn answer(found: &Match, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
     let mut words = found.text(4).split(' ');
@@ -135,7 +135,8 @@ fn answer(found: &Match, out: &mut Output) -> Option<()> {
     let kind = if verb == "voted" { MessageType::Vote } else { MessageType::parse(words.next()?) };
     let has_voted = !["0", candidate].contains(&found.text(3));
     let ballot = Ballot { own_end: found.place(1)?, candidate_end: found.place(5)?, has_voted };
-    // A candidate or leader of 2.x prints this term in hexadecimal. It is later than the log's.
+    // In 2.x, a candidate or leader prints this term in hexadecimal. It exceeds the candidate's
+    // last log term.
     let is_own_vote = found.text(3) == found.text(0) && found.text(4).starts_with("rejected vote ");
     let own_term = match found.number(7) {
         Some(term) if !is_own_vote || term > ballot.candidate_end.term => term,
@@ -159,7 +160,7 @@ fn quorum(found: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// The leader is the capture at this position, and the term the next.
+/// Emits `LeaderIs`, with the leader at position `capture` and the term at the next.
 fn leader_is(found: &Match, capture: usize, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
     let leader = peer(found.text(capture), out)?;
@@ -167,7 +168,8 @@ fn leader_is(found: &Match, capture: usize, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// `(1 2 3)`, or `(1 2 3)&&(1 2)` in a joint configuration. These IDs alone are decimal.
+/// Parses the voters `(1 2 3)`, or `(1 2 3)&&(1 2)` in a joint configuration. Only here are IDs
+/// decimal.
 fn configuration(found: &Match, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
     let (incoming, rest) = found.text(1).strip_prefix('(')?.split_once(')')?;
@@ -182,7 +184,8 @@ fn speaker(found: &Match, out: &mut Output) -> Option<Server> {
     origin::speaker(found, Wording::Unique, out)
 }
 
-/// Takes the positions of the message type, the peer and the speaker's term.
+/// Builds an [`Exchange`] from the capture positions of the message type, the peer and the
+/// speaker's term.
 fn exchange(found: &Match, [kind, id, term]: [usize; 3], out: &mut Output) -> Option<Exchange> {
     let kind = MessageType::parse(found.text(kind));
     Some(Exchange { kind, peer: peer(found.text(id), out)?, own_term: found.number(term)? })

@@ -1,4 +1,4 @@
-//! Decides whether a sentence comes from etcd's Raft library, and from which server and Raft group.
+//! Decides whether a message comes from etcd's Raft library, and from which server and Raft group.
 
 use crate::event::Server;
 use crate::format::production::raft_rs::tagged_region;
@@ -11,16 +11,17 @@ const RANDOM_ID_DIGITS_MIN: usize = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Wording {
-    /// Only the library prints it.
+    /// Only the library prints this message.
     Unique,
-    /// A student may print it too.
+    /// A student's program may print this message too.
     Common,
 }
 
-/// The server whose ID is the first capture. `None` if the line is not the library's.
+/// Sets the speaker to the server whose ID is the first capture. Returns `None` if the line is not
+/// the library's.
 pub(super) fn speaker(found: &Match, wording: Wording, out: &mut Output) -> Option<Server> {
     let id = found.text(0);
-    // The end of `node-1` or `10.0.0.1:7000` is no ID.
+    // The end of `node-1` or `10.0.0.1:7000` is not an ID.
     let is_whole = !found.before.ends_with(['-', '_', '.', ':', '#', '/', '@']);
     if !is_id(id) || !is_whole {
         return None;
@@ -31,7 +32,7 @@ pub(super) fn speaker(found: &Match, wording: Wording, out: &mut Output) -> Opti
             Some(Logger::Etcd) => {}
             Some(Logger::Default) if id.contains(char::is_alphabetic) => {}
             None if wording == Wording::Common => return None,
-            // Such as Dgraph, which numbers the servers of several groups.
+            // Another program, such as Dgraph, which numbers the servers of several groups.
             _ => out.guess(),
         }
     }
@@ -62,7 +63,7 @@ pub(super) fn group(found: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// The 23 of `[n1,s1,r23/1:/Table/5]`.
+/// Extracts CockroachDB's range number: the 23 in `[n1,s1,r23/1:/Table/5]`.
 fn range<'a>(found: &Match<'a>) -> Option<&'a str> {
     found.before.match_indices(",r").find_map(|(start, _)| {
         let rest = &found.before[start + 2..];
@@ -72,11 +73,11 @@ fn range<'a>(found: &Match<'a>) -> Option<&'a str> {
 }
 
 enum Logger {
-    /// One of the etcd server's.
+    /// A logger of the etcd server.
     Etcd,
-    /// The library's own, `raft2025/02/03 08:00:01 INFO: `, which etcd 3.4 uses too.
+    /// The library's default logger, `raft2025/02/03 08:00:01 INFO: `, which etcd 3.4 uses too.
     Default,
-    /// One of another program that uses the library.
+    /// The logger of another program that uses the library.
     Other,
 }
 

@@ -1,7 +1,8 @@
-//! The lines of the etcd server around the Raft library: its transport, disk, start and end.
+//! Parses the etcd server's lines from outside the Raft library: transport, disk, startup and
+//! shutdown.
 //!
-//! Most have two wordings: a sentence with the values in it up to 3.4, and a constant message with
-//! JSON fields from 3.4 on.
+//! Most have two wordings: a sentence that contains the values up to 3.4, and a constant message
+//! with JSON fields from 3.4 on.
 
 use super::origin::peer;
 use crate::context::{Detail, Format};
@@ -51,13 +52,13 @@ pub(in crate::format::production) const RULES: &[Rule] = &[
     rule("closed etcd server", shutdown),
 ];
 
-/// The packages that log, as they stand in front of a sentence or in a `caller`.
+/// etcd's package names, as they appear before a message or in the `caller` field.
 const PACKAGES: [&str; 9] =
     ["etcdserver", "etcdmain", "rafthttp", "embed", "mvcc", "wal", "v3rpc", "membership", "osutil"];
 
 const UNITS: [&str; 3] = [" etcd[", " k3s[", " rke2["];
 
-/// Recognizes etcd's other lines by their logger. A fatal one ends the process.
+/// Recognizes etcd's remaining lines by their logger. A fatal line becomes a crash.
 pub(in crate::format::production) fn parse_other(line: &Line, out: &mut Output) -> Option<Format> {
     if !is_fatal(line)? {
         return Some(Format::Etcd);
@@ -70,7 +71,7 @@ pub(in crate::format::production) fn parse_other(line: &Line, out: &mut Output) 
     Some(Format::Etcd)
 }
 
-/// `None` if the logger is not etcd's.
+/// Whether the line's level is fatal. Returns `None` if the logger is not etcd's.
 fn is_fatal(line: &Line) -> Option<bool> {
     let is_package = |name: &str| {
         PACKAGES.iter().any(|it| name.strip_prefix(it).is_some_and(|it| it.starts_with(['/', ':'])))
@@ -114,7 +115,8 @@ fn cluster(member: &str, cluster: &str, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// Of `peer A became active`, `the connection with A became active`, or `peer became active`.
+/// Extracts the peer's ID from `peer A became active`, `the connection with A became active`, or
+/// the fields of `peer became active`.
 fn transport_peer<'a>(found: &Match<'a>) -> Option<Cow<'a, str>> {
     let id = found.text(0);
     if id == "peer" {
@@ -147,7 +149,8 @@ fn slow(found: &Match, out: &mut Output) -> Option<()> {
     note(found, Detail::Slow, out)
 }
 
-/// A leader hands over between the signal and its end, so both count.
+/// Emits a shutdown. Both the signal and the final line count, because a leader transfers
+/// leadership between them.
 fn shutdown(_: &Match, out: &mut Output) -> Option<()> {
     out.event_with(EventKind::Crash, Detail::Shutdown);
     Some(())

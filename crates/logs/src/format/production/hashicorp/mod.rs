@@ -1,8 +1,8 @@
-//! HashiCorp's Raft: Consul, Vault, Nomad and rqlite.
+//! Parses the logs of HashiCorp's Raft library, as used by Consul, Vault, Nomad and rqlite.
 //!
-//! Up to 1.1.1 the values stand in the sentence; later versions have a constant message with fields,
-//! as text or JSON. Only changes of role name the server that prints them. Servers are named by their
-//! addresses, and lines that give both tie an ID to its address.
+//! Up to 1.1.1 the values are part of the sentence; later versions have a constant message with
+//! fields, as text or JSON. Only role changes name the server that prints them. Servers are named
+//! by their addresses, and a line that gives both an ID and an address links the two.
 
 mod peers;
 #[cfg(test)]
@@ -128,7 +128,7 @@ pub(super) const RULES: &[Rule] = &[
         stopped(found, &["agent.server", "consul", "nomad"], out)
     }),
     rule("vault is sealed", |found, out| stopped(found, &["core"], out)),
-    // These mean nothing here, but have words that would pass for a student's.
+    // These yield no event, but would otherwise be misread as a student's free text.
     rule(", starting replication", ignore),
     rule("aborting pipeline replication", ignore),
     rule("rejected, sending older logs", ignore),
@@ -143,7 +143,7 @@ pub(super) const RULES: &[Rule] = &[
     rule("duplicate requestVote from", ignore),
 ];
 
-/// The loggers of Consul, Nomad and Vault. Anybody may call theirs `raft`.
+/// The logger names of Consul, Nomad and Vault. `raft` is omitted because any program may use it.
 const LOGGERS: [&str; 9] =
     ["agent", "consul", "nomad", "serf", "memberlist", "storage", "core", "raft-net", "snapshot"];
 
@@ -159,18 +159,19 @@ fn after_level(text: &str) -> Option<&str> {
         .then(|| rest.trim_start())
 }
 
-/// True if the message begins where the library's would.
+/// Whether the match begins where a message of the library's logger, hclog, would.
 fn is_hclog(found: &Match) -> bool {
     let is_json = found.before.is_empty() && found.field("@message").is_some();
     is_json || found.before.ends_with("raft: ") || after_level(found.before) == Some("")
 }
 
-/// `Node at A [Leader] entering Leader state`, or `entering leader state: leader="Node at A [Leader]"`.
+/// Parses a role change: `Node at A [Leader] entering Leader state`, or `entering leader state:
+/// leader="Node at A [Leader]"`.
 fn role(found: &Match, out: &mut Output) -> Option<()> {
     let field = ["follower", "node", "leader"].iter().find_map(|name| found.field(name));
     let texts = [found.before, field.as_deref().unwrap_or_default(), found.after];
     match texts.iter().find_map(|text| text.split_once("Node at ")?.1.split_once(" [")) {
-        // Whoever posts a log may have blanked the address.
+        // The address may have been redacted.
         Some((address, _)) => _ = out.speaker(address),
         // Some versions encode the server as `{}` in JSON.
         None => require(field.is_some() && (is_hclog(found) || found.line.json.is_some()))?,
@@ -196,7 +197,8 @@ fn role(found: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// Every log or snapshot holds a configuration, so a server without one has an empty disk.
+/// Emits a start. Every log or snapshot holds a configuration, so a server without one has an empty
+/// disk.
 fn started(servers: &str, out: &mut Output) -> Option<()> {
     out.event(EventKind::Start {
         term: 0,
@@ -211,7 +213,7 @@ fn members(servers: &str, out: &mut Output) -> Option<()> {
     note(Detail::Members(voters), out)
 }
 
-/// A candidate stops counting once it has a majority.
+/// Emits a win. The tally is the quorum, because a candidate stops counting at a majority.
 fn won(term: u32, tally: u8, out: &mut Output) -> Option<()> {
     out.detail(Detail::Quorum(tally));
     out.event(EventKind::Lead { term });
@@ -222,7 +224,8 @@ fn quorum(found: &Match, name: &str, out: &mut Output) -> Option<()> {
     note(Detail::Quorum(found.number_field(name)?), out)
 }
 
-/// `pre-vote denied` has no rule, because it is also printed for a request that failed.
+/// Parses a granted vote or pre-vote. `pre-vote denied` yields no event, because it is also printed
+/// for a failed request.
 fn vote_granted(found: &Match, out: &mut Output) -> Option<()> {
     let (id, tally) = (found.field("from")?, found.number_field("tally")?);
     if !found.before.ends_with("pre-") {
@@ -235,8 +238,8 @@ fn vote_granted(found: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// The first vote is nearly always the candidate's own, under an ID that would pass for another
-/// server's.
+/// Emits a received vote, except for the first. That is nearly always the candidate's own, under an
+/// ID that would be mistaken for another server's.
 fn granted(id: &str, term: u32, tally: u8, out: &mut Output) -> Option<()> {
     if tally > 1 {
         let peer = out.server_by_id(id)?;
@@ -282,14 +285,14 @@ fn refuse(candidate: Option<Server>, reason: Refusal, out: &mut Output) {
     out.event_with(candidate.map_or(EventKind::Note, deny), Detail::Refused { candidate, reason });
 }
 
-/// `… to A: error`, `… to {Voter ID A}: error`, or the same in a field.
+/// Parses a failed RPC: `… to A: error`, `… to {Voter ID A}: error`, or the same in a field.
 fn rpc_failed(found: &Match, out: &mut Output) -> Option<()> {
     let peer = match ["peer", "target"].iter().find_map(|name| found.field(name)) {
         Some(text) => peer(&text, out),
         None if is_hclog(found) => peer(found.after.strip_prefix(" to ")?.split(": ").next()?, out),
         None => return None,
     };
-    // The line is the library's even if its address was blanked.
+    // The line is the library's even if its address was redacted.
     unreachable(peer, out).or(Some(()))
 }
 
@@ -311,7 +314,8 @@ fn not_a_voter(_: &Match, out: &mut Output) -> Option<()> {
     note(Detail::NotAVoter, out)
 }
 
-/// Only these loggers print the message when Raft stops.
+/// Emits a shutdown if the message comes from one of `loggers`, the only ones that print it when
+/// Raft stops.
 fn stopped(found: &Match, loggers: &[&str], out: &mut Output) -> Option<()> {
     let in_text = after_level(found.before).and_then(|it| it.strip_suffix(": "));
     let module = found.field("@module").filter(|_| found.before.is_empty());

@@ -6,7 +6,7 @@ use crate::format::production::template::Match;
 use crate::read::line::Fields;
 use crate::read::output::Output;
 
-/// An address, `{Voter ID ADDRESS}`, or a JSON object with the same.
+/// Parses a server given as an address, as `{Voter ID ADDRESS}`, or as the equivalent JSON object.
 pub(super) fn peer(text: &str, out: &mut Output) -> Option<Server> {
     let text = text.trim().trim_matches('"');
     match text.starts_with('{') {
@@ -15,7 +15,8 @@ pub(super) fn peer(text: &str, out: &mut Output) -> Option<Server> {
     }
 }
 
-/// The server whose address is the first of these fields, and whose ID may be in another.
+/// Returns the server whose address is in the first present field of `addresses`, and records the
+/// field `id` as its alias.
 pub(super) fn peer_in_fields(
     found: &Match,
     addresses: &[&str],
@@ -29,7 +30,8 @@ pub(super) fn peer_in_fields(
     Some(server)
 }
 
-/// The voters of `[{Suffrage:Voter ID:a Address:b} …]`. `None` if there are none, or the list is cut.
+/// Parses the voters of `[{Suffrage:Voter ID:a Address:b} …]`. Returns `None` if there are none or
+/// the list is truncated.
 pub(super) fn voters(list: &str, out: &mut Output) -> Option<Servers> {
     let (list, _) = list.trim_start_matches('[').split_once("}]")?;
     let mut voters = Servers::default();
@@ -41,7 +43,7 @@ pub(super) fn voters(list: &str, out: &mut Output) -> Option<Servers> {
     Some(voters).filter(|it| !it.is_empty())
 }
 
-/// A server, and whether it votes.
+/// Parses one member into its server and whether it is a voter.
 fn member(text: &str, out: &mut Output) -> Option<(Server, bool)> {
     let mut register = |suffrage: &str, id: &str, address: &str| {
         let server = out.server(address)?;

@@ -1,7 +1,8 @@
-//! Kafka's KRaft, from 2.8 to 4.x.
+//! Parses the logs of Kafka's KRaft, from 2.8 to 4.x.
 //!
-//! An epoch is a term. Offsets count from 0 and an end offset is exclusive, so it equals the index of
-//! the last entry. The log has the transitions between states, but not the requests that were sent.
+//! An epoch is a Raft term. Offsets count from 0 and an end offset is exclusive, so it equals the
+//! Raft index of the last entry. The log has the state transitions, but not the requests that were
+//! sent.
 
 mod state;
 #[cfg(test)]
@@ -52,7 +53,7 @@ pub(super) fn recognize(line: &Line) -> Option<Format> {
     (is_kafka.contains(&true) || line.message.contains("[RaftManager ")).then_some(Format::Kraft)
 }
 
-/// The 2 of `[RaftManager id=2]` or `[RaftManager nodeId=2]`.
+/// Sets the speaker from `[RaftManager id=2]` or `[RaftManager nodeId=2]`.
 fn speaker(found: &Match, out: &mut Output) -> Option<Server> {
     let context = found.before.split_once("[RaftManager ")?.1.split_once(']')?.0;
     peer(context.rsplit('=').next()?, out)?;
@@ -104,7 +105,7 @@ fn completed(found: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// What happened in the old state: the answers that it got, and how far it committed.
+/// Emits the events that the old state reveals: the vote replies received, and the commit index.
 fn left(old: &State, new: &State, own: Server, out: &mut Output) {
     let term = old.epoch;
     for (id, is_granted) in old.answers() {
@@ -124,7 +125,8 @@ fn left(old: &State, new: &State, own: Server, out: &mut Output) {
     }
 }
 
-/// The step is not on disk yet, and a second line follows when it is. So it gives no vote.
+/// Parses an attempted transition. It yields no vote, because the state is not on disk yet; a
+/// second line follows when it is.
 fn attempted(found: &Match, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
     let (new, rest) = State::parse(found.text(0))?;
@@ -153,7 +155,7 @@ fn committed(high_watermark: Option<u64>, term: u32, out: &mut Output) {
     }
 }
 
-/// Only the debug level gives the reason of a rejection.
+/// Parses the answer to a vote request. Only the debug level gives the reason for a rejection.
 fn vote_request(found: &Match, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
     let (request, term) = (found.text(0), found.number(1)?);
@@ -182,7 +184,8 @@ fn vote_request(found: &Match, out: &mut Output) -> Option<()> {
     Some(())
 }
 
-/// `… to become leader` after votes, and `… to become candidate` after pre-votes.
+/// Parses a lost round: `… to become leader` after votes, or `… to become candidate` after
+/// pre-votes.
 fn rejected(found: &Match, out: &mut Output) -> Option<()> {
     speaker(found, out)?;
     let is_pre_vote = found.text(0).to_ascii_lowercase().contains("candidate");

@@ -1,16 +1,16 @@
-//! Parses a quorum state as Java prints it: `CandidateState(localId=2, epoch=7, …)`.
+//! Parses a KRaft quorum state as Java prints it: `CandidateState(localId=2, epoch=7, …)`.
 
 use crate::format::production::template::field;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// It knows no leader of its epoch, and may have voted.
+    /// The server knows no leader of its epoch, and may have voted.
     Unattached,
-    /// It asks for pre-votes.
+    /// The server is asking for pre-votes.
     Prospective,
     Candidate,
     Leader,
-    /// It led its epoch, and no longer does.
+    /// The server led its epoch and has stepped down.
     Resigned,
     Follower,
 }
@@ -24,7 +24,7 @@ pub(super) struct State<'a> {
 }
 
 impl<'a> State<'a> {
-    /// The state at the start of a text, and what follows it.
+    /// Parses the state at the start of `text`, and returns it with the remaining text.
     pub fn parse(text: &'a str) -> Option<(Self, &'a str)> {
         let (name, text) = text.split_once('(')?;
         let kind = match name.strip_suffix("State").unwrap_or(name) {
@@ -52,14 +52,16 @@ impl<'a> State<'a> {
         field(self.fields, name)?.parse().ok()
     }
 
-    /// A follower's `leaderId=1`, `leader=1` or `leader=host:9093 (id: 1 rack: null)`.
+    /// Returns a follower's leader, from `leaderId=1`, `leader=1` or `leader=host:9093 (id: 1 rack:
+    /// null)`.
     pub fn leader(&self) -> Option<&'a str> {
         let leader = field(self.fields, "leaderId").or_else(|| field(self.fields, "leader"));
         let leader = leader.filter(|_| self.kind == Kind::Follower)?;
         if leader.parse::<u32>().is_ok() { Some(leader) } else { self.digits_after("(id: ") }
     }
 
-    /// `votedId=1`, or the ID in `votedKey=ReplicaKey(id=1, …)`, which may be in an `Optional[…]`.
+    /// Returns the vote, from `votedId=1` or `votedKey=ReplicaKey(id=1, …)`, which may be in an
+    /// `Optional[…]`.
     pub fn vote(&self) -> Option<&'a str> {
         let labels = ["votedId=", "votedKey=ReplicaKey(id=", "votedKey=Optional[ReplicaKey(id="];
         labels.iter().find_map(|label| self.digits_after(label))
@@ -69,14 +71,14 @@ impl<'a> State<'a> {
         self.digits_after("highWatermark=Optional[LogOffsetMetadata(offset=")?.parse().ok()
     }
 
-    /// `voters=[1, 2]`, or else the keys of the map of voters.
+    /// Returns the voters, from `voters=[1, 2]` or from the keys of the voter map.
     pub fn voters(&self) -> impl Iterator<Item = &'a str> {
         let list = self.between("voters=[", ']').split(", ").filter(|id| !id.is_empty());
         list.chain(self.voter_states().filter_map(key))
     }
 
-    /// Who answered a candidate, and whether with yes: `1=GRANTED`, or
-    /// `1=VoterState(replicaKey=ReplicaKey(id=1, …), state=GRANTED)`.
+    /// Returns the voters that answered a candidate, and whether each granted its vote:
+    /// `1=GRANTED`, or `1=VoterState(replicaKey=ReplicaKey(id=1, …), state=GRANTED)`.
     pub fn answers(&self) -> impl Iterator<Item = (&'a str, bool)> {
         let mut voter = None;
         self.voter_states().filter_map(move |piece| {
@@ -89,7 +91,7 @@ impl<'a> State<'a> {
         })
     }
 
-    /// The map `voteStates` or `voterStates`, split at its commas.
+    /// Splits the map `voteStates` or `voterStates` at its commas.
     fn voter_states(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         self.between("States={", '}').split(", ")
     }
@@ -105,7 +107,7 @@ impl<'a> State<'a> {
     }
 }
 
-/// The 1 of `1=…`.
+/// Returns the numeric key of a map entry such as `1=…`.
 fn key(piece: &str) -> Option<&str> {
     piece.split_once('=').map(|(key, _)| key).filter(|key| key.parse::<u32>().is_ok())
 }

@@ -1,7 +1,8 @@
-//! raft-rs and TiKV, in TiKV's unified log format, JSON, or the text of slog.
+//! Parses the logs of raft-rs and TiKV, in TiKV's unified log format, JSON, or slog's text format.
 //!
-//! From 0.5 on, the server and its region are the fields `raft_id` and `region_id`. Before that a tag
-//! such as `[region 2] 3` stands in front of etcd's sentences, so most of them are parsed there.
+//! From 0.5 on, the fields `raft_id` and `region_id` give the server and its region. Earlier
+//! versions put a tag such as `[region 2] 3` before etcd's messages, so the etcd parser handles
+//! most of those.
 
 #[cfg(test)]
 mod tests;
@@ -96,7 +97,7 @@ pub(super) const RULES: &[Rule] = &[
     }),
 ];
 
-/// The fields by which programs tell their Raft groups apart, and what they call a group.
+/// The fields that identify a Raft group, each with the word that the program uses for a group.
 const GROUP_FIELDS: [(&str, &str); 7] = [
     ("region_id", "region"),
     ("group_id", "group"),
@@ -118,13 +119,13 @@ fn is_unified(message: &str) -> bool {
     source.is_some_and(|(source, _)| source.contains(".rs:"))
 }
 
-/// The 2 of a text that ends in `[region 2] `.
+/// Returns the region number if `text` ends in a tag such as `[region 2] `.
 pub(super) fn tagged_region(text: &str) -> Option<&str> {
     let (rest, number) = text.strip_suffix("] ")?.rsplit_once(' ')?;
     rest.ends_with("[region").then_some(number)
 }
 
-/// Selects the line's group and speaker. `None` if it names no speaker.
+/// Sets the line's group and speaker. Returns `None` if it names no speaker.
 fn identify(found: &Match, out: &mut Output) -> Option<Server> {
     let Some(id) = found.field("raft_id") else {
         let field = found.field("tag");
@@ -137,7 +138,7 @@ fn identify(found: &Match, out: &mut Output) -> Option<Server> {
     if let Some((kind, name)) = &group {
         out.group(&format!("{kind} {name}"))?;
     }
-    // TiKV has many regions, and a line that was cut off may have lost its own, or digits of it.
+    // TiKV has many regions, and a truncated line may have lost all or part of its region ID.
     let message = &found.line.message;
     if is_unified(message) && (group.is_none() || !message.ends_with(']')) {
         out.guess();
@@ -145,7 +146,8 @@ fn identify(found: &Match, out: &mut Output) -> Option<Server> {
     out.speaker(&id)
 }
 
-/// The message that a line is about. A terminal may have wrapped its `raft_id` to the next line.
+/// Parses the message that a line describes. The speaker is optional, because a terminal may have
+/// wrapped `raft_id` onto the next line.
 fn exchange(found: &Match, id: &str, out: &mut Output) -> Option<Exchange> {
     let kind = ["msg type", "type", "msg"].iter().find_map(|name| found.field(name))?;
     let own_term = found.number_field("term")?;
@@ -180,7 +182,7 @@ fn response(found: &Match, from: &str, is_granted: bool, out: &mut Output) -> Op
     exchange(found, from, out)?.response_received(own, is_granted, out)
 }
 
-/// The sentence says `vote` of a pre-vote too. Only a field tells them apart.
+/// Parses a voter's answer. The text says `vote` for a pre-vote too; only a field tells them apart.
 fn answer(found: &Match, out: &mut Output) -> Option<()> {
     let exchange = exchange(found, found.text(5), out)?;
     let has_voted = !["0", found.text(5)].contains(&found.text(2));
@@ -193,7 +195,7 @@ fn answer(found: &Match, out: &mut Output) -> Option<()> {
     }
 }
 
-/// The union of the sets in `incoming: Configuration { voters: {1, 2} }, outgoing: …`.
+/// Returns the union of the sets in `incoming: Configuration { voters: {1, 2} }, outgoing: …`.
 fn voters(found: &Match, name: &str, out: &mut Output) -> Option<Servers> {
     let json = found.line.json.as_ref().and_then(|fields| fields.get(name));
     let mut voters = Servers::default();
@@ -203,7 +205,7 @@ fn voters(found: &Match, name: &str, out: &mut Output) -> Option<Servers> {
     Some(voters)
 }
 
-/// `1, 2, 3`.
+/// Parses a list of IDs such as `1, 2, 3`.
 fn servers(list: &str, out: &mut Output) -> Option<Servers> {
     list.split([',', ' ']).filter(|id| !id.is_empty()).map(|id| peer(id, out)).collect()
 }
