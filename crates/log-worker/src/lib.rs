@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn an_analysis_survives_the_way_to_the_page() {
+    fn an_analysis_round_trips_through_the_reply() {
         let words = vec![("Elected".to_owned(), "LEAD".to_owned())];
         let wording = Wording { words, ..Wording::default() };
         let analysis = run(&wording, &["1 Elected S1 term=1\n", "2 LEAD S2 term=1\n"]).unwrap();
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn failures_are_told_apart() {
+    fn each_failure_has_its_own_variant() {
         let wording = Wording { patterns: vec!["no kind".to_owned()], ..Wording::default() };
         let failure = run(&wording, &["1 LEAD S1 term=1\n"]).unwrap_err();
         assert!(matches!(failure, Failure::Pattern { pattern, .. } if pattern == "no kind"));

@@ -6,6 +6,7 @@ use crate::read::tester::FAILURE_PREFIX;
 use crate::{Log, Property, Report};
 use serde::{Deserialize, Serialize};
 
+/// A [`Report`] with the overall outcome, the unproven findings and a diagnosis of each run.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Analysis {
@@ -19,6 +20,7 @@ pub struct Analysis {
     pub test_failures: Vec<TestFailure>,
 }
 
+/// A failure that `raftbank test` recorded in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TestFailure {
@@ -55,6 +57,7 @@ pub enum Outcome {
     CannotTell,
 }
 
+/// An apparent violation that the log does not prove.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Suspicion {

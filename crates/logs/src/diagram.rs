@@ -1,15 +1,15 @@
 //! The data for a space-time diagram of a log: each server's roles over time, and the messages
 //! between servers.
 
-use super::event::{Content, Event, EventKind, Message as Said, Server};
-use super::judge::replica::Role;
+use super::checker::replica::Role;
+use super::event::{Content, Event, EventKind, Message as EventMessage, Server};
 use raftbank_raft::base::shared_sort;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The maximum number of in-flight messages with the same sender, receiver, kind and term. Beyond
 /// that, the oldest counts as lost.
-const ON_THEIR_WAY: usize = 64;
+const MAX_IN_FLIGHT: usize = 64;
 
 /// A space-time diagram of a log.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -64,20 +64,20 @@ type Key = (Server, Server, u8, u32);
 
 /// Builds a [`Diagram`] one event at a time.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Draft {
+pub(super) struct DiagramBuilder {
     diagram: Diagram,
     /// Messages that were sent and have not arrived, oldest first.
-    open: BTreeMap<Key, Vec<usize>>,
+    in_flight: BTreeMap<Key, Vec<usize>>,
     /// In-flight messages that the log identifies by number.
     numbered: BTreeMap<u32, usize>,
     /// Whether the log records arrivals.
-    tells_arrivals: bool,
+    has_arrivals: bool,
     commit: u64,
     /// Whether the next event is the first of a run.
     begins_run: bool,
 }
 
-impl Draft {
+impl DiagramBuilder {
     /// Creates an empty diagram with one lane for each server.
     pub fn new(servers: usize) -> Self {
         let diagram = Diagram { lanes: vec![Vec::new(); servers], ..Diagram::default() };
@@ -86,7 +86,7 @@ impl Draft {
 
     /// Starts a new run, discarding the in-flight messages of the previous one.
     pub fn begin_run(&mut self) {
-        self.open.clear();
+        self.in_flight.clear();
         self.numbered.clear();
         self.commit = 0;
         self.begins_run = true;
@@ -98,7 +98,7 @@ impl Draft {
 
     /// Records that a server's process started, in an unknown role.
     pub fn boot(&mut self, event: &Event) {
-        self.turn(event, Role::Unknown, 0);
+        self.set_role(event, Role::Unknown, 0);
     }
 
     /// Adds the next event.
@@ -116,16 +116,16 @@ impl Draft {
                 self.send(event, message);
             }
             EventKind::Received(message) => {
-                self.tells_arrivals = true;
+                self.has_arrivals = true;
                 self.receive(event, message);
             }
             EventKind::Start { term, .. } | EventKind::Follow { term } => {
-                self.turn(event, Role::Follower, term);
+                self.set_role(event, Role::Follower, term);
             }
-            EventKind::Crash => self.turn(event, Role::Down, 0),
-            EventKind::Timeout { term } => self.turn(event, Role::Candidate, term),
+            EventKind::Crash => self.set_role(event, Role::Down, 0),
+            EventKind::Timeout { term } => self.set_role(event, Role::Candidate, term),
             EventKind::Lead { term } => {
-                self.turn(event, Role::Leader, term);
+                self.set_role(event, Role::Leader, term);
                 self.count_votes(event, term);
             }
             EventKind::Commit { index, .. } | EventKind::Apply { index, .. }
@@ -136,15 +136,15 @@ impl Draft {
             }
             _ => {}
         }
-        if self.diagram.lanes[server.place()].is_empty() {
-            self.turn(event, Role::Unknown, event.what.term());
+        if self.diagram.lanes[server.index()].is_empty() {
+            self.set_role(event, Role::Unknown, event.what.term());
         }
     }
 
     /// Infers the sender's role from a message in a new term, since the log may not print role
     /// changes.
     fn infer_role(&mut self, event: &Event, content: Content) {
-        let lane = &self.diagram.lanes[event.server.place()];
+        let lane = &self.diagram.lanes[event.server.index()];
         let (before, known) = lane.last().map_or((Role::Unknown, 0), |it| (it.role, it.term));
         let role = match content {
             Content::Vote { .. } => Role::Candidate,
@@ -155,12 +155,12 @@ impl Draft {
         let lost = before == Role::Candidate && matches!(content, Content::Ack { .. });
         let term = content.term();
         if before != Role::Down && (term > known || lost && term == known) {
-            self.turn(event, role, term);
+            self.set_role(event, role, term);
         }
     }
 
-    fn turn(&mut self, event: &Event, role: Role, term: u32) {
-        let lane = &mut self.diagram.lanes[event.server.place()];
+    fn set_role(&mut self, event: &Event, role: Role, term: u32) {
+        let lane = &mut self.diagram.lanes[event.server.index()];
         let before = lane.last().copied();
         let term = if term == 0 { before.map_or(0, |before| before.term) } else { term };
         if before.is_none_or(|before| (before.role, before.term) != (role, term)) {
@@ -168,16 +168,16 @@ impl Draft {
         }
     }
 
-    fn send(&mut self, event: &Event, message: Said) {
+    fn send(&mut self, event: &Event, message: EventMessage) {
         let key = key(event.server, message.peer, message.content);
         if message.id > 0 {
             self.numbered.insert(message.id, self.diagram.messages.len());
         } else {
-            let open = self.open.entry(key).or_default();
-            if open.len() == ON_THEIR_WAY {
-                open.remove(0);
+            let in_flight = self.in_flight.entry(key).or_default();
+            if in_flight.len() == MAX_IN_FLIGHT {
+                in_flight.remove(0);
             }
-            open.push(self.diagram.messages.len());
+            in_flight.push(self.diagram.messages.len());
         }
         self.diagram.messages.push(Message {
             from: event.server,
@@ -188,8 +188,8 @@ impl Draft {
         });
     }
 
-    fn receive(&mut self, event: &Event, message: Said) {
-        let Said { peer, content, .. } = message;
+    fn receive(&mut self, event: &Event, message: EventMessage) {
+        let EventMessage { peer, content, .. } = message;
         if let Some(sent) = self.numbered.remove(&message.id) {
             self.diagram.messages[sent].received = Some(event.into());
         } else if !self.arrive(event, key(peer, event.server, content), content.index()) {
@@ -204,22 +204,22 @@ impl Draft {
     }
 
     /// Infers from a reply that its request has arrived, if the log has no arrivals.
-    fn answer(&mut self, event: &Event, message: Said) {
-        let question = match message.content {
+    fn answer(&mut self, event: &Event, message: EventMessage) {
+        let request = match message.content {
             Content::Grant { term } | Content::Deny { term } => Content::Vote { term, last: None },
             Content::Ack { term, index } | Content::Reject { term, index } => {
                 Content::Append { term, index, is_heartbeat: false }
             }
             _ => return,
         };
-        if !self.tells_arrivals {
-            self.arrive(event, key(message.peer, event.server, question), question.index());
+        if !self.has_arrivals {
+            self.arrive(event, key(message.peer, event.server, request), request.index());
         }
     }
 
     /// Infers from a win that the votes have arrived, if the log has no arrivals.
     fn count_votes(&mut self, event: &Event, term: u32) {
-        if self.tells_arrivals {
+        if self.has_arrivals {
             return;
         }
         for voter in 0..self.diagram.lanes.len() {
@@ -231,17 +231,19 @@ impl Draft {
     /// Marks an in-flight message with this key as arrived: the latest with this index, else the
     /// latest. Earlier ones with that index count as lost. Returns false if none is in flight.
     fn arrive(&mut self, event: &Event, key: Key, index: u64) -> bool {
-        let Some(open) = self.open.get_mut(&key) else { return false };
+        let Some(in_flight) = self.in_flight.get_mut(&key) else { return false };
         let messages = &mut self.diagram.messages;
         let has_index = |at: &usize| messages[*at].content.index() == index;
-        let Some(place) = open.iter().rposition(has_index).or(open.len().checked_sub(1)) else {
+        let Some(position) =
+            in_flight.iter().rposition(has_index).or(in_flight.len().checked_sub(1))
+        else {
             return false;
         };
-        let arrived = open.remove(place);
+        let arrived = in_flight.remove(position);
         let mut at = 0;
-        open.retain(|it| {
+        in_flight.retain(|it| {
             at += 1;
-            at > place || messages[*it].content.index() != index
+            at > position || messages[*it].content.index() != index
         });
         messages[arrived].received = Some(event.into());
         true
@@ -269,18 +271,18 @@ impl From<&Event> for Point {
 
 impl Diagram {
     /// Returns the intervals in which servers led, ordered by their start.
-    pub fn reigns(&self) -> Vec<LeaderSpan> {
-        let mut reigns = Vec::new();
+    pub fn leader_spans(&self) -> Vec<LeaderSpan> {
+        let mut spans = Vec::new();
         for (server, lane) in self.lanes.iter().enumerate() {
-            for (place, stretch) in lane.iter().enumerate() {
+            for (position, stretch) in lane.iter().enumerate() {
                 if stretch.role == Role::Leader {
-                    let until_us = lane.get(place + 1).map(|next| next.from.at_us);
+                    let until_us = lane.get(position + 1).map(|next| next.from.at_us);
                     let Stretch { from, term, .. } = *stretch;
-                    reigns.push(LeaderSpan { leader: Server(server as u8), term, from, until_us });
+                    spans.push(LeaderSpan { leader: Server(server as u8), term, from, until_us });
                 }
             }
         }
-        shared_sort::sort_by_key(&mut reigns, |reign| (reign.from.at_us, reign.from.line));
-        reigns
+        shared_sort::sort_by_key(&mut spans, |span| (span.from.at_us, span.from.line));
+        spans
     }
 }

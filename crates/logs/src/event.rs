@@ -12,7 +12,7 @@ pub struct Server(pub u8);
 
 impl Server {
     /// Returns the server's index into per-server lists.
-    pub fn place(self) -> usize {
+    pub fn index(self) -> usize {
         self.0.into()
     }
 }

@@ -4,6 +4,9 @@
 #[deprecated(since = "0.3.0", note = "renamed to `EventKind`")]
 pub use crate::EventKind as What;
 #[doc(hidden)]
+#[deprecated(since = "0.3.0", note = "renamed to `EventMessage`")]
+pub use crate::EventMessage as Said;
+#[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `LeaderSpan`")]
 pub use crate::LeaderSpan as Reign;
 #[doc(hidden)]
@@ -12,3 +15,19 @@ pub use crate::Position as Place;
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `Property`")]
 pub use crate::Property as Promise;
+
+impl crate::Diagram {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `leader_spans`")]
+    pub fn reigns(&self) -> Vec<crate::LeaderSpan> {
+        self.leader_spans()
+    }
+}
+
+impl crate::Server {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `index`")]
+    pub fn place(self) -> usize {
+        self.index()
+    }
+}

@@ -37,13 +37,13 @@
 
 mod analysis;
 mod assemble;
+mod checker;
 mod context;
 mod diagnosis;
 mod diagram;
 mod duration;
 mod event;
 mod format;
-mod judge;
 mod legacy;
 mod log;
 mod property;
@@ -54,14 +54,14 @@ mod tests;
 mod view;
 
 pub use analysis::{Analysis, Outcome, Suspicion, TestFailure};
+pub use checker::FINDINGS_KEPT;
+pub use checker::replica::Role;
 pub use context::{Context, Detail, Format, Refusal, Servers};
 pub use diagnosis::{Cause, CauseKind, Diagnosis, Health, Period, Statement};
 pub use diagram::{Diagram, LeaderSpan, Message, Point, Stretch};
 pub use duration::Span;
-pub use event::{Content, Event, EventKind, Message as Said, Position, Server, Value};
+pub use event::{Content, Event, EventKind, Message as EventMessage, Position, Server, Value};
 pub use format::{KINDS, Pattern, PatternError};
-pub use judge::FINDINGS_KEPT;
-pub use judge::replica::Role;
 pub use log::{Fault, Log, Run, SourceFile, Test, UnknownWords, Unusable};
 pub use property::{Finding, Need, Property, Verdict};
 pub use read::names::MAX_SERVERS;
@@ -71,8 +71,8 @@ pub use view::{Moment, Replay, ServerFacts};
 
 pub use crate::legacy::*;
 
-use diagram::Draft;
-use judge::Checkers;
+use checker::Checkers;
+use diagram::DiagramBuilder;
 use serde::{Deserialize, Serialize};
 
 /// An incremental pass over a log that checks the invariants and builds the space-time diagram.
@@ -80,9 +80,9 @@ use serde::{Deserialize, Serialize};
 pub struct Examination {
     log: Log,
     checkers: Checkers,
-    draft: Draft,
+    diagram: DiagramBuilder,
     /// The numbers of events processed and of runs begun so far.
-    seen: usize,
+    processed: usize,
     runs: usize,
 }
 
@@ -101,51 +101,51 @@ impl Examination {
     /// Starts a pass over `log`.
     pub fn new(log: Log) -> Self {
         let checkers = Checkers::default();
-        let draft = Draft::new(log.servers.len());
-        Self { log, checkers, draft, seen: 0, runs: 0 }
+        let diagram = DiagramBuilder::new(log.servers.len());
+        Self { log, checkers, diagram, processed: 0, runs: 0 }
     }
 
     /// Processes up to `events` more events. Returns true when none are left.
     pub fn advance(&mut self, events: usize) -> bool {
-        let until = self.seen.saturating_add(events).min(self.log.events.len());
-        for place in self.seen..until {
+        let until = self.processed.saturating_add(events).min(self.log.events.len());
+        for position in self.processed..until {
             if let Some(run) =
-                self.log.run_details.get(self.runs).filter(|it| it.events.start == place)
+                self.log.run_details.get(self.runs).filter(|it| it.events.start == position)
             {
                 self.runs += 1;
                 self.checkers.begin_run(&self.log, run);
-                self.draft.begin_run();
+                self.diagram.begin_run();
             }
             self.checkers.step(&self.log);
-            self.draft.observe(&self.log.events[place]);
-            if self.log.contexts[place].detail == Some(Detail::Boot) {
-                self.draft.boot(&self.log.events[place]);
+            self.diagram.observe(&self.log.events[position]);
+            if self.log.contexts[position].detail == Some(Detail::Boot) {
+                self.diagram.boot(&self.log.events[position]);
             }
         }
-        self.seen = until;
+        self.processed = until;
         until == self.log.events.len()
     }
 
     /// Returns the fraction of events processed, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        self.seen as f64 / self.log.events.len().max(1) as f64
+        self.processed as f64 / self.log.events.len().max(1) as f64
     }
 
     /// Processes the remaining events and returns the report.
     pub fn finish(self) -> Report {
-        self.conclude().0
+        self.finish_checks().0
     }
 
     /// Like [`Self::finish`], but adds the overall outcome and a diagnosis of each run.
     pub fn analyze(self) -> Analysis {
-        let (report, suspicions) = self.conclude();
+        let (report, suspicions) = self.finish_checks();
         Analysis::new(report, suspicions)
     }
 
-    fn conclude(mut self) -> (Report, Vec<Suspicion>) {
+    fn finish_checks(mut self) -> (Report, Vec<Suspicion>) {
         self.advance(usize::MAX);
         let (findings, suspicions, verdicts) = self.checkers.finish();
-        (Report { log: self.log, findings, verdicts, diagram: self.draft.finish() }, suspicions)
+        (Report { log: self.log, findings, verdicts, diagram: self.diagram.finish() }, suspicions)
     }
 }
 

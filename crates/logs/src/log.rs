@@ -120,21 +120,22 @@ impl fmt::Display for Unusable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Empty => f.write_str("The log is empty."),
-            Self::Binary => f.write_str("This is no text. If it is packed, unpack it first."),
+            Self::Binary => {
+                f.write_str("This is not a text file. If it is compressed, unpack it first.")
+            }
             Self::NoEvent { nearest: Some(fault), .. } => {
-                write!(f, "No line says what a server did. The nearest is {fault}.")
+                write!(f, "No line contains a Raft event. The closest is {fault}.")
             }
             Self::NoEvent { nearest: None, unknown_words, .. } if !unknown_words.is_empty() => {
                 write!(
                     f,
-                    "No line says what a server did in a word that is known here, such as VOTE or \
-                     LEAD. The log has '{}' instead.",
+                    "No line contains a Raft event with a known keyword, such as VOTE or LEAD. The log has '{}' instead.",
                     unknown_words[0].0
                 )
             }
             Self::NoEvent { lines, nearest: None, .. } => write!(
                 f,
-                "None of its lines ({lines}) says what a server did. Print lines such as \
+                "None of its lines ({lines}) contains a Raft event. Print lines such as \
                  '000412 VOTE S1 -> S2 term=4'."
             ),
         }
@@ -146,7 +147,7 @@ impl std::error::Error for Unusable {}
 impl Log {
     /// Returns the name of a server.
     pub fn name(&self, server: Server) -> &str {
-        &self.servers[server.place()]
+        &self.servers[server.index()]
     }
 
     /// Returns the number of lines.
@@ -161,9 +162,9 @@ impl Log {
 
     /// Like [`Self::line`], but returns the raw bytes.
     pub fn line_bytes(&self, number: u32) -> Option<&[u8]> {
-        let place = (number as usize).checked_sub(1)?;
-        let from = *self.lines.get(place)? as usize;
-        let until = self.lines.get(place + 1).map_or(self.text.len(), |next| *next as usize);
+        let position = (number as usize).checked_sub(1)?;
+        let from = *self.lines.get(position)? as usize;
+        let until = self.lines.get(position + 1).map_or(self.text.len(), |next| *next as usize);
         Some(self.text[from..until].trim_ascii_end())
     }
 
@@ -217,7 +218,7 @@ impl Log {
     }
 
     pub fn name_in<'a>(&'a self, run: &'a Run, server: Server) -> &'a str {
-        &self.names_in(run)[server.place()]
+        &self.names_in(run)[server.index()]
     }
 
     /// Returns the number of distinct servers over all runs.

@@ -80,14 +80,16 @@ impl Property {
             ],
             Self::LeaderHasCommitted => [
                 "leader-has-committed",
-                "Every later leader has what was committed.",
+                "Every later leader has all committed entries.",
                 "a leader without a committed entry",
             ],
-            Self::OneVote => ["one-vote", "A server votes once a term.", "a server voted twice"],
+            Self::OneVote => {
+                ["one-vote", "A server votes at most once per term.", "a server voted twice"]
+            }
             Self::NothingGoesBack => [
                 "nothing-goes-back",
                 "Terms and commit indexes never go back while a server runs.",
-                "a number went back",
+                "a term or index went back",
             ],
             Self::CompleteLogWins => [
                 "complete-log-wins",
@@ -150,7 +152,7 @@ impl Need {
     pub fn print(self) -> &'static str {
         match self {
             Self::Lead => "LEAD when a server becomes leader",
-            Self::Grant => "GRANT when a server gives its vote",
+            Self::Grant => "GRANT when a server grants its vote",
             Self::Term => "FOLLOW when a server follows in a new term",
             Self::Start => "START when a server starts",
             Self::Store => "STORE for each entry that a server, leader or not, puts into its log",

@@ -12,8 +12,8 @@ impl Log {
         let name = |server: Server| self.name_in(run, server);
         let action = match (event.what, context.detail) {
             (EventKind::Note | EventKind::Crash, Some(detail)) => of_detail(detail, &name),
-            (what, Some(Detail::Refused { reason, .. })) => of_event(what, &name) + reason.clause(),
-            (what, _) => of_event(what, &name),
+            (kind, Some(Detail::Refused { reason, .. })) => of_event(kind, &name) + reason.clause(),
+            (kind, _) => of_event(kind, &name),
         };
         let certainty = if context.is_guess { " (a guess)" } else { "" };
         format!("{} {action}{certainty}", name(event.server))
@@ -23,7 +23,7 @@ impl Log {
     pub fn event_of_line(&self, line: u32) -> Option<usize> {
         let first = self.events.iter().position(|event| event.line == line)?;
         let events = self.events[first..].iter().take_while(|event| event.line == line);
-        let weight = |what: EventKind| match what {
+        let weight = |kind: EventKind| match kind {
             EventKind::Note => 0,
             EventKind::Received(_) | EventKind::Follow { .. } | EventKind::Commit { .. } => 1,
             _ => 2,
@@ -54,8 +54,8 @@ fn in_term(term: u32) -> String {
     if term == 0 { String::new() } else { format!(" in term {term}") }
 }
 
-fn of_event<'a>(what: EventKind, name: &impl Fn(Server) -> &'a str) -> String {
-    let action = match what {
+fn of_event<'a>(kind: EventKind, name: &impl Fn(Server) -> &'a str) -> String {
+    let action = match kind {
         EventKind::Sent(message) => {
             let peer = name(message.peer);
             match message.content {
@@ -83,9 +83,9 @@ fn of_event<'a>(what: EventKind, name: &impl Fn(Server) -> &'a str) -> String {
         EventKind::Snapshot { index, .. } => format!("installs a snapshot up to entry {index}"),
         EventKind::Commit { index, .. } => format!("has commit index {index}"),
         EventKind::Apply { index, .. } => format!("applies entry {index}"),
-        EventKind::Note => "prints a line that is not judged".to_owned(),
+        EventKind::Note => "prints a line that is not checked".to_owned(),
     };
-    action + &in_term(what.term())
+    action + &in_term(kind.term())
 }
 
 fn of_content(content: Content) -> &'static str {
@@ -130,15 +130,15 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::LostLeader { leader } => format!("no longer follows {}", or(leader, "a leader")),
         Detail::QuorumLost => "steps down, because no majority answers".to_owned(),
         Detail::HigherTerm { from, .. } => {
-            format!("hears of a higher term from {}", or(from, "a peer"))
+            format!("sees a higher term from {}", or(from, "a peer"))
         }
-        Detail::Transfer { to } => format!("hands leadership to {}", or(to, "a peer")),
+        Detail::Transfer { to } => format!("transfers leadership to {}", or(to, "a peer")),
         Detail::Unreachable { peer } => format!("cannot reach {}", name(peer)),
         Detail::Reachable { peer } => format!("reaches {}", name(peer)),
         Detail::Members(members) => format!("has a configuration of {} voters", members.len()),
         Detail::Quorum(votes) => format!("needs {votes} votes"),
         Detail::Cluster(_) => "names its cluster".to_owned(),
-        Detail::ClusterMismatch => "meets a server of another cluster".to_owned(),
+        Detail::ClusterMismatch => "contacts a server of another cluster".to_owned(),
         Detail::NotAVoter => "is not a voter".to_owned(),
         Detail::DataLoss => "finds that entries are missing".to_owned(),
         Detail::Slow => "reports a slow disk or late heartbeats".to_owned(),
@@ -151,6 +151,6 @@ fn of_detail<'a>(detail: Detail, name: &impl Fn(Server) -> &'a str) -> String {
         Detail::Lost { .. } => "sent a message that was lost".to_owned(),
         Detail::Request { client } => format!("gets a request from c{client}"),
         Detail::Answer { client } => format!("answers c{client}"),
-        Detail::Straggler => "of an earlier test still prints".to_owned(),
+        Detail::Straggler => "prints a line left over from an earlier test".to_owned(),
     }
 }

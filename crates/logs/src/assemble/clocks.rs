@@ -27,7 +27,7 @@ pub(super) fn choose_unit(records: &mut Records) {
     let (mut steps, mut sum_us) = (0_u64, 0_u64);
     for (event, context) in records.events.iter().zip(&records.contexts) {
         let Some(time) = context.time.filter(|it| it.clock == Clock::Unitless) else { continue };
-        if let Some(before) = last[event.server.place()].replace(time.us) {
+        if let Some(before) = last[event.server.index()].replace(time.us) {
             steps += 1;
             sum_us = sum_us.saturating_add(time.us.saturating_sub(before));
         }
@@ -64,6 +64,7 @@ pub(super) fn align(lanes: &[Vec<u32>], kinds: &[Option<Clock>], records: &mut R
     0
 }
 
+/// Returns a notice for the user if clocks had to be shifted.
 pub(super) fn notice(skew_us: u64) -> Option<String> {
     (skew_us > 0).then(|| {
         format!(
@@ -111,7 +112,7 @@ struct Bound {
 /// An action of one server in a term, whose effect shows in another server's lines.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
-    Stands,
+    StartsElection,
     Leads,
     VotesFor(usize),
 }
@@ -122,29 +123,29 @@ fn bounds(lanes: &[Vec<u32>], records: &Records) -> BTreeMap<(usize, usize), Bou
     let (mut causes, mut effects) = (BTreeMap::new(), BTreeMap::new());
     let mut has_whole_seconds = false;
     for (event, context) in lanes.iter().flatten().map(|position| records.at(*position)) {
-        let (own, at_us) = (event.server.place(), i128::from(event.at_us));
+        let (own, at_us) = (event.server.index(), i128::from(event.at_us));
         let mut cause = |term, step| _ = causes.entry((term, own, step)).or_insert(at_us);
         let mut effect = |term, other: usize, step| {
             _ = effects.entry(((term, other, step), own)).or_insert(at_us)
         };
         match (event.what, context.detail) {
             _ if context.is_guess => continue,
-            (EventKind::Timeout { term }, _) => cause(term, Step::Stands),
+            (EventKind::Timeout { term }, _) => cause(term, Step::StartsElection),
             (EventKind::Lead { term }, _) => cause(term, Step::Leads),
             (EventKind::Sent(Message { peer, content, .. }), _) => match content {
-                Content::Vote { term, .. } => cause(term, Step::Stands),
+                Content::Vote { term, .. } => cause(term, Step::StartsElection),
                 Content::Grant { term } => {
-                    cause(term, Step::VotesFor(peer.place()));
-                    effect(term, peer.place(), Step::Stands);
+                    cause(term, Step::VotesFor(peer.index()));
+                    effect(term, peer.index(), Step::StartsElection);
                 }
-                Content::Ack { term, .. } => effect(term, peer.place(), Step::Leads),
+                Content::Ack { term, .. } => effect(term, peer.index(), Step::Leads),
                 _ => continue,
             },
             (EventKind::Received(Message { peer, content: Content::Grant { term }, .. }), _) => {
-                effect(term, peer.place(), Step::VotesFor(own));
+                effect(term, peer.index(), Step::VotesFor(own));
             }
             (_, Some(Detail::LeaderIs { leader, term })) => {
-                effect(term, leader.place(), Step::Leads)
+                effect(term, leader.index(), Step::Leads)
             }
             _ => continue,
         }
@@ -165,7 +166,7 @@ fn bounds(lanes: &[Vec<u32>], records: &Records) -> BTreeMap<(usize, usize), Bou
             continue;
         };
         add((other, own), cause_us - effect_us, tolerance_us);
-        if step == Step::Stands {
+        if step == Step::StartsElection {
             let delay_us = shortest_delays.entry((own, other)).or_insert(i128::MAX);
             *delay_us = (effect_us - cause_us).min(*delay_us);
         }

@@ -1,13 +1,13 @@
 //! Detects files that have their newest line first, and reverses their events.
 
-use super::sections::PlacedMark;
+use super::sections::PositionedMarker;
 use crate::log::Log;
 use crate::read::Records;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Reverses the events of newest-first files. Returns each file's test markers in the new order.
-pub(super) fn restore(records: &mut Records, log: &mut Log) -> Vec<Vec<PlacedMark>> {
+pub(super) fn restore(records: &mut Records, log: &mut Log) -> Vec<Vec<PositionedMarker>> {
     let mut marks = std::mem::take(&mut records.marks).into_iter().peekable();
     let mut by_file = Vec::new();
     let mut start = 0;
@@ -16,7 +16,7 @@ pub(super) fn restore(records: &mut Records, log: &mut Log) -> Vec<Vec<PlacedMar
         let mut placed = Vec::new();
         while let Some((line, mark)) = marks.next_if(|(line, _)| *line < file.lines.end) {
             let before = start + records.events[start..end].partition_point(|it| it.line < line);
-            placed.push(PlacedMark { before, line, mark });
+            placed.push(PositionedMarker { before, line, mark });
         }
         if is_newest_first(records, start..end) {
             reverse(records, start..end);

@@ -6,9 +6,9 @@
 
 mod clocks;
 mod direction;
-mod lives;
 mod order;
 mod prose;
+mod restarts;
 mod sections;
 mod speakers;
 
@@ -17,7 +17,7 @@ use crate::event::EventKind;
 use crate::log::{Log, Run};
 use crate::read::Records;
 use crate::read::time::SECOND_US;
-use lives::Stragglers;
+use restarts::Stragglers;
 use sections::Section;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -42,8 +42,8 @@ pub(crate) fn log(mut log: Log, mut records: Records) -> Log {
         for (label, mut part) in clusters(section, &records, &groups.names) {
             let group = usize::from(records.origins[part[0] as usize].group);
             skew_us = skew_us.max(order::merge(&mut part, &mut records));
-            lives::tidy(&part, &mut records);
-            for (range, ambiguity) in lives::split(&part, &records, section) {
+            restarts::normalize(&part, &mut records);
+            for (range, ambiguity) in restarts::split(&part, &records, section) {
                 let part = &part[range];
                 stragglers.mark(part, &mut records, section);
                 let mut run = describe(part, &records, positions.len());

@@ -28,8 +28,8 @@ pub(super) fn merge(part: &mut [u32], records: &mut Records) -> u64 {
         previous = Some((file, time_us, count + 1));
         let event = &mut records.events[position as usize];
         event.at_us = time_us.unwrap_or(count * UNTIMED_US);
-        lanes.resize_with(lanes.len().max(event.server.place() + 1), Vec::new);
-        lanes[event.server.place()].push(position);
+        lanes.resize_with(lanes.len().max(event.server.index() + 1), Vec::new);
+        lanes[event.server.index()].push(position);
     }
     let mut kinds = Vec::new();
     for lane in &mut lanes {
@@ -76,7 +76,7 @@ struct Excerpt {
 fn arrange_excerpts(lane: &mut Vec<u32>, clock: Option<Clock>, records: &mut Records) {
     let mut excerpts: Vec<Excerpt> = Vec::new();
     let (mut last_file, mut last_us, mut files) = (None, 0, 0);
-    for (place, position) in lane.iter().enumerate() {
+    for (offset, position) in lane.iter().enumerate() {
         let (file, (event, context)) = (records.file_of(*position), records.at(*position));
         let time_us = context.time.filter(|it| Some(kind(*it)) == clock).map(|it| it.us);
         let is_wall_clock = clock != Some(Clock::Elapsed);
@@ -84,11 +84,11 @@ fn arrange_excerpts(lane: &mut Vec<u32>, clock: Option<Clock>, records: &mut Rec
             is_wall_clock && time_us.is_some_and(|us| us.saturating_add(JITTER_US) < last_us);
         let is_new_file = last_file.replace(file) != Some(file);
         if is_new_file || jumps {
-            excerpts.push(Excerpt { events: place..place, first_us: None, terms: None });
+            excerpts.push(Excerpt { events: offset..offset, first_us: None, terms: None });
             files += usize::from(is_new_file);
         }
         last_us = time_us.unwrap_or(last_us);
-        let excerpt = excerpts.last_mut().expect("the first line begins one");
+        let excerpt = excerpts.last_mut().expect("the first line begins an excerpt");
         excerpt.events.end += 1;
         excerpt.first_us = excerpt.first_us.or(time_us);
         if let term @ 1.. = context.own_term(event) {
@@ -98,13 +98,13 @@ fn arrange_excerpts(lane: &mut Vec<u32>, clock: Option<Clock>, records: &mut Rec
     if excerpts.len() < 2 {
         return;
     }
-    let setbacks = |excerpts: &[Excerpt]| {
+    let count_regressions = |excerpts: &[Excerpt]| {
         let terms: Vec<_> = excerpts.iter().filter_map(|it| it.terms).collect();
         terms.windows(2).filter(|pair| pair[1].0 < pair[0].1).count()
     };
     let mut sorted = excerpts.clone();
     sorted.sort_by_key(|excerpt| excerpt.first_us);
-    let (given, by_time) = (setbacks(&excerpts), setbacks(&sorted));
+    let (given, by_time) = (count_regressions(&excerpts), count_regressions(&sorted));
     if by_time < given || by_time == given && files > 1 {
         excerpts = sorted;
     }

@@ -5,21 +5,22 @@ use crate::context::Servers;
 use crate::event::EventKind;
 use crate::log::{Log, Test};
 use crate::read::Records;
-use crate::read::tester::Mark;
+use crate::read::tester::TestMarker;
 use std::ops::Range;
 
 /// The maximum number of test-harness lines kept for one test.
 const TESTER_LINES_KEPT: usize = 6;
 
 const UNTITLED: &str = "A test without a title";
+/// Reasons, shown to the user, why a section may be more than one cluster.
 const PARALLEL: &str = "tests ran in parallel, so their lines may be mixed";
 const SHARDED: &str = "the test runs several Raft groups, whose servers have the same numbers";
 
 /// A test marker, and the position of the first event after it.
-pub(super) struct PlacedMark {
+pub(super) struct PositionedMarker {
     pub before: usize,
     pub line: u32,
-    pub mark: Mark,
+    pub mark: TestMarker,
 }
 
 /// A group of events that is independent of all other sections.
@@ -37,7 +38,11 @@ pub(super) struct Section {
 }
 
 /// Returns the non-empty sections, and records the tests in `log`.
-pub(super) fn split(records: &Records, marks: &[Vec<PlacedMark>], log: &mut Log) -> Vec<Section> {
+pub(super) fn split(
+    records: &Records,
+    marks: &[Vec<PositionedMarker>],
+    log: &mut Log,
+) -> Vec<Section> {
     let mut sections = Vec::new();
     let (mut shared, mut shared_speakers) = (Section::default(), Servers::default());
     let mut shared_has_cluster = false;
@@ -112,28 +117,32 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    fn split(mut self, marks: &[PlacedMark]) -> Vec<Section> {
-        for (place, PlacedMark { before, line, mark }) in marks.iter().enumerate() {
-            if !matches!(mark, Mark::Run(_) | Mark::Title { .. }) {
+    fn split(mut self, marks: &[PositionedMarker]) -> Vec<Section> {
+        for (offset, PositionedMarker { before, line, mark }) in marks.iter().enumerate() {
+            if !matches!(mark, TestMarker::Run(_) | TestMarker::Title { .. }) {
                 self.begin_untitled(*before);
             }
             match mark {
-                Mark::Run(name) => {
+                TestMarker::Run(name) => {
                     self.begin(*before, *before, name);
                     (self.awaits_title, self.has_runs) = (true, true);
                 }
-                Mark::Title { title, may_share_cluster } => {
-                    let next = marks.get(place + 1).map_or(self.range.end, |it| it.before);
+                TestMarker::Title { title, may_share_cluster } => {
+                    let next = marks.get(offset + 1).map_or(self.range.end, |it| it.before);
                     self.title(*before..next, title, *may_share_cluster);
                 }
-                Mark::Passed(name) => self.verdict(*before, *line, name.as_deref(), Some(true)),
-                Mark::Failed(name) => self.verdict(*before, *line, name.as_deref(), Some(false)),
-                Mark::Reason => self.verdict(*before, *line, None, None),
-                Mark::Parallel | Mark::Sharded => {}
+                TestMarker::Passed(name) => {
+                    self.verdict(*before, *line, name.as_deref(), Some(true))
+                }
+                TestMarker::Failed(name) => {
+                    self.verdict(*before, *line, name.as_deref(), Some(false))
+                }
+                TestMarker::Reason => self.verdict(*before, *line, None, None),
+                TestMarker::Parallel | TestMarker::Sharded => {}
             }
         }
         self.begin_untitled(self.range.end);
-        let is_parallel = marks.iter().any(|it| it.mark == Mark::Parallel);
+        let is_parallel = marks.iter().any(|it| it.mark == TestMarker::Parallel);
         let is_sharded = marks.iter().any(|it| it.mark.is_sharded());
         let ends: Vec<_> = self.sections.iter().skip(1).map(|(start, _)| *start).collect();
         let sections = self.sections.into_iter().zip(ends.into_iter().chain([self.range.end]));
@@ -146,7 +155,7 @@ impl<'a> Splitter<'a> {
     }
 
     fn current(&mut self) -> &mut (usize, Section) {
-        self.sections.last_mut().expect("there is always one")
+        self.sections.last_mut().expect("there is always a section")
     }
 
     fn begin(&mut self, start: usize, title_at: usize, name: &str) {
@@ -192,7 +201,7 @@ impl<'a> Splitter<'a> {
             None if !has_test && self.led_term.is_none() => current_start,
             None => part.start - starts.count(),
         };
-        if may_share_cluster && has_test && self.goes_on(current_start, start..part.end) {
+        if may_share_cluster && has_test && self.continues_cluster(current_start, start..part.end) {
             self.verdict_at = None;
             if let Some(test) = self.tests.last_mut() {
                 test.passed.take_if(|passed| *passed);
@@ -204,16 +213,16 @@ impl<'a> Splitter<'a> {
 
     /// Whether the previous cluster continues: a new one would be visible, and the terms do not
     /// restart.
-    fn goes_on(&self, section_start: usize, after: Range<usize>) -> bool {
+    fn continues_cluster(&self, section_start: usize, after: Range<usize>) -> bool {
         let (events, last_term) = (&self.records.events, self.led_term);
         let prints_starts =
             events.get(section_start).is_some_and(|it| matches!(it.what, EventKind::Start { .. }));
-        let begins_anew = events[after].iter().any(|event| match event.what {
+        let restarts_terms = events[after].iter().any(|event| match event.what {
             EventKind::Start { term, .. } => term == 0,
             EventKind::Timeout { term } | EventKind::Lead { term } => Some(term) <= last_term,
             _ => false,
         });
-        (self.has_runs || prints_starts) && last_term.is_some() && !begins_anew
+        (self.has_runs || prints_starts) && last_term.is_some() && !restarts_terms
     }
 
     fn verdict(&mut self, before: usize, line: u32, name: Option<&str>, passed: Option<bool>) {
@@ -226,8 +235,8 @@ impl<'a> Splitter<'a> {
             let start = self.verdict_at.filter(|_| is_another).unwrap_or(self.current().0);
             self.begin(start, start, name.unwrap_or(UNTITLED));
         }
-        let place = self.tests.len() - 1 - by_name.unwrap_or_default();
-        let test = &mut self.tests[place];
+        let offset = self.tests.len() - 1 - by_name.unwrap_or_default();
+        let test = &mut self.tests[offset];
         if test.passed != Some(false) {
             test.passed = passed.or(test.passed);
         }

@@ -37,9 +37,9 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
             stream.waiting.drain(..).for_each(|waiting| events[waiting].server = speaker);
             continue;
         }
-        let begins_life = matches!(events[position].what, EventKind::Start { .. });
+        let is_start = matches!(events[position].what, EventKind::Start { .. });
         match stream.current {
-            Some(speaker) if !begins_life && stream.waiting.is_empty() => {
+            Some(speaker) if !is_start && stream.waiting.is_empty() => {
                 events[position].server = speaker
             }
             _ => stream.waiting.push(position),
@@ -60,7 +60,7 @@ pub(super) fn resolve(records: &mut Records, groups: &mut Groups, files: &[Sourc
         context.is_guess |=
             !origin.has_speaker && streams[&(origin.stream, origin.group)].speakers.len() > 1;
     }
-    records.void(&unnamed.into_iter().collect());
+    records.discard_events(&unnamed.into_iter().collect());
     match_addresses(records, &mut groups.names[0].1);
 }
 
@@ -158,18 +158,18 @@ pub(super) fn renumber(records: &mut Records, groups: &Groups) -> Naming {
     for (position, origin) in records.origins.iter().enumerate() {
         let (group, (event, context)) = (usize::from(origin.group), records.at(position as u32));
         let servers = context.named(event);
-        if servers.iter().all(|it| resolved[group][it.place()].is_some()) {
+        if servers.iter().all(|it| resolved[group][it.index()].is_some()) {
             used[group].extend(servers.iter());
         } else {
             used[group].insert(Server(0));
             nameless.insert(position);
         }
     }
-    records.void(&nameless);
+    records.discard_events(&nameless);
 
     let names_of = |group: usize| {
         let names = &resolved[group];
-        used[group].iter().filter_map(move |server| names[server.place()])
+        used[group].iter().filter_map(move |server| names[server.index()])
     };
     let all = sorted((0..resolved.len()).flat_map(names_of));
     let naming = if all.len() <= MAX_SERVERS {
@@ -188,7 +188,7 @@ pub(super) fn renumber(records: &mut Records, groups: &Groups) -> Naming {
     let numbers: Vec<Vec<Server>> = numbers.collect();
     let Records { events, contexts, origins, .. } = records;
     for ((event, context), origin) in events.iter_mut().zip(contexts).zip(origins) {
-        let new = |server: Server| numbers[usize::from(origin.group)][server.place()];
+        let new = |server: Server| numbers[usize::from(origin.group)][server.index()];
         event.server = new(event.server);
         if let EventKind::Sent(message) | EventKind::Received(message) = &mut event.what {
             message.peer = new(message.peer);

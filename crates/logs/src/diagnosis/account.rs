@@ -2,10 +2,11 @@
 //! leaderships, failed elections and restarts in order.
 
 use super::Statement;
-use super::case::{Case, capitalized, list, repeatedly, statement, times};
 use super::history::{EndKind, Leadership, Round, WarningKind};
+use super::run_context::{RunContext, election_count, repeatedly, short_list, statement, times};
 use super::timeline::LeaderPeriod;
 use crate::{Server, Servers};
+use raftbank_text::{capitalize, plural};
 use std::collections::BTreeMap;
 
 const MAX_STATEMENTS: usize = 12;
@@ -34,7 +35,8 @@ struct Item {
     statement: Statement,
 }
 
-pub(super) fn account(case: &Case) -> Vec<Statement> {
+/// Describes the run in at most [`MAX_STATEMENTS`] statements, in chronological order.
+pub(super) fn account(cx: &RunContext) -> Vec<Statement> {
     let mut items = Vec::new();
     let mut position = 0;
     let mut add = |priority, statement: Statement, until: usize| {
@@ -43,26 +45,26 @@ pub(super) fn account(case: &Case) -> Vec<Statement> {
         position = event.min(until).max(position);
         items.push(Item { priority, position: position.max(event), statement });
     };
-    let last = case.eras.len() - 1;
-    for (number, era) in case.eras.iter().enumerate() {
+    let last = cx.leader_periods.len() - 1;
+    for (number, period) in cx.leader_periods.iter().enumerate() {
         if last > LEADERSHIPS_LISTED && (2..last).contains(&number) {
             if number == 2 {
-                add(Priority::Essential, summary(case, &case.eras[2..last]), usize::MAX);
+                add(Priority::Essential, summary(cx, &cx.leader_periods[2..last]), usize::MAX);
             }
             continue;
         }
-        if let Some(leadership) = era.leadership {
-            let statement = beginning(case, leadership, &case.eras[number - 1]);
+        if let Some(leadership) = period.leadership {
+            let statement = beginning(cx, leadership, &cx.leader_periods[number - 1]);
             add(Priority::Essential, statement, usize::MAX);
         }
         let priority = if number == last { Priority::Essential } else { Priority::Notable };
-        let mut statements: Vec<_> = ending(case, era).into_iter().collect();
-        statements.extend(elections(case, era));
+        let mut statements: Vec<_> = ending(cx, period).into_iter().collect();
+        statements.extend(elections(cx, period));
         statements.sort_by_key(|statement| statement.events[0]);
-        let until = era.next.map_or(usize::MAX, |next| next.begin);
+        let until = period.next.map_or(usize::MAX, |next| next.begin);
         statements.into_iter().for_each(|statement| add(priority, statement, until));
     }
-    items.extend(lives(case));
+    items.extend(restarts_and_stops(cx));
     let mut items: Vec<_> = items.into_iter().enumerate().collect();
     items.sort_by_key(|(_, item)| item.priority);
     items.truncate(MAX_STATEMENTS);
@@ -70,24 +72,24 @@ pub(super) fn account(case: &Case) -> Vec<Statement> {
     items.into_iter().map(|(_, item)| item.statement).collect()
 }
 
-fn beginning(case: &Case, leadership: &Leadership, before: &LeaderPeriod) -> Statement {
+fn beginning(cx: &RunContext, leadership: &Leadership, before: &LeaderPeriod) -> Statement {
     let Leadership { leader, term, begin, .. } = *leadership;
-    let (name, term) = (case.name(leader), case.term(term));
-    let mut text = match (leadership.has_victory, case.log.events[begin].server == leader) {
+    let (name, term) = (cx.name(leader), cx.term(term));
+    let mut text = match (leadership.has_victory, cx.log.events[begin].server == leader) {
         (true, _) if term.is_empty() => format!("{name} became leader"),
         (true, _) => format!("{name} became leader of{term}"),
         (false, true) => format!("{name} led{term}"),
-        (false, false) => format!("{name} led{term}, according to {}", case.speaker(begin)),
+        (false, false) => format!("{name} led{term}, according to {}", cx.speaker(begin)),
     };
     // Without a failure, the leaderless time is just the length of the election, and is not
     // reported.
     let has_ended = before.leadership.and_then(|it| it.end).is_some_and(|end| {
-        Some(end.event) == before.vacant_from
+        Some(end.event) == before.leaderless_from
             && !matches!(end.kind, EndKind::SteppedDown(new) if new == leadership.term)
     });
     let has_failed = before.failed.iter().any(|round| round.term != leadership.term);
-    let is_trouble = (has_ended || has_failed) && !before.skips_terms() && !case.may_miss_victories;
-    if let Some(span) = before.vacant_from.and_then(|from| case.span(from, begin))
+    let is_trouble = (has_ended || has_failed) && !before.skips_terms() && !cx.may_miss_victories;
+    if let Some(span) = before.leaderless_from.and_then(|from| cx.span(from, begin))
         && is_trouble
     {
         text += &format!(", after {span} without a leader");
@@ -95,55 +97,59 @@ fn beginning(case: &Case, leadership: &Leadership, before: &LeaderPeriod) -> Sta
     statement(text + ".", [begin])
 }
 
-fn summary(case: &Case, eras: &[LeaderPeriod]) -> Statement {
+fn summary(cx: &RunContext, leader_periods: &[LeaderPeriod]) -> Statement {
     let mut terms: BTreeMap<Server, Vec<u32>> = BTreeMap::new();
-    let leaderships = eras.iter().filter_map(|era| era.leadership);
+    let leaderships = leader_periods.iter().filter_map(|period| period.leadership);
     leaderships.clone().for_each(|it| terms.entry(it.leader).or_default().push(it.term));
     let leaders = terms.into_iter().map(|(leader, terms)| {
         let count = times(terms.len());
-        let terms = case.terms(terms).map_or(count, |terms| format!("({terms})"));
-        format!("{} {terms}", case.name(leader))
+        let terms = cx.terms(terms).map_or(count, |terms| format!("({terms})"));
+        format!("{} {terms}", cx.name(leader))
     });
     let begins: Vec<_> = leaderships.map(|it| it.begin).collect();
-    let until = eras.last().and_then(|era| era.next).map_or(begins[0], |it| it.begin);
-    let span = case.lasting("in", begins[0], until);
-    let text =
-        format!("{} more leaderships followed{span}: {}.", eras.len(), list(leaders.collect()));
+    let until =
+        leader_periods.last().and_then(|period| period.next).map_or(begins[0], |it| it.begin);
+    let span = cx.lasting("in", begins[0], until);
+    let text = format!(
+        "{} more leaderships followed{span}: {}.",
+        leader_periods.len(),
+        short_list(leaders.collect())
+    );
     statement(text, begins.into_iter().take(3))
 }
 
-fn ending(case: &Case, era: &LeaderPeriod) -> Option<Statement> {
-    let leadership = era.leadership?;
-    let name = case.name(leadership.leader);
+fn ending(cx: &RunContext, period: &LeaderPeriod) -> Option<Statement> {
+    let leadership = period.leadership?;
+    let name = cx.name(leadership.leader);
     if let Some(transfer) = leadership.transfer {
-        return Some(statement(format!("{name} began to hand over its leadership."), [transfer]));
+        return Some(statement(format!("{name} started a leadership transfer."), [transfer]));
     }
-    let until = era.next.map_or(usize::MAX, |next| next.begin);
+    let until = period.next.map_or(usize::MAX, |next| next.begin);
     if let Some(end) = leadership.end.filter(|end| end.event < until) {
         let text = match end.kind {
-            EndKind::Stopped => format!("{name} {} while it led.", case.stop_verb(end.event)),
+            EndKind::Stopped => format!("{name} {} while it led.", cx.stop_verb(end.event)),
             EndKind::QuorumLost => format!("{name} lost its majority and stepped down."),
             EndKind::SteppedDown(term) if term > leadership.term && leadership.term > 0 => {
-                if era.next.is_some_and(|next| (1..=term).contains(&next.term)) {
+                if period.next.is_some_and(|next| (1..=term).contains(&next.term)) {
                     return None;
                 }
-                format!("{name} learned of{} and stepped down.", case.term(term))
+                format!("{name} learned of{} and stepped down.", cx.term(term))
             }
             EndKind::SteppedDown(_) => format!("{name} stepped down."),
             EndKind::Restarted => return None,
         };
         return Some(statement(text, [end.event]));
     }
-    let from = era.vacant_from?;
-    match case.history.member(leadership.leader).last_event {
+    let from = period.leaderless_from?;
+    match cx.history.member(leadership.leader).last_event {
         Some(last)
-            if (leadership.begin..from).contains(&last) && case.history.format.is_production() =>
+            if (leadership.begin..from).contains(&last) && cx.history.format.is_production() =>
         {
             Some(statement(format!("{name}'s log ends. It does not say why."), [last]))
         }
-        _ if era.next.is_none() && case.run.speakers.contains(case.log.events[from].server) => {
-            let challenger = era.challenge.map(|round| round.candidate)?;
-            let text = format!("{} gave up on {name} as its leader.", case.name(challenger));
+        _ if period.next.is_none() && cx.run.speakers.contains(cx.log.events[from].server) => {
+            let challenger = period.challenge.map(|round| round.candidate)?;
+            let text = format!("{} stopped following {name}.", cx.name(challenger));
             Some(statement(text, [from]))
         }
         _ => None,
@@ -151,68 +157,73 @@ fn ending(case: &Case, era: &LeaderPeriod) -> Option<Statement> {
 }
 
 /// Describes the terms without a winner, and the unsuccessful pre-votes.
-fn elections(case: &Case, era: &LeaderPeriod) -> Vec<Statement> {
-    let won = era.next.map_or(0, |next| next.term);
+fn elections(cx: &RunContext, period: &LeaderPeriod) -> Vec<Statement> {
+    let won = period.next.map_or(0, |next| next.term);
     let is_lost = |round: &&Round| round.term == 0 || round.term != won;
     let (pre_votes, votes): (Vec<&Round>, Vec<_>) =
-        era.failed.iter().copied().partition(|round| round.is_pre_vote);
+        period.failed.iter().copied().partition(|round| round.is_pre_vote);
     let votes: Vec<_> = votes.into_iter().filter(is_lost).collect();
     let mut statements = Vec::new();
     if let [first, .., last] | [first @ last] = votes[..] {
-        statements.push(statement(lost_votes(case, era, &votes), [first.begin, last.begin]));
+        statements.push(statement(lost_votes(cx, period, &votes), [first.begin, last.begin]));
     }
     if let [first, .., last] | [first @ last] = pre_votes[..]
-        && (era.next.is_none() || pre_votes.len() > 2)
+        && (period.next.is_none() || pre_votes.len() > 2)
     {
-        let names = case.names(pre_votes.iter().map(|round| round.candidate).collect());
+        let names = cx.names(pre_votes.iter().map(|round| round.candidate).collect());
         let mut text = format!("{names} asked for pre-votes{}", repeatedly(pre_votes.len()));
-        text += &case.lasting("in", first.begin, last.begin);
+        text += &cx.lasting("in", first.begin, last.begin);
         if first.term > 1 && pre_votes.iter().all(|round| round.term == first.term) {
-            text += &format!(", which leaves the {} at {}", case.term_word(), first.term - 1);
+            text += &format!(", which leaves the {} at {}", cx.term_word(), first.term - 1);
         }
         statements.push(statement(text + ".", [first.begin, last.begin]));
     }
     statements
 }
 
-fn lost_votes(case: &Case, era: &LeaderPeriod, rounds: &[&Round]) -> String {
+fn lost_votes(cx: &RunContext, period: &LeaderPeriod, rounds: &[&Round]) -> String {
     let candidates: Servers = rounds.iter().map(|round| round.candidate).collect();
-    let (names, count) = (case.names(candidates), rounds.len());
+    let (names, count) = (cx.names(candidates), rounds.len());
     let all_terms = || rounds.iter().map(|round| round.term);
     let highest = all_terms().max().unwrap_or_default();
     let is_one_term = all_terms().all(|term| term == highest);
     // If the log shows only one server, another may have won the term.
-    let is_complete = case.run.speakers.len() > 1 && case.history.shows.victories;
-    let is_open = era.next.is_none() && rounds.iter().all(|round| !round.is_over);
-    let Some(terms) = case.terms(all_terms()) else {
-        return format!("{names} stood for election{}.", repeatedly(count));
+    let is_complete = cx.run.speakers.len() > 1 && cx.history.shows.victories;
+    let is_open = period.next.is_none() && rounds.iter().all(|round| !round.is_over);
+    let elections = plural(count, "an election", "elections");
+    let Some(terms) = cx.terms(all_terms()) else {
+        return format!("{names} started {}.", election_count(count));
     };
-    match (candidates.len(), era.leadership) {
-        _ if is_open || case.may_miss_victories || rounds.iter().all(|round| !round.is_own) => {
-            format!("{names} stood for election in {terms}.")
+    match (candidates.len(), period.leadership) {
+        _ if is_open || cx.may_miss_victories || rounds.iter().all(|round| !round.is_own) => {
+            format!("{names} started {elections} in {terms}.")
         }
         (1, _) if is_one_term => {
-            format!("{names} stood{} in {terms} and did not win.", repeatedly(count))
+            format!("{names} started {} in {terms} and did not win.", election_count(count))
         }
-        (1, _) if is_complete => format!("{names} stood alone in {terms} and won none."),
-        (1, _) => format!("{names} stood in {terms} and won none."),
+        (1, _) if is_complete => format!("{names} was the only candidate in {terms} and won none."),
+        (1, _) => format!("{names} started elections in {terms} and won none."),
         (number, _) if is_one_term => {
             let number = if number == 2 { "two".to_owned() } else { number.to_string() };
-            format!("{} had {number} candidates, {names}, and no winner.", capitalized(&terms))
+            format!("{} had {number} candidates, {names}, and no winner.", capitalize(&terms))
         }
-        (_, Some(before)) if era.next.is_none() && before.term > 0 => format!(
-            "Nobody was elected after{}, up to{}: {names} stood {}.",
-            case.term(before.term),
-            case.term(highest),
-            times(count)
+        (_, Some(before)) if period.next.is_none() && before.term > 0 => format!(
+            "Nobody was elected after{}, up to{}: {names} started {}.",
+            cx.term(before.term),
+            cx.term(highest),
+            election_count(count)
         ),
-        _ => format!("{} had no winner: {names} stood {}.", capitalized(&terms), times(count)),
+        _ => format!(
+            "{} had no winner: {names} started {}.",
+            capitalize(&terms),
+            election_count(count)
+        ),
     }
 }
 
 /// Describes the restarts, and the stops that [`ending`] does not cover.
-fn lives(case: &Case) -> Vec<Item> {
-    let history = case.history;
+fn restarts_and_stops(cx: &RunContext) -> Vec<Item> {
+    let history = cx.history;
     let mut items = Vec::new();
     let mut add = |priority, text, events: &[usize]| {
         let statement = statement(text, events.iter().copied());
@@ -220,13 +231,13 @@ fn lives(case: &Case) -> Vec<Item> {
     };
     let mut changes = Vec::new();
     let is_brief = history.restarts.len() <= RESTARTS_LISTED;
-    for server in case.run.speakers.iter() {
-        let name = case.name(server);
+    for server in cx.run.speakers.iter() {
+        let name = cx.name(server);
         let restarts = history.restarts.iter().filter(|it| it.server == server);
         let (empty, intact): (Vec<_>, Vec<_>) = restarts.partition(|it| it.lost.is_some());
         if let Some(first) = empty.first() {
-            let (count, word) = (repeatedly(empty.len()), case.term_word());
-            let text = format!("{name} came back{count} with {word} 0 and no entries.");
+            let (count, word) = (repeatedly(empty.len()), cx.term_word());
+            let text = format!("{name} restarted{count} with {word} 0 and no entries.");
             add(Priority::Essential, text, &[first.event]);
         }
         let events: Vec<_> = intact.iter().map(|restart| restart.event).collect();
@@ -236,10 +247,12 @@ fn lives(case: &Case) -> Vec<Item> {
             add(Priority::Minor, format!("{name} restarted{}.", repeatedly(events.len())), &events);
         }
     }
-    let mut of_leaders: Vec<_> = case
-        .eras
+    let mut of_leaders: Vec<_> = cx
+        .leader_periods
         .iter()
-        .filter_map(|era| Some((era.leadership.filter(|it| it.transfer.is_none())?.end?, era.next)))
+        .filter_map(|period| {
+            Some((period.leadership.filter(|it| it.transfer.is_none())?.end?, period.next))
+        })
         .filter(|(end, next)| next.is_none_or(|next| end.event < next.begin))
         .map(|(end, _)| end.event)
         .collect();
@@ -248,13 +261,13 @@ fn lives(case: &Case) -> Vec<Item> {
         let is_final = history.member(stop.server).stopped == Some(stop.event);
         if (is_final || is_brief) && of_leaders.binary_search(&stop.event).is_err() {
             let priority = if is_final { Priority::Notable } else { Priority::Minor };
-            changes.push((stop.event, case.stop_verb(stop.event), priority));
+            changes.push((stop.event, cx.stop_verb(stop.event), priority));
         }
     }
     changes.sort_unstable();
-    for together in changes.chunk_by(|a, b| a.1 == b.1 && case.elapsed_us(a.0, b.0) < TOGETHER_US) {
+    for together in changes.chunk_by(|a, b| a.1 == b.1 && cx.elapsed_us(a.0, b.0) < TOGETHER_US) {
         let events: Vec<_> = together.iter().map(|change| change.0).collect();
-        let names = case.names(events.iter().map(|it| case.log.events[*it].server).collect());
+        let names = cx.names(events.iter().map(|it| cx.log.events[*it].server).collect());
         let (_, verb, priority) = together[0];
         add(priority, format!("{names} {verb}."), &events);
     }

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 /// [`Log::events`](crate::Log::events).
 pub(super) struct History {
     pub format: Format,
-    pub shows: Shows,
+    pub shows: PrintedKinds,
     /// In the order in which the log first mentions them.
     pub leaderships: Vec<Leadership>,
     /// In the order of their first events.
@@ -25,7 +25,7 @@ pub(super) struct History {
 /// The kinds of lines that occur in the run. A missing line is evidence only if its kind is
 /// printed.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Shows {
+pub(super) struct PrintedKinds {
     pub times: bool,
     pub victories: bool,
     pub follower_terms: bool,
@@ -36,6 +36,7 @@ pub(super) struct Shows {
     pub stores: bool,
 }
 
+/// The size of the cluster, as voting thresholds.
 #[derive(Clone, Copy)]
 pub(super) struct Size {
     pub quorum: usize,
@@ -53,6 +54,7 @@ impl Size {
     }
 }
 
+/// One server's time as the leader of one term.
 pub(super) struct Leadership {
     pub leader: Server,
     /// 0 if unknown.
@@ -61,7 +63,7 @@ pub(super) struct Leadership {
     /// Whether `begin` is the leader's own announcement of its win.
     pub has_victory: bool,
     /// The last event that shows this leader active before a successor appears.
-    pub alive: usize,
+    pub last_active: usize,
     pub end: Option<End>,
     pub transfer: Option<usize>,
     /// Indexed by [`Server::index`]. Empty if the log shows no replication.
@@ -134,6 +136,7 @@ pub(super) struct Round {
     pub answers: Vec<usize>,
 }
 
+/// A voter's reply to a vote or pre-vote request.
 pub(super) struct Answer {
     pub event: usize,
     pub voter: Server,
@@ -143,7 +146,7 @@ pub(super) struct Answer {
     /// `None` if the vote was granted.
     pub refusal: Option<Refusal>,
     /// The end of the voter's log, if it is known and the voter had not voted yet.
-    pub free_with: Option<Position>,
+    pub voter_log_end: Option<Position>,
     /// Whether the candidate printed the line, rather than the voter.
     pub is_received: bool,
 }
@@ -156,6 +159,7 @@ pub(super) struct Restart {
     pub lost: Option<(u32, usize)>,
 }
 
+/// An event that indicates a problem with a server or a link.
 #[derive(Clone, Copy)]
 pub(super) struct Warning {
     pub kind: WarningKind,
@@ -184,7 +188,7 @@ pub(super) enum WarningKind {
 pub(super) struct Member {
     pub last_event: Option<usize>,
     /// The last event of another server that shows a message from this one.
-    pub last_heard: Option<usize>,
+    pub last_seen_by_peer: Option<usize>,
     pub term: u32,
     /// The first event that shows `term`.
     pub term_event: usize,
@@ -201,7 +205,7 @@ pub(super) struct Member {
 
 impl History {
     pub fn member(&self, server: Server) -> &Member {
-        &self.members[server.place()]
+        &self.members[server.index()]
     }
 
     /// Whether `server` must be a second name for one of `speakers`, because these already include

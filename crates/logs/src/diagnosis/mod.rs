@@ -13,9 +13,9 @@
 //! - A missing line counts as evidence only if the run shows that such lines are printed.
 
 mod account;
-mod case;
 mod causes;
 mod history;
+mod run_context;
 mod scan;
 mod summary;
 #[cfg(test)]
@@ -23,7 +23,7 @@ mod tests;
 mod timeline;
 
 use crate::{EventKind, Log, Report, Run, Server};
-use case::Case;
+use run_context::RunContext;
 use serde::{Deserialize, Serialize};
 
 /// The diagnosis of one run.
@@ -80,6 +80,7 @@ pub struct Statement {
     pub events: Vec<usize>,
 }
 
+/// One cause of a run's failures, with its evidence and advice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Cause {
@@ -92,6 +93,7 @@ pub struct Cause {
     pub next_step: String,
 }
 
+/// The category of a [`Cause`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum CauseKind {
@@ -150,6 +152,7 @@ impl CauseKind {
     }
 }
 
+/// Diagnoses every run of a log.
 pub(crate) fn of_runs(report: &Report) -> Vec<Diagnosis> {
     let log = &report.log;
     let has_victories = log.events.iter().any(|event| matches!(event.what, EventKind::Lead { .. }));
@@ -158,18 +161,18 @@ pub(crate) fn of_runs(report: &Report) -> Vec<Diagnosis> {
 
 fn diagnose(log: &Log, run: &Run, has_victories: bool) -> Diagnosis {
     let history = scan::history(log, run);
-    let eras = timeline::eras(&history, run);
-    let case = Case::new(log, run, &history, &eras, has_victories);
-    let downfalls = causes::downfalls(&case);
-    let causes = causes::explain(&case, &downfalls);
-    let (health, headline) = summary::summarize(&case, &downfalls, &causes);
-    let mut periods = timeline::periods(log, run, &eras);
-    periods.retain(|period| period.leader.is_some() || !case.may_miss_victories);
+    let leader_periods = timeline::leader_periods(&history, run);
+    let cx = RunContext::new(log, run, &history, &leader_periods, has_victories);
+    let losses = causes::losses(&cx);
+    let causes = causes::explain(&cx, &losses);
+    let (health, headline) = summary::summarize(&cx, &losses, &causes);
+    let mut periods = timeline::periods(log, run, &leader_periods);
+    periods.retain(|period| period.leader.is_some() || !cx.may_miss_victories);
     Diagnosis {
         health,
-        headline: case::sentence(headline),
+        headline: run_context::capitalize_anonymous(headline),
         periods,
-        account: account::account(&case),
+        account: account::account(&cx),
         causes: causes.into_iter().filter(|it| !it.is_symptom).map(|it| it.cause).collect(),
     }
 }

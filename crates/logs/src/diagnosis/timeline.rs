@@ -10,7 +10,7 @@ pub(super) struct LeaderPeriod<'a> {
     pub leadership: Option<&'a Leadership>,
     /// The event from which there is no leader. `None` if the leader lasts until its successor or
     /// the end of the run.
-    pub vacant_from: Option<usize>,
+    pub leaderless_from: Option<usize>,
     /// The period's rounds, except the one that the next leader won.
     pub failed: Vec<&'a Round>,
     /// The first round whose candidate never came back to this leader.
@@ -21,7 +21,7 @@ pub(super) struct LeaderPeriod<'a> {
 }
 
 /// Divides the run into leader periods. The first is always the time before any leader.
-pub(super) fn eras<'a>(history: &'a History, run: &Run) -> Vec<LeaderPeriod<'a>> {
+pub(super) fn leader_periods<'a>(history: &'a History, run: &Run) -> Vec<LeaderPeriod<'a>> {
     let all = &history.leaderships;
     // Terms order leaderships regardless of clocks, unless servers lost their terms.
     let by_term = all.iter().all(|it| it.term > 0)
@@ -31,39 +31,39 @@ pub(super) fn eras<'a>(history: &'a History, run: &Run) -> Vec<LeaderPeriod<'a>>
     order.sort_by_key(|it| (if by_term { all[*it].term } else { 0 }, all[*it].begin));
 
     let mut rounds = vec![Vec::new(); order.len() + 1];
-    let mut latest_eras = vec![None; history.members.len()];
+    let mut latest_periods = vec![None; history.members.len()];
     for round in &history.rounds {
         let by_time = || order.partition_point(|it| all[*it].begin <= round.begin);
-        let era = if by_term && round.term > 0 {
-            let era = order.partition_point(|it| all[*it].term < round.term);
+        let period = if by_term && round.term > 0 {
+            let period = order.partition_point(|it| all[*it].term < round.term);
             // A partitioned server may pass through a term before the others elect a leader in it.
             let is_ahead = |earlier: &usize| {
                 let end = earlier.checked_sub(1).and_then(|it| all[order[it]].end);
-                let is_felt = end.is_some_and(
+                let has_deposed = end.is_some_and(
                     |end| matches!(end.kind, EndKind::SteppedDown(term) if term >= round.term),
                 );
-                *earlier < era && is_felt && round.begin < all[order[*earlier]].begin
+                *earlier < period && has_deposed && round.begin < all[order[*earlier]].begin
             };
-            latest_eras[round.candidate.place()].filter(is_ahead).unwrap_or(era)
+            latest_periods[round.candidate.index()].filter(is_ahead).unwrap_or(period)
         } else {
-            let era = by_time();
+            let period = by_time();
             let is_late = |it: usize| {
                 let Leadership { term, end, .. } = all[order[it]];
                 term > 0 && term == round.term && end.is_none_or(|end| end.event > round.begin)
             };
-            era.checked_sub(1).filter(|it| is_late(*it)).unwrap_or(era)
+            period.checked_sub(1).filter(|it| is_late(*it)).unwrap_or(period)
         };
-        latest_eras[round.candidate.place()] = Some(era);
-        rounds[era].push(round);
+        latest_periods[round.candidate.index()] = Some(period);
+        rounds[period].push(round);
     }
-    let eras = rounds.into_iter().enumerate().map(|(number, rounds)| {
+    let leader_periods = rounds.into_iter().enumerate().map(|(number, rounds)| {
         let position = number.checked_sub(1).map(|it| order[it]);
-        era(history, run, position, rounds, order.get(number).map(|it| &all[*it]))
+        period(history, run, position, rounds, order.get(number).map(|it| &all[*it]))
     });
-    eras.collect()
+    leader_periods.collect()
 }
 
-fn era<'a>(
+fn period<'a>(
     history: &'a History,
     run: &Run,
     position: Option<usize>,
@@ -74,8 +74,8 @@ fn era<'a>(
     let is_lasting = |round: &&Round| position.is_none() || round.joined != position;
     let lasting: Vec<_> = rounds.iter().copied().filter(is_lasting).collect();
     let until = next.map_or(run.events.end, |it| it.begin);
-    let vacant_from = match leadership {
-        Some(leadership) => vacancy(history, leadership, &lasting, next),
+    let leaderless_from = match leadership {
+        Some(leadership) => leaderless_since(history, leadership, &lasting, next),
         None => {
             let start = Some(run.events.start).filter(|_| next.is_some_and(|it| it.has_victory));
             lasting.iter().find(|it| it.is_own).map(|it| it.begin).or(start)
@@ -92,7 +92,7 @@ fn era<'a>(
     }
     LeaderPeriod {
         leadership,
-        vacant_from: vacant_from.filter(|from| *from < until),
+        leaderless_from: leaderless_from.filter(|from| *from < until),
         failed: rounds,
         challenge: lasting.first().copied(),
         challengers: lasting.iter().map(|round| round.candidate).collect(),
@@ -102,7 +102,7 @@ fn era<'a>(
 
 /// Returns the event from which the cluster has no leader: the leader's own stop or step-down, or
 /// its followers' departure.
-fn vacancy(
+fn leaderless_since(
     history: &History,
     leadership: &Leadership,
     rounds: &[&Round],
@@ -110,7 +110,7 @@ fn vacancy(
 ) -> Option<usize> {
     let until = next.map_or(usize::MAX, |it| it.begin);
     let end = leadership.end.filter(|end| end.event < until);
-    let unopposed = rounds.iter().find(|it| it.begin >= leadership.alive).map(|it| it.begin);
+    let unopposed = rounds.iter().find(|it| it.begin >= leadership.last_active).map(|it| it.begin);
     let mut left = Servers::default();
     let abandoned = rounds.iter().find(|round| {
         left.insert(round.candidate);
@@ -134,11 +134,11 @@ fn has_supporter(history: &History, leadership: &Leadership, rounds: &[&Round]) 
     let left: Servers = rounds.iter().map(|round| round.candidate).collect();
     let leader = history.member(leadership.leader);
     let is_in_term = leader.term <= leadership.term || leadership.term == 0;
-    let outlives = leadership.alive > first.begin || left.is_subset(leader.unreachable);
-    let is_hearsay = rounds.iter().all(|round| {
+    let outlives = leadership.last_active > first.begin || left.is_subset(leader.unreachable);
+    let is_indirect = rounds.iter().all(|round| {
         !round.is_own && history.answers_to(round).all(|it| it.refusal.is_some() && it.term == 0)
     });
-    is_in_term && outlives || is_hearsay
+    is_in_term && outlives || is_indirect
 }
 
 impl<'a> LeaderPeriod<'a> {
@@ -156,13 +156,16 @@ impl<'a> LeaderPeriod<'a> {
     }
 }
 
-pub(super) fn periods(log: &Log, run: &Run, eras: &[LeaderPeriod]) -> Vec<Period> {
+/// Converts leader periods to the public, non-overlapping [`Period`]s.
+pub(super) fn periods(log: &Log, run: &Run, leader_periods: &[LeaderPeriod]) -> Vec<Period> {
     let mut periods: Vec<Period> = Vec::new();
     let mut is_open = false;
     let end_us = log.events[run.events.end - 1].at_us;
-    for era in eras {
-        let led = era.leadership.map(|it| (Some((it.leader, it.term)), it.begin));
-        for (leader, event) in led.into_iter().chain(era.vacant_from.map(|from| (None, from))) {
+    for period in leader_periods {
+        let led = period.leadership.map(|it| (Some((it.leader, it.term)), it.begin));
+        for (leader, event) in
+            led.into_iter().chain(period.leaderless_from.map(|from| (None, from)))
+        {
             let event = &log.events[event];
             let from_us = event
                 .at_us
@@ -170,7 +173,7 @@ pub(super) fn periods(log: &Log, run: &Run, eras: &[LeaderPeriod]) -> Vec<Period
             if let Some(before) = periods.last_mut().filter(|_| is_open) {
                 before.until_us = from_us;
             }
-            is_open = leader.is_some() || !era.skips_terms();
+            is_open = leader.is_some() || !period.skips_terms();
             if is_open {
                 periods.push(Period { leader, from_us, until_us: end_us, line: event.line });
             }

@@ -16,6 +16,7 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> Option<()> {
     serde_json::from_str::<Event>(nested.as_deref().unwrap_or(line.text)).ok()?.parse(out)
 }
 
+/// One trace record.
 #[derive(Deserialize)]
 struct Event<'a> {
     name: &'a str,
@@ -75,7 +76,7 @@ impl Event<'_> {
     fn parse(&self, out: &mut Output) -> Option<()> {
         out.speaker(self.nid)?;
         let State { term, commit, .. } = self.state;
-        let what = match self.name {
+        let kind = match self.name {
             // The log is loaded by now, but the term is not.
             "InitState" => {
                 EventKind::Start { term, last: (self.log == Some(0)).then(Position::default) }
@@ -85,10 +86,10 @@ impl Event<'_> {
             "BecomeLeader" => EventKind::Lead { term },
             _ => self.message(out).unwrap_or(EventKind::Note),
         };
-        match self.log.filter(|_| what.peer().is_none()) {
-            Some(index) => out.event_with(what, Detail::LogEnd(Position { term: 0, index })),
+        match self.log.filter(|_| kind.peer().is_none()) {
+            Some(index) => out.event_with(kind, Detail::LogEnd(Position { term: 0, index })),
             // A vote cannot be compared with a log whose last term is unknown.
-            None => out.event(what),
+            None => out.event(kind),
         }
         let is_role = self.name.starts_with("Become");
         // Other events repeat the commit index of one of these.

@@ -1,3 +1,5 @@
+//! Tests of the parser for etcd's state trace. Each expectation is `speaker: events`.
+
 use crate::context::Format;
 use crate::format::production::testing::{self, analyze};
 use expect_test::{Expect, expect};
@@ -8,7 +10,7 @@ fn check(line: &str, expected: Expect) {
 }
 
 #[test]
-fn a_start_is_empty_only_if_its_log_is() {
+fn a_start_has_a_log_end_only_if_the_log_is_empty() {
     check(
         r#"{"name":"InitState","nid":"1","state":{"term":0,"vote":"0","commit":0},"log":0,"conf":[["1","2"],[]]}"#,
         expect!["1: Start term=0 last=term=0 index=0 + LogEnd term=0 index=0"],

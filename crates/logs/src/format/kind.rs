@@ -161,6 +161,7 @@ impl Index {
     }
 }
 
+/// A named field of a line, such as `term=4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Field {
     Term,
@@ -192,12 +193,13 @@ impl Field {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum NumberError {
-    #[error("is no number")]
+    #[error("is not a number")]
     Invalid,
     #[error("is too large")]
     TooLarge,
 }
 
+/// The values of a line's fields.
 #[derive(Debug, Default)]
 pub(super) struct Fields {
     term: Option<u32>,

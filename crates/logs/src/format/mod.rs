@@ -86,7 +86,7 @@ fn json(line: &Line, out: &mut Output) -> Option<Format> {
         if line.text.contains("\"at_us\"") || line.text.contains("\"nid\"") {
             match serde_json::from_str::<serde::de::IgnoredAny>(line.text) {
                 Err(error) if error.is_eof() => out.fault("the line is cut off".to_owned()),
-                Err(error) => out.fault(format!("this is no JSON: {error}")),
+                Err(error) => out.fault(format!("this is not valid JSON: {error}")),
                 Ok(_) => {}
             }
             return None;

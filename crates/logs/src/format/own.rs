@@ -74,6 +74,7 @@ pub(super) struct OwnLine<'a> {
     is_guess: bool,
 }
 
+/// The reason why a line with a kind is malformed.
 #[derive(Debug, thiserror::Error)]
 enum Fault<'a> {
     #[error("needs a server")]
@@ -125,10 +126,10 @@ impl<'a> OwnLine<'a> {
     fn split(kind: Kind, time: Option<Timestamp>, mut rest: &'a str) -> Self {
         let name = |rest: &mut &'a str| next_word(rest).unwrap_or("").trim_end_matches([',', ':']);
         let speaker = name(&mut rest);
-        let mut behind = rest;
-        let arrow = next_word(&mut behind).filter(|word| matches!(*word, "->" | "<-"));
-        let peer = arrow.map(|arrow| (arrow, name(&mut behind)));
-        let body = Body::parse(if peer.is_some() { behind } else { rest });
+        let mut after = rest;
+        let arrow = next_word(&mut after).filter(|word| matches!(*word, "->" | "<-"));
+        let peer = arrow.map(|arrow| (arrow, name(&mut after)));
+        let body = Body::parse(if peer.is_some() { after } else { rest });
         let is_guess = body.has_negation && kind != Kind::Note && kind != Kind::Crash;
         let is_guess = is_guess && !matches!(kind, Kind::Deny | Kind::Reject | Kind::Timeout);
         Self { fit: Fit::Certain, kind, time, speaker, peer, body, is_guess }
@@ -190,12 +191,12 @@ impl<'a> OwnLine<'a> {
         if let Some(number) = self.body.bad_number {
             return Err(Fault::BadNumber(number));
         }
-        let what = self.kind.event(peer, &self.body.fields).map_err(Fault::Missing)?;
+        let kind = self.kind.event(peer, &self.body.fields).map_err(Fault::Missing)?;
         out.time(self.time.ok_or(Fault::NoTime)?);
         if self.is_guess {
             out.guess();
         }
-        what.into_iter().for_each(|what| out.event(what));
+        kind.into_iter().for_each(|kind| out.event(kind));
         Ok(())
     }
 }
@@ -235,15 +236,15 @@ impl<'a> Body<'a> {
                 body.observe(word);
                 continue;
             };
-            let mut behind = &start[name.len() + 1..];
+            let mut after = &start[name.len() + 1..];
             let is_colon = word[name.len()..].starts_with(':');
             if is_colon {
-                behind = behind.trim_start();
+                after = after.trim_start();
             }
-            let (text, behind) = behind.split_at(match field {
+            let (text, after) = after.split_at(match field {
                 // `value_length` may scan the rest of the line, so it is called only once.
-                Field::Value if !std::mem::replace(&mut has_value, true) => value_length(behind),
-                _ => word_length(behind),
+                Field::Value if !std::mem::replace(&mut has_value, true) => value_length(after),
+                _ => word_length(after),
             });
             let text = text.trim_end_matches([',', ';']);
             match body.fields.set(field, text) {
@@ -255,7 +256,7 @@ impl<'a> Body<'a> {
                 Ok(()) => {}
             }
             body.begins_with_field |= !body.has_words;
-            (body.has_fields, rest) = (true, behind);
+            (body.has_fields, rest) = (true, after);
         }
     }
 

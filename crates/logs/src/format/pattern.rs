@@ -6,7 +6,7 @@ use super::prose;
 use crate::event::Server;
 use crate::read::line::Line;
 use crate::read::output::Output;
-use crate::read::time::{self, Finder, Timestamp};
+use crate::read::time::{self, TimeFinder, Timestamp};
 use regex::{Captures, Regex};
 use std::fmt;
 use std::str::FromStr;
@@ -41,25 +41,26 @@ pub struct Pattern {
     regex: Regex,
 }
 
+/// The reason why a text is not a valid [`Pattern`].
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum PatternError {
     #[error("begin with a kind and '=', as in 'LEAD=node {{server}} won term {{term}}'")]
     NoKind,
-    #[error("'{0}' is no kind; use one of {kinds}", kinds = KINDS.map(|(name, _)| name).join(", "))]
+    #[error("'{0}' is not a line kind; use one of {kinds}", kinds = KINDS.map(|(name, _)| name).join(", "))]
     UnknownKind(String),
     #[error("write the text of the line after '='")]
     Empty,
     #[error(
-        "'{{{0}}}' is no placeholder; use {{{names}}} or {{_}}, and '{{{{' for a brace",
+        "'{{{0}}}' is not a placeholder; use {{{names}}} or {{_}}, and '{{{{' for a brace",
         names = PLACEHOLDERS.map(|(name, _)| name).join("}, {")
     )]
     UnknownPlaceholder(String),
-    #[error("{{{0}}} is there twice; write {{_}} for one of them")]
+    #[error("{{{0}}} appears twice; write {{_}} for one of them")]
     RepeatedPlaceholder(&'static str),
     #[error("{kind} needs {{{placeholder}}}")]
     MissingPlaceholder { kind: &'static str, placeholder: &'static str },
-    #[error("a brace has no partner; write '{{{{' or '}}}}' to match one")]
+    #[error("a brace is unmatched; write '{{{{' or '}}}}' to match one")]
     UnmatchedBrace,
     #[error("it is longer than {MAX_BYTES} bytes; a part of the line is enough")]
     TooLong,
@@ -118,7 +119,7 @@ impl Pattern {
 fn stated_time(text: &str, line: &Line) -> Option<Timestamp> {
     let ticks = prose::ticks(&line.message).filter(|_| line.message.starts_with(text));
     // Prefer the line's own timestamp, which includes the date.
-    let clock = || Finder::default().find(text).map(|(time, _)| line.time.unwrap_or(time));
+    let clock = || TimeFinder::default().find(text).map(|(time, _)| line.time.unwrap_or(time));
     ticks.or_else(|| time::counter(text)).or_else(clock)
 }
 
@@ -157,6 +158,7 @@ impl fmt::Display for Pattern {
     }
 }
 
+/// One element of a parsed pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
     Literal(char),
@@ -221,12 +223,12 @@ fn expression(parts: &[Part]) -> String {
     // `elected` must not match in `unelected`.
     let boundary = |part: Option<&Part>| if part.is_some_and(is_word) { r"(?-u:\b)" } else { "" };
     let mut expression = format!("(?s){}", boundary(parts.first()));
-    for (place, part) in parts.iter().enumerate() {
-        let is_last = place + 1 == parts.len();
+    for (position, part) in parts.iter().enumerate() {
+        let is_last = position + 1 == parts.len();
         let piece = match part {
             Part::Literal(it) => regex::escape(it.encode_utf8(&mut [0; 4])),
             // A template is trimmed, so a blank has two neighbours.
-            Part::Blank if parts[place - 1..=place + 1].iter().any(is_symbol) => {
+            Part::Blank if parts[position - 1..=position + 1].iter().any(is_symbol) => {
                 r"(?-u:\s)*".to_owned()
             }
             Part::Blank => r"(?-u:\s)+".to_owned(),

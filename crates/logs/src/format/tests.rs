@@ -11,7 +11,7 @@ pub(super) fn read_with(patterns: &[&str], text: &str) -> Log {
     files.begin_file("file.log");
     files.push(text.as_bytes());
     files.push(b"\n.\n");
-    files.finish().expect("it is text")
+    files.finish().expect("the input is text")
 }
 
 pub(super) fn read(text: &str) -> Log {
@@ -30,7 +30,7 @@ pub(super) fn summary(log: &Log) -> String {
         EventKind::Apply { index, value } => {
             format!("Apply {index}{}", value.map_or("", |_| " value"))
         }
-        what => format!("{what:?}"),
+        kind => format!("{kind:?}"),
     };
     let events = log.events.iter().zip(log.contexts()).map(|(event, context)| {
         let detail = match context.detail {
@@ -65,14 +65,14 @@ fn every_example_is_read_in_either_case() {
 }
 
 #[test]
-fn what_is_missing_is_named() {
+fn a_malformed_line_reports_what_it_lacks() {
     for (line, expected) in [
         ("000412 VOTE S1 -> S2", "VOTE needs 'term=', as in '000412 VOTE S1 -> S2 term=4'"),
         ("000412 VOTE S1 term=4", "VOTE needs '->' and the other server"),
         ("000412 VOTE", "VOTE needs a server"),
         ("VOTE S1 -> S2 term=4", "VOTE needs a time before it"),
         ("000412 STORE S1 term=4", "STORE needs 'index='"),
-        ("000412 LEAD S1 term=four", "LEAD has 'term=four', which is no number"),
+        ("000412 LEAD S1 term=four", "LEAD has 'term=four', which is not a number"),
         ("000412 LEAD S1 term=4294967296", "LEAD has 'term=4294967296', which is too large"),
     ] {
         let log = read(line);
@@ -81,7 +81,7 @@ fn what_is_missing_is_named() {
 }
 
 #[test]
-fn other_lines_mean_nothing() {
+fn unrelated_lines_give_no_events() {
     for line in [
         "PASS",
         "we LEAD the way",
@@ -123,7 +123,7 @@ fn fields_may_be_written_in_several_ways() {
 }
 
 #[test]
-fn a_value_may_have_blanks() {
+fn a_value_may_contain_spaces() {
     for (fields, value) in [
         ("index=1 value={Set a=1 index=9} took=3ms", "{Set a=1 index=9}"),
         (r#"value="a \" } b" index=1"#, r#""a \" } b""#),
@@ -140,7 +140,7 @@ fn a_value_may_have_blanks() {
 }
 
 #[test]
-fn a_pattern_gives_a_line_its_meaning() {
+fn a_pattern_maps_a_line_to_an_event() {
     for (pattern, line, expected) in [
         ("LEAD=chef {server} ab {term}", "10:00:00 x: chef  a-1\tab 12!", "a-1 Lead 12"),
         ("lead = Runde {term} gewonnen", "Runde 3 gewonnen", "file Lead 3"),
@@ -151,22 +151,22 @@ fn a_pattern_gives_a_line_its_meaning() {
         assert_eq!(summary(&read_with(&[pattern], line)), expected, "{pattern}");
     }
     let log = read_with(&["APPLY={time}: {server} #{index} {value}"], "25ms: a #2 Set k 1");
-    let what = EventKind::Apply { index: 2, value: Some(Value::of("Set k 1")) };
-    assert_eq!((log.events[0].at_us, log.events[0].what), (25_000, what));
+    let kind = EventKind::Apply { index: 2, value: Some(Value::of("Set k 1")) };
+    assert_eq!((log.events[0].at_us, log.events[0].what), (25_000, kind));
 }
 
 #[test]
 fn a_wrong_pattern_is_explained() {
     for (pattern, expected) in [
         ("node {server} term={term}", "begin with a kind"),
-        ("BOSS={server}", "'BOSS' is no kind; use one of VOTE, GRANT"),
+        ("BOSS={server}", "'BOSS' is not a line kind; use one of VOTE, GRANT"),
         ("LEAD= ", "write the text"),
-        ("LEAD={node}", "'{node}' is no placeholder; use {server}, {peer}"),
-        ("LEAD={term} {term}", "{term} is there twice"),
+        ("LEAD={node}", "'{node}' is not a placeholder; use {server}, {peer}"),
+        ("LEAD={term} {term}", "{term} appears twice"),
         ("LEAD={server} won", "LEAD needs {term}"),
         ("GRANT={server} {term}", "GRANT needs {peer}"),
         ("APPLY={server}", "APPLY needs {index}"),
-        ("LEAD={term", "a brace has no partner"),
+        ("LEAD={term", "a brace is unmatched"),
         (&format!("NOTE={}", "x".repeat(1000)), "it is longer than 1000 bytes"),
     ] {
         let error = pattern.parse::<Pattern>().expect_err(pattern).to_string();
@@ -177,7 +177,7 @@ fn a_wrong_pattern_is_explained() {
 }
 
 #[test]
-fn frequent_shapes_outlast_noise() {
+fn frequent_shapes_survive_many_rare_ones() {
     let line = |it: u32| format!("{}\nKnoten S{} {{Wahl}} T{it} nach 3 ms\n", letters(it), it % 3);
     let log = read(&(0..3000).map(line).collect::<String>());
     let first = &log.shapes[0];
@@ -186,7 +186,7 @@ fn frequent_shapes_outlast_noise() {
 }
 
 #[test]
-fn a_shape_begins_behind_the_header() {
+fn a_shape_omits_the_line_header() {
     for (line, expected) in [
         ("004100 LOG1 Knoten 12 ruht", "LOG1 Knoten {_} ruht"),
         ("2024/01/02 /src/6.5840/raft.go:88: NODE1 ruht", "NODE{server} ruht"),
@@ -197,7 +197,7 @@ fn a_shape_begins_behind_the_header() {
 }
 
 #[test]
-fn the_summary_of_go_test_is_no_shape() {
+fn the_summary_of_go_test_is_not_an_unread_shape() {
     assert_eq!(read("PASS\nok  \tlab/raft\t1.0s\nFAIL\nexit status 1").shapes, []);
 }
 

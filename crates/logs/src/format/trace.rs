@@ -20,7 +20,7 @@ struct Record<'a> {
     #[serde(borrow)]
     server: Option<State<'a>>,
     #[serde(borrow)]
-    message: Option<Letter<'a>>,
+    message: Option<TracedMessage<'a>>,
     #[serde(borrow)]
     block: Option<Block<'a>>,
     height: Option<u64>,
@@ -40,7 +40,7 @@ struct State<'a> {
 }
 
 #[derive(Deserialize)]
-struct Letter<'a> {
+struct TracedMessage<'a> {
     id: u64,
     #[serde(borrow, rename = "type")]
     kind: Cow<'a, str>,
@@ -75,7 +75,7 @@ impl Record<'_> {
         out.speaker(&state.server)?;
         let term = state.term;
         let block = self.block.as_ref();
-        let what = match &*self.kind {
+        let kind = match &*self.kind {
             "sent" => EventKind::Sent(self.message.as_ref()?.read(out, true)?),
             "arrived" => EventKind::Received(self.message.as_ref()?.read(out, false)?),
             "recovered" => {
@@ -100,12 +100,12 @@ impl Record<'_> {
             _ => EventKind::Note,
         };
         out.time(Timestamp::elapsed(self.at_us));
-        out.event(what);
+        out.event(kind);
         Some(())
     }
 }
 
-impl Letter<'_> {
+impl TracedMessage<'_> {
     fn read(&self, out: &mut Output, is_sent: bool) -> Option<Message> {
         let Self { term, index, log_term, .. } = *self;
         let content = match &*self.kind {

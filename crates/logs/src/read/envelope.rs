@@ -2,7 +2,7 @@
 //! Compose, kubectl and grep, and the JSON of Docker, journald and `go test -json`.
 
 use super::line::{Fields, Line};
-use super::time::{self, Finder, Timestamp};
+use super::time::{self, TimeFinder, Timestamp};
 use regex::Regex;
 use std::borrow::Cow;
 use std::sync::LazyLock;
@@ -13,14 +13,14 @@ static SOURCE: LazyLock<Regex> = LazyLock::new(|| {
     let compose = r"[A-Za-z][\w.-]*(?:@[\w.-]+)? +\|(?: |$)";
     let pattern =
         format!(r"(?-u)^(?:{compose}|\[pod/[\w./-]+\] |[\w./-]+\.(?:log|txt|out)[\w.]*:(?:\d+:)?)");
-    Regex::new(&pattern).expect("it is valid")
+    Regex::new(&pattern).expect("the regex is valid")
 });
 
 /// Matches what follows a collector's timestamp: a journal's ` host unit[pid]: `, or a container's
 /// ` stderr F `.
 static UNIT: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(r"(?-u)^\]?(?: [A-Z]{3,4})? (?:[\w.-]+ [\w.@/-]+(?:\[\d+\])?:|std(?:out|err) [FP]) ")
-        .expect("it is valid")
+        .expect("the regex is valid")
 });
 
 /// The JSON fields that hold a whole line of another program.
@@ -47,7 +47,7 @@ pub(crate) fn without_colours(line: &str) -> Cow<'_, str> {
 }
 
 /// Strips the envelope from `whole`, and calls `read` with the inner line and the envelope.
-pub(super) fn open(whole: &str, finder: &mut Finder, read: impl FnOnce(&Line, Envelope)) {
+pub(super) fn open(whole: &str, finder: &mut TimeFinder, read: impl FnOnce(&Line, Envelope)) {
     let mut envelope = Envelope::default();
     let text = strip_prefixes(whole, finder, &mut envelope);
     let line = parse(whole, text, finder);
@@ -65,7 +65,11 @@ pub(super) fn open(whole: &str, finder: &mut Finder, read: impl FnOnce(&Line, En
     read(&parse(inner, text, finder), envelope);
 }
 
-fn strip_prefixes<'a>(whole: &'a str, finder: &mut Finder, envelope: &mut Envelope<'a>) -> &'a str {
+fn strip_prefixes<'a>(
+    whole: &'a str,
+    finder: &mut TimeFinder,
+    envelope: &mut Envelope<'a>,
+) -> &'a str {
     // The line may be quoted in an email or an issue.
     let mut text = whole.trim_start_matches("> ");
     if text.starts_with('{') {
@@ -110,7 +114,7 @@ fn is_level(prefix: &str) -> bool {
         && prefix.bytes().take_while(|it| *it != b' ').all(|it| it.is_ascii_uppercase())
 }
 
-fn parse<'a>(whole: &'a str, text: &'a str, finder: &mut Finder) -> Line<'a> {
+fn parse<'a>(whole: &'a str, text: &'a str, finder: &mut TimeFinder) -> Line<'a> {
     let object = text.ends_with('}').then(|| text.find("{\"")).flatten();
     let json = object.and_then(|start| Fields::parse(&text[start..]));
     let message = json.as_ref().and_then(|fields| fields.first_string(&MESSAGES));

@@ -32,6 +32,7 @@ pub struct FileSet {
     has_binary: bool,
 }
 
+/// The compression and the decoding state of the current file.
 #[derive(Debug)]
 enum Packing {
     /// The first bytes, buffered until there are enough to detect gzip.

@@ -45,8 +45,8 @@ impl Names {
     }
 
     pub fn alias(&mut self, id: Server, server: Server) {
-        if id != server && self.0[id.place()].is_id {
-            self.0[id.place()].alias_of = Some(server);
+        if id != server && self.0[id.index()].is_id {
+            self.0[id.index()].alias_of = Some(server);
         }
     }
 
@@ -59,14 +59,14 @@ impl Names {
 
     /// Resolves an alias. Returns `None` for an ID that is not linked to a name.
     pub fn target(&self, server: Server) -> Option<Server> {
-        let name = &self.0[server.place()];
+        let name = &self.0[server.index()];
         if name.is_id { name.alias_of } else { Some(server) }
     }
 
     /// Makes a name, with its IDs, an alias of another.
     pub fn merge(&mut self, server: Server, into: Server) {
-        self.0[server.place()] =
-            Name { is_id: true, alias_of: Some(server), ..self.0[server.place()].clone() };
+        self.0[server.index()] =
+            Name { is_id: true, alias_of: Some(server), ..self.0[server.index()].clone() };
         self.0
             .iter_mut()
             .filter(|it| it.alias_of == Some(server))
@@ -75,9 +75,9 @@ impl Names {
 
     fn intern(&mut self, text: &str, is_id: bool) -> Result<Server, NameError> {
         let exact = self.0.iter().position(|known| known.text == text);
-        if let Some(place) = exact.or_else(|| self.other_spelling(text).filter(|_| !is_id)) {
-            self.0[place].is_id &= is_id;
-            return Ok(Server(place as u8));
+        if let Some(position) = exact.or_else(|| self.other_spelling(text).filter(|_| !is_id)) {
+            self.0[position].is_id &= is_id;
+            return Ok(Server(position as u8));
         }
         if !is_name(text) {
             return Err(NameError::Invalid);
@@ -112,7 +112,7 @@ impl Names {
     /// Keeps only the first `count` names, undoing those added by a failed parse.
     pub fn truncate(&mut self, count: usize) {
         self.0.truncate(count);
-        self.0.iter_mut().for_each(|it| _ = it.alias_of.take_if(|server| server.place() >= count));
+        self.0.iter_mut().for_each(|it| _ = it.alias_of.take_if(|server| server.index() >= count));
     }
 
     /// Returns the name for each number, with aliases resolved. Unresolved IDs beyond
@@ -120,7 +120,7 @@ impl Names {
     pub fn resolved(&self) -> Vec<Option<&str>> {
         let mut room = MAX_SERVERS.saturating_sub(self.0.iter().filter(|it| !it.is_id).count());
         let mut names = 0;
-        let resolve = |name: &'_ Name| match name.alias_of.map(|it| (it, &self.0[it.place()])) {
+        let resolve = |name: &'_ Name| match name.alias_of.map(|it| (it, &self.0[it.index()])) {
             Some((server, target)) if name.is_id && !target.is_id => Some(Some(server)),
             _ if !name.is_id => {
                 names += 1;
@@ -129,7 +129,7 @@ impl Names {
             _ => room.checked_sub(1).map(|left| room = left).map(|()| None),
         };
         let targets = self.0.iter().map(resolve).enumerate();
-        targets.map(|(own, it)| Some(&*self.0[it?.map_or(own, Server::place)].text)).collect()
+        targets.map(|(own, it)| Some(&*self.0[it?.map_or(own, Server::index)].text)).collect()
     }
 }
 
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn there_are_no_more_than_25() {
+    fn the_number_of_servers_is_limited() {
         let mut names = Names::default();
         for number in 0..MAX_SERVERS {
             assert_eq!(names.server(&number.to_string()), Ok(Server(number as u8)));

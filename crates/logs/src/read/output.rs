@@ -60,8 +60,8 @@ impl Output {
     pub fn server(&mut self, name: &str) -> Option<Server> {
         let server = self.names().server(name);
         if server == Err(NameError::TooMany) {
-            let most = super::names::MAX_SERVERS;
-            self.fault(format!("it names another server, but {most} servers are the most"));
+            let limit = super::names::MAX_SERVERS;
+            self.fault(format!("it names another server, but the limit is {limit} servers"));
         }
         server.ok()
     }
@@ -98,12 +98,12 @@ impl Output {
 
     /// Emits an event. A `Lead` of term 0 later gets the term of the server's earlier lines. A
     /// `Start` of term 0 means an empty disk only if its log is known to be empty.
-    pub fn event(&mut self, what: EventKind) {
-        self.events.push((what, None));
+    pub fn event(&mut self, kind: EventKind) {
+        self.events.push((kind, None));
     }
 
-    pub fn event_with(&mut self, what: EventKind, detail: Detail) {
-        self.events.push((what, Some(detail)));
+    pub fn event_with(&mut self, kind: EventKind, detail: Detail) {
+        self.events.push((kind, Some(detail)));
     }
 
     pub fn detail(&mut self, detail: Detail) {

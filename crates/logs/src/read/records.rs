@@ -5,8 +5,8 @@ use super::envelope::{self, Envelope};
 use super::line::Line;
 use super::names::MAX_SERVERS;
 use super::output::{Groups, Output};
-use super::tester::{self, Mark};
-use super::time::{Finder, Timestamp};
+use super::tester::{self, TestMarker};
+use super::time::{TimeFinder, Timestamp};
 use super::unread::Unread;
 use crate::context::{Context, Format};
 use crate::event::{Event, EventKind, Server};
@@ -20,6 +20,7 @@ const MAX_INDEX: u64 = u64::MAX / 4;
 /// The maximum number of distinct prefixes tracked in one file.
 const MAX_SOURCES: usize = 1000;
 
+/// The events and other results of parsing all lines so far.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Records {
     /// `events`, `contexts` and `origins` are parallel vectors. `Event::at_us` is not set yet.
@@ -28,14 +29,14 @@ pub(crate) struct Records {
     pub origins: Vec<Origin>,
     pub streams: Vec<Stream>,
     /// The test markers, with their line numbers.
-    pub marks: Vec<(u32, Mark)>,
+    pub marks: Vec<(u32, TestMarker)>,
     pub skipped: usize,
     pub faults: Vec<Fault>,
     pub fault_count: usize,
     pub unread: Unread,
     mappings: Mappings,
     output: Output,
-    finder: Finder,
+    finder: TimeFinder,
     file: usize,
     /// The streams of the current file, by their sources.
     sources: BTreeMap<String, usize>,
@@ -104,12 +105,12 @@ impl Records {
 
     /// Turns the events at these positions into notes of the first server, because they name a
     /// server beyond the limit.
-    pub fn void(&mut self, positions: &BTreeSet<usize>) {
+    pub fn discard_events(&mut self, positions: &BTreeSet<usize>) {
         for position in positions {
             let event = &mut self.events[*position];
             (event.server, event.what, self.contexts[*position].detail) =
                 (Server(0), EventKind::Note, None);
-            let why = format!("it names another server, but {MAX_SERVERS} servers are the most");
+            let why = format!("it names another server, but the limit is {MAX_SERVERS} servers");
             self.fault(self.events[*position].line, why);
         }
     }
@@ -146,9 +147,9 @@ impl Records {
 
     fn add(&mut self, number: u32, line: &Line, envelope: Envelope, format: Format, text: &str) {
         self.output.fault = None;
-        if self.output.events.iter().any(|(what, _)| what.highest_index() > MAX_INDEX) {
+        if self.output.events.iter().any(|(kind, _)| kind.highest_index() > MAX_INDEX) {
             self.output.discard();
-            return self.fault(number, "no log has so many entries".to_owned());
+            return self.fault(number, "its log index is too large".to_owned());
         }
         if format == Format::Prose
             && self.output.events.iter().all(|(it, _)| *it == EventKind::Note)
@@ -162,9 +163,9 @@ impl Records {
             Some(format).filter(|it| it.is_production() && group == 0);
         self.streams[stream].end = None;
         let message = span(text, &line.message).unwrap_or_default();
-        for (what, detail) in events.iter().copied() {
+        for (kind, detail) in events.iter().copied() {
             let server = speaker.unwrap_or(Server(0));
-            self.events.push(Event { at_us: 0, line: number, server, what });
+            self.events.push(Event { at_us: 0, line: number, server, what: kind });
             let follows_gap = false;
             self.contexts.push(Context { format, detail, time, is_guess, follows_gap, message });
             let (stream, group) = (stream as u32, group as u16);

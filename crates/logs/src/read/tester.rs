@@ -10,7 +10,7 @@ pub(crate) const FAILURE_PREFIX: &str = "RAFTBANK FAILED proof=";
 
 /// A test-harness line that marks the start, the verdict or a property of a test.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Mark {
+pub(crate) enum TestMarker {
     /// `=== RUN TestName`, before the test's servers start.
     Run(String),
     /// `Test (3A): title ...`, after they have started. `Test: title ...` may share them with the
@@ -71,7 +71,7 @@ const COMPLAINTS: [&str; 16] = [
     "race detected during execution of test",
 ];
 
-impl Mark {
+impl TestMarker {
     /// Whether the test runs several Raft groups, each of which numbers its servers from 0.
     pub fn is_sharded(&self) -> bool {
         let name = match self {
@@ -87,13 +87,13 @@ impl Mark {
     }
 }
 
-pub(super) fn parse(line: &Line) -> Option<Mark> {
+pub(super) fn parse(line: &Line) -> Option<TestMarker> {
     let text = line.text;
     if let Some(name) = text.strip_prefix("RAFTBANK TEST ") {
-        return Some(Mark::Run(name.to_owned()));
+        return Some(TestMarker::Run(name.to_owned()));
     }
     if text.starts_with(FAILURE_PREFIX) {
-        return Some(Mark::Failed(None));
+        return Some(TestMarker::Failed(None));
     }
     match text.as_bytes().first()? {
         b'=' | b'-' | b'.' | b'F' | b'o' => go_test(text).or_else(|| course(text, false)),
@@ -105,42 +105,42 @@ pub(super) fn parse(line: &Line) -> Option<Mark> {
     }
 }
 
-fn go_test(text: &str) -> Option<Mark> {
+fn go_test(text: &str) -> Option<TestMarker> {
     let name = |rest: &str| rest.split_whitespace().next().map(str::to_owned);
     if let Some(rest) = text.strip_prefix("=== RUN") {
-        return Some(Mark::Run(name(rest).unwrap_or_default()));
+        return Some(TestMarker::Run(name(rest).unwrap_or_default()));
     }
     if let Some(rest) = text.strip_prefix("--- FAIL:") {
-        return Some(Mark::Failed(name(rest)));
+        return Some(TestMarker::Failed(name(rest)));
     }
     if let Some(rest) = text.strip_prefix("--- PASS:") {
-        return Some(Mark::Passed(name(rest)));
+        return Some(TestMarker::Passed(name(rest)));
     }
     if text.starts_with("... Passed") {
-        return Some(Mark::Passed(None));
+        return Some(TestMarker::Passed(None));
     }
     if text.starts_with("=== PAUSE") {
-        return Some(Mark::Parallel);
+        return Some(TestMarker::Parallel);
     }
     let package = text.strip_prefix("ok").or_else(|| text.strip_prefix("FAIL"))?;
     let package = package.strip_prefix([' ', '\t'])?.split_whitespace().next()?;
-    package.contains("shardkv").then_some(Mark::Sharded)
+    package.contains("shardkv").then_some(TestMarker::Sharded)
 }
 
 /// Recognises a line of the MIT course's tester. `has_time` tells whether the line has a timestamp.
-fn course(text: &str, has_time: bool) -> Option<Mark> {
+fn course(text: &str, has_time: bool) -> Option<TestMarker> {
     let title = text.trim_end_matches(['.', ' ']);
     let is_title = text.starts_with("Test (") && text.contains("):") || text.starts_with("Test:");
     // Since 2025, a title ends like this and may begin with anything.
     if is_title || text.ends_with("reliable network)...") {
         let may_share_cluster = text.starts_with("Test:");
-        return Some(Mark::Title { title: title.to_owned(), may_share_cluster });
+        return Some(TestMarker::Title { title: title.to_owned(), may_share_cluster });
     }
     if text.starts_with("Fatal: ") || text == "WARNING: DATA RACE" {
-        return Some(Mark::Reason);
+        return Some(TestMarker::Reason);
     }
     if ends_process(text) {
-        return Some(Mark::Failed(None));
+        return Some(TestMarker::Failed(None));
     }
     let is_reason = match location(text) {
         // `t.Logf` has the same prefix, and its lines name a server where the tester's do not.
@@ -148,7 +148,7 @@ fn course(text: &str, has_time: bool) -> Option<Mark> {
         Some((_, message)) => is_complaint(message) || !has_time && !is_debug_output(message),
         None => return fatal(text),
     };
-    is_reason.then_some(Mark::Reason)
+    is_reason.then_some(TestMarker::Reason)
 }
 
 fn ends_process(text: &str) -> bool {
@@ -163,11 +163,11 @@ fn ends_process(text: &str) -> bool {
 
 /// Recognises the messages with which the tester exits without `--- FAIL`, as when servers apply
 /// different commands.
-fn fatal(message: &str) -> Option<Mark> {
+fn fatal(message: &str) -> Option<TestMarker> {
     let message = message.trim_start_matches(|it: char| it.is_ascii_digit() || it == ' ');
     let message = location(message).map_or(message, |(_, message)| message);
     let is_fatal = ["apply error", "snapshot decode error", "snapshot Decode() error"];
-    is_fatal.iter().any(|it| message.starts_with(it)).then_some(Mark::Failed(None))
+    is_fatal.iter().any(|it| message.starts_with(it)).then_some(TestMarker::Failed(None))
 }
 
 /// Splits `config.go:12: message` into file and message, if the file is one of the tester's.
@@ -203,14 +203,14 @@ mod tests {
     use super::super::envelope;
     use super::*;
 
-    fn mark(text: &str) -> Option<Mark> {
+    fn mark(text: &str) -> Option<TestMarker> {
         let mut mark = None;
         envelope::open(text, &mut Default::default(), |line, _| mark = parse(line));
         mark
     }
 
     #[test]
-    fn the_testers_lines_are_recognised() {
+    fn test_harness_lines_are_recognised() {
         for line in [
             "config.go:448: term 2 has 2 (>1) leaders",
             "test_test.go:61: cmd 7 missing in [1 2]",
@@ -218,7 +218,7 @@ mod tests {
             "testing.go:1399: race detected during execution of test",
             "Fatal: one(7) failed to reach agreement",
         ] {
-            assert_eq!(mark(line), Some(Mark::Reason), "{line}");
+            assert_eq!(mark(line), Some(TestMarker::Reason), "{line}");
         }
         for line in [
             "2024/01/02 10:00:00 apply error: commit index=3 server=1 7 != server=2 8",
@@ -228,16 +228,16 @@ mod tests {
             "panic: runtime error: index out of range [3] with length 3",
             "fatal error: all goroutines are asleep - deadlock!",
         ] {
-            assert_eq!(mark(line), Some(Mark::Failed(None)), "{line}");
+            assert_eq!(mark(line), Some(TestMarker::Failed(None)), "{line}");
         }
         for line in ["Test (3A): one (reliable network)...", "Two clients (unreliable network)..."]
         {
-            assert!(matches!(mark(line), Some(Mark::Title { .. })), "{line}");
+            assert!(matches!(mark(line), Some(TestMarker::Title { .. })), "{line}");
         }
     }
 
     #[test]
-    fn students_lines_are_not_the_testers() {
+    fn student_output_is_not_a_test_marker() {
         for line in [
             "raft_test.go:12: S1 became leader in term 3",
             "config.go:80: [2] term 4 applied 7",

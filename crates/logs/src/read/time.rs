@@ -112,11 +112,11 @@ impl fmt::Display for Timestamp {
 /// Finds dates and times of day in text. It caches the last date, which the next line usually
 /// repeats.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Finder {
+pub(crate) struct TimeFinder {
     last_dates: [Option<(String, u64, Clock)>; 2],
 }
 
-impl Finder {
+impl TimeFinder {
     /// Returns the first time of day near the start of `text`, with its date and zone, and its byte
     /// range.
     pub fn find(&mut self, text: &str) -> Option<(Timestamp, Range<usize>)> {
@@ -256,9 +256,9 @@ mod tests {
     }
 
     #[test]
-    fn dates_and_zones_count() {
+    fn dates_and_time_zones_are_applied() {
         const MORNING_US: u64 = 1_738_569_601 * SECOND_US;
-        let mut finder = Finder::default();
+        let mut finder = TimeFinder::default();
         for (text, after_us, rest) in [
             ("2025-02-03T08:00:01Z a", 0, " a"),
             ("2025-02-03T09:30:01.25+01:30 a", 250_000, " a"),
@@ -277,8 +277,8 @@ mod tests {
     }
 
     #[test]
-    fn time_goes_on_over_midnight_and_new_year() {
-        let mut finder = Finder::default();
+    fn time_continues_over_midnight_and_new_year() {
+        let mut finder = TimeFinder::default();
         for (first, second, step_s) in [
             ("23:59:59", "00:00:01", 2),
             ("00:00:01", "23:59:59", -2),

@@ -31,6 +31,7 @@ const COUNTER_DIGITS: usize = 4;
 
 const FNV_PRIME: u64 = 0x0100_0000_01b3;
 
+/// Words after which a number is probably a server.
 const SERVER_WORDS: [&str; 14] = [
     "s",
     "n",
@@ -59,6 +60,7 @@ pub struct Shape {
     pub line: u32,
 }
 
+/// Counts of the unknown keywords and the shapes of unread lines.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Unread {
     words: BTreeMap<String, usize>,
@@ -223,13 +225,17 @@ fn pieces(mut text: &str) -> impl Iterator<Item = (Piece, &str)> {
     std::iter::from_fn(move || {
         let bytes = text.as_bytes();
         let first = bytes.first()?;
-        let hex = run(bytes, u8::is_ascii_hexdigit);
-        let (piece, length) = match run(bytes, u8::is_ascii_digit) {
+        let hex = count_while(bytes, u8::is_ascii_hexdigit);
+        let (piece, length) = match count_while(bytes, u8::is_ascii_digit) {
             digits if hex >= ID_DIGITS && digits < hex => (Piece::Id, hex),
             digits @ 1.. => (Piece::Number, digits),
-            _ if first.is_ascii_whitespace() => (Piece::Blank, run(bytes, u8::is_ascii_whitespace)),
-            _ if is_numbered_topic(text) => (Piece::Word, run(bytes, u8::is_ascii_alphanumeric)),
-            _ if is_letter(first) => (Piece::Word, run(bytes, is_letter)),
+            _ if first.is_ascii_whitespace() => {
+                (Piece::Blank, count_while(bytes, u8::is_ascii_whitespace))
+            }
+            _ if is_numbered_topic(text) => {
+                (Piece::Word, count_while(bytes, u8::is_ascii_alphanumeric))
+            }
+            _ if is_letter(first) => (Piece::Word, count_while(bytes, is_letter)),
             _ => (Piece::Symbol, 1),
         };
         let source;
@@ -240,14 +246,14 @@ fn pieces(mut text: &str) -> impl Iterator<Item = (Piece, &str)> {
 
 /// Whether `text` starts with a numbered topic such as `LOG1`.
 fn is_numbered_topic(text: &str) -> bool {
-    let letters = run(text.as_bytes(), u8::is_ascii_uppercase);
+    let letters = count_while(text.as_bytes(), u8::is_ascii_uppercase);
     // Two more bytes show whether the word ends after one digit.
     let head = &text.as_bytes()[..text.len().min(letters + 2)];
-    let word = &text[..run(head, u8::is_ascii_alphanumeric)];
+    let word = &text[..count_while(head, u8::is_ascii_alphanumeric)];
     let is_label = || !placeholders(&word[..letters], "", " ").is_empty();
     word.len() == letters + 1 && format::is_topic(word) && !is_label()
 }
 
-fn run(bytes: &[u8], belongs: impl Fn(&u8) -> bool) -> usize {
+fn count_while(bytes: &[u8], belongs: impl Fn(&u8) -> bool) -> usize {
     bytes.iter().take_while(|byte| belongs(byte)).count()
 }

@@ -20,7 +20,7 @@ fn analyze(text: &str) -> Analysis {
     let mut set = FileSet::new(&Options::default());
     set.begin_file("failure.log");
     set.push(text.as_bytes());
-    Examination::new(set.finish().expect("it has text")).analyze()
+    Examination::new(set.finish().expect("the input is text")).analyze()
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests of the checkers on short logs, and of the handling of unusable or malformed input.
 
-mod arrangement;
+mod assembly;
 mod harness;
 
 use super::*;
@@ -10,12 +10,13 @@ fn report(text: &str) -> Report {
 }
 
 /// Returns the texts of all findings, joined by spaces.
-fn found(text: &str) -> String {
-    let found = report(text).findings;
-    found.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(" ")
+fn finding_texts(text: &str) -> String {
+    let finding_texts = report(text).findings;
+    finding_texts.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(" ")
 }
 
-const FORGETFUL: &str = "\
+/// A log in which S2 restarts, forgets its vote and helps elect a second leader of term 4.
+const FORGOTTEN_VOTE: &str = "\
 003101 START S2 term=3
 003131 GRANT S2 -> S1 term=4
 003133 LEAD S1 term=4
@@ -26,8 +27,8 @@ const FORGETFUL: &str = "\
 ";
 
 #[test]
-fn a_forgotten_vote_is_told_with_the_leaders_that_it_made() {
-    let report = report(FORGETFUL);
+fn a_forgotten_vote_is_reported_with_the_two_leaders_it_elected() {
+    let report = report(FORGOTTEN_VOTE);
     let [finding] = report.findings.as_slice() else { panic!("{:?}", report.findings) };
     assert_eq!(
         finding.text,
@@ -39,20 +40,20 @@ fn a_forgotten_vote_is_told_with_the_leaders_that_it_made() {
 
 /// Common implementation bugs, each with the sentence that should identify it.
 #[test]
-fn the_cause_is_named() {
+fn findings_name_the_underlying_bug() {
     for (log, expected) in [
         (
             // A deposed leader keeps sending in its successor's term.
             "1 LEAD S1 term=1\n2 APPEND S1 -> S2 term=1 n=0\n3 LEAD S3 term=2\n\
              4 FOLLOW S1 term=2\n5 APPEND S1 -> S2 term=2 n=0\n6 APPEND S1 -> S2 term=2 n=0\n",
-            "S1 sent entries in term 2, which S3 led. S1 had led term 1, and did not stop.",
+            "S1 sent entries in term 2, which S3 led. S1 had led term 1, and did not step down.",
         ),
         (
             // A candidate counts late votes from an earlier term.
             "1 VOTE S1 -> S2 term=1\n1 VOTE S1 -> S3 term=1\n2 VOTE S1 -> S2 term=2\n\
              3 GRANT S2 -> S1 term=1\n3 GRANT S3 -> S1 term=1\n4 LEAD S1 term=2\n\
              5 VOTE S2 -> S3 term=2\n6 GRANT S3 -> S2 term=2\n7 LEAD S2 term=2\n",
-            "S1 and S2 both led term 2. S1 had 1 of 3 votes, which is no majority. With those of \
+            "S1 and S2 both led term 2. S1 had 1 of 3 votes, which is not a majority. With those of \
              term 1 it had 3.",
         ),
         (
@@ -79,13 +80,13 @@ fn the_cause_is_named() {
              servers had stored it.",
         ),
     ] {
-        assert_eq!(found(log), expected, "{log}");
+        assert_eq!(finding_texts(log), expected, "{log}");
     }
 }
 
 /// Information that servers omit never leads to a finding.
 #[test]
-fn in_doubt_nothing_is_broken() {
+fn incomplete_logs_give_no_findings() {
     for (why, text) in [
         (
             "a follower that does not print what it stores may have it",
@@ -93,12 +94,12 @@ fn in_doubt_nothing_is_broken() {
              4 LEAD S2 term=2\n",
         ),
         (
-            "who does not print that it follows may follow",
+            "a server may step down without printing it",
             "1 LEAD S1 term=1\n2 STORE S1 index=1 term=1 value=a\n3 LEAD S2 term=2\n\
              4 STORE S1 index=1 term=2 value=b\n5 ACK S1 -> S2 term=2 index=1\n",
         ),
         (
-            "a commit index begins anew where starts are not told",
+            "a commit index may reset if starts are not printed",
             "1 COMMIT S1 index=7\n2 COMMIT S1 index=1\n",
         ),
         (
@@ -118,7 +119,7 @@ fn in_doubt_nothing_is_broken() {
              Test (3A): election after network failure ...\n2 LEAD S2 term=1\n",
         ),
         (
-            "a server that was killed may still say something",
+            "a server that was killed may still print",
             "1 START S1 term=1\n2 CRASH S1\n3 START S1 term=1\n4 FOLLOW S1 term=3\n\
              5 FOLLOW S1 term=2\n6 VOTE S1 -> S2 term=3\n7 GRANT S1 -> S3 term=3\n8 APPLY S1 index=9\n\
              9 APPLY S1 index=1\n",
@@ -128,17 +129,17 @@ fn in_doubt_nothing_is_broken() {
             "1 LEAD S1 term=1\n2 LEAD S2 term=2\n3 APPEND S2 -> S1 term=1 index=1\n",
         ),
         (
-            "all servers start with nothing: another cluster",
+            "all servers start empty, so it is another cluster",
             "1 START a term=0\n1 START b term=0\n2 LEAD a term=1\n\
              3 START a term=0\n3 START b term=0\n4 LEAD b term=1\n",
         ),
     ] {
-        assert_eq!(found(text), "", "{why}");
+        assert_eq!(finding_texts(text), "", "{why}");
     }
 }
 
 #[test]
-fn a_log_says_what_it_lacks() {
+fn verdicts_list_the_missing_line_kinds() {
     let report = report("1 LEAD S1 term=1\n2 GRANT S2 -> S1 term=1\n");
     let checked = |verdict: &&Verdict| verdict.is_checked();
     let checked: Vec<_> = report.verdicts.iter().filter(checked).map(|it| it.promise).collect();
@@ -149,16 +150,16 @@ fn a_log_says_what_it_lacks() {
 
 #[test]
 fn lines_out_of_order_are_put_in_order() {
-    let mut lines: Vec<_> = FORGETFUL.lines().collect();
-    let expected = found(FORGETFUL);
+    let mut lines: Vec<_> = FORGOTTEN_VOTE.lines().collect();
+    let expected = finding_texts(FORGOTTEN_VOTE);
     lines.reverse();
-    assert_eq!(found(&lines.join("\n")), expected);
+    assert_eq!(finding_texts(&lines.join("\n")), expected);
 }
 
 /// Chunks may have any size, and may split a UTF-8 character.
 #[test]
-fn pieces_make_no_difference() {
-    let text = format!("prose: grüße\r\n{FORGETFUL}");
+fn chunk_size_does_not_affect_the_result() {
+    let text = format!("prose: grüße\r\n{FORGOTTEN_VOTE}");
     let whole = report(&text);
     for size in [1, 2, 7, 50] {
         let mut reader = Reader::new();
@@ -173,9 +174,9 @@ fn pieces_make_no_difference() {
 }
 
 #[test]
-fn what_powershell_writes_is_read() {
-    let text = format!("\u{feff}prose: 🦀\r\n{FORGETFUL}");
-    let expected = found(FORGETFUL);
+fn utf16_from_powershell_is_read() {
+    let text = format!("\u{feff}prose: 🦀\r\n{FORGOTTEN_VOTE}");
+    let expected = finding_texts(FORGOTTEN_VOTE);
     for to_bytes in [u16::to_le_bytes, u16::to_be_bytes] {
         let bytes: Vec<u8> = text.encode_utf16().flat_map(to_bytes).collect();
         let mut reader = Reader::new();
@@ -187,43 +188,43 @@ fn what_powershell_writes_is_read() {
 }
 
 #[test]
-fn what_cannot_be_used_is_explained() {
+fn unusable_input_gets_a_helpful_error() {
     let cases: [(&[u8], &str); 6] = [
         (b"", "The log is empty."),
         (b" \n\n", "The log is empty."),
-        (b"\x1f\x8b\x08\x00\x00", "This is no text."),
-        (b"PASS\nok\n", "None of its lines (2) says what a server did."),
+        (b"\x1f\x8b\x08\x00\x00", "This is not a text file."),
+        (b"PASS\nok\n", "None of its lines (2) contains a Raft event."),
         (
             b"12 RequestVote S1 -> S2 term=4\n",
-            "No line says what a server did in a word that is known here, such as VOTE or LEAD. \
+            "No line contains a Raft event with a known keyword, such as VOTE or LEAD. \
              The log has 'RequestVote' instead.",
         ),
         (
             b"12 LEAD S1\n",
-            "No line says what a server did. The nearest is line 1: LEAD needs 'term='",
+            "No line contains a Raft event. The closest is line 1: LEAD needs 'term='",
         ),
     ];
     for (text, expected) in cases {
-        let why = examine(text).expect_err("it cannot be used").to_string();
+        let why = examine(text).expect_err("the input is unusable").to_string();
         assert!(why.starts_with(expected), "{why}");
     }
 }
 
 /// Huge numbers must not make a checker overflow or loop up to them, wherever the log is truncated.
 #[test]
-fn hostile_logs_are_read_to_their_end() {
-    for most in [u64::MAX, u64::MAX / 4] {
-        read_hostile(most);
+fn huge_numbers_and_truncation_do_not_panic() {
+    for huge in [u64::MAX, u64::MAX / 4] {
+        read_with_huge_numbers(huge);
     }
 }
 
-fn read_hostile(most: u64) {
+fn read_with_huge_numbers(huge: u64) {
     let text = format!(
-        "{most} STORE S1 index={most} term=4294967295 value=x\n1 COMMIT S1 index={most}\n\
-         1 STORE S1 index=0 term=0\n1 TRUNCATE S1 index=0\n1 SNAPSHOT S1 index={most}\n\
-         1 START S1 term=4294967295 last={most} lastterm=1\n1 ACK S1 -> S1 term=1 index={most}\n\
-         1 APPEND S1 -> S2 term=1 prev={most} n={most}\n1 STORE S1 index={most} term=1\n\
-         1 LEAD S1 term=1\n1 STORE S1 index=5 term=1\n1 COMMIT S1 index={most}\n{FORGETFUL}"
+        "{huge} STORE S1 index={huge} term=4294967295 value=x\n1 COMMIT S1 index={huge}\n\
+         1 STORE S1 index=0 term=0\n1 TRUNCATE S1 index=0\n1 SNAPSHOT S1 index={huge}\n\
+         1 START S1 term=4294967295 last={huge} lastterm=1\n1 ACK S1 -> S1 term=1 index={huge}\n\
+         1 APPEND S1 -> S2 term=1 prev={huge} n={huge}\n1 STORE S1 index={huge} term=1\n\
+         1 LEAD S1 term=1\n1 STORE S1 index=5 term=1\n1 COMMIT S1 index={huge}\n{FORGOTTEN_VOTE}"
     );
     for end in 0..text.len() {
         let _ = examine(&text.as_bytes()[..end]);
@@ -231,10 +232,10 @@ fn read_hostile(most: u64) {
 }
 
 #[test]
-fn a_log_may_have_words_of_its_own() {
+fn custom_keywords_map_to_kinds() {
     let text = "1 LEAD S1 term=1\n2 Elected S2 term=1\n3 Elected S3 term=2\n4 tick S3 on\n";
     let unknown = report(text).log.unknown_words;
-    assert_eq!(unknown, [("Elected".to_owned(), 2)], "other lines are none of ours");
+    assert_eq!(unknown, [("Elected".to_owned(), 2)], "free text is not counted");
     let mut reader = Reader::with_words(&[("Elected", "LEAD")]);
     reader.push(text.as_bytes()).unwrap();
     let report = Examination::new(reader.finish().unwrap()).finish();
@@ -243,7 +244,7 @@ fn a_log_may_have_words_of_its_own() {
 
 /// Wall-clock times count from midnight or from 1970.
 #[test]
-fn a_log_with_the_times_of_a_clock_begins_at_zero() {
+fn wall_clock_times_are_shifted_to_start_at_zero() {
     let report = report("10:00:00.250 LEAD S1 term=4\n10:00:00.300 CRASH S1\n");
     let times: Vec<u64> = report.log.events.iter().map(|event| event.at_us).collect();
     assert_eq!(times, [0, 50_000]);
@@ -251,13 +252,13 @@ fn a_log_with_the_times_of_a_clock_begins_at_zero() {
 
 /// Many programs print neither that they start an election nor that they become followers.
 #[test]
-fn roles_follow_from_what_is_sent() {
+fn roles_are_inferred_from_sent_messages() {
     let report = report(
         "1 LEAD S1 term=1\n2 VOTE S2 -> S1 term=2\n3 GRANT S1 -> S2 term=2\n4 LEAD S2 term=2\n\
          === RUN TestMore\n5 LEAD S3 term=1\n",
     );
-    let lane = |place: usize| -> Vec<_> {
-        report.diagram.lanes[place].iter().map(|it| (it.role, it.term)).collect()
+    let lane = |server: usize| -> Vec<_> {
+        report.diagram.lanes[server].iter().map(|it| (it.role, it.term)).collect()
     };
     assert_eq!(lane(0), [(Role::Leader, 1), (Role::Follower, 2), (Role::Unknown, 0)]);
     assert_eq!(lane(1), [(Role::Candidate, 2), (Role::Leader, 2), (Role::Unknown, 0)]);
@@ -279,8 +280,8 @@ fn each_message_is_matched_with_its_answer() {
     let expected =
         expected.map(|(sent, received)| (Some(sent), Some(received).filter(|it| *it > 0)));
     assert_eq!(messages, expected);
-    let reigns = report.diagram.reigns();
-    assert_eq!((reigns[0].leader, reigns[0].until_us), (Server(0), Some(20_000)));
+    let spans = report.diagram.leader_spans();
+    assert_eq!((spans[0].leader, spans[0].until_us), (Server(0), Some(20_000)));
 }
 
 #[test]

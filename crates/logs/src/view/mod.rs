@@ -3,7 +3,7 @@
 //! A view shows what each server last printed about itself, until that becomes stale: see
 //! [`ServerFacts::silent_since`]. The end of a file is never treated as a crash.
 
-mod flights;
+mod in_flight;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -35,6 +35,7 @@ pub struct Replay {
     server_ends: Vec<Option<usize>>,
 }
 
+/// The state of the cluster at one point of a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Moment {
@@ -124,13 +125,13 @@ impl Replay {
         }
 
         let mut moment = Moment::default();
-        let unheard = State::default();
+        let unknown = State::default();
         for ((server, name), last) in self.servers.iter().zip(&self.server_ends) {
             let Some(id) = self.id(*server) else { break };
-            let state = cluster.state(*server).unwrap_or(&unheard);
+            let state = cluster.state(*server).unwrap_or(&unknown);
             let is_silent = |latest: &usize| self.is_silent(log, &cluster, *latest, *last, at_us);
             let silent_since = state.latest.filter(|_| state.stopped.is_none()).filter(is_silent);
-            let known = if silent_since.is_some() { &unheard } else { state };
+            let known = if silent_since.is_some() { &unknown } else { state };
             moment.view.servers.push(known.view(id, name.clone(), self));
             moment.facts.push(ServerFacts {
                 latest: state.latest,
@@ -139,7 +140,7 @@ impl Replay {
                 ..known.facts(self)
             });
         }
-        moment.view.messages = flights::at(self, log, end, at_us);
+        moment.view.messages = in_flight::at(self, log, end, at_us);
         moment
     }
 
@@ -164,8 +165,8 @@ impl Replay {
     }
 
     fn id(&self, server: Server) -> Option<ServerId> {
-        let place = self.servers().position(|it| it == server)?;
-        ServerId::member(u8::try_from(place + 1).ok()?)
+        let position = self.servers().position(|it| it == server)?;
+        ServerId::member(u8::try_from(position + 1).ok()?)
     }
 
     fn ids(&self, servers: Servers) -> impl Iterator<Item = ServerId> + '_ {

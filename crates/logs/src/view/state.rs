@@ -1,7 +1,7 @@
 //! Each server's state during a replay, accumulated from the events so far.
 
 use super::{Replay, ServerFacts};
-use crate::{Content, Detail, EventKind, Log, Position, Said, Server, Servers, Value};
+use crate::{Content, Detail, EventKind, EventMessage, Log, Position, Server, Servers, Value};
 use raftbank_raft::Role;
 use raftbank_raft::base::{Index, Membership, ServerId, Term};
 use raftbank_view::{Entry, ServerView, Slot, Status};
@@ -13,18 +13,20 @@ const WINDOW: usize = 64;
 /// A higher index is garbage, such as an unsigned -1, and could overflow in the drawing code.
 const INDEX_MAX: u64 = 1 << 53;
 
+/// The states of all servers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cluster {
     /// Indexed by server number.
     states: Vec<State>,
 }
 
+/// One server's state according to the events so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct State {
     pub latest: Option<usize>,
     pub stopped: Option<usize>,
     /// Whether another server has failed to reach this one since its latest event.
-    is_missed: bool,
+    is_unreachable: bool,
     role: Option<Role>,
     is_pre_candidate: bool,
     /// 0 if it is not known.
@@ -52,20 +54,20 @@ pub(super) struct State {
 
 impl Cluster {
     pub fn state(&self, server: Server) -> Option<&State> {
-        self.states.get(server.place())
+        self.states.get(server.index())
     }
 
     fn state_mut(&mut self, server: Server) -> &mut State {
-        if self.states.len() <= server.place() {
-            self.states.resize_with(server.place() + 1, State::default);
+        if self.states.len() <= server.index() {
+            self.states.resize_with(server.index() + 1, State::default);
         }
-        &mut self.states[server.place()]
+        &mut self.states[server.index()]
     }
 
     /// Whether another server has failed to reach this one, or is in a later term.
     pub fn has_left_behind(&self, server: Server) -> bool {
         let is_behind = |own: &State| self.states.iter().any(|other| other.term > own.term);
-        self.state(server).is_some_and(|own| own.is_missed || own.term > 0 && is_behind(own))
+        self.state(server).is_some_and(|own| own.is_unreachable || own.term > 0 && is_behind(own))
     }
 
     pub fn apply(&mut self, log: &Log, position: usize) {
@@ -74,7 +76,7 @@ impl Cluster {
             return;
         }
         let state = self.state_mut(event.server);
-        (state.latest, state.is_missed) = (Some(position), false);
+        (state.latest, state.is_unreachable) = (Some(position), false);
         state.apply_harness(position, context.detail);
         match event.what {
             EventKind::Start { term, last } => state.start(term, last),
@@ -91,25 +93,25 @@ impl Cluster {
 
         match (event.what, context.detail) {
             // Most logs do not say when a vote arrives.
-            (EventKind::Sent(Said { peer, content: Content::Grant { term }, .. }), _) => {
+            (EventKind::Sent(EventMessage { peer, content: Content::Grant { term }, .. }), _) => {
                 self.state_mut(peer).count_vote(event.server, term);
             }
-            (EventKind::Sent(Said { peer, content: Content::Deny { .. }, .. }), _)
+            (EventKind::Sent(EventMessage { peer, content: Content::Deny { .. }, .. }), _)
             | (_, Some(Detail::Refused { candidate: Some(peer), .. }))
             | (_, Some(Detail::PreVoteAnswer { to: Some(peer), .. })) => {
-                self.state_mut(peer).answered();
+                self.state_mut(peer).reset_unanswered();
             }
-            (_, Some(Detail::Unreachable { peer })) => self.state_mut(peer).is_missed = true,
+            (_, Some(Detail::Unreachable { peer })) => self.state_mut(peer).is_unreachable = true,
             (_, Some(Detail::Reachable { peer } | Detail::LeaderIs { leader: peer, .. })) => {
-                self.state_mut(peer).is_missed = false;
+                self.state_mut(peer).is_unreachable = false;
             }
             _ => {}
         }
     }
 }
 
-fn is_sign_of_life(what: EventKind) -> bool {
-    matches!(what, EventKind::Follow { .. } | EventKind::Timeout { .. } | EventKind::Lead { .. })
+fn is_sign_of_life(kind: EventKind) -> bool {
+    matches!(kind, EventKind::Follow { .. } | EventKind::Timeout { .. } | EventKind::Lead { .. })
 }
 
 impl State {
@@ -145,7 +147,7 @@ impl State {
         self.stopped = self.stopped.or(Some(position));
         (self.role, self.is_pre_candidate, self.leader) = (None, false, None);
         self.unreachable = Servers::default();
-        self.answered();
+        self.reset_unanswered();
     }
 
     /// Advances to a later term, which resets the role and the vote.
@@ -160,14 +162,14 @@ impl State {
         self.term = term;
     }
 
-    fn apply(&mut self, own: Server, what: EventKind) {
-        match what {
-            _ if what.highest_index() > INDEX_MAX => {}
+    fn apply(&mut self, own: Server, kind: EventKind) {
+        match kind {
+            _ if kind.highest_index() > INDEX_MAX => {}
             EventKind::Sent(message) => self.send(own, message),
-            EventKind::Received(Said { peer, content, .. }) => self.receive(peer, content),
+            EventKind::Received(EventMessage { peer, content, .. }) => self.receive(peer, content),
             EventKind::Follow { term } => {
-                self.take_role(Role::Follower, term);
-                self.answered();
+                self.set_role(Role::Follower, term);
+                self.reset_unanswered();
             }
             EventKind::Timeout { term } => self.campaign(own, term),
             EventKind::Lead { term } => self.lead(own, term),
@@ -191,7 +193,7 @@ impl State {
 
     /// Changes the role. A stated term is adopted even if it is lower, because the view shows what
     /// the server printed.
-    fn take_role(&mut self, role: Role, term: u32) {
+    fn set_role(&mut self, role: Role, term: u32) {
         if self.role == Some(Role::Leader) {
             self.leader = None;
         }
@@ -204,56 +206,56 @@ impl State {
     fn campaign(&mut self, own: Server, term: u32) {
         // A real election follows pre-votes only if those were answered.
         if self.is_pre_candidate {
-            self.answered();
+            self.reset_unanswered();
         }
         self.begin_round(own, term);
         self.vote = Some(own);
     }
 
     fn begin_round(&mut self, own: Server, term: u32) {
-        self.take_role(Role::Candidate, term);
+        self.set_role(Role::Candidate, term);
         (self.leader, self.votes) = (Some(None), Servers::from_iter([own]));
         self.unanswered_rounds = self.unanswered_rounds.saturating_add(1);
     }
 
     fn lead(&mut self, own: Server, term: u32) {
-        self.take_role(Role::Leader, term);
+        self.set_role(Role::Leader, term);
         self.accept(own);
     }
 
     fn follow(&mut self, leader: Server) {
-        self.take_role(Role::Follower, 0);
-        self.heard(leader);
+        self.set_role(Role::Follower, 0);
+        self.mark_reachable(leader);
         self.accept(leader);
     }
 
     fn accept(&mut self, leader: Server) {
         self.leader = Some(Some(leader));
-        self.answered();
+        self.reset_unanswered();
         if !self.prints_entries {
             self.entries.clear();
             self.log_end = None;
         }
     }
 
-    fn answered(&mut self) {
+    fn reset_unanswered(&mut self) {
         (self.unanswered_rounds, self.asked) = (0, Servers::default());
     }
 
-    fn heard(&mut self, peer: Server) {
+    fn mark_reachable(&mut self, peer: Server) {
         self.unreachable.set(peer, false);
     }
 
     fn count_vote(&mut self, voter: Server, term: u32) {
         if self.role == Some(Role::Candidate) && !self.is_pre_candidate && term == self.term {
             self.votes.insert(voter);
-            self.answered();
+            self.reset_unanswered();
         }
     }
 
     /// Infers the role from a message sent in the current term, since the log may not print role
     /// changes.
-    fn send(&mut self, own: Server, Said { peer, content, .. }: Said) {
+    fn send(&mut self, own: Server, EventMessage { peer, content, .. }: EventMessage) {
         let term = content.term();
         if term < self.term {
             return;
@@ -285,10 +287,10 @@ impl State {
     }
 
     fn receive(&mut self, peer: Server, content: Content) {
-        self.heard(peer);
+        self.mark_reachable(peer);
         match content {
             Content::Grant { term } => self.count_vote(peer, term),
-            Content::Deny { .. } => self.answered(),
+            Content::Deny { .. } => self.reset_unanswered(),
             Content::Append { term, .. }
                 if term == self.term && self.role == Some(Role::Follower) =>
             {
@@ -307,8 +309,8 @@ impl State {
             }
             Detail::PreVoteRequest { to } => self.asked.insert(to),
             Detail::PreVoteAnswerReceived { from, is_granted } if from != own => {
-                self.heard(from);
-                self.answered();
+                self.mark_reachable(from);
+                self.reset_unanswered();
                 if is_granted && self.is_pre_candidate {
                     self.votes.insert(from);
                 }
@@ -319,11 +321,11 @@ impl State {
                 self.leader = Some(None)
             }
             Detail::QuorumLost => {
-                self.take_role(Role::Follower, 0);
+                self.set_role(Role::Follower, 0);
                 self.leader = Some(None);
             }
             Detail::Unreachable { peer } if peer != own => self.unreachable.insert(peer),
-            Detail::Reachable { peer } => self.heard(peer),
+            Detail::Reachable { peer } => self.mark_reachable(peer),
             Detail::Members(members) => (self.members, self.quorum) = (members, None),
             Detail::Quorum(votes) => self.quorum = Some(votes),
             _ => {}
@@ -331,24 +333,24 @@ impl State {
     }
 
     fn known(&self, index: u64) -> Option<usize> {
-        self.entries.binary_search_by_key(&index, |(place, _)| place.index).ok()
+        self.entries.binary_search_by_key(&index, |(entry, _)| entry.index).ok()
     }
 
-    fn store(&mut self, place: Position, value: Option<Value>) {
-        let stored = self.known(place.index).map(|at| self.entries[at]);
-        if stored.is_some_and(|it| it.0 == place && (it.1 == value || value.is_none())) {
+    fn store(&mut self, entry: Position, value: Option<Value>) {
+        let stored = self.known(entry.index).map(|at| self.entries[at]);
+        if stored.is_some_and(|it| it.0 == entry && (it.1 == value || value.is_none())) {
             return;
         }
-        self.truncate(place.index);
+        self.truncate(entry.index);
         if self.entries.len() == WINDOW {
             self.entries.pop_front();
         }
-        self.entries.push_back((place, value));
-        self.log_end = Some(place);
+        self.entries.push_back((entry, value));
+        self.log_end = Some(entry);
     }
 
     fn truncate(&mut self, from: u64) {
-        self.entries.truncate(self.entries.partition_point(|(place, _)| place.index < from));
+        self.entries.truncate(self.entries.partition_point(|(entry, _)| entry.index < from));
         if self.log_end.is_some_and(|end| end.index >= from) {
             let index = from.saturating_sub(1);
             let term = self.known(index).map_or(0, |at| self.entries[at].0.term);
@@ -390,9 +392,9 @@ impl State {
         view.commit = self.commit.map(Index);
         view.log.last = self.log_end.map(|end| Index(end.index));
         view.log.last_term = self.log_end.and_then(|end| term(end.term));
-        view.log.window.extend(self.entries.iter().filter_map(|(place, value)| {
-            let entry = Entry::new(term(place.term)?, value.map(|it| it.0.get()), None);
-            Some((Index(place.index), Slot::Entry(entry)))
+        view.log.window.extend(self.entries.iter().filter_map(|(position, value)| {
+            let entry = Entry::new(term(position.term)?, value.map(|it| it.0.get()), None);
+            Some((Index(position.index), Slot::Entry(entry)))
         }));
         view
     }

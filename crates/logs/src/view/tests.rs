@@ -1,3 +1,5 @@
+//! Tests of the cluster views that a [`Replay`] reconstructs from short logs.
+
 use super::*;
 use crate::{Detail, FileSet, Format, Options, examine};
 use raftbank_raft::Role;
@@ -10,16 +12,17 @@ fn read(files: &[&str]) -> Log {
         set.begin_file(&format!("{number}.log"));
         set.push(text.as_bytes());
     }
-    set.finish().expect("it has text")
+    set.finish().expect("the input is text")
 }
 
+/// Returns the state of the first run at this time.
 fn at_ms(log: &Log, ms: u64) -> Moment {
     let end = log.events.partition_point(|event| event.at_us <= ms * 1000);
     Replay::new(log, 0).moment(log, end, ms * 1000)
 }
 
 fn id(number: u8) -> ServerId {
-    ServerId::member(number).expect("it is at most 25")
+    ServerId::member(number).expect("the number is at most 25")
 }
 
 #[test]
@@ -40,7 +43,7 @@ fn an_election_shows_its_requests_its_votes_and_its_leader() {
 }
 
 #[test]
-fn a_file_that_ends_is_no_crash() {
+fn the_end_of_a_file_is_not_a_crash() {
     let log = read(&["10 LEAD S1 term=1\n", "10 FOLLOW S2 term=1\n9000 CRASH S2\n"]);
     assert_eq!(at_ms(&log, 500).view.servers[0].role, Some(Role::Leader));
     let end = at_ms(&log, 9000);
@@ -89,7 +92,7 @@ fn a_conflicting_entry_replaces_the_tail_and_a_repeated_one_does_not() {
 }
 
 #[test]
-fn a_log_that_grows_unseen_has_no_known_end() {
+fn the_log_end_is_unknown_if_entries_are_not_printed() {
     let log = read(&["1 VOTE S1 -> S2 term=2 last=7 lastterm=1\n5 LEAD S1 term=2\n"]);
     assert_eq!(at_ms(&log, 1).view.servers[0].log.last, Some(Index(7)));
     assert_eq!(at_ms(&log, 5).view.servers[0].log.last, None);
@@ -103,7 +106,7 @@ fn a_message_that_is_sent_again_was_lost() {
 }
 
 #[test]
-fn checkpoints_change_no_moment() {
+fn moments_are_correct_across_checkpoints() {
     let line = |n: usize| format!("{n} STORE S{} index={} term=1\n", n % 3 + 1, n / 3 + 1);
     let log = read(&[&(0..2 * CHECKPOINT_EVENTS + 9).map(line).collect::<String>()]);
     let replay = Replay::new(&log, 0);
@@ -117,10 +120,10 @@ fn checkpoints_change_no_moment() {
 }
 
 #[test]
-fn a_run_knows_nothing_of_the_one_before() {
+fn state_does_not_carry_over_between_runs() {
     let text = "Test (3A): one ...\n1 LEAD S1 term=5\n1 FOLLOW S3 term=5\n  ... Passed\n\
         Test (3A): two ...\n9 LEAD S2 term=1\n";
-    let report = examine(text.as_bytes()).expect("it has events");
+    let report = examine(text.as_bytes()).expect("the log has events");
     let roles: Vec<_> = report.view_at(u64::MAX / 2).servers.iter().map(|it| it.role).collect();
     assert_eq!((roles.len(), roles[0]), (3, None));
     assert_eq!(Replay::new(&report.log, 1).servers().collect::<Vec<_>>(), [Server(1)]);

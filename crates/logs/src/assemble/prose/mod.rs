@@ -4,7 +4,7 @@
 //! It relies on the order of the lines, since a student's servers share one process. Everything
 //! that it infers is marked as a guess, so it cannot prove a violation.
 
-mod doubts;
+mod ambiguity;
 mod terms;
 
 use super::sections::Section;
@@ -22,6 +22,7 @@ const TICKS_PER_MS: u64 = 10;
 /// The events of one Raft group in one section.
 type Lines<'a> = [(&'a mut Event, &'a mut Context)];
 
+/// Runs all refinements on each section and Raft group that has free-text events.
 pub(super) fn refine(sections: &mut [Section], records: &mut Records) {
     if records.contexts.iter().all(|context| context.format != Format::Prose) {
         return;
@@ -49,8 +50,8 @@ pub(super) fn refine(sections: &mut [Section], records: &mut Records) {
             if !has_victories(&lines) && section.test.is_some() {
                 count_votes(&mut lines);
             }
-            doubts::check_votes(&mut lines);
-            let ambiguity = doubts::ambiguity(&lines, section.test.is_some());
+            ambiguity::check_votes(&mut lines);
+            let ambiguity = ambiguity::reason(&lines, section.test.is_some());
             section.ambiguity = section.ambiguity.or(ambiguity);
             drop_repeated_victories(&mut lines);
             // A line that names no group may belong to any of them.
@@ -135,7 +136,7 @@ fn find_leaders(lines: &mut Lines) {
     let (has_victories, lack_terms) = (!terms.is_empty(), terms.contains(&0));
     let mut is_leading = [false; MAX_SERVERS];
     for (event, context) in prose(lines) {
-        let is_leading = &mut is_leading[event.server.place()];
+        let is_leading = &mut is_leading[event.server.index()];
         let term = match (event.what, context.detail) {
             (_, Some(Detail::LeaderIs { leader, term })) if leader == event.server => term,
             (
@@ -161,8 +162,8 @@ fn find_leaders(lines: &mut Lines) {
             }
             _ => continue,
         };
-        let is_news = if term == 0 { !has_victories && !*is_leading } else { terms.insert(term) };
-        if is_news && !lack_terms && (!has_victories || event.what == EventKind::Note) {
+        let is_new = if term == 0 { !has_victories && !*is_leading } else { terms.insert(term) };
+        if is_new && !lack_terms && (!has_victories || event.what == EventKind::Note) {
             (event.what, context.detail, *is_leading) = (EventKind::Lead { term }, None, true);
             context.is_guess = true;
         } else if event.what == EventKind::Note {
@@ -184,7 +185,7 @@ fn count_votes(lines: &mut Lines) {
     let needed = (servers.len() / 2).max(1);
     let mut elections: BTreeMap<Server, (u32, BTreeSet<Server>)> = BTreeMap::new();
     let mut deciding = Vec::new();
-    for (place, (event, context)) in lines.iter().enumerate() {
+    for (offset, (event, context)) in lines.iter().enumerate() {
         match event.what {
             _ if !is_prose(context) => {}
             EventKind::Timeout { term } => {
@@ -206,14 +207,14 @@ fn count_votes(lines: &mut Lines) {
                     && voters.insert(event.server)
                     && voters.len() == needed
                 {
-                    deciding.push((place, Detail::LeaderIs { leader: peer, term }));
+                    deciding.push((offset, Detail::LeaderIs { leader: peer, term }));
                 }
             }
             _ => {}
         }
     }
-    for (place, detail) in deciding {
-        (lines[place].1.detail, lines[place].1.is_guess) = (Some(detail), true);
+    for (offset, detail) in deciding {
+        (lines[offset].1.detail, lines[offset].1.is_guess) = (Some(detail), true);
     }
 }
 

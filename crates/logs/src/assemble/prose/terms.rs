@@ -5,6 +5,7 @@ use crate::context::Detail;
 use crate::event::{Content, Event, EventKind, Message, Server};
 use crate::read::names::MAX_SERVERS;
 
+/// Runs all term inferences, in order.
 pub(super) fn complete(lines: &mut Lines) {
     use_timeouts(lines);
     raise_old_terms(lines);
@@ -33,7 +34,7 @@ fn use_timeouts(lines: &mut Lines) {
         lines.iter().any(|(event, _)| matches!(event.what, EventKind::Timeout { .. }));
     let mut is_leading = [false; MAX_SERVERS];
     for (event, context) in prose(lines) {
-        let is_leading = &mut is_leading[event.server.place()];
+        let is_leading = &mut is_leading[event.server.index()];
         match (event.what, context.detail) {
             (EventKind::Lead { .. }, _) => *is_leading = true,
             (EventKind::Follow { .. } | EventKind::Timeout { .. }, _) => *is_leading = false,
@@ -59,14 +60,14 @@ fn raise_old_terms(lines: &mut Lines) {
                 continue;
             }
             EventKind::Timeout { term } if context.is_guess => {
-                printed[event.server.place()] = Some(term).filter(|term| *term > 0);
+                printed[event.server.index()] = Some(term).filter(|term| *term > 0);
                 continue;
             }
             EventKind::Timeout { term } => Some((event.server, term)),
             _ => campaign(event).filter(|(server, _)| *server == event.server),
         };
         if let Some((server, term @ 1..)) = shown
-            && let Some(printed) = printed[server.place()].take()
+            && let Some(printed) = printed[server.index()].take()
         {
             new += usize::from(term == printed);
             old += usize::from(term - 1 == printed);
@@ -75,7 +76,7 @@ fn raise_old_terms(lines: &mut Lines) {
     // No server is a candidate in a term in which it has already followed or led.
     let mut settled = [0; MAX_SERVERS];
     for (event, context) in prose(lines) {
-        let settled = &mut settled[event.server.place()];
+        let settled = &mut settled[event.server.index()];
         match &mut event.what {
             EventKind::Timeout { .. } if context.detail == Some(Detail::Term(0)) => {}
             EventKind::Timeout { term: term @ 1.. } if context.is_guess => {
@@ -98,13 +99,13 @@ fn raise_old_terms(lines: &mut Lines) {
 /// gives.
 fn merge_candidacies(lines: &mut Lines) {
     let mut latest: [Option<usize>; MAX_SERVERS] = [None; MAX_SERVERS];
-    for place in 0..lines.len() {
-        let event = *lines[place].0;
+    for offset in 0..lines.len() {
+        let event = *lines[offset].0;
         let (server, term) = match event.what {
-            _ if !is_prose(lines[place].1) => continue,
+            _ if !is_prose(lines[offset].1) => continue,
             EventKind::Timeout { term } => (event.server, term),
             EventKind::Follow { .. } | EventKind::Start { .. } => {
-                latest[event.server.place()] = None;
+                latest[event.server.index()] = None;
                 continue;
             }
             _ => match campaign(&event) {
@@ -113,7 +114,7 @@ fn merge_candidacies(lines: &mut Lines) {
             },
         };
         let is_candidacy = matches!(event.what, EventKind::Timeout { .. });
-        let latest = &mut latest[server.place()];
+        let latest = &mut latest[server.index()];
         match latest.map(|earlier| (earlier, lines[earlier].0.what.term())) {
             Some((earlier, 0)) if term > 0 && is_candidacy => {
                 lines[earlier].0.what = EventKind::Note
@@ -123,14 +124,14 @@ fn merge_candidacies(lines: &mut Lines) {
                     (EventKind::Timeout { term }, true);
             }
             Some((_, known)) if is_candidacy && term > 0 && known == term => {
-                let (event, context) = &mut lines[place];
+                let (event, context) = &mut lines[offset];
                 demote(event, context);
                 continue;
             }
             _ => {}
         }
         match event.what {
-            EventKind::Timeout { .. } => *latest = Some(place),
+            EventKind::Timeout { .. } => *latest = Some(offset),
             EventKind::Lead { .. } => *latest = None,
             _ => {}
         }
@@ -141,14 +142,14 @@ fn merge_candidacies(lines: &mut Lines) {
 fn complete_victories(lines: &mut Lines) {
     let mut terms = [0; MAX_SERVERS];
     let mut open: [Option<usize>; MAX_SERVERS] = [None; MAX_SERVERS];
-    for place in 0..lines.len() {
-        let (event, context) = (*lines[place].0, *lines[place].1);
-        let (own, own_term) = (event.server.place(), context.own_term(&event));
+    for offset in 0..lines.len() {
+        let (event, context) = (*lines[offset].0, *lines[offset].1);
+        let (own, own_term) = (event.server.index(), context.own_term(&event));
         let (server, term) = match event.what {
             EventKind::Lead { term: 0 } if is_prose(&context) => {
-                open[own] = Some(place);
-                lines[place].0.what = EventKind::Lead { term: terms[own] };
-                lines[place].1.is_guess |= terms[own] > 0;
+                open[own] = Some(offset);
+                lines[offset].0.what = EventKind::Lead { term: terms[own] };
+                lines[offset].1.is_guess |= terms[own] > 0;
                 continue;
             }
             EventKind::Follow { .. }
@@ -161,9 +162,9 @@ fn complete_victories(lines: &mut Lines) {
             _ => campaign(&event).unwrap_or((event.server, own_term)),
         };
         terms[own] = terms[own].max(own_term);
-        let known = &mut terms[server.place()];
+        let known = &mut terms[server.index()];
         *known = term.max(*known);
-        let Some(victory) = open[server.place()].take_if(|_| term > 0) else { continue };
+        let Some(victory) = open[server.index()].take_if(|_| term > 0) else { continue };
         let (lead, context) = &mut lines[victory];
         if lead.what.term() == 0 || campaign(&event).is_some() && term > lead.what.term() {
             (lead.what, context.is_guess) = (EventKind::Lead { term }, true);
@@ -178,7 +179,7 @@ fn complete_messages(lines: &mut Lines) {
         let (own, is_sent) = (event.server, matches!(event.what, EventKind::Sent(_)));
         let message = match &mut event.what {
             EventKind::Timeout { term } | EventKind::Lead { term } => {
-                terms[own.place()] = *term;
+                terms[own.index()] = *term;
                 continue;
             }
             EventKind::Sent(message) | EventKind::Received(message) => message,
@@ -191,7 +192,7 @@ fn complete_messages(lines: &mut Lines) {
         };
         if *term == 0 {
             let campaigner = if is_sent == is_from_campaigner { own } else { message.peer };
-            (*term, context.is_guess) = (terms[campaigner.place()], true);
+            (*term, context.is_guess) = (terms[campaigner.index()], true);
         }
     }
 }

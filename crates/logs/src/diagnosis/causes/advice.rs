@@ -13,6 +13,7 @@ struct Product {
     rejoin: &'static str,
 }
 
+/// Returns the product's terms for advice, or `None` for a format of no known product.
 fn product(format: Format) -> Option<Product> {
     Some(match format {
         Format::Etcd => Product {
@@ -51,6 +52,7 @@ fn product(format: Format) -> Option<Product> {
     })
 }
 
+/// Returns the advice for a cause, worded for the log's format.
 pub(super) fn next_step(kind: CauseKind, format: Format) -> String {
     product(format).map_or_else(|| for_author(kind).to_owned(), |it| for_operator(kind, &it))
 }
@@ -75,14 +77,14 @@ fn for_operator(kind: CauseKind, product: &Product) -> String {
         DisruptiveServer => {
             format!("Check the network between that server and the leader. {pre_vote}")
         }
-        EmptyDisk => format!("Check that its data directory outlasts a restart. {rejoin}"),
+        EmptyDisk => format!("Check that its data directory survives a restart. {rejoin}"),
         CommitStalled | SlowServer => format!("Look at {disk}, and at the CPU load."),
         LeaderStopped => {
             "If it was not stopped on purpose, read the end of its log, and the system's log for \
              an out-of-memory kill."
                 .to_owned()
         }
-        PlannedTransfer => "Nothing, if the handover was meant to happen.".to_owned(),
+        PlannedTransfer => "Nothing, if the transfer was intended.".to_owned(),
         ClusterMismatch => format!(
             "Compare {members} on each server, and look for a data directory left from another \
              cluster."
@@ -118,8 +120,7 @@ fn for_author(kind: CauseKind) -> &'static str {
              AppendEntries handler."
         }
         DisruptiveServer => {
-            "Find out why heartbeats did not reach that server. If the test cut it off, plain Raft \
-             behaves so; pre-vote prevents it (Raft dissertation, §9.6)."
+            "Find out why heartbeats did not reach that server. If the test cut it off, this is normal for plain Raft; pre-vote prevents it (Raft dissertation, §9.6)."
         }
         EmptyDisk => {
             "Check that currentTerm, votedFor and the log are saved before every answer, and read \
@@ -130,7 +131,7 @@ fn for_author(kind: CauseKind) -> &'static str {
              commitIndex (Raft paper, figure 2)."
         }
         LeaderStopped => "Nothing, if the test stopped it. Otherwise, read its last lines.",
-        PlannedTransfer => "Nothing, if the handover was meant to happen.",
+        PlannedTransfer => "Nothing, if the transfer was intended.",
         SlowServer => "Look for a lock that is held during a disk write or an RPC.",
         ClusterMismatch | NotAVoter => "Compare the lists of peers that the servers start with.",
     }
@@ -144,7 +145,7 @@ pub(super) fn after_refusal(reason: Refusal, format: Format) -> Option<String> {
                 .to_owned()
         }
         (Refusal::OutdatedLog, None) => {
-            "A server with the newer log must get its turn: reset the election timer when a vote \
+            "A server with the newer log must be able to time out: reset the election timer when a vote \
              is granted, and not when one is refused."
                 .to_owned()
         }

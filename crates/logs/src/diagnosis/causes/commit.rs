@@ -1,8 +1,8 @@
 //! Explains a commit index that stops advancing although the leader has newer entries.
 
 use super::Explanation;
-use crate::diagnosis::case::{Case, statement};
 use crate::diagnosis::history::Link;
+use crate::diagnosis::run_context::{RunContext, statement};
 use crate::read::time::SECOND_US;
 use crate::{CauseKind, Server, Servers};
 
@@ -15,16 +15,17 @@ const REJECTIONS: u32 = 10;
 /// This many heartbeats at the same old index cannot be explained by a reply still in flight.
 const LAGGING_HEARTBEATS: u32 = 4;
 
-pub(super) fn stalled(case: &Case) -> Option<Explanation> {
-    let (history, leadership) = (case.history, case.incumbent()?);
+/// Explains the stall if the current leader has an overdue entry of its own term.
+pub(super) fn stalled(cx: &RunContext) -> Option<Explanation> {
+    let (history, leadership) = (cx.history, cx.current_leader()?);
     // A log without a single commit may just not print them.
     let (committed, commit_event) = history.commit?;
-    let (leader, name) = (history.member(leadership.leader), case.name(leadership.leader));
+    let (leader, name) = (history.member(leadership.leader), cx.name(leadership.leader));
     let mut waiting = leader.uncommitted.iter().filter(|entry| entry.0 > committed);
     // Entries of earlier terms correctly wait for one of the leader's own (Raft paper, §5.4.2).
     let (index, _, stored) = *waiting.find(|entry| entry.1 == leadership.term)?;
     let last = leader.last_event?;
-    let span = case.span(stored, last).filter(|span| span.0 >= OVERDUE_US)?;
+    let span = cx.span(stored, last).filter(|span| span.0 >= OVERDUE_US)?;
 
     let text = format!("{name} stored entry {index}, and had not committed it {span} later.");
     let mut shown = vec![
@@ -45,34 +46,34 @@ pub(super) fn stalled(case: &Case) -> Option<Explanation> {
         link.acknowledged.is_some_and(|it| (1..it.0).contains(&index))
     });
     let has_counted = leader.last_commit > Some(leadership.begin);
-    if has_counted && case.is_blocking(ignored) {
+    if has_counted && cx.is_blocking(ignored) {
         let text =
-            format!("{name}'s requests stay behind what {} acknowledged.", case.names(ignored));
-        let link = leadership.links[ignored.iter().next()?.place()];
+            format!("{name}'s requests stay behind what {} acknowledged.", cx.names(ignored));
+        let link = leadership.links[ignored.iter().next()?.index()];
         shown.push(statement(text, link.last_events()));
         let summary = format!("{name} no longer reacts to its followers' answers.");
-        let explanation = Explanation::new(case, CauseKind::MajorityLost, summary, shown);
+        let explanation = Explanation::new(cx, CauseKind::MajorityLost, summary, shown);
         return Some(explanation.suggesting("Its requests arrive, but the answers do not."));
     }
     let suggestion = if history.size.is_some_and(|size| holders.len() + 1 >= size.quorum) {
         shown.push(statement(
-            format!("{} acknowledged it, which makes a majority.", case.names(holders)),
+            format!("{} acknowledged it, which makes a majority.", cx.names(holders)),
             acks,
         ));
         Some("The leader does not get the acknowledgements, or does not count them.")
     } else if let Some((server, (count, event))) = rejection {
         shown.push(statement(
-            format!("{} rejected the last {count} requests.", case.name(server)),
+            format!("{} rejected the last {count} requests.", cx.name(server)),
             [event],
         ));
         Some("The leader does not go back far enough to find where the logs agree.")
     } else {
         None
     };
-    let is_alone = case.run.speakers.len() == 1 && links().all(|(_, link)| link.answered == 0);
-    let advice = if is_alone { "; the followers' logs would tell why" } else { "" };
-    let summary = format!("The commit index has stood at {committed} for {span}{advice}.");
-    let mut explanation = Explanation::new(case, CauseKind::CommitStalled, summary, shown);
+    let is_alone = cx.run.speakers.len() == 1 && links().all(|(_, link)| link.answered == 0);
+    let advice = if is_alone { "; the followers' logs would show why" } else { "" };
+    let summary = format!("The commit index has been stuck at {committed} for {span}{advice}.");
+    let mut explanation = Explanation::new(cx, CauseKind::CommitStalled, summary, shown);
     explanation.cause.suggests = suggestion.map(str::to_owned);
     explanation.is_symptom = is_alone;
     Some(explanation)

@@ -1,10 +1,11 @@
 //! Explains problems with individual servers: stopped, unreachable, wiped or misconfigured ones.
 
 use super::Explanation;
-use crate::diagnosis::case::{Case, statement};
 use crate::diagnosis::history::WarningKind;
+use crate::diagnosis::run_context::{RunContext, statement};
 use crate::read::time::SECOND_US;
 use crate::{CauseKind, Format, Refusal, Server, Servers, Statement};
+use raftbank_text::plural;
 use std::collections::BTreeMap;
 
 /// Logs that end within this time of each other were merely collected or stopped one after the
@@ -12,33 +13,35 @@ use std::collections::BTreeMap;
 const GONE_US: u64 = 3 * SECOND_US;
 
 /// Returns the server's last stop before `event`, unless it has restarted since.
-fn stop_before(case: &Case, server: Server, event: usize) -> Option<usize> {
-    let mut stops = case.history.warnings_of(WarningKind::Stopped);
+fn stop_before(cx: &RunContext, server: Server, event: usize) -> Option<usize> {
+    let mut stops = cx.history.warnings_of(WarningKind::Stopped);
     let stop = stops.rfind(|it| it.server == server && it.event <= event)?.event;
-    let mut restarts = case.history.restarts.iter();
+    let mut restarts = cx.history.restarts.iter();
     (!restarts.any(|it| it.server == server && (stop..event).contains(&it.event))).then_some(stop)
 }
 
-pub(super) fn down_at(case: &Case, event: usize) -> Servers {
-    case.run.speakers.iter().filter(|it| stop_before(case, *it, event).is_some()).collect()
+/// Returns the servers that were down at `event`.
+pub(super) fn down_at(cx: &RunContext, event: usize) -> Servers {
+    cx.run.speakers.iter().filter(|it| stop_before(cx, *it, event).is_some()).collect()
 }
 
 /// States which of `servers` had stopped before `event`.
-pub(super) fn stops(case: &Case, servers: Servers, event: usize) -> Option<Statement> {
-    let stops = servers.iter().filter_map(|it| Some((it, stop_before(case, it, event)?)));
+pub(super) fn stops(cx: &RunContext, servers: Servers, event: usize) -> Option<Statement> {
+    let stops = servers.iter().filter_map(|it| Some((it, stop_before(cx, it, event)?)));
     let (servers, events): (Servers, Vec<_>) = stops.unzip();
-    (!events.is_empty()).then(|| statement(format!("{} had stopped.", case.names(servers)), events))
+    (!events.is_empty()).then(|| statement(format!("{} had stopped.", cx.names(servers)), events))
 }
 
-pub(super) fn majority_down(case: &Case) -> Option<Explanation> {
-    let down = case.stopped();
-    if !case.is_blocking(down) || case.has_shut_down() {
+/// Reports that too many servers are stopped at the end to leave a majority.
+pub(super) fn majority_down(cx: &RunContext) -> Option<Explanation> {
+    let down = cx.stopped();
+    if !cx.is_blocking(down) || cx.has_shut_down() {
         return None;
     }
-    let text = format!("{} stopped, which leaves no majority.", case.names(down));
-    let events = down.iter().filter_map(|server| case.history.member(server).stopped);
+    let text = format!("{} stopped, which leaves no majority.", cx.names(down));
+    let events = down.iter().filter_map(|server| cx.history.member(server).stopped);
     let shown = vec![statement(text.clone(), events)];
-    let explanation = Explanation::new(case, CauseKind::MajorityLost, text, shown);
+    let explanation = Explanation::new(cx, CauseKind::MajorityLost, text, shown);
     Some(
         explanation.advising(
             "Start them again. If they were not stopped on purpose, read their last lines.",
@@ -47,8 +50,8 @@ pub(super) fn majority_down(case: &Case) -> Option<Explanation> {
 }
 
 /// Reports the peers that a running server still cannot reach at the end.
-pub(super) fn unreachable(case: &Case) -> Option<Explanation> {
-    let history = case.history;
+pub(super) fn unreachable(cx: &RunContext) -> Option<Explanation> {
+    let history = cx.history;
     let (mut peers, mut speakers, mut events) =
         (Servers::default(), Servers::default(), Vec::new());
     let mut seen = Servers::default();
@@ -58,9 +61,9 @@ pub(super) fn unreachable(case: &Case) -> Option<Explanation> {
         let is_lasting = own.unreachable.contains(peer) && own.stopped.is_none();
         // A peer that keeps printing may be reachable again without a line that says so.
         let is_gone = other.stopped.is_none()
-            && other.last_heard < Some(warning.event)
+            && other.last_seen_by_peer < Some(warning.event)
             && other.last_event.is_none_or(|last| {
-                case.elapsed_us(last, case.last_event()) > GONE_US && last < warning.event
+                cx.elapsed_us(last, cx.last_event()) > GONE_US && last < warning.event
             });
         if is_lasting && is_gone && !seen.contains(peer) {
             peers.insert(peer);
@@ -69,62 +72,60 @@ pub(super) fn unreachable(case: &Case) -> Option<Explanation> {
         }
         seen.insert(peer);
     }
-    let verb = match peers.len() {
-        0 => return None,
-        1 => "is",
-        _ => "are",
-    };
-    let text = format!("{} could not reach {}.", case.names(speakers), case.names(peers));
+    if peers.is_empty() {
+        return None;
+    }
+    let verb = plural(peers.len(), "is", "are");
+    let text = format!("{} could not reach {}.", cx.names(speakers), cx.names(peers));
     let shown = vec![statement(text.clone(), events)];
-    let explanation = Explanation::new(case, CauseKind::Unreachable, text, shown);
-    Some(explanation.suggesting(format!("{} {verb} down or cut off.", case.names(peers))))
+    let explanation = Explanation::new(cx, CauseKind::Unreachable, text, shown);
+    Some(explanation.suggesting(format!("{} {verb} down or cut off.", cx.names(peers))))
 }
 
 /// Reports a candidate that was many terms ahead of a voter but had an older log.
-pub(super) fn far_ahead(case: &Case) -> Option<Explanation> {
-    let outdated =
-        case.history.answers.iter().filter(|it| it.refusal == Some(Refusal::OutdatedLog));
+pub(super) fn far_ahead(cx: &RunContext) -> Option<Explanation> {
+    let outdated = cx.history.answers.iter().filter(|it| it.refusal == Some(Refusal::OutdatedLog));
     let outdated: BTreeMap<_, _> =
         outdated.map(|it| ((it.voter, it.candidate, it.term), it.event)).collect();
-    case.history.warnings.iter().rev().find_map(|warning| {
+    cx.history.warnings.iter().rev().find_map(|warning| {
         let WarningKind::FarAhead { peer, term, former } = warning.kind else { return None };
         let refusal = *outdated.get(&(warning.server, Some(peer), term))?;
-        let (name, voter) = (case.name(peer), case.name(warning.server));
-        let lead = format!("{} {}s ahead", term - former, case.term_word());
+        let (name, voter) = (cx.name(peer), cx.name(warning.server));
+        let lead = format!("{} {}s ahead", term - former, cx.term_word());
         let text = format!(
             "{name} made {voter} leave{} for{}, although its log was behind.",
-            case.term(former),
-            case.term(term)
+            cx.term(former),
+            cx.term(term)
         );
         let shown = vec![statement(text, [warning.event, refusal])];
         let summary = format!("{name} arrived {lead}, with an older log.");
-        let is_current = case.last_era().leadership.is_none_or(|it| it.begin < warning.event);
-        let explanation = Explanation::new(case, CauseKind::DisruptiveServer, summary, shown);
-        let suggestion = format!("{name} was out of touch, and kept standing for election.");
+        let is_current = cx.last_period().leadership.is_none_or(|it| it.begin < warning.event);
+        let explanation = Explanation::new(cx, CauseKind::DisruptiveServer, summary, shown);
+        let suggestion = format!("{name} had lost contact, and kept starting elections.");
         Some(explanation.suggesting(suggestion).current_if(is_current))
     })
 }
 
-pub(super) fn empty_disk(case: &Case) -> Option<Explanation> {
-    let history = case.history;
+/// Reports servers that restarted without their saved state.
+pub(super) fn empty_disk(cx: &RunContext) -> Option<Explanation> {
+    let history = cx.history;
     let emptied = history.restarts.iter().filter_map(|it| Some((it, it.lost?)));
     let (mut shown, mut servers) = (Vec::new(), Servers::default());
     let mut latest = None;
     for (restart, (term, before)) in emptied {
         if !servers.contains(restart.server) && shown.len() < 3 {
-            let (name, word) = (case.name(restart.server), case.term_word());
+            let (name, word) = (cx.name(restart.server), cx.term_word());
             let text = format!(
-                "{name} had reached {word} {term}, and came back with {word} 0 and no entries."
+                "{name} had reached {word} {term}, and restarted with {word} 0 and no entries."
             );
             shown.push(statement(text, [restart.event, before]));
         }
         servers.insert(restart.server);
         latest = Some(restart.event);
     }
-    let mut summary = format!("{} came back with an empty disk.", case.names(servers));
+    let mut summary = format!("{} restarted with an empty disk.", cx.names(servers));
     if let Some(loss) = history.warnings_of(WarningKind::DataLoss).next_back() {
-        let text =
-            format!("{} found that entries it should have are gone.", case.name(loss.server));
+        let text = format!("{} found that entries it should have are gone.", cx.name(loss.server));
         if shown.is_empty() {
             summary.clone_from(&text);
         }
@@ -135,51 +136,53 @@ pub(super) fn empty_disk(case: &Case) -> Option<Explanation> {
     if let Some(restart) = history.restarts.iter().rfind(|it| it.lost.is_some()) {
         let mut votes = history.answers.iter().filter(|it| it.refusal.is_none() && !it.is_pre_vote);
         let vote = votes.find(|it| it.voter == restart.server && it.event > restart.event);
-        let name = case.name(restart.server);
+        let name = cx.name(restart.server);
         shown.extend(match (vote, history.member(restart.server).stopped) {
             (Some(vote), _) => Some(statement(
-                format!("{name} then voted{}.", case.in_terms([vote.term])),
+                format!("{name} then voted{}.", cx.in_terms([vote.term])),
                 [vote.event],
             )),
             (None, Some(stop)) if history.format == Format::Etcd => {
-                Some(statement(format!("{name} {} before it voted.", case.stop_verb(stop)), [stop]))
+                Some(statement(format!("{name} {} before it voted.", cx.stop_verb(stop)), [stop]))
             }
             _ => None,
         });
     }
-    let is_current = case.last_era().leadership.is_none_or(|it| it.begin <= latest);
-    let explanation = Explanation::new(case, CauseKind::EmptyDisk, summary, shown).suggesting(
+    let is_current = cx.last_period().leadership.is_none_or(|it| it.begin <= latest);
+    let explanation = Explanation::new(cx, CauseKind::EmptyDisk, summary, shown).suggesting(
         "The saved state was lost. A server that has forgotten its votes and entries can help to \
          elect a second leader, or one without committed entries.",
     );
     Some(explanation.current_if(is_current))
 }
 
-pub(super) fn cluster_mismatch(case: &Case) -> Option<Explanation> {
-    let mut warnings = case.history.warnings_of(WarningKind::ClusterMismatch);
-    let names = case.names(warnings.clone().map(|warning| warning.server).collect());
-    let text = format!("{names} met a peer with another cluster's ID.");
+/// Reports servers that contacted a peer of another cluster.
+pub(super) fn cluster_mismatch(cx: &RunContext) -> Option<Explanation> {
+    let mut warnings = cx.history.warnings_of(WarningKind::ClusterMismatch);
+    let names = cx.names(warnings.clone().map(|warning| warning.server).collect());
+    let text = format!("{names} contacted a peer with a different cluster ID.");
     let shown = vec![statement(text.clone(), [warnings.next()?.event])];
-    Some(Explanation::new(case, CauseKind::ClusterMismatch, text, shown).suggesting(
+    Some(Explanation::new(cx, CauseKind::ClusterMismatch, text, shown).suggesting(
         "The servers were bootstrapped separately, or one still has the data of an earlier cluster.",
     ))
 }
 
 /// Reports servers that cannot start an election. They also print this while waiting to join, so it
 /// counts only if no leader follows.
-pub(super) fn not_a_voter(case: &Case) -> Option<Explanation> {
-    let era = case.last_era();
-    let since = era.leadership.map_or(0, |leadership| leadership.alive);
-    let stands = |server, event| {
-        era.failed.last().is_some_and(|it| it.candidate == server && it.begin > event)
+pub(super) fn not_a_voter(cx: &RunContext) -> Option<Explanation> {
+    let period = cx.last_period();
+    let since = period.leadership.map_or(0, |leadership| leadership.last_active);
+    let starts_election = |server, event| {
+        period.failed.last().is_some_and(|it| it.candidate == server && it.begin > event)
     };
-    let warnings = case.history.warnings_of(WarningKind::NotAVoter);
-    let mut warnings = warnings.filter(|it| it.event > since && !stands(it.server, it.event));
-    let names = case.names(warnings.clone().map(|warning| warning.server).collect());
-    let first = warnings.next().filter(|_| case.incumbent().is_none())?;
-    let text = format!("{names} did not stand for election, being no voter or knowing no peers.");
+    let warnings = cx.history.warnings_of(WarningKind::NotAVoter);
+    let mut warnings =
+        warnings.filter(|it| it.event > since && !starts_election(it.server, it.event));
+    let names = cx.names(warnings.clone().map(|warning| warning.server).collect());
+    let first = warnings.next().filter(|_| cx.current_leader().is_none())?;
+    let text = format!("{names} did not start an election (not a voter, or no known peers).");
     let shown = vec![statement(text.clone(), [first.event])];
-    let explanation = Explanation::new(case, CauseKind::NotAVoter, text, shown);
+    let explanation = Explanation::new(cx, CauseKind::NotAVoter, text, shown);
     Some(
         explanation
             .suggesting("The cluster was never bootstrapped, or the server was removed from it."),

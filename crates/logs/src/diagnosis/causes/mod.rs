@@ -4,17 +4,17 @@
 
 mod advice;
 mod commit;
-mod downfall;
+mod leader_loss;
 mod leaders;
 mod members;
 mod silence;
 mod tally;
 mod votes;
 
-pub(super) use downfall::LeaderLoss;
+pub(super) use leader_loss::LeaderLoss;
 pub(super) use tally::attempts;
 
-use super::case::{Case, sentence};
+use super::run_context::{RunContext, capitalize_anonymous};
 use super::{Cause, CauseKind, Statement};
 use std::collections::BTreeSet;
 
@@ -34,37 +34,36 @@ pub(super) struct Explanation {
 
 /// Classifies how the leadership of each leader period ended. An element is `None` if the period
 /// has no leadership, or if it has not ended.
-pub(super) fn downfalls(case: &Case) -> Vec<Option<LeaderLoss>> {
-    downfall::of_eras(case)
+pub(super) fn losses(cx: &RunContext) -> Vec<Option<LeaderLoss>> {
+    leader_loss::of_periods(cx)
 }
 
 /// Returns the explanations, most important first.
-pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Explanation> {
-    let mut found =
-        if case.may_miss_victories { Vec::new() } else { votes::explain(case, downfalls) };
-    let mut of_leaders = leaders::explain(case, downfalls);
+pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Explanation> {
+    let mut found = if cx.may_miss_victories { Vec::new() } else { votes::explain(cx, losses) };
+    let mut of_leaders = leaders::explain(cx, losses);
     of_leaders.retain(|it| found.iter().all(|known| known.cause.kind != it.cause.kind));
     found.extend(of_leaders);
     let has =
         |found: &[Explanation], kind| found.iter().any(|it| it.is_current && it.cause.kind == kind);
     if !has(&found, CauseKind::MajorityLost) {
-        found.extend(members::majority_down(case).or_else(|| commit::stalled(case)));
+        found.extend(members::majority_down(cx).or_else(|| commit::stalled(cx)));
     }
     let about_peers = [CauseKind::Unanswered, CauseKind::MajorityLost, CauseKind::Unreachable];
     if !about_peers.into_iter().any(|kind| has(&found, kind)) {
-        found.extend(members::unreachable(case));
+        found.extend(members::unreachable(cx));
     }
     if found.iter().all(|it| it.cause.kind != CauseKind::DisruptiveServer) {
-        found.extend(members::far_ahead(case));
+        found.extend(members::far_ahead(cx));
     }
-    found.extend(members::empty_disk(case));
-    found.extend(members::cluster_mismatch(case));
-    found.extend(members::not_a_voter(case));
-    let is_failing = case.incumbent().is_none()
+    found.extend(members::empty_disk(cx));
+    found.extend(members::cluster_mismatch(cx));
+    found.extend(members::not_a_voter(cx));
+    let is_failing = cx.current_leader().is_none()
         || has(&found, CauseKind::MajorityLost)
         || has(&found, CauseKind::CommitStalled);
     // A leader often transfers leadership in order to shut down, and is then unreachable.
-    let is_handed_over = matches!(downfalls, [.., Some(LeaderLoss::Transfer), None]);
+    let is_handed_over = matches!(losses, [.., Some(LeaderLoss::Transfer), None]);
     found.sort_by_key(|it| {
         let is_expected = is_handed_over && it.cause.kind == CauseKind::Unreachable;
         (is_failing && !it.is_current, is_expected, rank(it.cause.kind))
@@ -95,8 +94,8 @@ fn rank(kind: CauseKind) -> u8 {
 }
 
 impl Explanation {
-    fn new(case: &Case, kind: CauseKind, summary: String, shown: Vec<Statement>) -> Self {
-        let next_step = advice::next_step(kind, case.history.format);
+    fn new(cx: &RunContext, kind: CauseKind, summary: String, shown: Vec<Statement>) -> Self {
+        let next_step = advice::next_step(kind, cx.history.format);
         Self {
             cause: Cause { kind, shown, suggests: None, next_step },
             summary,
@@ -106,7 +105,7 @@ impl Explanation {
     }
 
     fn suggesting(mut self, text: impl Into<String>) -> Self {
-        self.cause.suggests = Some(sentence(text.into()));
+        self.cause.suggests = Some(capitalize_anonymous(text.into()));
         self
     }
 

@@ -1,8 +1,8 @@
 //! Counts the votes and refusals of each failed election round, and classifies why it failed.
 
 use super::silence;
-use crate::diagnosis::case::Case;
 use crate::diagnosis::history::{Answer, Round};
+use crate::diagnosis::run_context::RunContext;
 use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{Format, Refusal, Server, Servers};
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Candidates that start elections within this time cannot have received each other's requests.
 const SIMULTANEOUS_US: u64 = 20_000;
 
+/// The reason why a round failed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Failure {
     Unanswered,
@@ -19,9 +20,10 @@ pub(super) enum Failure {
     Split,
     Uncounted,
     /// The voters still have a leader, but the candidate has lost contact with it.
-    LeaderUnheard,
+    CandidateLostLeader,
 }
 
+/// The replies to one failed round.
 pub(super) struct Tally<'a> {
     pub round: &'a Round,
     pub grants: Vec<&'a Answer>,
@@ -46,30 +48,30 @@ pub(in crate::diagnosis) fn attempts<'a>(rounds: impl Iterator<Item = &'a Round>
 
 /// Tallies the failed rounds of a period. `is_cut_off` means that the servers are known to have
 /// lost contact.
-pub(super) fn of_era<'a>(
-    case: &Case<'a>,
-    era: &LeaderPeriod<'a>,
+pub(super) fn of_period<'a>(
+    cx: &RunContext<'a>,
+    period: &LeaderPeriod<'a>,
     is_cut_off: bool,
 ) -> Vec<Tally<'a>> {
     let mut rivals: BTreeMap<u32, Vec<&Round>> = BTreeMap::new();
-    for round in era.failed.iter().filter(|it| it.term > 0 && !it.is_pre_vote && it.is_own) {
+    for round in period.failed.iter().filter(|it| it.term > 0 && !it.is_pre_vote && it.is_own) {
         rivals.entry(round.term).or_default().push(round);
     }
     let is_simultaneous = |round: &Round| match rivals.get(&round.term).map(Vec::as_slice) {
-        Some([first, .., last]) if case.history.shows.times && !is_cut_off => {
+        Some([first, .., last]) if cx.history.shows.times && !is_cut_off => {
             first.candidate != last.candidate
-                && case.elapsed_us(first.begin, last.begin) <= SIMULTANEOUS_US
+                && cx.elapsed_us(first.begin, last.begin) <= SIMULTANEOUS_US
         }
         _ => false,
     };
-    let unheard = era.leadership.map(|it| silence::dropouts(case, it)).unwrap_or_default();
-    let won = era.next.map(|next| next.term);
+    let dropouts = period.leadership.map(|it| silence::dropouts(cx, it)).unwrap_or_default();
+    let won = period.next.map(|next| next.term);
     let mut unanswered = BTreeSet::new();
-    let tallies = era.failed.iter().map(|round| {
-        let mut tally = count(case, round);
+    let tallies = period.failed.iter().map(|round| {
+        let mut tally = count(cx, round);
         // A round lost to the term's winner needs no explanation.
         if round.is_pre_vote || round.term == 0 || Some(round.term) != won {
-            tally.failure = classify(case, &tally, !round.is_pre_vote && is_simultaneous(round));
+            tally.failure = classify(cx, &tally, !round.is_pre_vote && is_simultaneous(round));
         }
         // A voter's lines alone do not show that the candidate it voted for lost too.
         if tally.failure == Some(Failure::Split)
@@ -79,9 +81,9 @@ pub(super) fn of_era<'a>(
             tally.failure = None;
         }
         if tally.failure == Some(Failure::Refused(Refusal::HasLeader))
-            && unheard.contains(round.candidate)
+            && dropouts.contains(round.candidate)
         {
-            tally.failure = Some(Failure::LeaderUnheard);
+            tally.failure = Some(Failure::CandidateLostLeader);
         }
         // A round that the end of the log cuts short is assumed to fail like those before it.
         if unanswered.remove(&round.candidate) && !round.is_over && round.answers.is_empty() {
@@ -101,11 +103,11 @@ pub(super) fn of_era<'a>(
     tallies.collect()
 }
 
-fn count<'a>(case: &Case<'a>, round: &'a Round) -> Tally<'a> {
+fn count<'a>(cx: &RunContext<'a>, round: &'a Round) -> Tally<'a> {
     let mut by_voter: BTreeMap<Server, &Answer> = BTreeMap::new();
     // A grant outranks a refusal, and the voter's line is more informative than the candidate's.
     let weight = |it: &Answer| (it.refusal.is_none(), it.refusal != Some(Refusal::Unstated));
-    for answer in case.history.answers_to(round) {
+    for answer in cx.history.answers_to(round) {
         let known = by_voter.entry(answer.voter).or_insert(answer);
         if weight(answer) > weight(known) {
             *known = answer;
@@ -114,14 +116,14 @@ fn count<'a>(case: &Case<'a>, round: &'a Round) -> Tally<'a> {
     let peers = round.asked.iter().chain(round.unreachable.iter()).chain(round.down.iter());
     let silent = peers
         .filter(|it| *it != round.candidate && !by_voter.contains_key(it))
-        .filter(|it| is_silent(case, round, *it))
+        .filter(|it| is_silent(cx, round, *it))
         .collect();
     let (grants, refusals) = by_voter.into_values().partition(|it| it.refusal.is_none());
     Tally { round, grants, refusals, silent, failure: None }
 }
 
-fn is_silent(case: &Case, round: &Round, voter: Server) -> bool {
-    let (history, shows) = (case.history, case.history.shows);
+fn is_silent(cx: &RunContext, round: &Round, voter: Server) -> bool {
+    let (history, shows) = (cx.history, cx.history.shows);
     if round.unreachable.contains(voter) || round.down.contains(voter) {
         return true;
     }
@@ -131,19 +133,19 @@ fn is_silent(case: &Case, round: &Round, voter: Server) -> bool {
     let missed_term =
         shows.follower_terms && round.term > 0 && member.terms.binary_search(&round.term).is_err();
     let voter_prints = !history.format.is_production()
-        && case.is_recorded(voter, round.begin)
+        && cx.is_recorded(voter, round.begin)
         && shows.grants_sent
         && !round.is_pre_vote
         && (shows.denials_sent || missed_term);
     round.is_over && (candidate_prints || voter_prints)
 }
 
-fn classify(case: &Case, tally: &Tally, is_simultaneous: bool) -> Option<Failure> {
+fn classify(cx: &RunContext, tally: &Tally, is_simultaneous: bool) -> Option<Failure> {
     let Tally { round, grants, refusals, silent, .. } = tally;
-    let is_production = case.history.format.is_production();
-    let size = round.size.or(case.history.size);
+    let is_production = cx.history.format.is_production();
+    let size = round.size.or(cx.history.size);
     if size.is_some_and(|size| grants.len() + 1 >= size.quorum) {
-        let would_show = !is_production && case.history.shows.victories || case.prints_own_lines();
+        let would_show = !is_production && cx.history.shows.victories || cx.has_exact_format();
         let is_lost = round.is_own && round.is_over && !round.is_pre_vote;
         return (would_show && is_lost).then_some(Failure::Uncounted);
     }
@@ -154,7 +156,7 @@ fn classify(case: &Case, tally: &Tally, is_simultaneous: bool) -> Option<Failure
     }
     let reason = |answer: &&Answer| match answer.refusal? {
         Refusal::AlreadyVoted => Some(Failure::Split),
-        Refusal::Unstated if is_without_reason(case, round, answer) => {
+        Refusal::Unstated if is_without_reason(cx, round, answer) => {
             Some(Failure::RefusedWithoutReason)
         }
         Refusal::Unstated => None,
@@ -170,10 +172,11 @@ fn classify(case: &Case, tally: &Tally, is_simultaneous: bool) -> Option<Failure
     refusals.iter().filter_map(reason).min().or(by_timing).or(unstated).or(failed_send)
 }
 
-fn is_without_reason(case: &Case, round: &Round, answer: &Answer) -> bool {
+fn is_without_reason(cx: &RunContext, round: &Round, answer: &Answer) -> bool {
     // The log must show all votes and entries, and the voter must have entered the term.
-    let is_exact = case.prints_own_lines()
-        && (case.history.shows.grants_sent || case.history.leaderships.is_empty());
-    let is_behind = answer.free_with.zip(round.log_end).is_some_and(|(own, other)| own <= other);
+    let is_exact = cx.has_exact_format()
+        && (cx.history.shows.grants_sent || cx.history.leaderships.is_empty());
+    let is_behind =
+        answer.voter_log_end.zip(round.log_end).is_some_and(|(own, other)| own <= other);
     is_exact && is_behind && answer.term == round.term
 }

@@ -3,10 +3,11 @@
 
 use super::tally::{self, Failure, Tally, attempts};
 use super::{Explanation, LeaderLoss, advice};
-use crate::diagnosis::case::{Case, capitalized, repeatedly, statement};
 use crate::diagnosis::history::{Answer, WarningKind};
+use crate::diagnosis::run_context::{RunContext, repeatedly, statement};
 use crate::diagnosis::timeline::LeaderPeriod;
 use crate::{CauseKind, Refusal, Servers};
+use raftbank_text::{capitalize, plural};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -16,24 +17,25 @@ const REPEATED: usize = 3;
 /// A new cluster may spend this many terms waiting for its servers to start.
 const FIRST_TERMS: u32 = 2;
 
-pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Explanation> {
+/// Returns one explanation for each kind of recurring election failure, most frequent first.
+pub(super) fn explain(cx: &RunContext, losses: &[Option<LeaderLoss>]) -> Vec<Explanation> {
     let mut groups: BTreeMap<Failure, (bool, Vec<Tally>)> = BTreeMap::new();
-    for (era, downfall) in case.eras.iter().zip(downfalls) {
-        if matches!(downfall, Some(LeaderLoss::Disrupted(_))) && era.next.is_some() {
+    for (period, loss) in cx.leader_periods.iter().zip(losses) {
+        if matches!(loss, Some(LeaderLoss::Disrupted(_))) && period.next.is_some() {
             continue;
         }
-        let is_cut_off = matches!(downfall, Some(LeaderLoss::MajorityLost { .. }));
-        let mut of_era: BTreeMap<Failure, Vec<Tally>> = BTreeMap::new();
-        for tally in tally::of_era(case, era, is_cut_off) {
+        let is_cut_off = matches!(loss, Some(LeaderLoss::MajorityLost { .. }));
+        let mut of_period: BTreeMap<Failure, Vec<Tally>> = BTreeMap::new();
+        for tally in tally::of_period(cx, period, is_cut_off) {
             if let Some(failure) = tally.failure {
-                of_era.entry(failure).or_default().push(tally);
+                of_period.entry(failure).or_default().push(tally);
             }
         }
-        of_era.retain(|failure, tallies| is_trouble(case, era, *failure, tallies));
-        for (failure, tallies) in of_era {
+        of_period.retain(|failure, tallies| is_trouble(cx, period, *failure, tallies));
+        for (failure, tallies) in of_period {
             let group = groups.entry(failure).or_default();
             // Failures at the end of the run are reported without the earlier ones.
-            if era.next.is_none() {
+            if period.next.is_none() {
                 *group = (true, Vec::new());
             }
             group.1.extend(tallies);
@@ -43,28 +45,28 @@ pub(super) fn explain(case: &Case, downfalls: &[Option<LeaderLoss>]) -> Vec<Expl
     groups.sort_by_key(|(_, (_, tallies))| Reverse(tallies.len()));
     let explanations = groups.into_iter().map(|(failure, (is_current, tallies))| {
         let explanation = match failure {
-            Failure::Unanswered => unanswered(case, &tallies),
-            Failure::Refused(reason) => refused(case, &tallies, Some(reason)),
-            Failure::RefusedWithoutReason => refused(case, &tallies, None),
-            Failure::LeaderUnheard => leader_unheard(case, &tallies),
-            Failure::Split => split(case, &tallies),
-            Failure::Uncounted => uncounted(case, &tallies),
+            Failure::Unanswered => unanswered(cx, &tallies),
+            Failure::Refused(reason) => refused(cx, &tallies, Some(reason)),
+            Failure::RefusedWithoutReason => refused(cx, &tallies, None),
+            Failure::CandidateLostLeader => candidate_lost_leader(cx, &tallies),
+            Failure::Split => split(cx, &tallies),
+            Failure::Uncounted => uncounted(cx, &tallies),
         };
         explanation.current_if(is_current)
     });
     explanations.collect()
 }
 
-fn is_trouble(case: &Case, era: &LeaderPeriod, failure: Failure, tallies: &[Tally]) -> bool {
-    let is_startup = era.leadership.is_none()
-        && era.next.is_some()
-        && era.failed.first().is_some_and(|round| round.term <= FIRST_TERMS);
-    if is_startup && failure == Failure::Unanswered || tallies.len() * 4 < era.failed.len() {
+fn is_trouble(cx: &RunContext, period: &LeaderPeriod, failure: Failure, tallies: &[Tally]) -> bool {
+    let is_startup = period.leadership.is_none()
+        && period.next.is_some()
+        && period.failed.first().is_some_and(|round| round.term <= FIRST_TERMS);
+    if is_startup && failure == Failure::Unanswered || tallies.len() * 4 < period.failed.len() {
         return false;
     }
     // An operator's excerpt may hold a single round of a long outage.
-    let is_open = era.next.is_none() && case.incumbent().is_none() && !case.has_shut_down();
-    let is_excerpt = case.history.format.is_production() && (is_open || era.skips_terms());
+    let is_open = period.next.is_none() && cx.current_leader().is_none() && !cx.has_shut_down();
+    let is_excerpt = cx.history.format.is_production() && (is_open || period.skips_terms());
     is_excerpt || attempts(tallies.iter().map(|tally| tally.round)) >= REPEATED
 }
 
@@ -72,18 +74,22 @@ fn candidates(tallies: &[Tally]) -> Servers {
     tallies.iter().map(|tally| tally.round.candidate).collect()
 }
 
-fn in_terms(case: &Case, tallies: &[Tally]) -> String {
-    case.in_terms(tallies.iter().filter(|it| !it.round.is_pre_vote).map(|it| it.round.term))
+fn in_terms(cx: &RunContext, tallies: &[Tally]) -> String {
+    cx.in_terms(tallies.iter().filter(|it| !it.round.is_pre_vote).map(|it| it.round.term))
+}
+
+fn elections(tallies: &[Tally]) -> &'static str {
+    plural(tallies.len(), "an election", "elections")
 }
 
 /// Formats the start of a sentence, such as `S1 asked for votes 3 times`.
-fn asked(case: &Case, tallies: &[Tally]) -> String {
-    let what = if tallies.iter().all(|it| it.round.is_pre_vote) { "pre-votes" } else { "votes" };
-    format!("{} asked for {what}{}", case.names(candidates(tallies)), repeatedly(tallies.len()))
+fn asked(cx: &RunContext, tallies: &[Tally]) -> String {
+    let request = if tallies.iter().all(|it| it.round.is_pre_vote) { "pre-votes" } else { "votes" };
+    format!("{} asked for {request}{}", cx.names(candidates(tallies)), repeatedly(tallies.len()))
 }
 
-fn unanswered(case: &Case, tallies: &[Tally]) -> Explanation {
-    let history = case.history;
+fn unanswered(cx: &RunContext, tallies: &[Tally]) -> Explanation {
+    let history = cx.history;
     let silent: Servers = tallies.iter().flat_map(|tally| tally.silent.iter()).collect();
     let is_total = tallies.iter().all(|it| it.grants.is_empty() && it.refusals.is_empty());
     let is_everyone = tallies.iter().all(|it| {
@@ -91,14 +97,14 @@ fn unanswered(case: &Case, tallies: &[Tally]) -> Explanation {
         !it.round.asked.is_empty() && it.round.asked.is_subset(it.silent)
             || voters.is_some_and(|voters| it.silent.len() + 1 >= voters)
     });
-    let (asked, names) = (asked(case, tallies), case.names(silent));
+    let (asked, names) = (asked(cx, tallies), cx.names(silent));
     let outcome = match is_total && is_everyone {
         true => "got no answer".to_owned(),
         false => format!("got no answer from {names}"),
     };
     let requests = [&tallies[0], &tallies[tallies.len() - 1]];
     let requests = requests.map(|tally| tally.round.request.unwrap_or(tally.round.begin));
-    let text = format!("{asked}{} and {outcome}.", in_terms(case, tallies));
+    let text = format!("{asked}{} and {outcome}.", in_terms(cx, tallies));
     let mut shown = vec![statement(text, requests)];
 
     let unreachable = tallies.iter().flat_map(|it| it.round.unreachable.iter());
@@ -111,19 +117,19 @@ fn unanswered(case: &Case, tallies: &[Tally]) -> Explanation {
     });
     let failures: Vec<_> = failures.collect();
     if !failures.is_empty() {
-        shown.push(statement(format!("Messages to {} failed.", case.names(unreachable)), failures));
+        shown.push(statement(format!("Messages to {} failed.", cx.names(unreachable)), failures));
     }
     let down = tallies.iter().flat_map(|it| it.round.down.iter());
     let down: Servers = down.filter(|it| silent.contains(*it)).collect();
-    shown.extend(super::members::stops(case, down, requests[1]));
+    shown.extend(super::members::stops(cx, down, requests[1]));
 
     let summary = format!("{asked} and {outcome}.");
-    let explanation = Explanation::new(case, CauseKind::Unanswered, summary, shown);
+    let explanation = Explanation::new(cx, CauseKind::Unanswered, summary, shown);
     let others: Servers = silent.iter().filter(|it| !down.contains(*it)).collect();
     let is_running = |server| history.member(server).last_event > Some(requests[0]);
     let is_alive = |server| {
         let member = history.member(server);
-        member.last_event.max(member.last_heard) > Some(requests[1])
+        member.last_event.max(member.last_seen_by_peer) > Some(requests[1])
     };
     let gone: Servers = others.iter().filter(|it| !is_alive(*it)).collect();
     if others.is_empty() {
@@ -131,25 +137,25 @@ fn unanswered(case: &Case, tallies: &[Tally]) -> Explanation {
     } else if gone.is_empty() && !others.iter().all(is_running) {
         explanation.suggesting(format!(
             "{} ran afterwards, so the silence was temporary or only one way.",
-            case.names(others)
+            cx.names(others)
         ))
     } else if others.iter().all(is_running) {
         explanation.suggesting(format!(
-            "{} went on running, so the requests or their answers are lost or ignored.",
-            case.names(others)
+            "{} kept running, so the requests or their answers are lost or ignored.",
+            cx.names(others)
         ))
     } else {
-        let verb = if gone.len() == 1 { "is" } else { "are" };
-        explanation.suggesting(format!("{} {verb} down or cut off.", case.names(gone)))
+        let verb = plural(gone.len(), "is", "are");
+        explanation.suggesting(format!("{} {verb} down or cut off.", cx.names(gone)))
     }
 }
 
 /// Explains refused votes. `reason` is `None` if the log shows that there was no valid reason.
-fn refused(case: &Case, tallies: &[Tally], reason: Option<Refusal>) -> Explanation {
+fn refused(cx: &RunContext, tallies: &[Tally], reason: Option<Refusal>) -> Explanation {
     let refusals = tallies.iter().flat_map(|tally| &tally.refusals);
     let is_cited = |it: &&&Answer| it.refusal == Some(reason.unwrap_or(Refusal::Unstated));
     let cited: Vec<_> = refusals.filter(is_cited).collect();
-    let voters = case.names(cited.iter().map(|answer| answer.voter).collect());
+    let voters = cx.names(cited.iter().map(|answer| answer.voter).collect());
     let is_total = tallies.iter().all(|tally| tally.grants.is_empty() && tally.round.is_own)
         && tallies.len() > 1;
     let because = match reason {
@@ -160,8 +166,8 @@ fn refused(case: &Case, tallies: &[Tally], reason: Option<Refusal>) -> Explanati
         Some(_) => "",
         None => ", for no valid reason",
     };
-    let outcome = if is_total { ", and every answer was a refusal" } else { " and met refusals" };
-    let (asked, first) = (asked(case, tallies), tallies[0].round);
+    let outcome = if is_total { ", and every answer was a refusal" } else { " and got refusals" };
+    let (asked, first) = (asked(cx, tallies), tallies[0].round);
     let events = [cited[0].event, cited[cited.len() - 1].event];
     let count = repeatedly(cited.len());
     let why = match reason {
@@ -176,14 +182,14 @@ fn refused(case: &Case, tallies: &[Tally], reason: Option<Refusal>) -> Explanati
     };
     let mut shown = vec![statement(why, events)];
     if first.is_own {
-        let text = format!("{asked}{}{outcome}.", in_terms(case, tallies));
+        let text = format!("{asked}{}{outcome}.", in_terms(cx, tallies));
         shown.insert(0, statement(text, [first.request.unwrap_or(first.begin)]));
     }
     let summary = format!("{asked}{outcome}{because}.");
-    let explanation = Explanation::new(case, CauseKind::VotesRefused, summary, shown);
+    let explanation = Explanation::new(cx, CauseKind::VotesRefused, summary, shown);
     let Some(reason) = reason else {
         return explanation
-            .suggesting("The voters keep their vote of an earlier term, or compare logs wrongly.")
+            .suggesting("The voters keep their vote from an earlier term, or compare logs wrongly.")
             .advising(
                 "Check that votedFor is cleared whenever the term rises, and that a log that is \
                  equally up to date gets the vote (Raft paper, §5.4.1).",
@@ -198,62 +204,71 @@ fn refused(case: &Case, tallies: &[Tally], reason: Option<Refusal>) -> Explanati
         }
         _ => explanation,
     };
-    match advice::after_refusal(reason, case.history.format) {
+    match advice::after_refusal(reason, cx.history.format) {
         Some(advice) => explanation.advising(advice),
         None => explanation,
     }
 }
 
-fn leader_unheard(case: &Case, tallies: &[Tally]) -> Explanation {
-    let (names, first) = (case.names(candidates(tallies)), &tallies[0]);
+fn candidate_lost_leader(cx: &RunContext, tallies: &[Tally]) -> Explanation {
+    let (names, first) = (cx.names(candidates(tallies)), &tallies[0]);
     let summary = format!("{names} lost contact with a leader that the others kept.");
-    let stood =
-        format!("{names} stopped answering the leader, and stood{}.", in_terms(case, tallies));
+    let text = format!(
+        "{names} stopped answering the leader, and started {}{}.",
+        elections(tallies),
+        in_terms(cx, tallies)
+    );
     let refusals = first.refusals.iter().map(|answer| answer.event);
     let shown = vec![
-        statement(stood, [first.round.begin]),
+        statement(text, [first.round.begin]),
         statement("The others refused, since they still had that leader.".to_owned(), refusals),
     ];
-    Explanation::new(case, CauseKind::Unreachable, summary, shown)
+    Explanation::new(cx, CauseKind::Unreachable, summary, shown)
         .suggesting(format!("Messages from {names} arrive, but the leader's to {names} do not."))
 }
 
-fn split(case: &Case, tallies: &[Tally]) -> Explanation {
-    let terms = case.terms(tallies.iter().map(|tally| tally.round.term));
+fn split(cx: &RunContext, tallies: &[Tally]) -> Explanation {
+    let terms = cx.terms(tallies.iter().map(|tally| tally.round.term));
     let summary = format!(
         "The votes were split{}.",
         terms.as_ref().map_or(String::new(), |it| format!(" in {it}"))
     );
-    let names = case.names(candidates(tallies));
+    let names = cx.names(candidates(tallies));
     let first_term = tallies.iter().filter(|it| it.round.term == tallies[0].round.term);
     let text = match (terms, candidates(tallies).len()) {
         (Some(terms), 2..) => {
-            format!("{} had rival candidates and no winner: {names}.", capitalized(&terms))
+            format!("{} had rival candidates and no winner: {names}.", capitalize(&terms))
         }
-        _ => format!("{names} stood{} and did not win.", in_terms(case, tallies)),
+        _ => format!(
+            "{names} started {}{} and did not win.",
+            elections(tallies),
+            in_terms(cx, tallies)
+        ),
     };
     let mut shown = vec![statement(text, first_term.map(|tally| tally.round.begin))];
     let refusals = tallies.iter().flat_map(|tally| &tally.refusals);
     let refusals = refusals.filter(|it| it.refusal == Some(Refusal::AlreadyVoted));
     shown.extend(refusals.min_by_key(|it| it.is_received).map(|it| {
-        statement(format!("{} refused, having voted already.", case.name(it.voter)), [it.event])
+        statement(
+            format!("{} refused because it had already voted.", cx.name(it.voter)),
+            [it.event],
+        )
     }));
-    Explanation::new(case, CauseKind::SplitVotes, summary, shown)
-        .suggesting("The election timeouts are too alike, or too short for the network's delay.")
+    Explanation::new(cx, CauseKind::SplitVotes, summary, shown)
+        .suggesting("The election timeouts are too similar, or too short for the network's delay.")
 }
 
-fn uncounted(case: &Case, tallies: &[Tally]) -> Explanation {
-    let (names, first) = (case.names(candidates(tallies)), &tallies[0]);
+fn uncounted(cx: &RunContext, tallies: &[Tally]) -> Explanation {
+    let (names, first) = (cx.names(candidates(tallies)), &tallies[0]);
     let summary = format!(
-        "A majority voted for {names}{}, but no leader came of it.",
+        "A majority voted for {names}{}, but no leader was elected.",
         repeatedly(tallies.len())
     );
     let text =
-        format!("{names} had the votes of a majority{} and did not lead.", in_terms(case, tallies));
+        format!("{names} had the votes of a majority{} and did not lead.", in_terms(cx, tallies));
     let events = [first.round.begin].into_iter().chain(first.grants.iter().map(|it| it.event));
     let shown = vec![statement(text, events)];
-    Explanation::new(case, CauseKind::VotesUncounted, summary, shown).suggesting(
-        "The answers are lost, come after the next timeout, or are not counted; or the victory is \
-         not printed.",
+    Explanation::new(cx, CauseKind::VotesUncounted, summary, shown).suggesting(
+        "The answers are lost, come after the next timeout, or are not counted; or the win is not logged.",
     )
 }

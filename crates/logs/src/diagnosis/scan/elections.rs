@@ -16,7 +16,7 @@ impl Scan<'_> {
             term,
             is_pre_vote: false,
             refusal,
-            free_with: None,
+            voter_log_end: None,
             is_received: voter != server,
         };
         let pre_vote = |voter, candidate, refusal| Answer {
@@ -29,9 +29,14 @@ impl Scan<'_> {
         };
         match (event.what, context.detail) {
             (_, Some(Detail::PreCandidate { term })) => {
-                self.stand(at, server, if term == 0 { 0 } else { term.saturating_add(1) }, true);
+                self.begin_round(
+                    at,
+                    server,
+                    if term == 0 { 0 } else { term.saturating_add(1) },
+                    true,
+                );
             }
-            (EventKind::Timeout { term }, _) => self.stand(at, server, term, false),
+            (EventKind::Timeout { term }, _) => self.begin_round(at, server, term, false),
             (EventKind::Follow { .. }, _) => self.close_round(server),
             (EventKind::Sent(Message { peer, content: Content::Vote { term, last }, .. }), _) => {
                 let round = self.ask(at, server, peer, term, false);
@@ -74,14 +79,14 @@ impl Scan<'_> {
     }
 
     /// Begins a round, unless the line only adds information about the current one.
-    fn stand(&mut self, at: usize, server: Server, term: u32, is_pre_vote: bool) {
+    fn begin_round(&mut self, at: usize, server: Server, term: u32, is_pre_vote: bool) {
         let format = self.history.format;
         if !is_pre_vote && term > 0 {
             self.state(server).vote = Some((term, server));
         }
         if let Some(round) = self.state(server).round {
             let round = &mut self.history.rounds[round];
-            let is_next_line = self.history.members[server.place()].last_event == Some(round.begin);
+            let is_next_line = self.history.members[server.index()].last_event == Some(round.begin);
             let is_same_term = term > 0 && term == round.term;
             let is_same = match (round.is_pre_vote, is_pre_vote) {
                 (true, true) => false,
@@ -106,7 +111,7 @@ impl Scan<'_> {
             round.unreachable = member.unreachable;
         }
         let shows_heartbeats = member.shows_heartbeats && self.history.shows.times;
-        let state = &mut self.states[server.place()];
+        let state = &mut self.states[server.index()];
         let heartbeat = state.heartbeats.take_fresh(self.log.events[at].at_us);
         round.fresh_heartbeat = heartbeat.filter(|_| shows_heartbeats);
         state.round = Some(self.history.rounds.len());
@@ -127,7 +132,7 @@ impl Scan<'_> {
             }
             Some(round) if pre && round.is_pre_vote && !round.asked.contains(to) => {}
             Some(round) if !pre && !round.is_pre_vote && term <= round.term => {}
-            _ => self.stand(at, server, term, pre),
+            _ => self.begin_round(at, server, term, pre),
         }
         let round = self.state(server).last_round.expect("a round has begun");
         let round = &mut self.history.rounds[round];
@@ -149,7 +154,7 @@ impl Scan<'_> {
         if answer.candidate.is_some_and(|it| it == answer.voter || is_alias(it)) {
             return;
         }
-        let state = &self.states[answer.voter.place()];
+        let state = &self.states[answer.voter.index()];
         if answer.refusal == Some(Refusal::Unstated) && !answer.is_received {
             let has_voted = state.vote.is_some_and(|(term, chosen)| {
                 term > 0 && term == answer.term && Some(chosen) != answer.candidate
@@ -157,13 +162,13 @@ impl Scan<'_> {
             if has_voted {
                 answer.refusal = Some(Refusal::AlreadyVoted);
             } else {
-                answer.free_with = state.log_end;
+                answer.voter_log_end = state.log_end;
             }
         }
         if answer.refusal == Some(Refusal::HasLeader)
             && let Some(leadership) = state.leading
         {
-            self.confirm(answer.event, leadership);
+            self.mark_active(answer.event, leadership);
         }
         self.history.answers.push(answer);
     }
@@ -178,11 +183,11 @@ pub(super) fn attach_answers(log: &Log, history: &mut History) {
         if !round.is_pre_vote && round.term > 0 {
             by_term.insert((round.term, round.candidate), position);
         }
-        by_candidate[round.candidate.place()].push(position);
+        by_candidate[round.candidate.index()].push(position);
     }
     for (position, answer) in answers.iter_mut().enumerate() {
         let Some(candidate) = answer.candidate else { continue };
-        let own = &by_candidate[candidate.place()];
+        let own = &by_candidate[candidate.index()];
         let earlier = &own[..own.partition_point(|it| rounds[*it].begin <= answer.event)];
         let latest = earlier.last();
         let round = match (by_term.get(&(answer.term, candidate)).copied(), latest.copied()) {
@@ -206,7 +211,7 @@ pub(super) fn attach_answers(log: &Log, history: &mut History) {
                     let reason = if is_ahead { Refusal::StaleTerm } else { Refusal::HasLeader };
                     // Free text may give the term from before the request.
                     let is_exact = is_ahead || history.format != Format::Prose;
-                    (answer.refusal, answer.free_with) =
+                    (answer.refusal, answer.voter_log_end) =
                         (Some(if is_exact { reason } else { Refusal::Unstated }), None);
                 }
                 round
@@ -226,7 +231,7 @@ pub(super) fn attach_answers(log: &Log, history: &mut History) {
         if !answer.is_pre_vote || round.is_pre_vote || history.format == Format::HashiCorp {
             round.answers.push(position);
         }
-        if answer.free_with.zip(round.log_end).is_some_and(|(own, offered)| own > offered) {
+        if answer.voter_log_end.zip(round.log_end).is_some_and(|(own, offered)| own > offered) {
             answer.refusal = Some(Refusal::OutdatedLog);
         }
     }

@@ -76,13 +76,13 @@ impl Scan<'_> {
         }
         // Production leaders step down without a majority, so any line of theirs shows that they
         // still lead.
-        let is_sign =
+        let shows_leadership =
             context.format.is_production() || matches!(event.what, EventKind::Commit { .. });
         if let Some(leadership) = self.state(server).leading
-            && is_sign
+            && shows_leadership
             && !matches!(event.what, EventKind::Start { .. } | EventKind::Crash)
         {
-            self.confirm(at, leadership);
+            self.mark_active(at, leadership);
         }
     }
 
@@ -104,7 +104,7 @@ impl Scan<'_> {
         let position = known.unwrap_or_else(|| self.add(at, server, term));
         let leadership = &mut self.history.leaderships[position];
         if !leadership.has_victory {
-            (leadership.begin, leadership.alive) = (at, at);
+            (leadership.begin, leadership.last_active) = (at, at);
             (leadership.has_victory, leadership.end) = (true, None);
         }
         self.state(server).leading = Some(position);
@@ -124,9 +124,9 @@ impl Scan<'_> {
             return false;
         }
         // A timeout line may give the term before the increment.
-        let has_stood =
+        let was_candidate =
             last_round.is_some_and(|it| (term - 1..=term).contains(&self.history.rounds[it].term));
-        if was_guess && (has_stood || !is_guess) {
+        if was_guess && (was_candidate || !is_guess) {
             if former.end.is_some() {
                 return false;
             }
@@ -180,13 +180,13 @@ impl Scan<'_> {
         let has_rival = self.leaderships.range(of_term).next().is_some();
         let position = match self.find(leader, term) {
             None if is_proof && !has_rival => Some(self.leadership(at, leader, term)),
-            None if !is_request => self.states[leader.place()].leading,
+            None if !is_request => self.states[leader.index()].leading,
             known => known,
         };
         let Some(position) = position.filter(|_| leader != follower) else { return };
         let Leadership { links, term: led, .. } = &mut self.history.leaderships[position];
         links.resize(self.states.len(), Link::default());
-        let link = &mut links[follower.place()];
+        let link = &mut links[follower.index()];
         match content {
             Content::Append { index, is_heartbeat, .. } if is_sent => {
                 link.request(at, index, is_heartbeat)
@@ -195,7 +195,7 @@ impl Scan<'_> {
                 link.answer(at);
                 if term == 0 || term >= self.member(follower).term {
                     self.member(follower).shows_heartbeats |= is_heartbeat;
-                    self.hear(at, follower, position, index);
+                    self.receive_from_leader(at, follower, position, index);
                 }
             }
             Content::Ack { index, .. } => {
@@ -205,9 +205,9 @@ impl Scan<'_> {
                     link.acknowledged = Some((index, at));
                 }
                 if is_sent {
-                    self.hear(at, follower, position, index);
+                    self.receive_from_leader(at, follower, position, index);
                 } else {
-                    self.confirm(at, position);
+                    self.mark_active(at, position);
                 }
             }
             // A follower in a later term does reply, but no longer follows this leader.
@@ -220,9 +220,9 @@ impl Scan<'_> {
     }
 
     /// Records that a follower received a message from its leader.
-    fn hear(&mut self, at: usize, follower: Server, leadership: usize, index: u64) {
+    fn receive_from_leader(&mut self, at: usize, follower: Server, leadership: usize, index: u64) {
         let now_us = self.log.events[at].at_us;
-        let heartbeats = &mut self.states[follower.place()].heartbeats;
+        let heartbeats = &mut self.states[follower.index()].heartbeats;
         if let Some((_, before_us, former_index)) = heartbeats.last.replace((at, now_us, index))
             && now_us > before_us
         {
@@ -235,10 +235,10 @@ impl Scan<'_> {
 
     /// Records that `server` accepts this leadership as the current one.
     fn accept(&mut self, at: usize, server: Server, position: usize) {
-        self.confirm(at, position);
+        self.mark_active(at, position);
         self.close_round(server);
         let Leadership { term, leader, .. } = self.history.leaderships[position];
-        let state = &mut self.states[server.place()];
+        let state = &mut self.states[server.index()];
         for round in state.open_rounds.drain(..) {
             self.history.rounds[round].joined = Some(position);
         }
@@ -252,9 +252,9 @@ impl Scan<'_> {
         }
     }
 
-    pub(super) fn confirm(&mut self, at: usize, position: usize) {
+    pub(super) fn mark_active(&mut self, at: usize, position: usize) {
         if position + 1 == self.history.leaderships.len() {
-            self.history.leaderships[position].alive = at;
+            self.history.leaderships[position].last_active = at;
         }
     }
 
@@ -297,7 +297,7 @@ impl Scan<'_> {
             term,
             begin: at,
             has_victory: false,
-            alive: at,
+            last_active: at,
             end: None,
             transfer: None,
             links: Vec::new(),

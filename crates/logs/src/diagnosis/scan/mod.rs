@@ -6,7 +6,7 @@
 mod elections;
 mod leaders;
 
-use super::history::{EndKind, History, Member, Restart, Shows, Size, Warning, WarningKind};
+use super::history::{EndKind, History, Member, PrintedKinds, Restart, Size, Warning, WarningKind};
 use crate::{
     Content, Context, Detail, Event, EventKind, Format, Log, Position, Run, Server, Servers,
 };
@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 /// A lead of this many terms is more than a split vote or two can explain.
 const MANY_TERMS: u32 = 4;
 
+/// Scans the run's events and returns its history.
 pub(super) fn history(log: &Log, run: &Run) -> History {
     let events = || {
         let all = run.events.clone().map(|at| (at, &log.events[at], &log.contexts()[at]));
@@ -22,8 +23,8 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
     };
     let format = log.contexts()[run.events.start].format;
     let format = events().find(|it| it.1.what != EventKind::Note).map_or(format, |it| it.2.format);
-    let places = run.servers.iter().last().map_or(0, |server| server.place() + 1);
-    let mut shows = Shows::default();
+    let server_count = run.servers.iter().last().map_or(0, |server| server.index() + 1);
+    let mut shows = PrintedKinds::default();
     events().for_each(|(_, event, context)| shows.observe(event, context));
     // A student's excerpt may name fewer servers than the smallest usual cluster has.
     let size = (!format.is_production()).then(|| Size::of(run.servers.len().max(3)));
@@ -38,11 +39,11 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
             answers: Vec::new(),
             restarts: Vec::new(),
             warnings: Vec::new(),
-            members: vec![Member::default(); places],
+            members: vec![Member::default(); server_count],
             size,
             commit: None,
         },
-        states: vec![State::default(); places],
+        states: vec![State::default(); server_count],
         leaderships: BTreeMap::new(),
         down: Servers::default(),
     };
@@ -54,6 +55,7 @@ pub(super) fn history(log: &Log, run: &Run) -> History {
     scan.history
 }
 
+/// The state of a scan in progress.
 struct Scan<'a> {
     log: &'a Log,
     speakers: Servers,
@@ -85,13 +87,13 @@ struct State {
     log_end: Option<Position>,
     heartbeats: leaders::Heartbeats,
     /// Whether the server has printed more than the lines that may precede its start line.
-    has_lived: bool,
+    has_run: bool,
     /// The server's last restart and its term before that, kept until its next term shows whether
     /// the term was persisted.
     unconfirmed: Option<(usize, (u32, usize))>,
 }
 
-impl Shows {
+impl PrintedKinds {
     fn observe(&mut self, event: &Event, context: &Context) {
         self.times |= context.time.is_some();
         match event.what {
@@ -118,8 +120,8 @@ impl Scan<'_> {
             let state = self.state(server);
             (state.round, state.log_end) = (None, None);
         }
-        if let Some(Detail::LogEnd(place)) = context.detail {
-            self.state(server).log_end = Some(place);
+        if let Some(Detail::LogEnd(end)) = context.detail {
+            self.state(server).log_end = Some(end);
         }
         self.observe_leaders(at, event, context);
         self.observe_elections(at, event, context);
@@ -128,7 +130,7 @@ impl Scan<'_> {
             EventKind::Start { term, last } => self.start(at, server, term, last),
             EventKind::Crash => self.stop(at, server),
             EventKind::Note => {}
-            _ => self.state(server).has_lived = true,
+            _ => self.state(server).has_run = true,
         }
         if let Some(detail) = context.detail {
             self.observe_detail(at, server, detail);
@@ -139,7 +141,7 @@ impl Scan<'_> {
         }
         self.member(server).last_event = Some(at);
         if let Some(sender) = sender(event, context).filter(|it| *it != server) {
-            self.member(sender).last_heard = Some(at);
+            self.member(sender).last_seen_by_peer = Some(at);
         }
     }
 
@@ -219,9 +221,9 @@ impl Scan<'_> {
         let (former, was_stopped) = ((member.term, member.term_event), member.stopped.is_some());
         // A new production cluster is in term 1 before anything has happened.
         let had_state = former.0 > u32::from(format.is_production());
-        let state = &self.states[server.place()];
+        let state = &self.states[server.index()];
         let mut unconfirmed = None;
-        if was_stopped || state.has_lived {
+        if was_stopped || state.has_run {
             // Students often print the start before they read the saved state.
             let is_empty = term == 0 && last.is_some_and(|it| it.index == 0);
             let lost = (had_state && is_empty && format != Format::Prose).then_some(former);
@@ -234,9 +236,9 @@ impl Scan<'_> {
         self.close_round(server);
         self.down = without(self.down, server);
         let state = self.state(server);
-        // It may have voted in its saved term.
+        // The server may have voted in its saved term.
         (state.vote, state.log_end) = (Some((term, server)), last);
-        (state.unconfirmed, state.has_lived) = (None, false);
+        (state.unconfirmed, state.has_run) = (None, false);
         (state.last_won, state.is_joining) = (None, true);
         state.heartbeats = Default::default();
         let member = self.member(server);
@@ -271,11 +273,11 @@ impl Scan<'_> {
     }
 
     fn state(&mut self, server: Server) -> &mut State {
-        &mut self.states[server.place()]
+        &mut self.states[server.index()]
     }
 
     fn member(&mut self, server: Server) -> &mut Member {
-        &mut self.history.members[server.place()]
+        &mut self.history.members[server.index()]
     }
 }
 

@@ -43,10 +43,9 @@ fn free_text_without_victories_does_not_show_that_nobody_won() {
     assert_eq!(diagnosis.health, Health::Unknown);
     assert_eq!(
         diagnosis.headline,
-        "0 stood for election in terms 2 to 6. No line was read as a victory; a LEAD pattern can \
-         name one."
+        "0 started elections in terms 2 to 6. No line was recognised as an election win; add a LEAD pattern if there is one."
     );
-    assert_eq!(diagnosis.account[0].text, "0 stood for election in terms 2 to 6.");
+    assert_eq!(diagnosis.account[0].text, "0 started elections in terms 2 to 6.");
     assert_eq!((diagnosis.periods, diagnosis.causes), (Vec::new(), Vec::new()));
 }
 
@@ -64,7 +63,7 @@ fn a_passed_test_in_free_text_is_not_stuck() {
 }
 
 #[test]
-fn unexplained_changes_in_free_text_may_be_the_tests_doing() {
+fn leader_changes_in_free_text_are_unstable_only_if_the_test_failed() {
     let line = |term| {
         format!("2031/05/06 07:00:0{term} server {} becomes leader in term {term}\n", term % 3)
     };
@@ -74,7 +73,7 @@ fn unexplained_changes_in_free_text_may_be_the_tests_doing() {
 }
 
 #[test]
-fn a_guessed_victory_in_a_lower_term_is_no_change_of_leader() {
+fn a_guessed_victory_in_a_lower_term_is_not_a_leader_change() {
     let text = "000100 TIMR S1 T4 election timeout, converting to Candidate\n\
                 000110 LEAD S1 T5 achieved majority for term(6), converting to Leader\n\
                 000150 LEAD S1 leader Term 5 Broadcast appendEntries\n";
@@ -108,7 +107,7 @@ fn a_peer_far_ahead_with_an_older_log_disrupts_and_is_not_down() {
 }
 
 #[test]
-fn an_excerpt_may_begin_with_the_order_to_take_over() {
+fn an_excerpt_may_begin_with_a_leadership_transfer() {
     let diagnosis = diagnose(&etcd(&[
         (1, "a1 [term 7] received MsgTimeoutNow from b2 and starts an election to get leadership."),
         (1, "a1 became candidate at term 8"),
@@ -227,7 +226,7 @@ fn a_leaders_delays_count_only_near_the_end_of_its_leadership() {
 }
 
 #[test]
-fn a_cluster_mismatch_comes_before_the_silence_that_it_causes() {
+fn a_cluster_mismatch_ranks_above_the_unanswered_requests_it_causes() {
     let mut lines = vec![(1, "request cluster ID mismatch (got 77aa want 88bb)")];
     for second in [2, 4, 6] {
         lines.extend([
@@ -237,5 +236,5 @@ fn a_cluster_mismatch_comes_before_the_silence_that_it_causes() {
     }
     let diagnosis = diagnose(&etcd(&lines));
     assert_eq!(kinds(&diagnosis), [CauseKind::ClusterMismatch, CauseKind::Unanswered]);
-    assert!(diagnosis.headline.ends_with("met a peer with another cluster's ID."));
+    assert!(diagnosis.headline.ends_with("contacted a peer with a different cluster ID."));
 }

@@ -8,6 +8,7 @@ use expect_test::{Expect, expect};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
+/// The start of a log in which A wins term 1 of a three-server cluster.
 const ELECTED: &str = "\
 0 START A term=0 last=0 lastterm=0
 0 START B term=0 last=0 lastterm=0
@@ -33,6 +34,7 @@ fn diagnose(text: &str) -> Diagnosis {
     diagnosis
 }
 
+/// Asserts the full text of a log's diagnosis.
 fn check(text: &str, expected: Expect) {
     let Diagnosis { health, headline, account, causes, .. } = diagnose(text);
     let mut lines = vec![format!("{}: {headline}", health.name())];
@@ -75,7 +77,7 @@ fn etcd(lines: &[(u32, &str)]) -> String {
 }
 
 #[test]
-fn a_first_election_is_no_trouble() {
+fn a_first_election_is_steady() {
     check(
         &(ELECTED.to_owned() + &heartbeats(5..=20, &["B", "C"])),
         expect![[r#"
@@ -118,7 +120,7 @@ fn a_leader_that_nobody_answers_has_lost_its_majority() {
         stuck: A leads term 1, but cannot commit. It lost its majority in term 1.
         - A became leader of term 1.
         majority-lost
-          shows: A went on sending in term 1 for 1 s, with no answer from B and C.
+          shows: A kept sending in term 1 for 1 s, with no answer from B and C.
           suggests: The leader was cut off, or most of its followers were down or too slow.
           next: If the test did not disconnect or stop those servers, look for a deadlock in the AppendEntries handler.
     "#]],
@@ -126,16 +128,16 @@ fn a_leader_that_nobody_answers_has_lost_its_majority() {
 }
 
 #[test]
-fn answers_that_are_never_printed_are_not_missed() {
+fn missing_replies_are_not_evidence_if_replies_are_never_printed() {
     let diagnosis = diagnose(&(ELECTED.to_owned() + &heartbeats(5..=30, &[])));
     assert_eq!((diagnosis.health, diagnosis.causes), (Health::Steady, Vec::new()));
     let rounds = ["0 TIMEOUT A term=#", "0 VOTE A -> B term=#", "0 VOTE A -> C term=#"];
     check(
         &repeat(1..=6, 300, &rounds),
         expect![[r#"
-        stuck: A had no leader for the last 1.5 s. The log does not tell why.
-        - A stood in terms 1 to 6 and won none.
-    "#]],
+            stuck: A had no leader for the last 1.5 s. The log does not show why.
+            - A started elections in terms 1 to 6 and won none.
+        "#]],
     );
 }
 
@@ -150,41 +152,41 @@ fn refusals_without_a_reason_point_to_the_voter() {
     check(
         &format!("{ELECTED}300 CRASH A\n{}", repeat(2..=6, 300, &round)),
         expect![[r#"
-        stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal, for no valid reason.
-        - A became leader of term 1.
-        - A stopped while it led.
-        - B stood alone in terms 2 to 6 and won none.
-        votes-refused
-          shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
-          shows: C refused 5 times without having voted in that term, and without a more up-to-date log than the candidate's.
-          suggests: The voters keep their vote of an earlier term, or compare logs wrongly.
-          next: Check that votedFor is cleared whenever the term rises, and that a log that is equally up to date gets the vote (Raft paper, §5.4.1).
-        leader-stopped
-          shows: A stopped while it led term 1.
-          next: Nothing, if the test stopped it. Otherwise, read its last lines.
-    "#]],
+            stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal, for no valid reason.
+            - A became leader of term 1.
+            - A stopped while it led.
+            - B was the only candidate in terms 2 to 6 and won none.
+            votes-refused
+              shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
+              shows: C refused 5 times without having voted in that term, and without a more up-to-date log than the candidate's.
+              suggests: The voters keep their vote from an earlier term, or compare logs wrongly.
+              next: Check that votedFor is cleared whenever the term rises, and that a log that is equally up to date gets the vote (Raft paper, §5.4.1).
+            leader-stopped
+              shows: A stopped while it led term 1.
+              next: Nothing, if the test stopped it. Otherwise, read its last lines.
+        "#]],
     );
     let ahead = "250 STORE C index=1 term=1\n300 CRASH A\n";
     check(
         &format!("{ELECTED}{ahead}{}", repeat(2..=6, 300, &round)),
         expect![[r#"
-        stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal: the candidate's log was behind.
-        - A became leader of term 1.
-        - A stopped while it led.
-        - B stood alone in terms 2 to 6 and won none.
-        votes-refused
-          shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
-          shows: C refused 5 times: the candidate's log was behind.
-          next: A server with the newer log must get its turn: reset the election timer when a vote is granted, and not when one is refused.
-        leader-stopped
-          shows: A stopped while it led term 1.
-          next: Nothing, if the test stopped it. Otherwise, read its last lines.
-    "#]],
+            stuck: No leader for the last 1.5 s. B asked for votes 5 times, and every answer was a refusal: the candidate's log was behind.
+            - A became leader of term 1.
+            - A stopped while it led.
+            - B was the only candidate in terms 2 to 6 and won none.
+            votes-refused
+              shows: B asked for votes 5 times in terms 2 to 6, and every answer was a refusal.
+              shows: C refused 5 times: the candidate's log was behind.
+              next: A server with the newer log must be able to time out: reset the election timer when a vote is granted, and not when one is refused.
+            leader-stopped
+              shows: A stopped while it led term 1.
+              next: Nothing, if the test stopped it. Otherwise, read its last lines.
+        "#]],
     );
 }
 
 #[test]
-fn candidates_that_always_stand_together_split_the_votes() {
+fn simultaneous_candidates_split_the_votes() {
     let round = [
         "0 TIMEOUT A term=#",
         "0 VOTE A -> B term=#",
@@ -196,14 +198,14 @@ fn candidates_that_always_stand_together_split_the_votes() {
     check(
         &repeat(1..=5, 300, &round),
         expect![[r#"
-        stuck: No leader for the last 1.2 s. The votes were split in terms 1 to 5.
-        - Terms 1 to 5 had no winner: A and B stood 10 times.
-        split-votes
-          shows: Terms 1 to 5 had rival candidates and no winner: A and B.
-          shows: B refused, having voted already.
-          suggests: The election timeouts are too alike, or too short for the network's delay.
-          next: Draw a new random timeout for every election, from a range much wider than a round trip, and with a different seed on each server.
-    "#]],
+            stuck: No leader for the last 1.2 s. The votes were split in terms 1 to 5.
+            - Terms 1 to 5 had no winner: A and B started 10 elections.
+            split-votes
+              shows: Terms 1 to 5 had rival candidates and no winner: A and B.
+              shows: B refused because it had already voted.
+              suggests: The election timeouts are too similar, or too short for the network's delay.
+              next: Draw a new random timeout for every election, from a range much wider than a round trip, and with a different seed on each server.
+        "#]],
     );
 }
 
@@ -213,15 +215,15 @@ fn votes_that_elect_nobody_are_uncounted() {
     check(
         &(ELECTED.to_owned() + &repeat(2..=6, 300, &round)),
         expect![[r#"
-        stuck: No leader for the last 1.2 s. A majority voted for B 4 times, but no leader came of it.
-        - A became leader of term 1.
-        - B gave up on A as its leader.
-        - B stood alone in terms 2 to 6 and won none.
-        votes-uncounted
-          shows: B had the votes of a majority in terms 2 to 5 and did not lead.
-          suggests: The answers are lost, come after the next timeout, or are not counted; or the victory is not printed.
-          next: Check that the candidate counts its own vote, acts on each answer as it arrives, and waits longer than a round trip.
-    "#]],
+            stuck: No leader for the last 1.2 s. A majority voted for B 4 times, but no leader was elected.
+            - A became leader of term 1.
+            - B stopped following A.
+            - B was the only candidate in terms 2 to 6 and won none.
+            votes-uncounted
+              shows: B had the votes of a majority in terms 2 to 5 and did not lead.
+              suggests: The answers are lost, come after the next timeout, or are not counted; or the win is not logged.
+              next: Check that the candidate counts its own vote, acts on each answer as it arrives, and waits longer than a round trip.
+        "#]],
     );
 }
 
@@ -243,7 +245,7 @@ fn many_leaderships_are_summarised() {
             - A became leader of term 20.
             timeouts-despite-heartbeats
               shows: A and B timed out 19 times while heartbeats arrived.
-              shows: A stood 40 ms after its leader's last message.
+              shows: A started an election 40 ms after its leader's last message.
               suggests: Heartbeats do not reset the election timer, or the timeout is too short.
               next: Check that every AppendEntries of the current leader resets the election timer, and that the timeout is several heartbeat intervals long.
         "#]],
@@ -261,17 +263,17 @@ fn a_server_that_returns_with_a_high_term_disrupts() {
     check(
         &text,
         expect![[r#"
-        recovered: The leader changed once, and B leads term 6 at the end. C deposed a working leader.
-        - A became leader of term 1.
-        - C stood alone in terms 2 to 5 and won none.
-        - A learned of term 5 and stepped down.
-        - B became leader of term 6, after 300 ms without a leader.
-        disruptive-server
-          shows: C stood for election in terms 2 to 5 while A led the others.
-          shows: Its term made A step down.
-          suggests: C did not get the leader's heartbeats.
-          next: Find out why heartbeats did not reach that server. If the test cut it off, plain Raft behaves so; pre-vote prevents it (Raft dissertation, §9.6).
-    "#]],
+            recovered: The leader changed once, and B leads term 6 at the end. C deposed a working leader.
+            - A became leader of term 1.
+            - C was the only candidate in terms 2 to 5 and won none.
+            - A learned of term 5 and stepped down.
+            - B became leader of term 6, after 300 ms without a leader.
+            disruptive-server
+              shows: C was a candidate in terms 2 to 5 while A led the others.
+              shows: Its term made A step down.
+              suggests: C did not get the leader's heartbeats.
+              next: Find out why heartbeats did not reach that server. If the test cut it off, this is normal for plain Raft; pre-vote prevents it (Raft dissertation, §9.6).
+        "#]],
     );
 }
 
@@ -282,7 +284,7 @@ fn an_acknowledged_entry_that_is_not_committed_is_stalled() {
     check(
         &format!("{ELECTED}{stored}{}", repeat(3..=20, 100, &round)),
         expect![[r#"
-        stuck: A leads term 1, but cannot commit. The commit index has stood at 1 for 1.8 s.
+        stuck: A leads term 1, but cannot commit. The commit index has been stuck at 1 for 1.8 s.
         - A became leader of term 1.
         commit-stalled
           shows: A stored entry 2, and had not committed it 1.8 s later.
@@ -300,14 +302,14 @@ fn a_leader_alone_shows_the_stall_but_not_its_cause() {
     check(
         &(stored.to_owned() + &heartbeats(1..=30, &[])),
         expect![[r#"
-        stuck: A leads term 1, but cannot commit. The commit index has stood at 1 for 1.5 s; the followers' logs would tell why.
+        stuck: A leads term 1, but cannot commit. The commit index has been stuck at 1 for 1.5 s; the followers' logs would show why.
         - A became leader of term 1.
     "#]],
     );
 }
 
 #[test]
-fn operators_get_their_products_advice() {
+fn advice_is_specific_to_the_product() {
     let hashicorp = |lines: &[&str]| {
         let line =
             |(second, text)| format!("2031-05-06T07:00:{second}.000Z [WARN]  raft: {text}\n");
@@ -335,9 +337,9 @@ fn operators_get_their_products_advice() {
     check(
         &hashicorp(&[follower, "no known peers, aborting election"]),
         expect![[r#"
-        unknown: The log does not show who led. 10.9.0.1:8300 did not stand for election, being no voter or knowing no peers.
+        unknown: The log does not show who led. 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
         not-a-voter
-          shows: 10.9.0.1:8300 did not stand for election, being no voter or knowing no peers.
+          shows: 10.9.0.1:8300 did not start an election (not a voter, or no known peers).
           suggests: The cluster was never bootstrapped, or the server was removed from it.
           next: Compare its ID and address with the Raft peer list (`operator raft list-peers` in Consul, Nomad and Vault), and check how it joins.
     "#]],
@@ -345,7 +347,7 @@ fn operators_get_their_products_advice() {
 }
 
 #[test]
-fn a_handover_is_no_trouble() {
+fn a_leadership_transfer_is_steady() {
     let lines = [
         (1, "a1 became leader at term 3"),
         (9, "a1 [term 3] starts to transfer leadership to b2"),
@@ -355,13 +357,13 @@ fn a_handover_is_no_trouble() {
     check(
         &etcd(&lines),
         expect![[r#"
-        steady: The leader changed once, and b2 leads term 4 at the end. a1 led term 3 and began a handover on purpose.
+        steady: The leader changed once, and b2 leads term 4 at the end. a1 led term 3 and started a planned leadership transfer.
         - a1 became leader of term 3.
-        - a1 began to hand over its leadership.
+        - a1 started a leadership transfer.
         - b2 led term 4, according to a1.
         planned-transfer
-          shows: a1 led term 3 and began a handover on purpose.
-          next: Nothing, if the handover was meant to happen.
+          shows: a1 led term 3 and started a planned leadership transfer.
+          next: Nothing, if the transfer was intended.
     "#]],
     );
 }
@@ -372,22 +374,22 @@ fn an_empty_start_after_a_term_is_a_lost_disk() {
     check(
         &restart("term=0 last=0 lastterm=0"),
         expect![[r#"
-        recovered: A leads term 1. B came back with an empty disk.
-        - A became leader of term 1.
-        - B stopped.
-        - B came back with term 0 and no entries.
-        empty-disk
-          shows: B had reached term 1, and came back with term 0 and no entries.
-          suggests: The saved state was lost. A server that has forgotten its votes and entries can help to elect a second leader, or one without committed entries.
-          next: Check that currentTerm, votedFor and the log are saved before every answer, and read back at the start.
-    "#]],
+            recovered: A leads term 1. B restarted with an empty disk.
+            - A became leader of term 1.
+            - B stopped.
+            - B restarted with term 0 and no entries.
+            empty-disk
+              shows: B had reached term 1, and restarted with term 0 and no entries.
+              suggests: The saved state was lost. A server that has forgotten its votes and entries can help to elect a second leader, or one without committed entries.
+              next: Check that currentTerm, votedFor and the log are saved before every answer, and read back at the start.
+        "#]],
     );
     assert_eq!(diagnose(&restart("term=1 last=0 lastterm=0")).causes, []);
     assert_eq!(diagnose(&restart("")).causes, []);
 }
 
 #[test]
-fn an_excerpt_that_campaigns_again_and_again_is_stuck() {
+fn an_excerpt_with_repeated_pre_votes_is_stuck() {
     let mut lines = vec![(1, "raft.node: a1 elected leader b2 at term 7")];
     for second in [10, 12, 14] {
         lines.extend([
@@ -401,7 +403,7 @@ fn an_excerpt_that_campaigns_again_and_again_is_stuck() {
         expect![[r#"
             stuck: a1 had no leader for the last 4 s. It asked for pre-votes 3 times and got no answer.
             - b2 led term 7, according to a1.
-            - a1 gave up on b2 as its leader.
+            - a1 stopped following b2.
             - a1 asked for pre-votes 3 times in 4 s, which leaves the term at 7.
             unanswered
               shows: a1 asked for pre-votes 3 times and got no answer.
@@ -414,7 +416,7 @@ fn an_excerpt_that_campaigns_again_and_again_is_stuck() {
 }
 
 #[test]
-fn terms_order_leaders_whatever_the_clocks_say() {
+fn leaders_are_ordered_by_term_not_by_clock() {
     let lines = [(1, "b2 became leader at term 4"), (30, "a1 became leader at term 3")];
     assert!(diagnose(&etcd(&lines)).headline.contains("b2 leads term 4 at the end"));
 }

@@ -5,6 +5,7 @@ use crate::context::{Detail, Refusal, Servers};
 use crate::event::{Content, EventKind, Message, Position, Server};
 use crate::read::output::Output;
 
+/// A Raft message type, under any of the names that the two libraries print.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum MessageType {
     Vote,

@@ -51,7 +51,7 @@ impl<'a> Match<'a> {
     }
 
     /// Parses a log position, with the term at position `capture` and the index at the next.
-    pub fn place(&self, capture: usize) -> Option<Position> {
+    pub fn log_position(&self, capture: usize) -> Option<Position> {
         Some(Position { term: self.number(capture)?, index: self.number(capture + 1)? })
     }
 

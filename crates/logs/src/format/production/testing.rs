@@ -5,6 +5,7 @@ use crate::event::EventKind;
 use crate::{Analysis, Examination, Log, Reader};
 use expect_test::Expect;
 
+/// Reads and analyses a log of these lines.
 pub(in crate::format) fn analyze(lines: &[&str]) -> Analysis {
     Examination::new(read(&lines.join("\n")).expect("a line has an event")).analyze()
 }
@@ -33,15 +34,15 @@ fn describe(log: &Log) -> String {
         });
         match (event.what, detail) {
             (EventKind::Note, Some(detail)) => detail,
-            (what, Some(detail)) => format!("{what:?} + {detail}"),
-            (what, None) => format!("{what:?}"),
+            (kind, Some(detail)) => format!("{kind:?} + {detail}"),
+            (kind, None) => format!("{kind:?}"),
         }
     });
     let mut text = Vec::from_iter(events).join("; ");
     for (number, name) in log.servers.iter().enumerate() {
         text = text.replace(&format!("Server({number})"), name);
     }
-    for noise in ["Message { peer: ", "id: 0, content: ", "Some", "Place", ", value: None"] {
+    for noise in ["Message { peer: ", "id: 0, content: ", "Some", "Position", ", value: None"] {
         text = text.replace(noise, "");
     }
     let text = text.replace(": ", "=").replace(['(', ')', '{', '}', ','], " ");

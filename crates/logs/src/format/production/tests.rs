@@ -1,3 +1,6 @@
+//! Tests that span all production formats: telling their lines from free text, field lookup, and
+//! robustness against arbitrary input.
+
 use super::RULES;
 use super::template::field;
 use super::testing::read;
@@ -30,7 +33,7 @@ fn students_lines_are_left_to_other_formats() {
 }
 
 #[test]
-fn other_lines_of_production_servers_are_no_prose() {
+fn other_production_lines_are_not_parsed_as_free_text() {
     for prefix in [
         "2024-03-01 10:00:00.000001 I | etcdserver: {}",
         "raft2024/03/01 10:00:00 INFO: {}",
@@ -86,16 +89,16 @@ proptest! {
     #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
 
     #[test]
-    fn any_lines_are_read_and_judged(lines in prop::collection::vec(any_line(), 1..12)) {
+    fn arbitrary_lines_are_parsed_and_checked(lines in prop::collection::vec(any_line(), 1..12)) {
         if let Some(log) = read(&lines.join("\n")) {
-            prop_assert!(log.events.iter().all(|event| event.server.place() < log.servers.len()));
+            prop_assert!(log.events.iter().all(|event| event.server.index() < log.servers.len()));
             let analysis = Examination::new(log).analyze();
             prop_assert_eq!(analysis.diagnoses.len(), analysis.report.log.runs.len());
         }
     }
 
     #[test]
-    fn pre_votes_accuse_nobody(votes in prop::collection::vec((0..3, 0..3, 1..4, 0..9), 1..20)) {
+    fn pre_votes_never_give_a_violation(votes in prop::collection::vec((0..3, 0..3, 1..4, 0..9), 1..20)) {
         let lines = votes.iter().map(|(voter, candidate, term, index)| {
             format!(
                 "a11ce00{voter} [logterm: 1, index: 5, vote: 0] cast MsgPreVote for \

@@ -3,7 +3,7 @@
 
 use super::sentence::Sentence;
 use super::vocabulary::{IndexKind, Word};
-use super::{Reading, state};
+use super::{Interpretation, state};
 use crate::context::Detail;
 use crate::event::{Content, EventKind, Value};
 use crate::read::output::Output;
@@ -18,43 +18,44 @@ pub(crate) fn wording(value: Value) -> u16 {
     (value.0.get() >> WORDING_SHIFT) as u16
 }
 
-pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
+/// Interprets a sentence as an apply, a commit or an AppendEntries request.
+pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Interpretation> {
     let is_own = sentence.speaker.is_some() && !sentence.has(Word::Snapshot);
     let progress = is_own.then(|| applied(sentence).or_else(|| committed(sentence))).flatten();
-    let Some(reading) = progress else { return append(sentence, out) };
+    let Some(interpretation) = progress else { return append(sentence, out) };
     // A term after the header may be the entry's.
     Some(match sentence.header_term() {
         Some(term @ 1..) if state::has_leader_title(sentence) => {
             let leader = out.server(sentence.name(sentence.speaker?))?;
-            reading.with(Detail::LeaderIs { leader, term })
+            interpretation.with(Detail::LeaderIs { leader, term })
         }
-        Some(term @ 1..) => reading.with(Detail::Term(term)),
-        _ => reading,
+        Some(term @ 1..) => interpretation.with(Detail::Term(term)),
+        _ => interpretation,
     })
 }
 
 /// Recognises `sets lastApplied to 4`, but not the same variable in a state dump.
-fn last_applied(sentence: &Sentence) -> Option<Reading> {
-    let (place, index) = sentence.index(IndexKind::Applied)?;
-    let is_alone = place == sentence.header_end && place + 1 == sentence.items.len();
-    let is_news = is_alone || sentence.word_before(place) == Word::Update;
-    (is_news && index > 0 && !sentence.has_doubt() && !sentence.has(Word::Service))
-        .then(|| Reading::new(EventKind::Apply { index, value: None }, false))
+fn last_applied(sentence: &Sentence) -> Option<Interpretation> {
+    let (position, index) = sentence.index(IndexKind::Applied)?;
+    let is_alone = position == sentence.header_end && position + 1 == sentence.items.len();
+    let is_change = is_alone || sentence.word_before(position) == Word::Update;
+    (is_change && index > 0 && !sentence.has_qualifier() && !sentence.has(Word::Service))
+        .then(|| Interpretation::new(EventKind::Apply { index, value: None }, false))
 }
 
 /// Recognises the MIT course's `ApplyMsg` as Go's `%v` prints it: `{true 100 4}`. The result is a
 /// guess, because students may have changed its fields.
-fn apply_message(sentence: &Sentence, verb: usize) -> Option<Reading> {
+fn apply_message(sentence: &Sentence, verb: usize) -> Option<Interpretation> {
     let valid = sentence.items[verb..].iter().find(|it| it.word == Word::True)?;
     let is_struct = sentence.text[..valid.end].ends_with("{true");
     let rest = sentence.text[valid.end..].strip_prefix(' ').filter(|_| is_struct)?;
     let (command, rest) = rest.split_at(command_length(rest)?);
     let index = rest.strip_prefix(' ')?.split([' ', '}']).next()?.parse().ok()?;
     let value = (!command.contains("0x")).then(|| value(sentence, (valid.end, command)));
-    let doubts = [Word::Not, Word::Modal, Word::Fail, Word::Service, Word::Receive];
+    let qualifiers = [Word::Not, Word::Modal, Word::Fail, Word::Service, Word::Receive];
     let mut before = sentence.items.iter().take_while(|it| it.end < valid.end);
-    (!before.any(|it| doubts.contains(&it.word)))
-        .then(|| Reading::new(EventKind::Apply { index, value }, false))
+    (!before.any(|it| qualifiers.contains(&it.word)))
+        .then(|| Interpretation::new(EventKind::Apply { index, value }, false))
 }
 
 /// Returns the offset and text of the trailing number in `applies entry 4: 100`.
@@ -66,25 +67,26 @@ fn unlabelled_command<'a>(sentence: &Sentence<'a>, index: usize) -> Option<(usiz
     is_number.then_some((sentence.text.len() - text.len(), text))
 }
 
-fn applied(sentence: &Sentence) -> Option<Reading> {
+fn applied(sentence: &Sentence) -> Option<Interpretation> {
     let Some(verb) = sentence.find(Word::Apply) else { return last_applied(sentence) };
-    let Some((place, index)) = index_of(sentence, verb, IndexKind::Applied) else {
+    let Some((position, index)) = index_of(sentence, verb, IndexKind::Applied) else {
         return apply_message(sentence, verb);
     };
-    let unlabelled = unlabelled_command(sentence, place);
-    let command = command(sentence, place).or(unlabelled);
+    let unlabelled = unlabelled_command(sentence, position);
+    let command = command(sentence, position).or(unlabelled);
     // The command itself may have any words.
     let end = command.map_or(sentence.text.len(), |(start, _)| start);
     let words = 0..sentence.items.iter().take_while(|it| it.end <= end).count();
-    let doubts = [Word::Not, Word::Modal, Word::Fail, Word::Already, Word::Lower, Word::Service];
-    if sentence.has_in(words.clone(), &doubts) || sentence.has_in(0..verb, &[Word::Last]) {
+    let qualifiers =
+        [Word::Not, Word::Modal, Word::Fail, Word::Already, Word::Lower, Word::Service];
+    if sentence.has_in(words.clone(), &qualifiers) || sentence.has_in(0..verb, &[Word::Last]) {
         return None;
     }
     let has_one_index = sentence.items[words.clone()].iter().all(|it| match it.word {
         Word::Index(IndexKind::Entry | IndexKind::Applied, other) => other == index,
         _ => true,
     });
-    let last = range_end(sentence, place);
+    let last = range_end(sentence, position);
     let value = command.filter(|_| has_one_index && last.is_none()).map(|it| value(sentence, it));
     // `executes` and `delivered` may refer to other things.
     let is_apply = sentence.name(verb).starts_with(['a', 'A', '应']);
@@ -92,37 +94,39 @@ fn applied(sentence: &Sentence) -> Option<Reading> {
         && unlabelled.is_none()
         && !sentence.peers().any(|peer| words.contains(&peer))
         && !sentence.has_in(words, &[Word::Receive, Word::Start, Word::Append, Word::Request]);
-    Some(Reading::new(EventKind::Apply { index: last.unwrap_or(index), value }, is_plain))
+    Some(Interpretation::new(EventKind::Apply { index: last.unwrap_or(index), value }, is_plain))
 }
 
-fn committed(sentence: &Sentence) -> Option<Reading> {
-    use Word::{Append, Become, Foreign, Heartbeat, Send, Service, Start, Update};
-    let (place, index) = match sentence.index(IndexKind::Commit) {
+fn committed(sentence: &Sentence) -> Option<Interpretation> {
+    use Word::{Append, Become, Heartbeat, OtherServer, Send, Service, Start, Update};
+    let (position, index) = match sentence.index(IndexKind::Commit) {
         // Anywhere else, it is just one variable of a state dump.
-        Some((place, index)) if place == sentence.header_end => (place, index),
-        Some((place, index))
-            if place == sentence.header_end + 1 && sentence.word(place - 1) == Word::New =>
+        Some((position, index)) if position == sentence.header_end => (position, index),
+        Some((position, index))
+            if position == sentence.header_end + 1 && sentence.word(position - 1) == Word::New =>
         {
-            (place, index)
+            (position, index)
         }
-        Some((place, index)) if sentence.has_in(sentence.clause(place), &[Update, Become]) => {
-            (place, index)
+        Some((position, index))
+            if sentence.has_in(sentence.clause(position), &[Update, Become]) =>
+        {
+            (position, index)
         }
         _ => {
             let verb = sentence.find(Word::Commit)?;
-            let is_field = matches!(sentence.word(verb.wrapping_sub(1)), Word::Last | Foreign);
+            let is_field = matches!(sentence.word(verb.wrapping_sub(1)), Word::Last | OtherServer);
             let is_message = sentence.has_in(0..verb, &[Send, Append, Heartbeat, Start]);
             index_of(sentence, verb, IndexKind::Commit).filter(|_| !is_field && !is_message)?
         }
     };
-    if sentence.is_unreal(place) || sentence.has(Service) {
+    if sentence.is_non_factual(position) || sentence.has(Service) {
         return None;
     }
     // Some programs say "commit" when a leader accepts a command, which may yet be lost.
-    let value = command(sentence, place).map(|it| value(sentence, it));
+    let value = command(sentence, position).map(|it| value(sentence, it));
     let is_certain = value.is_none() && sentence.peer().is_none();
-    let index = range_end(sentence, place).unwrap_or(index);
-    Some(Reading::new(EventKind::Commit { index, value }, is_certain))
+    let index = range_end(sentence, position).unwrap_or(index);
+    Some(Interpretation::new(EventKind::Commit { index, value }, is_certain))
 }
 
 /// Returns the token position and the value of the log index that a verb refers to.
@@ -150,28 +154,28 @@ fn range_end(sentence: &Sentence, first: usize) -> Option<u64> {
     }
 }
 
-fn is_counted(sentence: &Sentence, place: usize) -> bool {
-    let next = sentence.items.get(place + 1).filter(|it| it.gap.binds() && !it.gap.has_opening);
+fn is_counted(sentence: &Sentence, position: usize) -> bool {
+    let next = sentence.items.get(position + 1).filter(|it| it.gap.binds() && !it.gap.has_opening);
     next.is_some_and(|it| !it.gap.has_assignment && it.word != Word::At)
 }
 
 /// Returns the offset and text of the command, which follows either its label or, as a struct, the
 /// index.
 fn command<'a>(sentence: &Sentence<'a>, index: usize) -> Option<(usize, &'a str)> {
-    let at = |place: usize, skipped: &[char]| {
-        let rest = sentence.text[sentence.items[place].end..].trim_start_matches(skipped);
+    let at = |position: usize, skipped: &[char]| {
+        let rest = sentence.text[sentence.items[position].end..].trim_start_matches(skipped);
         (sentence.text.len() - rest.len(), rest)
     };
-    let is_labelled = |place: &usize| {
-        let next = sentence.items.get(place + 1);
+    let is_labelled = |position: &usize| {
+        let next = sentence.items.get(position + 1);
         let is_value = next.is_some_and(|it| {
             it.gap.has_assignment || it.gap.has_opening || matches!(it.word, Word::Number(_))
         });
-        sentence.word(*place) == Word::Command && is_value
+        sentence.word(*position) == Word::Command && is_value
     };
-    let is_struct = |place: &usize| {
-        let is_entry = *place == index || sentence.name(*place).eq_ignore_ascii_case("entry");
-        is_entry && at(*place, &[' ', ':', '=', ']', ')', '&']).1.starts_with('{')
+    let is_struct = |position: &usize| {
+        let is_entry = *position == index || sentence.name(*position).eq_ignore_ascii_case("entry");
+        is_entry && at(*position, &[' ', ':', '=', ']', ')', '&']).1.starts_with('{')
     };
     let places = 0..sentence.items.len();
     let (start, rest) = match places.clone().find(is_labelled) {
@@ -187,16 +191,16 @@ fn command<'a>(sentence: &Sentence<'a>, index: usize) -> Option<(usize, &'a str)
 /// is truncated inside it.
 fn command_length(text: &str) -> Option<usize> {
     let mut depth = 0_usize;
-    for (place, character) in text.char_indices() {
+    for (position, character) in text.char_indices() {
         match character {
             '{' | '[' | '(' => depth += 1,
-            '}' | ']' | ')' if depth == 1 => return Some(place + 1),
+            '}' | ']' | ')' if depth == 1 => return Some(position + 1),
             '}' | ']' | ')' if depth > 1 => depth -= 1,
             _ if depth == 0
                 && !character.is_ascii_alphanumeric()
                 && !"<>-_&".contains(character) =>
             {
-                return Some(place);
+                return Some(position);
             }
             _ => {}
         }
@@ -213,7 +217,7 @@ fn value(sentence: &Sentence, (start, text): (usize, &str)) -> Value {
 }
 
 /// Recognises an AppendEntries request or a heartbeat, but not the reply.
-fn append(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
+fn append(sentence: &Sentence, out: &mut Output) -> Option<Interpretation> {
     use Word::{ArrowLeft, ArrowRight, Deny, Fail, From, Not, Receive, Reply, Send, Timeout, To};
     let previous = sentence.index(IndexKind::Previous).map(|(_, index)| index);
     let is_heartbeat = sentence.has(Word::Heartbeat);
@@ -221,23 +225,23 @@ fn append(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     if !is_heartbeat && !sentence.has(Word::Append) && !sends_entries {
         return None;
     }
-    let place = sentence.peer()?;
+    let position = sentence.peer()?;
     let is_other =
         sentence.has_any(&[Reply, Deny, Fail, Word::Vote, Word::Snapshot, Word::Service]);
-    if is_other || sentence.has_in(sentence.clause(place), &[Not, Timeout, Word::Modal]) {
+    if is_other || sentence.has_in(sentence.clause(position), &[Not, Timeout, Word::Modal]) {
         return None;
     }
     let count = sentence.index(IndexKind::Count).map(|(_, count)| count);
     let index = previous.zip(count).map_or(0, |(previous, count)| previous.saturating_add(count));
     let is_heartbeat = count.map_or(is_heartbeat, |count| count == 0);
     let content = |term| Content::Append { term, index, is_heartbeat };
-    let peer = out.server(sentence.name(place))?;
-    match sentence.word_before(place) {
+    let peer = out.server(sentence.name(position))?;
+    match sentence.word_before(position) {
         To | ArrowRight if !sentence.has_any(&[Receive, Word::Success]) => {
-            Some(Reading::sent(peer, content(sentence.sent_term())))
+            Some(Interpretation::sent(peer, content(sentence.sent_term())))
         }
         From | ArrowLeft | Receive if !is_answer(sentence) => {
-            Some(Reading::received(peer, content(sentence.received_term())))
+            Some(Interpretation::received(peer, content(sentence.received_term())))
         }
         _ => None,
     }

@@ -8,38 +8,40 @@ use super::vocabulary::{IndexKind, Label, Role, TermKind, Word};
 /// group.
 pub(super) const BARE_SERVERS: u64 = 16;
 
+/// Returns the tokens with numbers merged into their labels, and function-name tags removed.
 pub(super) fn bind<'a>(line: &'a str, tokens: &[Token<'a>]) -> Vec<Token<'a>> {
-    let mut bound = Bound { line, items: Vec::with_capacity(tokens.len()) };
+    let mut binder = Binder { line, items: Vec::with_capacity(tokens.len()) };
     let mut rest = tokens;
-    while let [token, behind @ ..] = rest {
-        rest = behind;
+    while let [token, after @ ..] = rest {
+        rest = after;
         if let Word::Number(number) = token.word {
-            bound.number(*token, number, behind.first());
-        } else if let Some(length) = bound.tag_length(token, behind) {
-            rest = &behind[length..];
-        } else if bound.is_vote_cast(token, behind.first()) {
-            bound.word(Token { word: Word::Vote, ..*token });
-            bound.word(Token { word: Word::For, gap: Gap::default(), ..*token });
+            binder.number(*token, number, after.first());
+        } else if let Some(length) = binder.tag_length(token, after) {
+            rest = &after[length..];
+        } else if binder.is_vote_cast(token, after.first()) {
+            binder.word(Token { word: Word::Vote, ..*token });
+            binder.word(Token { word: Word::For, gap: Gap::default(), ..*token });
         } else {
-            bound.word(*token);
+            binder.word(*token);
         }
     }
-    bound.items
+    binder.items
 }
 
-struct Bound<'a> {
+/// The output of [`bind`] so far.
+struct Binder<'a> {
     line: &'a str,
     items: Vec<Token<'a>>,
 }
 
-impl<'a> Bound<'a> {
+impl<'a> Binder<'a> {
     /// If `first` begins a tag such as `[RequestVote]` or a leading `AppendEntries:`, returns how
     /// many more tokens belong to it. A tag names the printing function, not what happened.
-    fn tag_length(&self, first: &Token, behind: &[Token]) -> Option<usize> {
+    fn tag_length(&self, first: &Token, after: &[Token]) -> Option<usize> {
         // As in `votes for S1 [RequestVote]`.
         let is_handler = first.gap.has_opening
             && first.word == Word::Request
-            && matches!(behind, [Token { word: Word::Vote, .. }]);
+            && matches!(after, [Token { word: Word::Vote, .. }]);
         if is_handler && self.items.iter().any(|it| it.word == Word::Vote && it.text != "vote") {
             return Some(1);
         }
@@ -47,17 +49,17 @@ impl<'a> Bound<'a> {
         if !first.gap.has_opening && !is_start || self.items.iter().any(|it| is_verb(it.word)) {
             return None;
         }
-        let length = behind.iter().take_while(|it| it.gap.is_empty()).count();
-        let next = behind.get(length)?;
+        let length = after.iter().take_while(|it| it.gap.is_empty()).count();
+        let next = after.get(length)?;
         let is_tag = match first.gap.has_opening {
             true => next.gap.has_closing,
             false => length > 0 && next.gap.has_assignment && is_verb(first.word),
         };
         let is_plain = |it: &Token| it.text.starts_with(char::is_alphabetic);
         let is_kept = matches!(first.word, Word::Role(_) | Word::Service | Word::Server(_));
-        let is_name = is_plain(first) && behind[..length].iter().all(is_plain);
+        let is_name = is_plain(first) && after[..length].iter().all(is_plain);
         // As in `[VOTE-3]`.
-        let is_numbered = matches!(behind[..length], [Token { word: Word::Number(_), .. }])
+        let is_numbered = matches!(after[..length], [Token { word: Word::Number(_), .. }])
             && matches!(first.word, Word::Vote | Word::Election | Word::Append | Word::Heartbeat);
         (is_tag && (is_name || is_numbered) && !is_kept).then_some(length)
     }
@@ -192,11 +194,12 @@ impl<'a> Bound<'a> {
             Some(Word::IndexLabel(_)) => links,
             _ => last().take(2).take_while(is_link).count(),
         };
-        let Some(place) = self.items.len().checked_sub(links + 1).filter(|_| token.gap.binds())
+        let Some(position) = self.items.len().checked_sub(links + 1).filter(|_| token.gap.binds())
         else {
             return false;
         };
-        let (label, link) = (self.items[place], self.items[place + 1..].last().map(|it| it.word));
+        let (label, link) =
+            (self.items[position], self.items[position + 1..].last().map(|it| it.word));
         let is_direct = matches!(link, None | Some(Word::Is));
         let begins_struct = self.line[..token.end - token.text.len()].ends_with('{');
         let word = match label.word {
@@ -208,23 +211,23 @@ impl<'a> Bound<'a> {
             }
             Word::Log if begins_struct => return false,
             Word::TermLabel(kind) => match u32::try_from(number) {
-                Ok(term) => Word::Term(self.term_kind(place, kind, link), term),
+                Ok(term) => Word::Term(self.term_kind(position, kind, link), term),
                 Err(_) => Word::Field,
             },
-            Word::IndexLabel(kind) => Word::Index(self.index_kind(place, kind), number),
+            Word::IndexLabel(kind) => Word::Index(self.index_kind(position, kind), number),
             Word::Log if link.is_none() || link == Some(Word::At) => {
                 Word::Index(IndexKind::Entry, number)
             }
             Word::GroupLabel if is_direct => Word::Group(number),
             Word::Field | Word::State if link != Some(Word::At) => Word::Field,
             Word::Noun(_) | Word::Id | Word::Role(_) if is_direct => {
-                return self.server(place, token, number);
+                return self.server(position, token, number);
             }
             _ => return false,
         };
-        self.items.truncate(place);
+        self.items.truncate(position);
         if matches!(word, Word::Term(TermKind::Own, _)) && label.text.starts_with("my") {
-            self.disown_received_terms();
+            self.reassign_received_terms();
         }
         self.items.push(Token { word, gap: label.gap, ..token });
         true
@@ -232,7 +235,7 @@ impl<'a> Bound<'a> {
 
     /// Reassigns earlier terms to the received message, as for `T3` in `<- S1 RequestVote T3,
     /// myTerm=2`.
-    fn disown_received_terms(&mut self) {
+    fn reassign_received_terms(&mut self) {
         let is_incoming = |it: &Token| matches!(it.word, Word::ArrowLeft | Word::Receive);
         for item in self.items.iter_mut().skip_while(|it| !is_incoming(it)) {
             if let Word::Term(kind @ TermKind::Own, _) = &mut item.word {
@@ -241,27 +244,32 @@ impl<'a> Bound<'a> {
         }
     }
 
-    fn server(&mut self, mut place: usize, token: Token<'a>, number: u64) -> bool {
-        let noun = self.items[place];
+    fn server(&mut self, mut position: usize, token: Token<'a>, number: u64) -> bool {
+        let noun = self.items[position];
         // As in `candidate node 1`, `server id 1`.
-        let before =
-            |place: usize| self.before(place).filter(|_| !self.items[place].gap.has_opening);
-        let follows_change = |place: usize| self.is_new_role(place);
+        let before = |position: usize| {
+            self.before(position).filter(|_| !self.items[position].gap.has_opening)
+        };
+        let follows_change = |position: usize| self.is_new_role(position);
         if matches!(noun.word, Word::Noun(_) | Word::Id)
-            && matches!(before(place), Some(Word::Noun(_) | Word::Role(_)))
-            && !self.items[place].gap.has_assignment
-            && !follows_change(place - 1)
+            && matches!(before(position), Some(Word::Noun(_) | Word::Role(_)))
+            && !self.items[position].gap.has_assignment
+            && !follows_change(position - 1)
             && noun.text != "S"
         {
-            place -= 1;
+            position -= 1;
         }
-        let label = match (self.items[place].word, noun.word) {
+        let label = match (self.items[position].word, noun.word) {
             (_, Word::Noun(Label::Me)) => Label::Me,
-            (Word::Role(_), _) if follows_change(place) => return false,
+            (Word::Role(_), _) if follows_change(position) => return false,
             (Word::Role(role), _) => Label::Role(role),
             (Word::Noun(label), _) => label,
             // As in `client id 1`.
-            _ if matches!(before(place), Some(Word::Unknown | Word::Service | Word::Request)) => {
+            _ if matches!(
+                before(position),
+                Some(Word::Unknown | Word::Service | Word::Request)
+            ) =>
+            {
                 return false;
             }
             _ => Label::Noun,
@@ -272,39 +280,39 @@ impl<'a> Bound<'a> {
         let digits = without_zeros(token.text);
         let is_guide_name = noun.text == "S" && noun.end + digits.len() == token.end;
         let text = if is_guide_name { &self.line[noun.end - 1..token.end] } else { digits };
-        let gap = self.items[place].gap;
-        self.items.truncate(place);
+        let gap = self.items[position].gap;
+        self.items.truncate(position);
         self.items.push(Token { word: Word::Server(label), text, end: token.end, gap });
         true
     }
 
     /// Whether the token is a role being assumed, as in `becomes leader`. A number after it need
     /// not be a server.
-    fn is_new_role(&self, place: usize) -> bool {
+    fn is_new_role(&self, position: usize) -> bool {
         let is_skipped = |it: &&Token| matches!(it.word, Word::Filler | Word::To | Word::New);
-        let verb = self.items[..place].iter().rev().find(|it| !is_skipped(it));
-        matches!(self.items[place].word, Word::Role(_))
+        let verb = self.items[..position].iter().rev().find(|it| !is_skipped(it));
+        matches!(self.items[position].word, Word::Role(_))
             && verb.is_some_and(|it| it.word == Word::Become)
     }
 
-    fn term_kind(&mut self, place: usize, kind: TermKind, link: Option<Word>) -> TermKind {
+    fn term_kind(&mut self, position: usize, kind: TermKind, link: Option<Word>) -> TermKind {
         let first_server = self.items.iter().find(|it| matches!(it.word, Word::Server(_)));
-        let previous = place.checked_sub(1).map(|it| self.items[it]);
+        let previous = position.checked_sub(1).map(|it| self.items[it]);
         let is_of_peer = previous.zip(first_server).is_some_and(|(previous, first)| {
             let is_peer = previous.text != first.text || first.word == Word::Server(Label::Bare);
             matches!(previous.word, Word::Server(_)) && is_peer
         });
-        let is_plain =
-            self.items[place].text.len() <= "term".len() || !self.items[place].text.is_ascii();
-        match (self.before(place), link) {
+        let is_plain = self.items[position].text.len() <= "term".len()
+            || !self.items[position].text.is_ascii();
+        match (self.before(position), link) {
             _ if kind != TermKind::Own => kind,
-            (Some(Word::Foreign | Word::Reply | Word::Higher), _) => TermKind::Message,
+            (Some(Word::OtherServer | Word::Reply | Word::Higher), _) => TermKind::Message,
             (Some(Word::Log | Word::Last | Word::Snapshot), _) => TermKind::Entry,
             (Some(Word::Lower | Word::From), _) | (_, Some(Word::From)) => TermKind::Old,
             (Some(Word::New | Word::For | Word::To), _) | (_, Some(Word::To)) => TermKind::New,
             (Some(Word::ArrowRight), _) => TermKind::New,
             _ if !is_plain => kind,
-            _ if is_of_peer && !self.items[place].gap.has_break => TermKind::Message,
+            _ if is_of_peer && !self.items[position].gap.has_break => TermKind::Message,
             _ if previous.is_some_and(|it| matches!(it.word, Word::Index(IndexKind::Entry, _))) => {
                 TermKind::Entry
             }
@@ -312,16 +320,16 @@ impl<'a> Bound<'a> {
         }
     }
 
-    fn index_kind(&self, place: usize, kind: IndexKind) -> IndexKind {
-        match self.before(place) {
-            Some(Word::Last | Word::Foreign) if kind != IndexKind::Count => IndexKind::Previous,
+    fn index_kind(&self, position: usize, kind: IndexKind) -> IndexKind {
+        match self.before(position) {
+            Some(Word::Last | Word::OtherServer) if kind != IndexKind::Count => IndexKind::Previous,
             _ => kind,
         }
     }
 
     /// Returns the word before an item, unless punctuation separates them.
-    fn before(&self, place: usize) -> Option<Word> {
-        let before = self.items[..place].last().filter(|_| self.items[place].gap.binds());
+    fn before(&self, position: usize) -> Option<Word> {
+        let before = self.items[..position].last().filter(|_| self.items[position].gap.binds());
         before.map(|it| it.word)
     }
 }

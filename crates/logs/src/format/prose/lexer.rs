@@ -16,9 +16,10 @@ static CHINESE_WORDS: LazyLock<(AhoCorasick, Vec<&[Word]>)> = LazyLock::new(|| {
     let (spellings, meanings): (Vec<_>, Vec<_>) = entries.unzip();
     let mut builder = AhoCorasick::builder();
     builder.match_kind(MatchKind::LeftmostLongest).start_kind(StartKind::Anchored);
-    (builder.build(spellings).expect("it is small"), meanings)
+    (builder.build(spellings).expect("the vocabulary is small"), meanings)
 });
 
+/// A word or number of a line, with its meaning from the vocabulary.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Token<'a> {
     pub word: Word,
@@ -32,7 +33,7 @@ pub(super) struct Token<'a> {
 /// The whitespace and punctuation between a token and the previous one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Gap {
-    pub has_blank: bool,
+    pub has_space: bool,
     /// A comma or the like, which begins another clause.
     pub has_break: bool,
     pub has_opening: bool,
@@ -52,6 +53,7 @@ impl Gap {
     }
 }
 
+/// Splits the start of a line into tokens.
 pub(super) fn tokens(line: &str) -> Vec<Token<'_>> {
     let line = &line[..line.floor_char_boundary(MAX_BYTES)];
     let mut lexer = Lexer { line, at: 0, gap: Gap::default(), tokens: Vec::with_capacity(24) };
@@ -99,8 +101,8 @@ impl<'a> Lexer<'a> {
 
     fn number(&mut self) {
         let rest = self.rest();
-        let digits = run(rest, |it| it.is_ascii_digit());
-        let chain = &rest[..run(rest, |it| it.is_ascii_digit() || b".:/-".contains(&it))];
+        let digits = count_while(rest, |it| it.is_ascii_digit());
+        let chain = &rest[..count_while(rest, |it| it.is_ascii_digit() || b".:/-".contains(&it))];
         let chain = chain.trim_end_matches(|it: char| !it.is_ascii_digit());
         let count = |symbol| chain.bytes().filter(|it| *it == symbol).count();
         let is_glued = self.gap.is_empty() && !self.tokens.is_empty();
@@ -109,7 +111,7 @@ impl<'a> Lexer<'a> {
         }
         if !chain.contains("::") && [b':', b'/', b'-'].into_iter().any(|it| count(it) >= 2) {
             // A date or a time of day, with its zone.
-            self.at += run(rest, |it| it.is_ascii_digit() || b".:/-+TZ".contains(&it));
+            self.at += count_while(rest, |it| it.is_ascii_digit() || b".:/-+TZ".contains(&it));
             self.gap.has_closing = true;
             return;
         }
@@ -121,28 +123,29 @@ impl<'a> Lexer<'a> {
         let has_unit = !is_glued && rest[digits..].starts_with(|it: char| it.is_ascii_lowercase());
         match rest[..digits].parse() {
             Ok(number) if !is_decimal && !has_unit => self.push(&[Word::Number(number)], digits),
-            _ => {
-                self.push(&[Word::Opaque], run(rest, |it| it.is_ascii_alphanumeric() || it == b'.'))
-            }
+            _ => self.push(
+                &[Word::Opaque],
+                count_while(rest, |it| it.is_ascii_alphanumeric() || it == b'.'),
+            ),
         }
     }
 
     fn word(&mut self) {
         let rest = self.rest();
-        let word = &rest[..run(rest, |it| it.is_ascii_alphabetic() || it == b'_')];
-        let behind = &rest[word.len()..];
-        if let Some(length) = location_length(behind) {
+        let word = &rest[..count_while(rest, |it| it.is_ascii_alphabetic() || it == b'_')];
+        let after = &rest[word.len()..];
+        if let Some(length) = location_length(after) {
             self.at += word.len() + length;
             self.gap.has_closing = true;
-        } else if let Some(length) = name_length(word, behind) {
+        } else if let Some(length) = name_length(word, after) {
             self.push(&[Word::Server(Label::Noun)], word.len() + length);
-        } else if behind.starts_with("'t") {
+        } else if after.starts_with("'t") {
             self.push(&[Word::Not], word.len() + 2);
-        } else if word == "rf" && behind.starts_with('.') {
+        } else if word == "rf" && after.starts_with('.') {
             self.at += word.len() + 1;
-        } else if let Some(role) = self.abbreviated_role(word, behind) {
+        } else if let Some(role) = self.abbreviated_role(word, after) {
             self.push(&[Word::Role(role)], word.len());
-        } else if let Some(label) = letter(word, behind) {
+        } else if let Some(label) = letter(word, after) {
             self.push(&[label], word.len());
         } else if let Some(words) = look_up(word) {
             self.push(words, word.len());
@@ -152,29 +155,31 @@ impl<'a> Lexer<'a> {
     }
 
     /// Recognises a role abbreviated to its initial, as in `C->L` and `p2(L,4)`.
-    fn abbreviated_role(&self, word: &str, behind: &str) -> Option<Role> {
+    fn abbreviated_role(&self, word: &str, after: &str) -> Option<Role> {
         let role = initial(word)?;
-        let target = behind.trim_start().trim_start_matches(['-', '=']);
+        let target = after.trim_start().trim_start_matches(['-', '=']);
         let target = target.strip_prefix(['>', '→']).map(str::trim_start);
-        let is_source = target.and_then(|it| initial(&it[..run(it, is_name_byte)])).is_some();
+        let is_source =
+            target.and_then(|it| initial(&it[..count_while(it, is_name_byte)])).is_some();
         let is_placed = match self.tokens[..] {
             [.., Token { word: Word::Role(_), .. }, Token { word: Word::ArrowRight, .. }] => true,
             [.., Token { word: Word::Number(_), .. }] => {
-                self.gap.has_opening && behind.starts_with([',', ')', ']', '|'])
+                self.gap.has_opening && after.starts_with([',', ')', ']', '|'])
             }
             _ => false,
         };
         // `node C -> F` names servers.
         let is_name = matches!(self.tokens.last(), Some(Token { word: Word::Noun(_), .. }));
-        ((is_source || is_placed) && !is_name && run(behind, is_name_byte) == 0).then_some(role)
+        ((is_source || is_placed) && !is_name && count_while(after, is_name_byte) == 0)
+            .then_some(role)
     }
 
     /// Splits an identifier such as `sendRequestVote` or `become_leader` into words.
     fn compound(&mut self, mut word: &str) {
         while !word.is_empty() {
-            let capitals = run(word, |it| it.is_ascii_uppercase());
-            let letters = capitals + run(&word[capitals..], |it| it.is_ascii_lowercase());
-            let length = letters + run(&word[letters..], |it| it == b'_');
+            let capitals = count_while(word, |it| it.is_ascii_uppercase());
+            let letters = capitals + count_while(&word[capitals..], |it| it.is_ascii_lowercase());
+            let length = letters + count_while(&word[letters..], |it| it == b'_');
             self.push(look_up(&word[..length]).unwrap_or(&[Word::Unknown]), length);
             word = &word[length..];
         }
@@ -196,14 +201,14 @@ impl<'a> Lexer<'a> {
             _ if character.is_alphabetic() => {
                 return self.push(&[Word::Unknown], character.len_utf8());
             }
-            _ => self.gap.has_blank = true,
+            _ => self.gap.has_space = true,
         }
         self.at += character.len_utf8();
     }
 
     fn symbol(&mut self, symbol: u8) {
         let rest = self.rest();
-        let shaft = |text: &str| run(text, |it| it == b'-' || it == b'=');
+        let shaft = |text: &str| count_while(text, |it| it == b'-' || it == b'=');
         let next = rest.as_bytes().get(1).copied().unwrap_or(b' ');
         match symbol {
             b'-' | b'=' if rest[shaft(rest)..].starts_with('>') => {
@@ -211,7 +216,8 @@ impl<'a> Lexer<'a> {
             }
             b'<' if next == b'-' => return self.push(&[Word::ArrowLeft], shaft(&rest[1..]) + 1),
             b'-' if next.is_ascii_digit() && !self.follows_noun() => {
-                return self.push(&[Word::Opaque], 1 + run(&rest[1..], |it| it.is_ascii_digit()));
+                return self
+                    .push(&[Word::Opaque], 1 + count_while(&rest[1..], |it| it.is_ascii_digit()));
             }
             b'\'' if next == b'm' => return self.push(&[Word::Is], 2),
             b'\'' if next == b's' => self.at += 1,
@@ -222,7 +228,7 @@ impl<'a> Lexer<'a> {
             b']' | b')' | b'}' | b'>' => self.gap.has_closing = true,
             b':' | b'=' => self.gap.has_assignment = true,
             b'-' | b'_' | b'#' | b'"' => {}
-            _ => self.gap.has_blank = true,
+            _ => self.gap.has_space = true,
         }
         self.at += 1;
     }
@@ -251,7 +257,7 @@ fn is_name_byte(byte: u8) -> bool {
 /// Returns the length of a source location, such as `/src/6.824/raft.go:12`, at the start of
 /// `text`.
 pub(crate) fn path_length(text: &str) -> Option<usize> {
-    let path = &text[..run(text, |it| is_name_byte(it) || b"/.-@~".contains(&it))];
+    let path = &text[..count_while(text, |it| is_name_byte(it) || b"/.-@~".contains(&it))];
     let extension = path.rfind('.').filter(|_| text[path.len()..].starts_with(':'))?;
     Some(extension + location_length(&text[extension..])?)
 }
@@ -262,39 +268,39 @@ pub(crate) fn is_known_word(word: &str) -> bool {
 }
 
 /// Returns the remaining length of a source location such as `raft.go:12` or `ticker()`.
-fn location_length(behind: &str) -> Option<usize> {
-    if behind.starts_with("()") {
+fn location_length(after: &str) -> Option<usize> {
+    if after.starts_with("()") {
         return Some(2);
     }
     let extensions = [".go:", ".rs:", ".py:", ".java:", ".cc:", ".cpp:"];
-    let line = extensions.iter().find_map(|it| behind.strip_prefix(it))?;
-    Some(behind.len() - line.len() + run(line, |it| it.is_ascii_digit()))
+    let line = extensions.iter().find_map(|it| after.strip_prefix(it))?;
+    Some(after.len() - line.len() + count_while(line, |it| it.is_ascii_digit()))
 }
 
 /// Returns the remaining length of a server name such as `localhost:7001` or `node-b`.
-fn name_length(word: &str, behind: &str) -> Option<usize> {
-    let tail = behind.get(1..)?;
-    if word == "localhost" && behind.starts_with(':') {
-        return Some(1 + run(tail, |it| it.is_ascii_digit()));
+fn name_length(word: &str, after: &str) -> Option<usize> {
+    let tail = after.get(1..)?;
+    if word == "localhost" && after.starts_with(':') {
+        return Some(1 + count_while(tail, |it| it.is_ascii_digit()));
     }
-    let is_lettered = behind.starts_with('-')
-        && run(tail, |it| it.is_ascii_alphanumeric()) == 1
+    let is_lettered = after.starts_with('-')
+        && count_while(tail, |it| it.is_ascii_alphanumeric()) == 1
         && tail.starts_with(char::is_alphabetic);
     (is_lettered && matches!(look_up(word), Some([Word::Noun(_)]))).then_some(2)
 }
 
 /// Interprets a single letter as a label, but only if its number follows closely.
-fn letter(word: &str, behind: &str) -> Option<Word> {
+fn letter(word: &str, after: &str) -> Option<Word> {
     let [letter] = *word.as_bytes() else { return None };
-    let number = behind.trim_start_matches([' ', ':', '=', '[', '(']);
+    let number = after.trim_start_matches([' ', ':', '=', '[', '(']);
     if !number.starts_with(|it: char| it.is_ascii_digit()) {
         return None;
     }
-    let is_close = number.len() == behind.len() || behind.starts_with(['[', '(']);
+    let is_close = number.len() == after.len() || after.starts_with(['[', '(']);
     match letter {
         b'S' => Some(Word::Noun(Label::Raft)),
         b'T' => Some(Word::TermLabel(TermKind::Own)),
-        b'N' if behind.starts_with(':') => Some(Word::IndexLabel(IndexKind::Count)),
+        b'N' if after.starts_with(':') => Some(Word::IndexLabel(IndexKind::Count)),
         b's' | b'n' | b'N' | b'p' | b'P' | b'r' | b'R' if is_close => Some(Word::Noun(Label::Noun)),
         b't' if is_close => Some(Word::TermLabel(TermKind::Own)),
         b'g' | b'G' if is_close => Some(Word::GroupLabel),
@@ -319,6 +325,6 @@ fn look_up(word: &str) -> Option<&'static [Word]> {
 }
 
 /// Counts the bytes at the start of `text` that satisfy `belongs`.
-fn run(text: &str, belongs: impl Fn(u8) -> bool) -> usize {
+fn count_while(text: &str, belongs: impl Fn(u8) -> bool) -> usize {
     text.bytes().take_while(|byte| belongs(*byte)).count()
 }

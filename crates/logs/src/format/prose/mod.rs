@@ -45,15 +45,15 @@ use vocabulary::{Label, TermKind, Word};
 const TICK_US: u64 = 100;
 
 /// The event that a sentence was understood to mean.
-struct Reading {
-    what: EventKind,
+struct Interpretation {
+    kind: EventKind,
     detail: Option<Detail>,
     is_certain: bool,
 }
 
-impl Reading {
-    fn new(what: EventKind, is_certain: bool) -> Self {
-        Self { what, detail: None, is_certain }
+impl Interpretation {
+    fn new(kind: EventKind, is_certain: bool) -> Self {
+        Self { kind, detail: None, is_certain }
     }
 
     fn note(detail: Detail) -> Self {
@@ -85,27 +85,27 @@ pub(super) fn parse(line: &Line, out: &mut Output) -> bool {
         sentence.prepend_term(term);
     }
     roles::find_announced_leader(&mut sentence);
-    if !sentence.may_be_raft() || name_speaker(&sentence, out).is_none() {
+    if !sentence.may_be_raft() || set_speaker(&sentence, out).is_none() {
         return false;
     }
-    let reading = roles::change(&sentence, out)
+    let interpretation = roles::change(&sentence, out)
         .or_else(|| votes::read(&sentence, out))
         .or_else(|| entries::read(&sentence, out))
         .or_else(|| state::read(&sentence, out));
-    let is_understood = reading.is_some();
-    let reading = match reading {
-        Some(reading) if sentence.speaker.is_some() => Some(reading),
-        Some(reading) => without_speaker(reading, &sentence),
-        None => remark(&sentence),
+    let is_understood = interpretation.is_some();
+    let interpretation = match interpretation {
+        Some(interpretation) if sentence.speaker.is_some() => Some(interpretation),
+        Some(interpretation) => without_speaker(interpretation, &sentence),
+        None => fallback_note(&sentence),
     };
-    let Some(Reading { what, detail, is_certain }) = reading else { return false };
+    let Some(Interpretation { kind, detail, is_certain }) = interpretation else { return false };
     if !is_certain || sentence.is_ambiguous {
         out.guess();
     }
     header.time.into_iter().for_each(|time| out.time(time));
     match detail {
-        Some(detail) => out.event_with(what, detail),
-        None => out.event(what),
+        Some(detail) => out.event_with(kind, detail),
+        None => out.event(kind),
     }
     is_understood
 }
@@ -116,9 +116,9 @@ fn has_own_word(text: &str) -> bool {
     own::unknown_word(text).is_some() && text.split_whitespace().nth(2).is_some_and(is_named)
 }
 
-fn name_speaker(sentence: &Sentence, out: &mut Output) -> Option<()> {
-    let group = sentence.items.iter().enumerate().find_map(|(place, it)| match it.word {
-        Word::Group(group) if !sentence.is_object(place) => Some(group),
+fn set_speaker(sentence: &Sentence, out: &mut Output) -> Option<()> {
+    let group = sentence.items.iter().enumerate().find_map(|(position, it)| match it.word {
+        Word::Group(group) if !sentence.is_object(position) => Some(group),
         _ => None,
     });
     if let Some(group) = group.filter(|_| sentence.speaker.is_some()) {
@@ -132,7 +132,7 @@ fn name_speaker(sentence: &Sentence, out: &mut Output) -> Option<()> {
 
 /// Attributes a line without a server name to its file's server, unless it has an unrecognised
 /// subject.
-fn without_speaker(reading: Reading, sentence: &Sentence) -> Option<Reading> {
+fn without_speaker(interpretation: Interpretation, sentence: &Sentence) -> Option<Interpretation> {
     let header = &sentence.items[..sentence.header_end];
     let has_subject = header.last().is_some_and(|it| {
         let is_name = matches!(it.word, Word::Unknown | Word::Opaque | Word::Number(_));
@@ -145,12 +145,15 @@ fn without_speaker(reading: Reading, sentence: &Sentence) -> Option<Reading> {
         !matches!(it.word, Word::Number(_) | Word::Opaque | Word::Group(_) | Word::Shard)
     });
     // If a whole cluster prints to the file, its votes would seem to be one server's.
-    let is_role = matches!(reading.what, EventKind::Lead { .. } | EventKind::Follow { .. });
-    Some(Reading { is_certain: reading.is_certain && is_plain && is_role, ..reading })
+    let is_role = matches!(interpretation.kind, EventKind::Lead { .. } | EventKind::Follow { .. });
+    Some(Interpretation {
+        is_certain: interpretation.is_certain && is_plain && is_role,
+        ..interpretation
+    })
 }
 
 /// Extracts the speaker's term, or a plain note, from a line that is otherwise not understood.
-fn remark(sentence: &Sentence) -> Option<Reading> {
+fn fallback_note(sentence: &Sentence) -> Option<Interpretation> {
     let speaker = sentence.speaker?;
     // `S1's state is {term 4, …}` goes on describing the speaker.
     let is_dump = sentence.word(sentence.header_end.wrapping_sub(1)) == Word::State
@@ -161,13 +164,19 @@ fn remark(sentence: &Sentence) -> Option<Reading> {
         _ => None,
     });
     let is_own = sentence.peer().is_none()
-        && !sentence.has_any(&[Word::Log, Word::Foreign, Word::Modal, Word::Request, Word::Reply]);
+        && !sentence.has_any(&[
+            Word::Log,
+            Word::OtherServer,
+            Word::Modal,
+            Word::Request,
+            Word::Reply,
+        ]);
     let term = sentence.own_term().filter(|_| is_own).or(header_term);
     // `T4` may be a thread.
     let is_term = sentence.topic.is_some()
         || sentence.word(speaker) == Word::Server(Label::Raft)
         || ["term", "Term", "TERM", "任期"].iter().any(|it| sentence.text.contains(it));
-    let note = Reading::new(EventKind::Note, true);
+    let note = Interpretation::new(EventKind::Note, true);
     match term.filter(|_| is_term && !sentence.has(Word::Service)) {
         Some(term) => Some(note.with(Detail::Term(term))),
         None => (sentence.topic.is_some() && speaker < sentence.header_end).then_some(note),
@@ -204,9 +213,9 @@ impl<'a> Header<'a> {
     fn of_guide(message: &'a str) -> Option<Self> {
         let (ticks, rest) = split_word(message);
         let ticks = ticks.parse::<u64>().ok().filter(|_| (4..13).contains(&ticks.len()))?;
-        let (second, behind) = split_word(rest);
+        let (second, after) = split_word(rest);
         let term = second.strip_prefix('T').and_then(|it| it.parse().ok());
-        let (topic, text) = if term.is_some() { split_word(behind) } else { (second, behind) };
+        let (topic, text) = if term.is_some() { split_word(after) } else { (second, after) };
         let topic = Some(topic.trim_matches(['[', ']', ':'])).filter(|it| is_topic(it));
         let time = Some(Timestamp::elapsed(ticks.saturating_mul(TICK_US)));
         topic.map(|_| Self { time, topic, term, text })

@@ -1,7 +1,7 @@
 //! Recognises free-text statements about role changes: a server wins an election, starts one, or
 //! becomes a follower.
 
-use super::Reading;
+use super::Interpretation;
 use super::sentence::Sentence;
 use super::vocabulary::{Label, Role, TermKind, Word};
 use crate::context::Detail;
@@ -16,22 +16,24 @@ const REPLACES: [&str; 5] = ["chang", "switch", "mov", "切换", "变更"];
 
 /// Treats the leader in `new leader: 2` as the speaker, if the line names no other.
 pub(super) fn find_announced_leader(sentence: &mut Sentence) {
-    let Some(place) = announced_leader(sentence).filter(|_| sentence.speaker.is_none()) else {
+    let Some(position) = announced_leader(sentence).filter(|_| sentence.speaker.is_none()) else {
         return;
     };
-    sentence.speaker = Some(place);
+    sentence.speaker = Some(position);
     sentence.is_ambiguous = true;
 }
 
+/// Returns the position of the server in `new leader: 2` or `elected leader 2`.
 fn announced_leader(sentence: &Sentence) -> Option<usize> {
-    let place = sentence.find(Word::Server(Label::Role(Role::Leader)))?;
-    let before = (0..place).rev().find(|it| sentence.word(*it) != Word::Filler)?;
+    let position = sentence.find(Word::Server(Label::Role(Role::Leader)))?;
+    let before = (0..position).rev().find(|it| sentence.word(*it) != Word::Filler)?;
     let is_announced = matches!(sentence.word(before), Word::New | Word::Elected);
-    (is_announced && !sentence.is_unreal(place) && !sentence.is_object(before)).then_some(place)
+    (is_announced && !sentence.is_non_factual(position) && !sentence.is_object(before))
+        .then_some(position)
 }
 
 /// Recognises a role change.
-pub(super) fn change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
+pub(super) fn change(sentence: &Sentence, out: &mut Output) -> Option<Interpretation> {
     if sentence.has(Word::Pre) {
         return None;
     }
@@ -47,30 +49,30 @@ pub(super) fn change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
 /// Returns the verb's position and the role, for the last role that the sentence says a server
 /// assumes.
 fn new_role(sentence: &Sentence) -> Option<(usize, Role)> {
-    (0..sentence.items.len()).rev().find_map(|place| {
-        let Word::Role(role) = sentence.word(place) else { return None };
-        let verb = verb_of(sentence, place).filter(|verb| !sentence.is_unreal(*verb))?;
+    (0..sentence.items.len()).rev().find_map(|position| {
+        let Word::Role(role) = sentence.word(position) else { return None };
+        let verb = verb_of(sentence, position).filter(|verb| !sentence.is_non_factual(*verb))?;
         // As in `starts leader election`.
-        let next = sentence.items.get(place + 1).filter(|it| it.gap.binds());
+        let next = sentence.items.get(position + 1).filter(|it| it.gap.binds());
         let is_compound = next.is_some_and(|it| {
             matches!(it.word, Word::Election | Word::Vote | Word::Commit | Word::Id | Word::Timeout)
         });
         // As in `changes leader to S2`.
         let is_pointer = next.is_some_and(|it| matches!(it.word, Word::To | Word::From))
-            && sentence.word(place - 1) == Word::Become
-            && matches!(sentence.word(place + 2), Word::Server(_));
+            && sentence.word(position - 1) == Word::Become
+            && matches!(sentence.word(position + 2), Word::Server(_));
         (!is_compound && !is_pointer).then_some((verb, role))
     })
 }
 
 fn verb_of(sentence: &Sentence, role: usize) -> Option<usize> {
-    let is_skipped = |place: &usize| {
-        let word = sentence.word(*place);
+    let is_skipped = |position: &usize| {
+        let word = sentence.word(*position);
         matches!(word, Word::Filler | Word::New | Word::Now | Word::State)
             // As in `成为第3任期的领导者`.
-            || matches!(word, Word::Term(..)) && !sentence.name(*place).is_ascii()
+            || matches!(word, Word::Term(..)) && !sentence.name(*position).is_ascii()
     };
-    let link = (0..role).rev().find(|place| !is_skipped(place))?;
+    let link = (0..role).rev().find(|position| !is_skipped(position))?;
     if sentence.items[link + 1..=role].iter().any(|it| it.gap.has_break) {
         return None;
     }
@@ -111,12 +113,13 @@ fn verb_of(sentence: &Sentence, role: usize) -> Option<usize> {
             (is_change && !is_direction).then_some(link)
         }
         Word::Is => {
-            let is_news = sentence.has_in(link..clause.end.min(role + 2), &[Word::Now, Word::New])
+            let is_change = sentence
+                .has_in(link..clause.end.min(role + 2), &[Word::Now, Word::New])
                 || link > 0 && sentence.word(link - 1) == Word::Now;
             let is_infinitive = link > 0 && sentence.word(link - 1) == Word::To;
             let verb =
                 last_of(&[Word::Elected, Word::Become, Word::Start]).filter(|_| is_infinitive);
-            verb.or(is_news.then_some(link))
+            verb.or(is_change.then_some(link))
         }
         _ => None,
     }
@@ -141,7 +144,12 @@ fn other_subject(sentence: &Sentence, verb: usize) -> Option<usize> {
 
 /// Interprets an election win. `is_stated` is false if the line only says that the server has the
 /// votes.
-fn victory(sentence: &Sentence, verb: usize, is_stated: bool, out: &mut Output) -> Option<Reading> {
+fn victory(
+    sentence: &Sentence,
+    verb: usize,
+    is_stated: bool,
+    out: &mut Output,
+) -> Option<Interpretation> {
     // Winning does not change the term, so of two terms the one in the header is safer.
     let term = sentence.header_term().filter(|term| *term > 0).unwrap_or(sentence.sent_term());
     // As in `needs two votes to become leader`.
@@ -151,7 +159,10 @@ fn victory(sentence: &Sentence, verb: usize, is_stated: bool, out: &mut Output) 
     }
     if let Some(other) = other_subject(sentence, verb) {
         let leader = out.server(sentence.name(other))?;
-        return Some(Reading::note(Detail::LeaderIs { leader, term: sentence.received_term() }));
+        return Some(Interpretation::note(Detail::LeaderIs {
+            leader,
+            term: sentence.received_term(),
+        }));
     }
     let clause = sentence.clause(verb);
     let has_before = |words: &[Word]| sentence.has_in(clause.start..verb, words);
@@ -168,27 +179,27 @@ fn victory(sentence: &Sentence, verb: usize, is_stated: bool, out: &mut Output) 
         && matches!(sentence.word(verb - 1), Word::Unknown | LEADER);
     // `S1 <- S2 became leader` may be a message.
     let has_peer = sentence.peers().any(|peer| clause.contains(&peer) && !sentence.has(Word::Vote));
-    let is_plain = !is_purpose && !has_subject && !has_peer && !sentence.has_doubt();
+    let is_plain = !is_purpose && !has_subject && !has_peer && !sentence.has_qualifier();
     let is_own = sentence.own_term().unwrap_or_default() == term && sentence.terms_agree();
     let is_raft = !sentence.has_any(&[Word::Service, Word::Hear, Word::Already]);
-    Some(Reading::new(EventKind::Lead { term }, is_stated && is_plain && is_own && is_raft))
+    Some(Interpretation::new(EventKind::Lead { term }, is_stated && is_plain && is_own && is_raft))
 }
 
 /// Interprets the start of an election. Many programs print the term before they increment it, so
 /// it is certain only if the line calls it the new one.
-pub(super) fn candidacy(sentence: &Sentence) -> Reading {
+pub(super) fn candidacy(sentence: &Sentence) -> Interpretation {
     let term = sentence.own_term();
     let is_certain = term.is_none() || term == sentence.term_of(TermKind::New);
     match term {
-        Some(0) => Reading::new(EventKind::Timeout { term: 1 }, false).with(Detail::Term(0)),
-        _ => Reading::new(EventKind::Timeout { term: term.unwrap_or_default() }, is_certain),
+        Some(0) => Interpretation::new(EventKind::Timeout { term: 1 }, false).with(Detail::Term(0)),
+        _ => Interpretation::new(EventKind::Timeout { term: term.unwrap_or_default() }, is_certain),
     }
 }
 
 /// Interprets a change to follower, in the highest term that the line mentions.
-fn following(sentence: &Sentence) -> Reading {
+fn following(sentence: &Sentence) -> Interpretation {
     let term = sentence.terms().map(|(_, term)| term).max().unwrap_or_default();
-    Reading::new(
+    Interpretation::new(
         EventKind::Follow { term },
         sentence.terms_agree() || Some(term) == sentence.own_term(),
     )
@@ -196,8 +207,8 @@ fn following(sentence: &Sentence) -> Reading {
 
 /// Recognises changes that name no new role: `won the election`, `steps down`, `starts an
 /// election`.
-fn implied_change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
-    let real = |word| sentence.find(word).filter(|place| !sentence.is_unreal(*place));
+fn implied_change(sentence: &Sentence, out: &mut Output) -> Option<Interpretation> {
+    let real = |word| sentence.find(word).filter(|position| !sentence.is_non_factual(*position));
     let has_election = sentence.has(Word::Election);
     let is_election = has_election || sentence.has_any(&[LEADER, Word::Vote, Word::Majority]);
     if let Some(verb) = real(Word::Elected).or(real(Word::Win)) {
@@ -229,12 +240,13 @@ fn implied_change(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
         return (!follows_peer(sentence, verb)).then(|| following(sentence));
     }
     let leader = announced_leader(sentence);
-    if let Some(place) = leader.filter(|place| sentence.peers().any(|peer| peer == *place)) {
-        let (leader, term) = (out.server(sentence.name(place))?, sentence.received_term());
-        return Some(Reading::note(Detail::LeaderIs { leader, term }));
+    if let Some(position) = leader.filter(|position| sentence.peers().any(|peer| peer == *position))
+    {
+        let (leader, term) = (out.server(sentence.name(position))?, sentence.received_term());
+        return Some(Interpretation::note(Detail::LeaderIs { leader, term }));
     }
     if leader.is_some() {
-        return Some(Reading::new(EventKind::Lead { term: sentence.sent_term() }, false));
+        return Some(Interpretation::new(EventKind::Lead { term: sentence.sent_term() }, false));
     }
     begins_election(sentence).then(|| candidacy(sentence))
 }
@@ -244,7 +256,7 @@ fn has_the_votes(sentence: &Sentence) -> bool {
     sentence.has_any(&[Word::Receive, Word::Has])
         && (sentence.has(Word::Vote) || sentence.topic == Some("VOTE"))
         && !sentence.has_any(&others)
-        && !sentence.has_doubt()
+        && !sentence.has_qualifier()
         // As in `got 1 vote, majority is 2`.
         && sentence.find(Word::Majority).is_some_and(|it| {
             let is_number = |it| matches!(sentence.word(it), Word::Number(_) | Word::Is);
@@ -278,6 +290,6 @@ fn begins_election(sentence: &Sentence) -> bool {
     let asks_all = has(&[Word::Vote]) && sentence.peer().is_none() && !has(&[Word::Receive]);
     (has(&[Word::Election]) || asks_all && sentence.is_about_raft())
         && !is_timer
-        && !sentence.is_unreal(verb)
+        && !sentence.is_non_factual(verb)
         && other_subject(sentence, verb).is_none()
 }

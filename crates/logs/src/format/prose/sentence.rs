@@ -10,6 +10,7 @@ use std::ops::Range;
 const LOOSE_TERMS: u64 = 50;
 const TAGGED_TERMS: u64 = 1000;
 
+/// A free-text line as tokens, with numbers bound to their labels.
 pub(super) struct Sentence<'a> {
     pub text: &'a str,
     /// The log category in the style of MIT's guide, such as `VOTE`.
@@ -38,15 +39,16 @@ impl<'a> Sentence<'a> {
         let word = Word::Term(TermKind::Own, term);
         self.items.insert(0, Token { word, text: "", end: 0, gap: Gap::default() });
         self.header_end += 1;
-        self.speaker = self.speaker.map(|place| place + 1);
+        self.speaker = self.speaker.map(|position| position + 1);
     }
 
     fn find_speaker(&mut self) {
         let header = 0..self.header_end;
         let named = self.find_in(header.clone(), |it| matches!(it, Word::Server(_)));
-        let mut bare = header.filter(|place| self.is_bare_number(*place));
+        let mut bare = header.filter(|position| self.is_bare_number(*position));
         let (first, second) = (bare.next(), bare.next());
-        let is_small = |place: &usize| matches!(self.word(*place), Word::Number(..BARE_SERVERS));
+        let is_small =
+            |position: &usize| matches!(self.word(*position), Word::Number(..BARE_SERVERS));
         let small = [first, second].into_iter().flatten().find(is_small);
         // In `[1] leader 2 is gone`, the role is another server's.
         let outranks = |small: &usize| {
@@ -58,7 +60,8 @@ impl<'a> Sentence<'a> {
         let me = me.filter(|it| !self.is_object(*it));
         self.speaker = me.or(small.filter(outranks)).or(named).or_else(|| self.late_speaker());
         let Some(speaker) = self.speaker else { return };
-        let is_unexplained = |place: &usize| self.items[*place].text != number(self.name(speaker));
+        let is_unexplained =
+            |position: &usize| self.items[*position].text != number(self.name(speaker));
         let unexplained = [first, second].into_iter().flatten().find(is_unexplained);
         self.is_ambiguous = unexplained.is_some()
             || self.has(Word::Shard)
@@ -67,8 +70,8 @@ impl<'a> Sentence<'a> {
         if let Word::Number(_) = self.word(speaker) {
             self.items[speaker].word = Word::Server(Label::Bare);
         }
-        if let Some((place, term)) = self.unlabelled_term(speaker, unexplained) {
-            self.items[place].word = Word::Term(TermKind::Own, term);
+        if let Some((position, term)) = self.unlabelled_term(speaker, unexplained) {
+            self.items[position].word = Word::Term(TermKind::Own, term);
             self.is_ambiguous = true;
         }
     }
@@ -78,24 +81,24 @@ impl<'a> Sentence<'a> {
     fn unlabelled_term(&self, speaker: usize, unexplained: Option<usize>) -> Option<(usize, u32)> {
         let is_term = |word| matches!(word, Word::Term(..));
         let ends_tag = self.items.get(speaker + 3).is_some_and(|it| it.gap.has_closing);
-        let (place, has_term) = match self.word(speaker + 1) {
+        let (position, has_term) = match self.word(speaker + 1) {
             Word::Role(_) | Word::At if ends_tag && speaker + 2 < self.header_end => {
                 (speaker + 2, self.find_in(0..self.header_end, is_term).is_some())
             }
             _ => (unexplained.filter(|it| *it == speaker + 1)?, self.terms().next().is_some()),
         };
-        let is_loose = self.items[place].gap == Gap { has_blank: true, ..Gap::default() };
+        let is_loose = self.items[position].gap == Gap { has_space: true, ..Gap::default() };
         let limit = if is_loose { LOOSE_TERMS } else { TAGGED_TERMS };
-        match self.word(place) {
-            Word::Number(term) if term < limit && !has_term => Some((place, term as u32)),
+        match self.word(position) {
+            Word::Number(term) if term < limit && !has_term => Some((position, term as u32)),
             _ => None,
         }
     }
 
     /// Whether the token is a number that does not belong to the word before it.
-    fn is_bare_number(&self, place: usize) -> bool {
-        let gap = self.items[place].gap;
-        let before = place.checked_sub(1).map(|it| self.word(it));
+    fn is_bare_number(&self, position: usize) -> bool {
+        let gap = self.items[position].gap;
+        let before = position.checked_sub(1).map(|it| self.word(it));
         let is_label =
             matches!(before, Some(Word::Unknown | Word::Service | Word::Id | Word::Shard));
         // As in `now:540`, `time=540`.
@@ -104,21 +107,22 @@ impl<'a> Sentence<'a> {
                 && matches!(before, Some(Word::Now | Word::Filler))
                 && ["now", "time", "ts"]
                     .iter()
-                    .any(|it| self.name(place - 1).eq_ignore_ascii_case(it));
-        let is_apart = !gap.binds() || gap.has_opening && gap.has_blank;
-        matches!(self.word(place), Word::Number(_)) && (!is_label || is_apart)
+                    .any(|it| self.name(position - 1).eq_ignore_ascii_case(it));
+        let is_apart = !gap.binds() || gap.has_opening && gap.has_space;
+        matches!(self.word(position), Word::Number(_)) && (!is_label || is_apart)
     }
 
     /// Finds a speaker named after the verb, as in `election won by 2` or `became leader node=2`.
     fn late_speaker(&self) -> Option<usize> {
-        (self.header_end..self.items.len()).find(|place| match self.word(*place) {
-            Word::Server(Label::Raft | Label::Noun) => !self.is_object(*place),
+        (self.header_end..self.items.len()).find(|position| match self.word(*position) {
+            Word::Server(Label::Raft | Label::Noun) => !self.is_object(*position),
             Word::Server(Label::Bare) => {
-                matches!(self.word_before(*place), Word::By | Word::Elected)
+                matches!(self.word_before(*position), Word::By | Word::Elected)
             }
             Word::Number(..BARE_SERVERS) => {
-                let gap = self.items[*place].gap;
-                let acts = matches!(self.word(place + 1), Word::Become | Word::Win | Word::Start);
+                let gap = self.items[*position].gap;
+                let acts =
+                    matches!(self.word(position + 1), Word::Become | Word::Win | Word::Start);
                 acts && (gap.has_break || gap.has_assignment)
             }
             _ => false,
@@ -126,25 +130,25 @@ impl<'a> Sentence<'a> {
     }
 
     /// Whether the token follows a preposition or an arrow.
-    pub fn is_object(&self, place: usize) -> bool {
+    pub fn is_object(&self, position: usize) -> bool {
         use Word::{ArrowLeft, ArrowRight, For, From, To};
-        matches!(self.word_before(place), To | From | For | ArrowLeft | ArrowRight)
+        matches!(self.word_before(position), To | From | For | ArrowLeft | ArrowRight)
     }
 
-    pub fn word(&self, place: usize) -> Word {
-        self.items.get(place).map_or(Word::Unknown, |it| it.word)
+    pub fn word(&self, position: usize) -> Word {
+        self.items.get(position).map_or(Word::Unknown, |it| it.word)
     }
 
     /// Returns the preceding word, skipping fillers and roles: `to` in `to the candidate S1`.
-    pub fn word_before(&self, place: usize) -> Word {
-        let mut before = self.items[..place].iter().rev().map(|it| it.word);
+    pub fn word_before(&self, position: usize) -> Word {
+        let mut before = self.items[..position].iter().rev().map(|it| it.word);
         let is_skipped =
             |it: &Word| matches!(it, Word::Filler | Word::New | Word::Role(_) | Word::Noun(_));
         before.find(|it| !is_skipped(it)).unwrap_or(Word::Unknown)
     }
 
-    pub fn name(&self, place: usize) -> &'a str {
-        self.items[place].text
+    pub fn name(&self, position: usize) -> &'a str {
+        self.items[position].text
     }
 
     pub fn find(&self, word: Word) -> Option<usize> {
@@ -152,7 +156,7 @@ impl<'a> Sentence<'a> {
     }
 
     pub fn find_in(&self, mut range: Range<usize>, test: impl Fn(Word) -> bool) -> Option<usize> {
-        range.find(|place| test(self.word(*place)))
+        range.find(|position| test(self.word(*position)))
     }
 
     pub fn has(&self, word: Word) -> bool {
@@ -168,16 +172,16 @@ impl<'a> Sentence<'a> {
     }
 
     /// Returns the token range of the comma-delimited clause around a position.
-    pub fn clause(&self, place: usize) -> Range<usize> {
+    pub fn clause(&self, position: usize) -> Range<usize> {
         let begins = |it: &usize| self.items[*it].gap.has_break;
-        let start = (0..=place).rev().find(begins).unwrap_or(0);
-        start..(place + 1..self.items.len()).find(begins).unwrap_or(self.items.len())
+        let start = (0..=position).rev().find(begins).unwrap_or(0);
+        start..(position + 1..self.items.len()).find(begins).unwrap_or(self.items.len())
     }
 
     /// Whether the action at this position is negated, failed, or only intended.
-    pub fn is_unreal(&self, place: usize) -> bool {
-        let clause = self.clause(place);
-        let is_question = self.items[place..clause.end].iter().any(|it| it.text == "?");
+    pub fn is_non_factual(&self, position: usize) -> bool {
+        let clause = self.clause(position);
+        let is_question = self.items[position..clause.end].iter().any(|it| it.text == "?");
         // `dirty:false` is the value of some variable.
         let is_false = |it: usize| {
             let is_value = self.items[it].gap.has_assignment
@@ -185,22 +189,23 @@ impl<'a> Sentence<'a> {
                 && self.name(it.saturating_sub(1)) != "ok";
             self.word(it) == Word::False && !is_value
         };
-        self.has_in(clause.start..place, &[Word::Not, Word::Modal, Word::Fail])
-            || self.has_in(place..clause.end, &[Word::Fail])
-            || (place..clause.end).any(is_false)
+        self.has_in(clause.start..position, &[Word::Not, Word::Modal, Word::Fail])
+            || self.has_in(position..clause.end, &[Word::Fail])
+            || (position..clause.end).any(is_false)
             || is_question
     }
 
     /// Whether any word in the line might reverse its meaning.
-    pub fn has_doubt(&self) -> bool {
+    pub fn has_qualifier(&self) -> bool {
         self.has_any(&[Word::Not, Word::Modal, Word::Fail, Word::False, Word::Deny, Word::Lower])
     }
 
     /// Returns the positions of the servers other than the speaker.
     pub fn peers(&self) -> impl Iterator<Item = usize> {
-        let own = self.speaker.map(|place| number(self.name(place)));
-        (0..self.items.len()).filter(move |place| {
-            matches!(self.word(*place), Word::Server(_)) && Some(number(self.name(*place))) != own
+        let own = self.speaker.map(|position| number(self.name(position)));
+        (0..self.items.len()).filter(move |position| {
+            matches!(self.word(*position), Word::Server(_))
+                && Some(number(self.name(*position))) != own
         })
     }
 
@@ -252,8 +257,8 @@ impl<'a> Sentence<'a> {
 
     /// Returns the position and the value of the first index of this kind.
     pub fn index(&self, wanted: IndexKind) -> Option<(usize, u64)> {
-        self.items.iter().enumerate().find_map(|(place, it)| match it.word {
-            Word::Index(kind, index) if kind == wanted => Some((place, index)),
+        self.items.iter().enumerate().find_map(|(position, it)| match it.word {
+            Word::Index(kind, index) if kind == wanted => Some((position, index)),
             _ => None,
         })
     }

@@ -1,7 +1,7 @@
 //! Recognises free-text statements about a server's state: it leads, times out, starts or is
 //! killed.
 
-use super::Reading;
+use super::Interpretation;
 use super::lexer::Token;
 use super::roles::{LEADER, candidacy};
 use super::sentence::Sentence;
@@ -11,37 +11,41 @@ use crate::event::EventKind;
 use crate::read::output::Output;
 
 /// Interprets a line that is not about a role change, a vote or an entry.
-pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
+pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Interpretation> {
     let speaker = sentence.speaker.filter(|_| !sentence.has(Word::Service))?;
     if is_timed_out(sentence) {
-        return Some(Reading::note(Detail::LostLeader { leader: None }));
+        return Some(Interpretation::note(Detail::LostLeader { leader: None }));
     }
     if times_out_in_role(sentence) {
-        return Some(Reading { is_certain: false, ..candidacy(sentence) });
+        return Some(Interpretation { is_certain: false, ..candidacy(sentence) });
     }
     if is_leading(sentence, speaker) {
         let (leader, term) = (out.server(sentence.name(speaker))?, sentence.own_term());
-        return Some(Reading::note(Detail::LeaderIs { leader, term: term.unwrap_or_default() }));
+        return Some(Interpretation::note(Detail::LeaderIs {
+            leader,
+            term: term.unwrap_or_default(),
+        }));
     }
     if !sentence.is_about_raft() || sentence.peer().is_some() {
         return None;
     }
-    if let Some(verb) = sentence.find(Word::Kill).filter(|verb| !sentence.is_unreal(*verb)) {
+    if let Some(verb) = sentence.find(Word::Kill).filter(|verb| !sentence.is_non_factual(*verb)) {
         let name = sentence.name(verb).to_lowercase();
         let is_crash = ["crash", "宕机", "崩溃"].iter().any(|it| name.starts_with(it));
         let detail = (!is_crash).then_some(Detail::Shutdown);
-        return Some(Reading { detail, ..Reading::new(EventKind::Crash, false) });
+        return Some(Interpretation { detail, ..Interpretation::new(EventKind::Crash, false) });
     }
     let term = sentence.own_term().unwrap_or_default();
-    is_start(sentence).then(|| Reading::new(EventKind::Start { term, last: None }, false))
+    is_start(sentence).then(|| Interpretation::new(EventKind::Start { term, last: None }, false))
 }
 
+/// Whether the line says that the election timer expired.
 fn is_timed_out(sentence: &Sentence) -> bool {
-    let Some(place) = sentence.find(Word::Timeout) else { return false };
+    let Some(position) = sentence.find(Word::Timeout) else { return false };
     // As in `election timeout: 300 ms`.
     let is_value = |it| matches!(it, Word::Number(_) | Word::Opaque | Word::Is | Word::To);
-    let clause = sentence.clause(place);
-    let has_value = sentence.find_in(place..clause.end, is_value).is_some();
+    let clause = sentence.clause(position);
+    let has_value = sentence.find_in(position..clause.end, is_value).is_some();
     let others =
         [Word::Reset, Word::Update, Word::Start, Word::Send, Word::New, Word::Command, LEADER];
     let is_about_others = sentence.has_any(&[Word::Heartbeat, Word::Append, Word::Vote]);
@@ -49,7 +53,7 @@ fn is_timed_out(sentence: &Sentence) -> bool {
     (sentence.has(Word::Election) || is_candidate_or_follower && !is_about_others)
         && !has_value
         && !sentence.has_any(&others)
-        && !sentence.is_unreal(place)
+        && !sentence.is_non_factual(position)
         && sentence.peer().is_none()
 }
 
@@ -72,14 +76,14 @@ fn times_out_in_role(sentence: &Sentence) -> bool {
 pub(super) fn has_leader_title(sentence: &Sentence) -> bool {
     let Some(speaker) = sentence.speaker else { return false };
     // `leader S2`, `leader commit` and `follower of leader` are about another server.
-    let is_title = |place: usize| {
-        let next = sentence.items.get(place + 1).filter(|it| it.gap.binds());
+    let is_title = |position: usize| {
+        let next = sentence.items.get(position + 1).filter(|it| it.gap.binds());
         let is_attribute = next.is_some_and(|it| match it.word {
-            Word::Server(_) => Some(place + 1) != sentence.speaker,
+            Word::Server(_) => Some(position + 1) != sentence.speaker,
             Word::Commit => it.text.eq_ignore_ascii_case("commit"),
             word => matches!(word, Word::Heartbeat | Word::Index(IndexKind::Commit, _)),
         });
-        !is_attribute && sentence.word_before(place) != Word::At
+        !is_attribute && sentence.word_before(position) != Word::At
     };
     let end = sentence.peer().unwrap_or(usize::MAX).min(sentence.header_end);
     sentence.word(speaker) == Word::Server(Label::Role(Role::Leader))
@@ -92,21 +96,21 @@ fn is_leading(sentence: &Sentence, speaker: usize) -> bool {
     if sentence.has_any(&denials) {
         return false;
     }
-    let is_described = sentence.find(LEADER).is_some_and(|place| {
-        let next = sentence.items.get(place + 1).filter(|it| it.gap.binds());
+    let is_described = sentence.find(LEADER).is_some_and(|position| {
+        let next = sentence.items.get(position + 1).filter(|it| it.gap.binds());
         let is_compound = next.is_some_and(|it| {
             use Word::*;
             matches!(it.word, Election | Vote | Commit | Timeout | Fail | Become | Is | Opaque | Id)
         });
         let is_predicate =
-            matches!(sentence.word_before(place), Word::Is | Word::State | Word::Now);
+            matches!(sentence.word_before(position), Word::Is | Word::State | Word::Now);
         let is_title = has_leader_title(sentence) && sentence.own_term().is_some();
         (is_predicate && sentence.peer().is_none() || is_title)
             && !is_compound
-            && !sentence.is_unreal(place)
+            && !sentence.is_non_factual(position)
     });
-    let sends = sentence.find(Word::Heartbeat).is_some_and(|place| {
-        sentence.word_before(place) == Word::Send && !sentence.is_unreal(place)
+    let sends = sentence.find(Word::Heartbeat).is_some_and(|position| {
+        sentence.word_before(position) == Word::Send && !sentence.is_non_factual(position)
     });
     let is_titled = sentence.word(speaker) == Word::Server(Label::Role(Role::Leader));
     // As in `leader: 2`.
@@ -118,9 +122,9 @@ fn is_leading(sentence: &Sentence, speaker: usize) -> bool {
 /// also the call that submits a command, and timers start too.
 fn is_start(sentence: &Sentence) -> bool {
     let verb = sentence.header_end;
-    let is_state = |place: usize| {
+    let is_state = |position: usize| {
         use Word::*;
-        let word = sentence.word(place);
+        let word = sentence.word(position);
         matches!(word, Filler | At | Term(..) | Server(_) | Field | State | Noun(_) | Success | New)
             || word == Role(super::vocabulary::Role::Follower)
     };

@@ -1,3 +1,5 @@
+//! Tests of the free-text parser, mostly as tables of lines and their expected events.
+
 use crate::format::tests::{read, seeded, summary};
 use crate::{Analysis, Examination};
 use proptest::prelude::*;
@@ -124,7 +126,7 @@ fn votes_have_a_direction_and_an_answer() {
 }
 
 #[test]
-fn entries_and_lives_are_read() {
+fn entries_starts_and_crashes_are_parsed() {
     check(
         "004100 LOG1 S1 -> S0 Sending PLI: 2 PLT: 1 N: 1 => S1 -> S0 Append 0 index: 3 is_heartbeat: false?
         Server 2 heartbeat from 1 => 2 <- 1 Append 0 index: 0 is_heartbeat: true?
@@ -183,7 +185,7 @@ fn tags_give_roles_and_terms() {
 }
 
 #[test]
-fn clock_readings_are_no_terms() {
+fn times_are_not_mistaken_for_terms() {
     check(
         "S2 now:731 became leader => S2 Lead 0
         S2 time=31 became leader => S2 Lead 0
@@ -230,7 +232,7 @@ fn other_lines_give_the_term() {
 }
 
 #[test]
-fn broken_promises_are_found() {
+fn violations_are_found() {
     for (log, expected) in [
         ("node 0 became leader, term 6 ~ [2] T6 wins the election", "0 and 2 both led term 6."),
         ("S1 votes for S0 in T6 ~ S1 votes for 2 in T6", "S1 voted for both S0 and S2 in term 6."),
@@ -245,7 +247,7 @@ fn broken_promises_are_found() {
 }
 
 #[test]
-fn what_has_an_innocent_explanation_is_no_finding() {
+fn logs_with_a_benign_explanation_give_no_findings() {
     for log in [
         "S0 applied index 2, cmd: 8 ~ S1 apply log[2]: {1 8}",
         "G100 S0 became leader in T1 ~ G101 S1 became leader in T1",
@@ -294,13 +296,13 @@ proptest! {
     fn events_stay_within_their_log(text in proptest::string::string_regex(&format!("{PIECES}{{0,40}}")).unwrap()) {
         let log = analyze(&text).report.log;
         for event in &log.events {
-            prop_assert!(event.server.place() < log.servers.len());
+            prop_assert!(event.server.index() < log.servers.len());
             prop_assert!(log.line(event.line).is_some());
         }
     }
 
     #[test]
-    fn a_negated_victory_is_none(
+    fn a_negated_victory_is_ignored(
         negation in "(not|never|cannot|didn't|will|failed to|wants to|should)",
         verb in "(become|convert to|win the election as|be elected)",
     ) {

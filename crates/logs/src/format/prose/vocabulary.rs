@@ -20,6 +20,7 @@ pub(super) enum TermKind {
     Entry,
 }
 
+/// The meaning of a log index that a line mentions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum IndexKind {
     Entry,
@@ -45,6 +46,7 @@ pub(super) enum Label {
     Role(Role),
 }
 
+/// The meaning of a token. Synonyms share a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Word {
     Unknown,
@@ -84,7 +86,7 @@ pub(super) enum Word {
 
     Already,
     /// A word such as `args` or `their`, which attributes what follows to another server.
-    Foreign,
+    OtherServer,
     Has,
     Higher,
     Itself,
@@ -199,7 +201,7 @@ fn particle(word: &str) -> Option<&'static [Word]> {
         "from" => &[W::From],
         "to" | "into" => &[W::To],
         "already" | "other" | "another" | "others" | "someone" => &[W::Already],
-        "args" | "arg" | "req" | "his" | "their" | "your" | "remote" => &[W::Foreign],
+        "args" | "arg" | "req" | "his" | "their" | "your" | "remote" => &[W::OtherServer],
         "has" | "have" | "had" => &[W::Has],
         "higher" | "larger" | "bigger" | "newer" | "greater" => &[W::Higher],
         "itself" | "self" | "myself" | "himself" => &[W::Itself],
@@ -326,7 +328,7 @@ pub(super) const CHINESE: &[(&str, &[Word])] = &[
     ("来自 从 由", &[W::From]),
     ("向 给 为 到 至 对", &[W::To]),
     ("投过 已投过 其他 别人", &[W::Already, W::Vote]),
-    ("对方 它的 他的", &[W::Foreign]),
+    ("对方 它的 他的", &[W::OtherServer]),
     ("更高 更大 较大 大于", &[W::Higher]),
     ("自己 自身", &[W::Itself]),
     ("最后", &[W::Last]),

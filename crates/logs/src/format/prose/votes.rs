@@ -1,13 +1,14 @@
 //! Recognises vote requests and replies in free text, as the candidate or the voter prints them.
 
-use super::Reading;
+use super::Interpretation;
 use super::sentence::{Sentence, number};
 use super::vocabulary::{TermKind, Word};
 use crate::context::{Detail, Refusal};
 use crate::event::{Content, EventKind};
 use crate::read::output::Output;
 
-pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
+/// Interprets a sentence as a vote request, a grant or a refusal.
+pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Interpretation> {
     let is_topic = (sentence.topic == Some("VOTE") || sentence.has(Word::Election))
         && sentence.has_any(&[Word::Grant, Word::Deny, Word::Request])
         && !sentence.has_any(&[Word::Append, Word::Heartbeat]);
@@ -17,12 +18,12 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     let answer = answer(sentence);
     // In `already voted for S2`, the candidate is not named.
     let already = sentence.find(Word::Already).filter(|it| sentence.word(it + 1) == Word::Vote);
-    let Some(place) = sentence.peer().filter(|peer| already.is_none_or(|it| *peer < it)) else {
+    let Some(position) = sentence.peer().filter(|peer| already.is_none_or(|it| *peer < it)) else {
         return without_peer(sentence, answer);
     };
-    let peer = out.server(sentence.name(place))?;
+    let peer = out.server(sentence.name(position))?;
     let (sent, received) = (sentence.sent_term(), sentence.received_term());
-    let link = sentence.word_before(place);
+    let link = sentence.word_before(position);
     let is_request = sentence.has(Word::Request) && !sentence.has(Word::Reply);
     let is_incoming = match link {
         Word::To | Word::For | Word::ArrowRight => false,
@@ -30,8 +31,8 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
         _ => sentence.has(Word::Receive) || link == Word::From && !is_request,
     };
     // As in `asked S2 for its vote, result: true`.
-    let has_result = sentence.has_in(0..place, &[Word::Send, Word::Start, Word::Request])
-        && sentence.find(Word::Reply).is_some_and(|reply| reply > place)
+    let has_result = sentence.has_in(0..position, &[Word::Send, Word::Start, Word::Request])
+        && sentence.find(Word::Reply).is_some_and(|reply| reply > position)
         && !sentence.has(Word::Receive);
     // As in `-> S2 RequestVote, result={1 true}`.
     let has_result = has_result
@@ -42,25 +43,25 @@ pub(super) fn read(sentence: &Sentence, out: &mut Output) -> Option<Reading> {
     let is_reply = is_incoming && (link == Word::By || !is_request) && !is_own_answer(sentence);
     let is_reply = is_reply || has_result;
     Some(match answer {
-        Some(true) if is_reply => Reading::received(peer, Content::Grant { term: received }),
-        Some(false) if is_reply => Reading::received(peer, Content::Deny { term: received }),
+        Some(true) if is_reply => Interpretation::received(peer, Content::Grant { term: received }),
+        Some(false) if is_reply => Interpretation::received(peer, Content::Deny { term: received }),
         Some(true) => {
-            let is_certain = !is_incoming && is_plain_grant(sentence, place);
+            let is_certain = !is_incoming && is_plain_grant(sentence, position);
             let term = sent.max(sentence.term_of(TermKind::Message).unwrap_or_default());
-            Reading { is_certain, ..Reading::sent(peer, Content::Grant { term }) }
+            Interpretation { is_certain, ..Interpretation::sent(peer, Content::Grant { term }) }
         }
         Some(false) => {
             let refused = Detail::Refused { candidate: Some(peer), reason: reason(sentence) };
-            Reading::sent(peer, Content::Deny { term: sent }).with(refused)
+            Interpretation::sent(peer, Content::Deny { term: sent }).with(refused)
         }
         None if sentence.has_any(&[Word::Reply, Word::Fail, Word::Not, Word::Timeout]) => {
             return None;
         }
         None if is_incoming && sentence.has(Word::Request) => {
-            Reading::received(peer, Content::Vote { term: received, last: None })
+            Interpretation::received(peer, Content::Vote { term: received, last: None })
         }
         None if !is_incoming && sentence.has_any(&[Word::Request, Word::Send, Word::Start]) => {
-            Reading::sent(peer, Content::Vote { term: sent, last: None })
+            Interpretation::sent(peer, Content::Vote { term: sent, last: None })
         }
         None => return None,
     })
@@ -80,14 +81,14 @@ fn answer(sentence: &Sentence) -> Option<bool> {
     });
     let has_voted =
         sentence.find(Word::Already).is_some_and(|it| sentence.word(it + 1) == Word::Vote);
-    let is_false = sentence.find(Word::False).is_some_and(|place| {
+    let is_false = sentence.find(Word::False).is_some_and(|position| {
         use Word::{Grant, Is, Reply, Success, Vote};
-        matches!(sentence.word_before(place), Grant | Vote | Reply | Success | Is)
+        matches!(sentence.word_before(position), Grant | Vote | Reply | Success | Is)
     });
     if sentence.has(Word::Deny) || is_negated || has_voted || is_false {
         return Some(false);
     }
-    let verb = verb.filter(|verb| !sentence.is_unreal(*verb))?;
+    let verb = verb.filter(|verb| !sentence.is_non_factual(*verb))?;
     let others = [Word::Request, Word::Send, Word::Start, Word::Reply, Word::Reset, Word::Majority];
     let peer_link = sentence.peer().map(|peer| sentence.word_before(peer));
     let is_bare_vote = !sentence.has_in(sentence.clause(verb), &others)
@@ -124,7 +125,7 @@ fn is_plain_grant(sentence: &Sentence, peer: usize) -> bool {
         && !is_assignment(sentence)
         && sentence.peers().all(|other| number(sentence.name(other)) == candidate)
         && sentence.terms_agree()
-        && !sentence.has_doubt()
+        && !sentence.has_qualifier()
         && !sentence.has_any(&[Already, Has, Hear, Last, Receive, Reply])
 }
 
@@ -133,31 +134,34 @@ fn is_assignment(sentence: &Sentence) -> bool {
     sentence.items.iter().any(|it| it.word == Word::For && it.text.starts_with(['v', 'V']))
 }
 
-fn without_peer(sentence: &Sentence, answer: Option<bool>) -> Option<Reading> {
+fn without_peer(sentence: &Sentence, answer: Option<bool>) -> Option<Interpretation> {
     let own_mentions =
         sentence.items.iter().filter(|it| matches!(it.word, Word::Server(_))).count();
     let is_for_itself = sentence.has(Word::Itself) || own_mentions > 1 && sentence.peer().is_none();
     match answer? {
         true if is_for_itself && !sentence.has(Word::Receive) => {
             let term = sentence.own_term().filter(|term| *term > 0)?;
-            Some(Reading::new(EventKind::Timeout { term }, !is_assignment(sentence)))
+            Some(Interpretation::new(EventKind::Timeout { term }, !is_assignment(sentence)))
         }
         // `votes granted: 2, rejected: 0` is a tally.
         false if !sentence.has_any(&[Word::Receive, Word::By, Word::Election, Word::Majority]) => {
-            Some(Reading::note(Detail::Refused { candidate: None, reason: reason(sentence) }))
+            Some(Interpretation::note(Detail::Refused {
+                candidate: None,
+                reason: reason(sentence),
+            }))
         }
         _ => None,
     }
 }
 
 fn reason(sentence: &Sentence) -> Refusal {
-    let votes_again = |place: usize| {
-        sentence.word(place) == Word::Vote && sentence.word_before(place) == Word::Has
+    let votes_again = |position: usize| {
+        sentence.word(position) == Word::Vote && sentence.word_before(position) == Word::Has
     };
     let compares = sentence.has_any(&[Word::Lower, Word::Higher]);
-    let is_about_log = sentence.items.iter().enumerate().any(|(place, it)| {
+    let is_about_log = sentence.items.iter().enumerate().any(|(position, it)| {
         // `log: [...]` is a dump.
-        let next = sentence.items.get(place + 1);
+        let next = sentence.items.get(position + 1);
         it.word == Word::Log && !next.is_some_and(|it| it.gap.has_assignment || it.gap.has_opening)
     });
     let (own, asked) = (sentence.own_term(), sentence.term_of(TermKind::Message));

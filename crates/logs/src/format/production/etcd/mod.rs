@@ -30,7 +30,7 @@ pub(super) const LIBRARY: &[Rule] = &[
     ),
     rule("{} [logterm: {}, index: {}] sent {} request to {} at term {}", |found, out| {
         speaker(found, out)?;
-        exchange(found, [3, 4, 5], out)?.request_sent(found.place(1)?, out)
+        exchange(found, [3, 4, 5], out)?.request_sent(found.log_position(1)?, out)
     }),
     rule("{} received {} from {} at term {}", |found, out| response(found, true, out)),
     rule("{} received {} rejection from {} at term {}", |found, out| response(found, false, out)),
@@ -134,7 +134,11 @@ fn answer(found: &Match, out: &mut Output) -> Option<()> {
     let (verb, candidate) = (words.next()?, words.next_back()?);
     let kind = if verb == "voted" { MessageType::Vote } else { MessageType::parse(words.next()?) };
     let has_voted = !["0", candidate].contains(&found.text(3));
-    let ballot = Ballot { own_end: found.place(1)?, candidate_end: found.place(5)?, has_voted };
+    let ballot = Ballot {
+        own_end: found.log_position(1)?,
+        candidate_end: found.log_position(5)?,
+        has_voted,
+    };
     // In 2.x, a candidate or leader prints this term in hexadecimal. It exceeds the candidate's
     // last log term.
     let is_own_vote = found.text(3) == found.text(0) && found.text(4).starts_with("rejected vote ");

@@ -9,6 +9,7 @@ use crate::read::output::Output;
 /// a counter.
 const RANDOM_ID_DIGITS_MIN: usize = 8;
 
+/// Whether a message is specific enough to identify the library by itself.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Wording {
     /// Only the library prints this message.

@@ -1,3 +1,5 @@
+//! Tests of the etcd parser. Each expectation is `speaker: events`, with `?` for a guess.
+
 use crate::context::Format;
 use crate::format::production::testing::{self, analyze};
 use expect_test::{Expect, expect};
@@ -126,7 +128,7 @@ fn a_refusal_has_its_reason() {
 }
 
 #[test]
-fn a_pre_vote_is_no_vote() {
+fn a_pre_vote_is_not_parsed_as_a_vote() {
     check(
         "a11ce001 [logterm: 3, index: 9] sent MsgPreVote request to b0b0b002 at term 4",
         expect!["a11ce001: LogEnd term=3 index=9; Term 4; PreVoteRequest to=b0b0b002"],
@@ -172,7 +174,7 @@ fn other_servers_name_the_leader() {
 }
 
 #[test]
-fn trouble_is_read() {
+fn failures_are_parsed() {
     check(
         "rafthttp: lost the TCP streaming connection with peer b0b0b002 (stream Message reader)",
         expect!["server: Unreachable peer=b0b0b002"],
@@ -214,7 +216,7 @@ fn trouble_is_read() {
 }
 
 #[test]
-fn groups_are_told_apart_or_guessed() {
+fn a_line_names_its_group_or_is_a_guess() {
     check(
         "I240301 10:00:00.1 7 raft/raft.go:9  [n1,s1,r23/2:/Table/5] 2 became leader at term 6",
         expect!["range 23, 2: Lead term=6"],
@@ -231,7 +233,7 @@ fn groups_are_told_apart_or_guessed() {
 }
 
 #[test]
-fn two_leaders_are_accused_only_in_one_group() {
+fn two_leaders_are_a_violation_only_within_one_group() {
     let one = analyze(&["a11ce001 became leader at term 6", "b0b0b002 became leader at term 6"]);
     assert_eq!(one.report.findings[0].text, "a11ce001 and b0b0b002 both led term 6.");
     let unknown = analyze(&[

@@ -1,3 +1,6 @@
+//! Tests of the parser for HashiCorp's Raft. Each expectation is `speaker: events`; the speaker is
+//! `server` if the line names none.
+
 use crate::context::Format;
 use crate::format::production::testing::{self, analyze};
 use expect_test::{Expect, expect};
@@ -124,7 +127,7 @@ fn a_refusal_has_its_reason() {
 }
 
 #[test]
-fn trouble_is_read() {
+fn failures_are_parsed() {
     check(
         r#"[WARN] raft: Heartbeat timeout from "b:1" reached, starting election"#,
         expect!["server: LostLeader leader=b:1"],

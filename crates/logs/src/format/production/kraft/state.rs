@@ -2,6 +2,7 @@
 
 use crate::format::production::template::field;
 
+/// A KRaft server's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// The server knows no leader of its epoch, and may have voted.
@@ -15,6 +16,7 @@ pub(super) enum Kind {
     Follower,
 }
 
+/// A quorum state, whose fields are extracted on demand.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct State<'a> {
     pub kind: Kind,

@@ -1,3 +1,5 @@
+//! Tests of the KRaft parser. Each expectation is `speaker: events`.
+
 use crate::context::Format;
 use crate::format::production::testing;
 use expect_test::{Expect, expect};
@@ -8,7 +10,7 @@ fn check(line: &str, expected: Expect) {
 }
 
 #[test]
-fn only_the_new_state_is_a_role() {
+fn a_transition_takes_its_role_from_the_new_state() {
     check(
         "[RaftManager id=2] Completed transition to Unattached(epoch=8, voters=[1, 2]) from Leader(localId=2, epoch=7, highWatermark=Optional[LogOffsetMetadata(offset=44, metadata=Optional.empty)])",
         expect!["2: Commit index=44 + Term 7; Members [1 2]; Follow term=8"],
@@ -34,7 +36,7 @@ fn only_the_new_state_is_a_role() {
 }
 
 #[test]
-fn a_start_comes_from_null() {
+fn a_transition_from_null_is_a_start() {
     check(
         "[RaftManager id=2] Completed transition to ResignedState(localId=2, epoch=7, voters=[2]) from null",
         expect!["2: Start term=7 last=None; Members [2]"],
@@ -92,7 +94,7 @@ fn votes_are_read() {
 }
 
 #[test]
-fn trouble_is_read() {
+fn failures_are_parsed() {
     check(
         "[RaftManager id=2] Did not receive fetch request from the majority of the voters within 3000ms.",
         expect!["2: QuorumLost"],

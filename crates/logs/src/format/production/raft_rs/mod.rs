@@ -42,7 +42,7 @@ pub(super) const RULES: &[Rule] = &[
     }),
     rule("broadcasting vote request", broadcast),
     rule("[logterm: {}, index: {}] sent request to {}", |found, out| {
-        exchange(found, found.text(2), out)?.request_sent(found.place(0)?, out)
+        exchange(found, found.text(2), out)?.request_sent(found.log_position(0)?, out)
     }),
     rule("received votes response", |found, out| {
         response(found, &found.field("from")?, found.number_field("vote")?, out)
@@ -186,7 +186,11 @@ fn response(found: &Match, from: &str, is_granted: bool, out: &mut Output) -> Op
 fn answer(found: &Match, out: &mut Output) -> Option<()> {
     let exchange = exchange(found, found.text(5), out)?;
     let has_voted = !["0", found.text(5)].contains(&found.text(2));
-    let ballot = Ballot { own_end: found.place(0)?, candidate_end: found.place(6)?, has_voted };
+    let ballot = Ballot {
+        own_end: found.log_position(0)?,
+        candidate_end: found.log_position(6)?,
+        has_voted,
+    };
     match found.text(3) {
         "cast" => exchange.request_answered(ballot, true, out),
         "rejected" => exchange.request_answered(ballot, false, out),

@@ -1,3 +1,6 @@
+//! Tests of the raft-rs parser. Each expectation is `group, speaker: events`, with `?` for a
+//! guess.
+
 use crate::context::Format;
 use crate::format::production::testing::{self, analyze};
 use expect_test::{Expect, expect};
@@ -88,7 +91,7 @@ fn a_field_tells_votes_from_pre_votes() {
 }
 
 #[test]
-fn trouble_is_read() {
+fn failures_are_parsed() {
     check(
         r#"[2024/03/01 10:00:00.000 +00:00] [INFO] [raft.rs:9] ["[logterm: 5, index: 9, vote: 0] ignored vote from 22 [logterm: 5, index: 9]: lease is not expired"] ["msg type"=MsgRequestVote] [term=5] [raft_id=21] [region_id=20]"#,
         expect!["region 20, 21: Term 5; Refused candidate=22 reason=HasLeader"],

@@ -61,13 +61,13 @@ impl Coverage {
     }
 
     /// Returns the kinds of lines that the log lacks to check an invariant.
-    pub fn missing(self, promise: Property) -> Vec<Need> {
+    pub fn missing(self, property: Property) -> Vec<Need> {
         let stores = self.storers.count_ones() as usize >= self.servers.clamp(1, 2);
         let has = |need: Need| self.needs & 1 << need as u16 != 0;
         let is_missing = |need: &Need| match need {
-            Need::Store if promise == Property::CompleteLogWins => !stores && !self.has_voters_end,
+            Need::Store if property == Property::CompleteLogWins => !stores && !self.has_voters_end,
             Need::Store | Need::Committed
-                if promise == Property::LeaderHasCommitted
+                if property == Property::LeaderHasCommitted
                     && self.has_leaders_end
                     && has(Need::Commit) =>
             {
@@ -77,6 +77,6 @@ impl Coverage {
             Need::Committed => !(has(Need::Committed) || stores && has(Need::Commit)),
             need => !has(*need),
         };
-        promise.needs().iter().copied().filter(is_missing).collect()
+        property.needs().iter().copied().filter(is_missing).collect()
     }
 }

@@ -29,9 +29,9 @@ mod agreement;
 mod coverage;
 mod elections;
 mod logs;
+mod prescan;
 mod progress;
 pub(super) mod replica;
-mod survey;
 
 use crate::analysis::Suspicion;
 use crate::context::{Context, Detail, Format};
@@ -42,11 +42,12 @@ use agreement::{Committed, Source};
 use coverage::Coverage;
 use elections::Elections;
 use logs::Entries;
+use prescan::Prescan;
 use replica::{Replica, Role};
-use survey::Survey;
 
-const GUESS: &str = "the reading of a line is a guess";
-const HOLES: &str = "lines are missing from the log";
+// Reasons, shown to the user, why a finding is only a suspicion.
+const GUESS: &str = "the interpretation of a line is a guess";
+const MISSING_LINES: &str = "lines are missing from the log";
 const PASSED: &str = "the test passed, and free text may be misread";
 
 /// The maximum number of violations that are described. Further ones are only counted.
@@ -69,10 +70,10 @@ struct Run {
     names: Vec<String>,
     /// The position of the run's first event, and the number of its events checked so far.
     start: usize,
-    judged: usize,
-    survey: Survey,
+    checked: usize,
+    prescan: Prescan,
     /// The reason, if any, why no finding in this run counts as proven.
-    doubt: Option<String>,
+    ambiguity: Option<String>,
     is_production: bool,
     /// The cluster size, if the log has the lines of all servers.
     size: Option<usize>,
@@ -105,20 +106,20 @@ impl Checkers {
         let has_passed = run.test.is_some_and(|test| log.tests[test].passed == Some(true));
         let is_production = contexts.iter().any(|it| it.format.is_production());
         let is_exact = !has_prose && !is_production;
-        let (names, survey) = (log.names_in(run).to_vec(), Survey::of(events, contexts));
+        let (names, prescan) = (log.names_in(run).to_vec(), Prescan::of(events, contexts));
         self.run = Run {
             start: run.events.start,
-            doubt: run
+            ambiguity: run
                 .ambiguity
                 .clone()
                 .or_else(|| (has_prose && has_passed).then(|| PASSED.to_owned())),
-            size: (is_exact && !survey.has_holes && run.speakers == run.servers)
+            size: (is_exact && !prescan.has_missing_lines && run.speakers == run.servers)
                 .then(|| run.servers.len()),
             index_shift: run.is_zero_based.into(),
             replicas: vec![Replica::default(); log.servers.len()],
             is_production,
             names,
-            survey,
+            prescan,
             ..Run::default()
         };
         self.coverage.servers = self.coverage.servers.max(run.servers.len());
@@ -126,15 +127,15 @@ impl Checkers {
 
     /// Checks the run's next event.
     pub fn step(&mut self, log: &Log) {
-        let position = self.run.survey.order[self.run.judged] as usize;
-        self.run.judged += 1;
+        let position = self.run.prescan.order[self.run.checked] as usize;
+        self.run.checked += 1;
         self.observe(log, position);
     }
 
     fn end_run(&mut self) {
         for server in (0..self.run.replicas.len() as u8).map(Server) {
-            self.settle_claim(server);
-            self.settle_setback(server);
+            self.resolve_claim(server);
+            self.resolve_regression(server);
         }
         let explained = self.run.elections.explained_votes();
         let has_leaders = self.findings.iter().any(|it| it.promise == Property::OneLeader);
@@ -152,15 +153,15 @@ impl Checkers {
             event.what,
             EventKind::Store { .. } | EventKind::Truncate { .. } | EventKind::Snapshot { .. }
         ) {
-            self.settle_claim(server);
+            self.resolve_claim(server);
         }
-        self.settle_suspicion(event);
+        self.resolve_suspicion(event);
         self.coverage.observe(event, context);
         let is_back = self.replica(server).role == Role::Down && event.what.term() > 0;
         if (context.follows_gap || is_back) && !matches!(event.what, EventKind::Start { .. }) {
             self.started(event, 0, None);
         }
-        let next_term = self.run.survey.next_terms[position];
+        let next_term = self.run.prescan.next_terms[position];
         match event.what {
             EventKind::Sent(message) => self.sent(event, context, message),
             EventKind::Received(message) => self.received(event, context, message),
@@ -171,7 +172,7 @@ impl Checkers {
             EventKind::Lead { term } => {
                 self.became(event, context, Role::Leader, term);
                 self.elected(event, context, server, term);
-                self.look_for_committed(event, context, term);
+                self.check_leader_completeness(event, context, term);
             }
             EventKind::Store { index, term, value } => self.stored(event, index, term, value),
             EventKind::Truncate { from } => self.truncated(event, from),
@@ -209,9 +210,9 @@ impl Checkers {
                     self.became(event, context, Role::Candidate, term)
                 }
                 Some(Detail::Members(members)) => {
-                    self.replica(server).is_alone = members.len() == 1
+                    self.replica(server).is_sole_voter = members.len() == 1
                 }
-                Some(Detail::Quorum(votes)) => self.replica(server).is_alone = votes == 1,
+                Some(Detail::Quorum(votes)) => self.replica(server).is_sole_voter = votes == 1,
                 _ => {}
             },
         }
@@ -224,10 +225,10 @@ impl Checkers {
         self.end_run();
         self.findings.sort_by_key(|finding| (finding.at_us, finding.line));
         self.suspicions.sort_by_key(|it| (it.finding.at_us, it.finding.line));
-        let verdicts = Property::ALL.map(|promise| {
-            let (checks, broken) = self.counts[promise as usize];
-            let missing = if broken > 0 { Vec::new() } else { self.coverage.missing(promise) };
-            Verdict { promise, checks, broken, missing }
+        let verdicts = Property::ALL.map(|property| {
+            let (checks, broken) = self.counts[property as usize];
+            let missing = if broken > 0 { Vec::new() } else { self.coverage.missing(property) };
+            Verdict { promise: property, checks, broken, missing }
         });
         (self.findings, self.suspicions, verdicts)
     }
@@ -236,7 +237,7 @@ impl Checkers {
         let server = event.server;
         match message.content {
             Content::Vote { term, last } => {
-                self.replica(server).log.hint(last.map_or(0, |last| last.index));
+                self.replica(server).log.note_index(last.map_or(0, |last| last.index));
                 self.voted(event, context, server, server, term);
             }
             Content::Grant { term } => {
@@ -245,12 +246,13 @@ impl Checkers {
             }
             Content::Ack { index, .. } => {
                 let replica = self.replica(server);
-                replica.log.hint(index);
-                replica.promised = replica.promised.max(index.min(replica.log.last_index()));
+                replica.log.note_index(index);
+                replica.acknowledged =
+                    replica.acknowledged.max(index.min(replica.log.last_index()));
             }
             Content::Append { term, index, .. } => {
                 self.sent_entries(event, term);
-                self.replica(server).log.hint(index);
+                self.replica(server).log.note_index(index);
             }
             Content::Deny { .. } | Content::Reject { .. } | Content::Other => {}
         }
@@ -263,16 +265,16 @@ impl Checkers {
     }
 
     fn replica(&mut self, server: Server) -> &mut Replica {
-        &mut self.run.replicas[server.place()]
+        &mut self.run.replicas[server.index()]
     }
 
     fn name(&self, server: Server) -> &str {
-        &self.run.names[server.place()]
+        &self.run.names[server.index()]
     }
 
     /// Counts one check of an invariant.
-    fn check(&mut self, promise: Property) {
-        self.counts[promise as usize].0 += 1;
+    fn check(&mut self, property: Property) {
+        self.counts[property as usize].0 += 1;
     }
 
     /// Converts an index back to the log's own numbering.
@@ -282,13 +284,13 @@ impl Checkers {
 
     /// Records a violation as a finding, or as a suspicion if it is unproven. Returns true for a
     /// finding.
-    fn accuse(&mut self, finding: Finding, basis: Basis) -> bool {
-        let Run { survey, doubt, .. } = &self.run;
+    fn report(&mut self, finding: Finding, basis: Basis) -> bool {
+        let Run { prescan, ambiguity, .. } = &self.run;
         let reason = match basis {
-            _ if finding.proof.iter().any(|line| survey.guesses.contains(line)) => Some(GUESS),
+            _ if finding.proof.iter().any(|line| prescan.guesses.contains(line)) => Some(GUESS),
             Basis::Doubtful(reason) => Some(reason),
-            Basis::WholeLog if survey.has_holes => Some(HOLES),
-            Basis::WholeLog | Basis::Stated => doubt.as_deref(),
+            Basis::WholeLog if prescan.has_missing_lines => Some(MISSING_LINES),
+            Basis::WholeLog | Basis::Stated => ambiguity.as_deref(),
         };
         match reason {
             Some(_) if self.suspicions.iter().any(|it| it.finding.text == finding.text) => {}
@@ -330,11 +332,11 @@ fn shifted(mut event: Event, shift: u64) -> Event {
 }
 
 /// Builds a finding at `event`, with the lines `others` as further proof. Line 0 means none.
-fn finding(event: &Event, promise: Property, text: String, others: &[u32]) -> Finding {
+fn finding(event: &Event, property: Property, text: String, others: &[u32]) -> Finding {
     let Event { line, at_us, .. } = *event;
     let mut proof: Vec<u32> = others.iter().copied().filter(|line| *line > 0).collect();
     proof.push(line);
     proof.sort_unstable();
     proof.dedup();
-    Finding { promise, text, line, at_us, proof }
+    Finding { promise: property, text, line, at_us, proof }
 }

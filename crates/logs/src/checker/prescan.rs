@@ -6,8 +6,9 @@ use crate::event::{Content, Event, EventKind, Message, Position, Server};
 use crate::read::names::MAX_SERVERS;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The facts about a whole run that are known before its first event is checked.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Survey {
+pub(super) struct Prescan {
     /// The positions of the events in the order in which they are checked.
     pub order: Vec<u32>,
     /// For each event, the next term that its server mentions.
@@ -31,9 +32,10 @@ pub(super) struct Survey {
     /// Whether servers print the entries that they send or acknowledge.
     pub prints_replication: bool,
     /// Whether there are signs that lines were dropped.
-    pub has_holes: bool,
+    pub has_missing_lines: bool,
 }
 
+/// The next term that a server mentions after some event.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct NextTerm {
     /// 0 if there is none.
@@ -42,25 +44,25 @@ pub(super) struct NextTerm {
     pub is_entered: bool,
 }
 
-impl Survey {
+impl Prescan {
     pub fn of(events: &[Event], contexts: &[Context]) -> Self {
-        let mut survey = Self::default();
+        let mut prescan = Self::default();
         let mut terms = [0; MAX_SERVERS];
         let mut keys = Vec::with_capacity(events.len());
         let (mut led, mut stored) = (BTreeSet::new(), BTreeSet::new());
-        let mut holes = Holes::default();
+        let mut gaps = GapDetector::default();
         for (event, context) in events.iter().zip(contexts) {
             let server = event.server;
-            let term = &mut terms[server.place()];
+            let term = &mut terms[server.index()];
             *term = context.own_term(event).max(*term);
             keys.push(*term);
             if context.is_guess {
-                survey.guesses.insert(event.line);
+                prescan.guesses.insert(event.line);
             }
-            survey.contacts[server.place()].extend(context.named(event).iter());
-            holes.observe(event, context);
+            prescan.contacts[server.index()].extend(context.named(event).iter());
+            gaps.observe(event, context);
             match event.what {
-                EventKind::Follow { term: 1.. } => survey.prints_followers = true,
+                EventKind::Follow { term: 1.. } => prescan.prints_followers = true,
                 EventKind::Lead { term } => _ = led.insert((server, term)),
                 EventKind::Store { term: term @ 1.., .. } => _ = stored.insert((server, term)),
                 _ => {}
@@ -68,27 +70,27 @@ impl Survey {
             if let EventKind::Received(Message { peer, content: Content::Grant { term }, .. }) =
                 event.what
             {
-                survey.received.insert((term, peer, server));
+                prescan.received.insert((term, peer, server));
             }
             match event.what {
                 EventKind::Sent(message) => {
-                    survey.message(server, message.peer, message, event.line)
+                    prescan.message(server, message.peer, message, event.line)
                 }
                 EventKind::Received(message) => {
-                    survey.message(message.peer, server, message, event.line)
+                    prescan.message(message.peer, server, message, event.line)
                 }
                 _ => {}
             }
         }
-        survey.latest_term = terms.into_iter().max().unwrap_or_default();
-        survey.followers_store = !led.is_empty() && !stored.is_subset(&led);
-        survey.has_holes = holes.found(survey.followers_store);
+        prescan.latest_term = terms.into_iter().max().unwrap_or_default();
+        prescan.followers_store = !led.is_empty() && !stored.is_subset(&led);
+        prescan.has_missing_lines = gaps.found(prescan.followers_store);
         // Terms order the servers' events without any clock. The sort is stable and each server's
         // keys only rise, so its own order is kept.
-        survey.order = (0..events.len() as u32).collect();
-        survey.order.sort_by_key(|position| keys[*position as usize]);
-        survey.next_terms = next_terms(events, contexts);
-        survey
+        prescan.order = (0..events.len() as u32).collect();
+        prescan.order.sort_by_key(|position| keys[*position as usize]);
+        prescan.next_terms = next_terms(events, contexts);
+        prescan
     }
 
     fn message(&mut self, from: Server, to: Server, message: Message, line: u32) {
@@ -112,7 +114,7 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
     let mut next = [NextTerm::default(); MAX_SERVERS];
     let mut all = vec![NextTerm::default(); events.len()];
     for (position, (event, context)) in events.iter().zip(contexts).enumerate().rev() {
-        let next = &mut next[event.server.place()];
+        let next = &mut next[event.server.index()];
         all[position] = *next;
         match (event.what, context.own_term(event)) {
             // An entry's term may be older than its server's, and so may a vote that waited for the disk.
@@ -130,11 +132,11 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
                 }
             }
             (_, 0) => {}
-            (what, term) => {
+            (kind, term) => {
                 *next = NextTerm {
                     term,
                     is_entered: matches!(
-                        what,
+                        kind,
                         EventKind::Follow { .. } | EventKind::Timeout { .. }
                     ),
                 };
@@ -146,7 +148,7 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
 
 /// Detects missing lines, from sequences that neither a correct nor a faulty Raft would print.
 #[derive(Default)]
-struct Holes {
+struct GapDetector {
     servers: [Progress; MAX_SERVERS],
     is_found: bool,
     /// Whether a server used an entry that it never reported storing.
@@ -154,9 +156,10 @@ struct Holes {
     /// The servers that applied each index.
     applied: BTreeMap<u64, Servers>,
     /// Indexes that a server skipped when applying.
-    passed_over: Vec<(Server, u64)>,
+    skipped: Vec<(Server, u64)>,
 }
 
+/// One server's progress through its log, as [`GapDetector`] tracks it.
 #[derive(Clone, Copy, Default)]
 struct Progress {
     stored: Option<u64>,
@@ -172,10 +175,10 @@ impl Progress {
     }
 }
 
-impl Holes {
+impl GapDetector {
     fn observe(&mut self, event: &Event, context: &Context) {
         let server = event.server;
-        let own = &mut self.servers[server.place()];
+        let own = &mut self.servers[server.index()];
         if context.follows_gap {
             *own = Progress::default();
         }
@@ -207,7 +210,7 @@ impl Holes {
                 own.used = own.used.max(index);
                 self.applied.entry(index).or_default().insert(server);
                 if own.applied.replace(index).is_some_and(|last| index > last + 1) {
-                    self.passed_over.push((server, index - 1));
+                    self.skipped.push((server, index - 1));
                 }
             }
             _ => {}
@@ -221,6 +224,6 @@ impl Holes {
         let is_missing = |(server, index): &(Server, u64)| {
             self.applied.get(index).is_some_and(|servers| !servers.contains(*server))
         };
-        self.is_found || followers_store && has_unstored || self.passed_over.iter().any(is_missing)
+        self.is_found || followers_store && has_unstored || self.skipped.iter().any(is_missing)
     }
 }

@@ -21,6 +21,7 @@ const FLIGHT_US_MAX: u64 = 1_000_000;
 /// The initial progress of a message, so that it is drawn clear of its sender.
 const HEAD_START: f64 = 0.3;
 
+/// Returns the messages in flight at `at_us`, after the events before position `end`.
 pub(super) fn at(replay: &Replay, log: &Log, end: usize, at_us: u64) -> Vec<MessageView> {
     let flight = |position: usize| {
         let event = &log.events[position];
@@ -31,7 +32,7 @@ pub(super) fn at(replay: &Replay, log: &Log, end: usize, at_us: u64) -> Vec<Mess
             log.events[later].server == event.server
                 && sent(log, later).is_some_and(|it| it.0 == to)
         };
-        let next = later.find(|it| speaks_of(log, *it, to, event.server) || is_sent_again(*it));
+        let next = later.find(|it| mentions(log, *it, to, event.server) || is_sent_again(*it));
         let arrival = next.filter(|it| !is_sent_again(*it));
         let flight_us = match arrival.map(|it| (it, log.events[it].at_us - event.at_us)) {
             Some((arrival, _)) if arrival < end => return None,
@@ -66,7 +67,7 @@ fn sent(log: &Log, position: usize) -> Option<(Server, MessageKind)> {
     Some((message.peer, kind))
 }
 
-fn speaks_of(log: &Log, position: usize, receiver: Server, sender: Server) -> bool {
+fn mentions(log: &Log, position: usize, receiver: Server, sender: Server) -> bool {
     let event = &log.events[position];
     let peer = match (event.what, log.contexts()[position].detail) {
         _ if event.server != receiver => None,
@@ -76,7 +77,7 @@ fn speaks_of(log: &Log, position: usize, receiver: Server, sender: Server) -> bo
             _,
             Some(Detail::LinkCut { .. } | Detail::LinkDegraded { .. } | Detail::LinkMended { .. }),
         ) => None,
-        (what, detail) => what.peer().or(detail.and_then(Detail::peer)),
+        (kind, detail) => kind.peer().or(detail.and_then(Detail::peer)),
     };
     peer == Some(sender)
 }

@@ -1,7 +1,7 @@
 //! Checks changes to the servers' logs for Log Matching and Leader Append-Only (Raft paper, figure
 //! 3).
 
-use super::replica::{Role, Stored};
+use super::replica::{Role, StoredEntry};
 use super::{Basis, Checkers, finding};
 use crate::context::Servers;
 use crate::event::{Event, EventKind, Server, Value};
@@ -10,10 +10,11 @@ use std::collections::BTreeMap;
 
 /// Every entry of one run by index and term, as the first server stored it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Entries(BTreeMap<(u64, u32), First>);
+pub(super) struct Entries(BTreeMap<(u64, u32), FirstSeen>);
 
+/// An entry as the first server stored it.
 #[derive(Clone, Copy, Debug)]
-struct First {
+struct FirstSeen {
     server: Server,
     value: Option<Value>,
     /// The term of the preceding entry; 0 if unknown.
@@ -38,7 +39,7 @@ impl Checkers {
         }
         let replica = self.replica(server);
         let before = replica.log.get(index).copied();
-        let entry = Stored { term, value, line };
+        let entry = StoredEntry { term, value, line };
         let differs = before.is_some_and(|before| !before.is_same(&entry));
         let is_new = before.is_none() || differs;
         let leads = replica.role == Role::Leader;
@@ -68,21 +69,21 @@ impl Checkers {
 
     /// Checks a server that replaced or removed its entries from `index` on, which a leader must
     /// never do (Raft paper, §5.3). `term` is the new entry's, or 0 for a removal.
-    fn replaced(&mut self, event: &Event, index: u64, term: u32, before: Stored) {
-        let replica = &self.run.replicas[event.server.place()];
-        let reign = replica.term;
-        if replica.role != Role::Leader || term > reign.what {
+    fn replaced(&mut self, event: &Event, index: u64, term: u32, before: StoredEntry) {
+        let replica = &self.run.replicas[event.server.index()];
+        let led = replica.term;
+        if replica.role != Role::Leader || term > led.value {
             return;
         }
         let name = self.name(event.server);
-        let did =
+        let verb =
             if matches!(event.what, EventKind::Truncate { .. }) { "dropped" } else { "replaced" };
         let index = self.printed(index);
-        let text = format!("{name} led term {}, and {did} entry {index} of its log.", reign.what);
-        let finding = finding(event, Property::LeaderKeeps, text, &[reign.line, before.line]);
-        if term == reign.what {
+        let text = format!("{name} led term {}, and {verb} entry {index} of its log.", led.value);
+        let finding = finding(event, Property::LeaderKeeps, text, &[led.line, before.line]);
+        if term == led.value {
             // An entry of the leader's own term cannot come from another leader.
-            self.accuse(finding, Basis::WholeLog);
+            self.report(finding, Basis::WholeLog);
         } else {
             self.replica(event.server).suspicion = Some(finding);
         }
@@ -90,24 +91,24 @@ impl Checkers {
 
     /// Resolves a pending suspicion at the server's next line with a term. If that term is higher,
     /// the server may have stepped down silently before it changed its log.
-    pub(super) fn settle_suspicion(&mut self, event: &Event) {
+    pub(super) fn resolve_suspicion(&mut self, event: &Event) {
         let replica = self.replica(event.server);
-        let says_term = !matches!(event.what, EventKind::Store { .. }) && event.what.term() > 0;
-        if says_term
+        let has_term = !matches!(event.what, EventKind::Store { .. }) && event.what.term() > 0;
+        if has_term
             && let Some(finding) = replica.suspicion.take()
-            && event.what.term() <= replica.term.what
+            && event.what.term() <= replica.term.value
         {
-            self.accuse(finding, Basis::WholeLog);
+            self.report(finding, Basis::WholeLog);
         }
     }
 
     /// Checks that logs with an entry of the same index and term are identical up to it (Raft
     /// paper, §5.3).
-    fn match_logs(&mut self, event: &Event, index: u64, entry: Stored) {
-        let replica = &self.run.replicas[event.server.place()];
-        let previous = replica.log.get(index - 1).filter(|_| !replica.log.has_leaps);
+    fn match_logs(&mut self, event: &Event, index: u64, entry: StoredEntry) {
+        let replica = &self.run.replicas[event.server.index()];
+        let previous = replica.log.get(index - 1).filter(|_| !replica.log.has_gaps);
         let previous = previous.map_or(0, |previous| previous.term);
-        let own = First {
+        let own = FirstSeen {
             server: event.server,
             value: entry.value,
             previous,
@@ -130,22 +131,21 @@ impl Checkers {
         let index = self.printed(index);
         let values_differ = differ(known.value, own.value);
         let text = if values_differ {
-            let who = if one == other { one.to_owned() } else { format!("{one} and {other}") };
-            format!("{who} had different entries at index {index}, both of term {term}.")
+            let names = if one == other { one.to_owned() } else { format!("{one} and {other}") };
+            format!("{names} had different entries at index {index}, both of term {term}.")
         } else if known.previous != 0 && previous != 0 && known.previous != previous {
             format!(
-                "{one} and {other} have the same entry {index}, but not the same before it. Whoever \
-                 took it did not compare the entry before."
+                "{one} and {other} have the same entry {index}, but different entries before it. The follower did not check the previous entry."
             )
         } else {
             return;
         };
         let basis = if values_differ { Basis::Stated } else { Basis::WholeLog };
-        self.accuse(finding(event, Property::LogMatching, text, &[known.line]), basis);
+        self.report(finding(event, Property::LogMatching, text, &[known.line]), basis);
     }
 }
 
-impl Stored {
+impl StoredEntry {
     /// Whether the two entries may be the same.
     fn is_same(&self, other: &Self) -> bool {
         let values = self.value.zip(other.value);

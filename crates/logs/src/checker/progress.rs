@@ -1,7 +1,7 @@
 //! Checks that a server's term, commit index and applied index never decrease while it runs.
 
 use super::agreement::Source;
-use super::replica::{Role, Said};
+use super::replica::{Logged, Role};
 use super::{Basis, Checkers, finding};
 use crate::context::{Context, Format};
 use crate::event::{Event, Position, Server};
@@ -10,24 +10,26 @@ use crate::read::time::SECOND_US;
 
 /// For this long after a restart, by the server's own clock, its killed predecessor may still
 /// print.
-const FORMER_LIFE_US: u64 = SECOND_US;
+const KILLED_INSTANCE_US: u64 = SECOND_US;
 
 /// A new cluster elects its first leader within this many terms.
 const FIRST_TERMS: u32 = 2;
 
+/// The benign explanation for a term or index that decreases.
 const RESTARTED: Basis =
     Basis::Doubtful("the server may have restarted without a line that says so");
 
 impl Checkers {
+    /// Records a start or restart, and resets the server's volatile state.
     pub(super) fn started(&mut self, event: &Event, term: u32, last: Option<Position>) {
-        self.settle_setback(event.server);
+        self.resolve_regression(event.server);
         let replica = self.replica(event.server);
-        let has_lived = replica.lives > 0 || replica.role != Role::Unknown;
-        replica.restarted = has_lived.then_some((event.at_us, replica.term.what));
-        replica.lives += 1;
+        let has_run = replica.start_count > 0 || replica.role != Role::Unknown;
+        replica.restarted = has_run.then_some((event.at_us, replica.term.value));
+        replica.start_count += 1;
         replica.began_empty = term == 0 && last.is_some_and(|last| last.index == 0);
         replica.role = Role::Follower;
-        replica.term = Said { what: term, line: event.line };
+        replica.term = Logged { value: term, line: event.line };
         (replica.commit, replica.applied, replica.applied_indexes) = Default::default();
         replica.restore(last, event.line);
     }
@@ -41,14 +43,14 @@ impl Checkers {
         if term == 0 {
             return;
         }
-        let is_former_life = replica.is_newly_restarted(event, FORMER_LIFE_US)
+        let is_killed_instance = replica.is_newly_restarted(event, KILLED_INSTANCE_US)
             || replica.restarted.is_some_and(|(_, former_term)| term == former_term);
-        let has_start = replica.lives > 0;
-        if term >= before.what || context.format.is_production() {
-            replica.term = Said { what: term, line: event.line };
+        let has_start = replica.start_count > 0;
+        if term >= before.value || context.format.is_production() {
+            replica.term = Logged { value: term, line: event.line };
         }
         self.check(Property::NothingGoesBack);
-        if term >= before.what || is_former_life {
+        if term >= before.value || is_killed_instance {
             return;
         }
         let basis = match context.format {
@@ -58,9 +60,12 @@ impl Checkers {
             format if format.is_production() && (!has_start || term <= FIRST_TERMS) => RESTARTED,
             _ => Basis::WholeLog,
         };
-        let text =
-            format!("{}'s term went back from {} to {term}.", self.name(event.server), before.what);
-        self.accuse(finding(event, Property::NothingGoesBack, text, &[before.line]), basis);
+        let text = format!(
+            "{}'s term went back from {} to {term}.",
+            self.name(event.server),
+            before.value
+        );
+        self.report(finding(event, Property::NothingGoesBack, text, &[before.line]), basis);
     }
 
     /// Records a commit index or an applied index, and checks that it does not decrease.
@@ -73,28 +78,28 @@ impl Checkers {
     ) {
         let replica = self.replica(event.server);
         let is_apply = source == Source::Apply;
-        let said = if is_apply { &mut replica.applied } else { &mut replica.commit };
-        let before = std::mem::replace(said, Said { what: index, line: event.line });
+        let logged = if is_apply { &mut replica.applied } else { &mut replica.commit };
+        let before = std::mem::replace(logged, Logged { value: index, line: event.line });
         let is_repeated = is_apply && !replica.applied_indexes.insert(index);
         let is_below_first = is_apply && replica.applied_indexes.first() == Some(&index);
         // If the log shows no starts of this server, it may have restarted unnoticed.
-        if replica.lives == 0 || replica.is_newly_restarted(event, FORMER_LIFE_US) {
+        if replica.start_count == 0 || replica.is_newly_restarted(event, KILLED_INSTANCE_US) {
             return;
         }
         // A server applies from the beginning again after a restart.
-        let looks_restarted = index < before.what && (is_repeated || is_below_first);
-        if looks_restarted && let Some((_, basis)) = &mut replica.setback {
+        let looks_restarted = index < before.value && (is_repeated || is_below_first);
+        if looks_restarted && let Some((_, basis)) = &mut replica.regression {
             *basis = RESTARTED;
         }
         if is_apply {
-            self.settle_setback(event.server);
+            self.resolve_regression(event.server);
         }
         self.check(Property::NothingGoesBack);
-        if index >= before.what {
+        if index >= before.value {
             return;
         }
         let (name, from, to) =
-            (self.name(event.server), self.printed(before.what), self.printed(index));
+            (self.name(event.server), self.printed(before.value), self.printed(index));
         let text = match is_apply {
             true => format!("{name} applied entry {to} after entry {from}."),
             false => format!("{name}'s commit index went back from {from} to {to}."),
@@ -103,14 +108,14 @@ impl Checkers {
         let is_inexact = matches!(context.format, Format::Prose | Format::EtcdTrace)
             || context.format.is_production();
         let basis = if looks_restarted || is_inexact { RESTARTED } else { Basis::WholeLog };
-        self.settle_setback(event.server);
-        self.replica(event.server).setback = Some((finding, basis));
+        self.resolve_regression(event.server);
+        self.replica(event.server).regression = Some((finding, basis));
     }
 
     /// Reports a pending index regression, once it is clear what the server applied next.
-    pub(super) fn settle_setback(&mut self, server: Server) {
-        if let Some((finding, basis)) = self.replica(server).setback.take() {
-            self.accuse(finding, basis);
+    pub(super) fn resolve_regression(&mut self, server: Server) {
+        if let Some((finding, basis)) = self.replica(server).regression.take() {
+            self.report(finding, basis);
         }
     }
 }

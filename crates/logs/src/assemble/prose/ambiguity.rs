@@ -15,6 +15,7 @@ const ELECTION_US: u64 = 2 * SECOND_US;
 /// The same bound in lines, for a log without timestamps.
 const ELECTION_LINES: u32 = 300;
 
+/// Reasons shown to the user with a suspicion.
 const SEVERAL_TESTS: &str =
     "the log may hold several tests, without the tester's lines between them";
 const CONSTANT: &str = "the printed term never changes, so it may be something else";
@@ -22,7 +23,7 @@ const CONSTANT: &str = "the printed term never changes, so it may be something e
 /// Marks a vote as a guess unless its candidate ran in that term, because a voter may print its old
 /// term.
 pub(super) fn check_votes(lines: &mut Lines) {
-    let stands = |event: &Event| match event.what {
+    let candidacy = |event: &Event| match event.what {
         EventKind::Timeout { term }
         | EventKind::Lead { term }
         | EventKind::Sent(Message { content: Content::Vote { term, .. }, .. }) => {
@@ -30,7 +31,7 @@ pub(super) fn check_votes(lines: &mut Lines) {
         }
         _ => None,
     };
-    let candidates: BTreeSet<_> = lines.iter().filter_map(|(event, _)| stands(event)).collect();
+    let candidates: BTreeSet<_> = lines.iter().filter_map(|(event, _)| candidacy(event)).collect();
     for (event, context) in prose(lines).filter(|_| !candidates.is_empty()) {
         if let EventKind::Sent(Message { peer, content: Content::Grant { term }, .. }) = event.what
         {
@@ -41,18 +42,18 @@ pub(super) fn check_votes(lines: &mut Lines) {
 
 /// Returns the reason, if any, why these lines cannot prove a violation. `is_one_test` means that
 /// test markers enclose them.
-pub(super) fn ambiguity(lines: &Lines, is_one_test: bool) -> Option<&'static str> {
+pub(super) fn reason(lines: &Lines, is_one_test: bool) -> Option<&'static str> {
     let lines = || {
         let lines = lines.iter().filter(|(_, context)| is_prose(context));
         lines.map(|(event, context)| (&**event, &**context))
     };
     let has_distant_rivals = has_distant_rivals(lines(), is_one_test);
-    if !is_one_test && (has_distant_rivals || begins_again(lines())) {
+    if !is_one_test && (has_distant_rivals || looks_like_new_cluster(lines())) {
         return Some(SEVERAL_TESTS);
     }
     let terms = lines().map(|(event, context)| context.own_term(event)).filter(|term| *term > 0);
     let is_constant = terms.collect::<BTreeSet<_>>().len() == 1;
-    (is_constant && (has_distant_rivals || wins_again(lines()))).then_some(CONSTANT)
+    (is_constant && (has_distant_rivals || implies_several_terms(lines()))).then_some(CONSTANT)
 }
 
 /// Whether two servers won the same term too far apart to have been in one election.
@@ -84,11 +85,11 @@ fn has_distant_rivals<'a>(
 }
 
 /// Whether terms or applied indexes fall back as they would in a new cluster.
-fn begins_again<'a>(mut lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> bool {
+fn looks_like_new_cluster<'a>(mut lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> bool {
     let (mut terms, mut applied) = ([0; MAX_SERVERS], [None; MAX_SERVERS]);
     let (mut latest_led, mut followed) = (0, [0; MAX_SERVERS]);
     lines.any(|(event, context)| {
-        let (own, term) = (event.server.place(), context.own_term(event));
+        let (own, term) = (event.server.index(), context.own_term(event));
         let is_stated = term > 0 || context.detail == Some(Detail::Term(0));
         let is_back = is_stated && term <= 1 && term < terms[own];
         terms[own] = terms[own].max(term);
@@ -116,11 +117,11 @@ fn begins_again<'a>(mut lines: impl Iterator<Item = (&'a Event, &'a Context)>) -
 
 /// Whether the lines imply several terms: the leader keeps changing, or a server starts an election
 /// after it has voted or followed.
-fn wins_again<'a>(lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> bool {
+fn implies_several_terms<'a>(lines: impl Iterator<Item = (&'a Event, &'a Context)>) -> bool {
     let mut has_followed = [false; MAX_SERVERS];
     let (mut leader, mut leaderships) = (None, 0);
     for (event, _) in lines {
-        let has_followed = &mut has_followed[event.server.place()];
+        let has_followed = &mut has_followed[event.server.index()];
         match event.what {
             EventKind::Lead { .. } => {
                 leaderships += usize::from(leader.replace(event.server) != Some(event.server));

@@ -22,14 +22,14 @@ pub enum Role {
 
 /// A value, and the line that gave it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Said<T> {
-    pub what: T,
+pub struct Logged<T> {
+    pub value: T,
     pub line: u32,
 }
 
 /// An entry that a server reported storing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stored {
+pub struct StoredEntry {
     pub term: u32,
     pub value: Option<Value>,
     pub line: u32,
@@ -40,9 +40,9 @@ pub struct Stored {
 pub struct Replica {
     pub role: Role,
     /// The latest term that the server entered since it last started.
-    pub term: Said<u32>,
+    pub term: Logged<u32>,
     /// The number of times that the server started.
-    pub lives: u32,
+    pub start_count: u32,
     /// The highest term that any of its lines has mentioned.
     pub latest_term: u32,
     /// The time of the last restart, and the term before it. Lines shortly afterwards may still
@@ -51,22 +51,22 @@ pub struct Replica {
     /// Whether the server last started with empty state.
     pub began_empty: bool,
     /// Whether the server is the only voter of its configuration.
-    pub is_alone: bool,
+    pub is_sole_voter: bool,
     /// The indexes applied since the last start.
     pub applied_indexes: BTreeSet<u64>,
     /// A commit index that will be checked once the server's log has caught up.
     pub(super) claim: Option<Claim>,
     /// An index regression that is not reported yet.
-    pub(super) setback: Option<(Finding, Basis)>,
-    pub commit: Said<u64>,
-    pub applied: Said<u64>,
+    pub(super) regression: Option<(Finding, Basis)>,
+    pub commit: Logged<u64>,
+    pub applied: Logged<u64>,
     pub log: KnownLog,
     /// The highest index that the server acknowledged as durably stored.
-    pub promised: u64,
+    pub acknowledged: u64,
     /// Acknowledged entries that were missing after a crash.
-    pub lost: Option<Lost>,
+    pub lost: Option<LostEntries>,
     /// Acknowledged entries that the server removed.
-    pub dropped: Option<Lost>,
+    pub dropped: Option<LostEntries>,
     /// A pending finding that applies only if the server was still leader.
     pub suspicion: Option<Finding>,
     /// The index up to which the server's entries have been recorded as committed.
@@ -77,13 +77,13 @@ pub struct Replica {
 
 /// A range of lost entries, and the line that shows the loss.
 #[derive(Clone, Copy, Debug)]
-pub struct Lost {
+pub struct LostEntries {
     pub from: u64,
     pub until: u64,
     pub line: u32,
 }
 
-impl Lost {
+impl LostEntries {
     pub fn has(&self, index: u64) -> bool {
         (self.from..=self.until).contains(&index)
     }
@@ -97,11 +97,11 @@ impl Lost {
 pub struct KnownLog {
     /// The index before the first known entry.
     base: u64,
-    entries: VecDeque<Stored>,
+    entries: VecDeque<StoredEntry>,
     /// An index that the log is known to reach, although the entries may be unknown.
-    hinted: u64,
+    min_last_index: u64,
     /// Whether the server skipped entries in its output, so that an entry's predecessor is unknown.
-    pub has_leaps: bool,
+    pub has_gaps: bool,
     /// Whether the server has stated where its log ends.
     pub has_known_end: bool,
 }
@@ -117,42 +117,43 @@ impl KnownLog {
         !self.entries.is_empty()
     }
 
-    pub fn get(&self, index: u64) -> Option<&Stored> {
-        let place = index.checked_sub(self.base + 1)?;
-        self.entries.get(usize::try_from(place).ok()?)
+    pub fn get(&self, index: u64) -> Option<&StoredEntry> {
+        let offset = index.checked_sub(self.base + 1)?;
+        self.entries.get(usize::try_from(offset).ok()?)
     }
 
     /// Whether the log certainly has no entry at `index`.
     pub fn lacks(&self, index: u64) -> bool {
-        (self.has_known_end || self.last_index() > 0) && index > self.last_index().max(self.hinted)
+        (self.has_known_end || self.last_index() > 0)
+            && index > self.last_index().max(self.min_last_index)
     }
 
     /// Returns the last entry that the server has sent, acknowledged or committed.
     pub fn last_used(&self) -> Position {
-        self.get(self.hinted)
-            .map(|it| Position { term: it.term, index: self.hinted })
+        self.get(self.min_last_index)
+            .map(|it| Position { term: it.term, index: self.min_last_index })
             .unwrap_or_default()
     }
 
     /// Records that the log reaches at least `index`.
-    pub fn hint(&mut self, index: u64) {
-        self.hinted = self.hinted.max(index);
+    pub fn note_index(&mut self, index: u64) {
+        self.min_last_index = self.min_last_index.max(index);
     }
 
     /// Returns the last entry with a term below `term`, searching at most `steps` entries back.
     pub fn last_before(&self, term: u32, steps: usize) -> Option<Position> {
-        let place = self.entries.iter().rev().take(steps).position(|entry| entry.term < term)?;
-        let index = self.last_index() - place as u64;
+        let offset = self.entries.iter().rev().take(steps).position(|entry| entry.term < term)?;
+        let index = self.last_index() - offset as u64;
         self.get(index).map(|entry| Position { term: entry.term, index })
     }
 
     /// Stores an entry at `index`, discarding the entries from there on.
-    pub fn put(&mut self, index: u64, entry: Stored) {
+    pub fn put(&mut self, index: u64, entry: StoredEntry) {
         let last = self.last_index();
         let is_below = index <= self.base;
         let is_beyond = index > last + 1;
         // A restart or a snapshot may have shown that the entries in between exist.
-        self.has_leaps |= is_beyond && last > 0 && index > self.hinted.saturating_add(1);
+        self.has_gaps |= is_beyond && last > 0 && index > self.min_last_index.saturating_add(1);
         self.truncate(index);
         if is_below || is_beyond {
             self.entries.clear();
@@ -160,7 +161,7 @@ impl KnownLog {
         }
         if is_below {
             // The server may be repeating entries that a snapshot covers, and still have the rest.
-            self.hint(last);
+            self.note_index(last);
         }
         self.entries.push_back(entry);
     }
@@ -169,7 +170,7 @@ impl KnownLog {
     pub fn truncate(&mut self, from: u64) {
         let kept = from.saturating_sub(self.base + 1);
         self.entries.truncate(usize::try_from(kept).unwrap_or(usize::MAX));
-        self.hinted = self.hinted.min(from.saturating_sub(1));
+        self.min_last_index = self.min_last_index.min(from.saturating_sub(1));
     }
 
     /// Installs a snapshot that ends at this entry. It replaces the whole log unless the log
@@ -179,10 +180,10 @@ impl KnownLog {
         if term > 0 && self.get(index).is_some_and(|entry| entry.term == term) {
             return false;
         }
-        let last = self.last_index().max(self.hinted);
+        let last = self.last_index().max(self.min_last_index);
         self.entries.clear();
         self.base = index;
-        self.hinted = if term > 0 { index } else { last.max(index) };
+        self.min_last_index = if term > 0 { index } else { last.max(index) };
         true
     }
 
@@ -195,8 +196,8 @@ impl KnownLog {
 impl Replica {
     /// Records that `line` discards the entries from `from` on.
     pub fn drop_from(&mut self, from: u64, line: u32) {
-        if from <= self.promised {
-            self.dropped = Some(Lost { from, until: self.promised, line });
+        if from <= self.acknowledged {
+            self.dropped = Some(LostEntries { from, until: self.acknowledged, line });
         }
         self.changed(from);
     }
@@ -206,7 +207,7 @@ impl Replica {
         let kept = from.saturating_sub(1);
         self.claimed = self.claimed.min(kept);
         self.agreed = self.agreed.min(kept);
-        self.promised = self.promised.min(kept);
+        self.acknowledged = self.acknowledged.min(kept);
     }
 
     pub fn is_newly_restarted(&self, event: &Event, span_us: u64) -> bool {
@@ -222,16 +223,16 @@ impl Replica {
             last.index == 0 || self.log.get(last.index).is_some_and(|it| it.term == last.term)
         };
         let end = match last {
-            Some(last) if continues(last) || last.index < self.promised => last.index,
-            _ => self.promised,
+            Some(last) if continues(last) || last.index < self.acknowledged => last.index,
+            _ => self.acknowledged,
         };
-        if let Some(last) = last.filter(|last| last.index < self.promised) {
-            self.lost = Some(Lost { from: last.index + 1, until: self.promised, line });
+        if let Some(last) = last.filter(|last| last.index < self.acknowledged) {
+            self.lost = Some(LostEntries { from: last.index + 1, until: self.acknowledged, line });
         }
         if end < before {
             self.changed(end + 1);
             self.log.truncate(end + 1);
         }
-        self.log.hint(last.map_or(before, |last| last.index));
+        self.log.note_index(last.map_or(before, |last| last.index));
     }
 }

@@ -56,7 +56,7 @@ fn go_test_json_and_the_colours_of_grep_are_removed() {
         output("1 LEAD a \\u001b[31m\\u001b[Kterm\\u001b[m\\u001b[K=4"),
         output("2 LEAD b term=4"),
     ];
-    assert_eq!(found(&log.join("\n")), "a and b both led term 4.");
+    assert_eq!(finding_texts(&log.join("\n")), "a and b both led term 4.");
 }
 
 #[test]
@@ -74,19 +74,19 @@ fn dates_zones_and_midnight_order_the_servers() {
 #[test]
 fn the_zero_bytes_of_a_truncated_file_are_skipped() {
     let text = "\0".repeat(5000) + "1 LEAD a term=1\n2 LEAD b term=1\0\n";
-    assert_eq!(found(&text), "a and b both led term 1.");
+    assert_eq!(finding_texts(&text), "a and b both led term 1.");
 }
 
 #[test]
-fn parts_of_a_test_share_its_cluster_while_the_terms_go_on() {
+fn parts_of_a_test_share_a_cluster_while_terms_continue() {
     let log = |term| {
         format!(
             "=== RUN T\nTest: a ...\n1 LEAD S1 term=1\n2 APPLY S1 index=1 value=x\n... Passed\n\
              Test: b ...\n3 LEAD S2 term={term}\n4 APPLY S2 index=1 value=y\n"
         )
     };
-    assert_eq!(found(&log(2)), "S1 and S2 applied different entries at index 1.");
-    assert_eq!(found(&log(1)), "");
+    assert_eq!(finding_texts(&log(2)), "S1 and S2 applied different entries at index 1.");
+    assert_eq!(finding_texts(&log(1)), "");
 }
 
 #[test]
@@ -94,7 +94,10 @@ fn a_copy_of_a_file_or_a_missing_title_makes_no_second_leader() {
     let leads = HASHICORP_LEADS.replace(".000000Z", ".123456Z");
     let analysis = analyze(&[("a", &leads), ("copy", &leads)]);
     assert_eq!((analysis.outcome, analysis.suspicions.len()), (Outcome::Holds, 1));
-    assert_eq!(found("Test (3A): a ...\n1 LEAD a term=1\n... Passed\n2 LEAD b term=1\n"), "");
+    assert_eq!(
+        finding_texts("Test (3A): a ...\n1 LEAD a term=1\n... Passed\n2 LEAD b term=1\n"),
+        ""
+    );
 }
 
 #[test]
@@ -125,7 +128,7 @@ fn an_answer_is_not_shown_before_its_request() {
 }
 
 #[test]
-fn files_that_each_hold_a_cluster_are_judged_apart() {
+fn files_that_each_hold_a_cluster_are_checked_separately() {
     let run = |leader, other| format!("1 LEAD {leader} term=1\n2 FOLLOW {other} term=1\n");
     let analysis = analyze(&[("1.log", &run("a", "b")), ("2.log", &run("b", "a"))]);
     assert_eq!((analysis.outcome, analysis.diagnoses.len()), (Outcome::Holds, 2));
@@ -149,30 +152,33 @@ fn each_test_has_its_own_servers_and_verdict() {
 }
 
 #[test]
-fn servers_that_crash_and_come_back_empty_within_a_test_are_accused() {
+fn empty_restarts_within_a_test_do_not_hide_a_violation() {
     let text = "Test (3C): restart ...\n1 LEAD a term=1\n1 FOLLOW b term=1\n2 CRASH a\n2 CRASH b\n\
                 3 START a term=0\n3 START b term=0\n4 LEAD b term=1\n";
-    assert_eq!(found(text), "a and b both led term 1.");
+    assert_eq!(finding_texts(text), "a and b both led term 1.");
 }
 
 #[test]
 fn indexes_may_begin_at_zero() {
     let text = "1 LEAD a term=1\n2 STORE a index=0 term=1\n2 STORE b index=0 term=1\n3 COMMIT a index=0\n\
                 4 VOTE c -> b term=2 last=-1 lastterm=0\n5 LEAD c term=2\n";
-    assert_eq!(found(text), "c led term 2 without entry 0, which a had committed.");
+    assert_eq!(finding_texts(text), "c led term 2 without entry 0, which a had committed.");
 }
 
 #[test]
-fn numbers_go_back_long_after_a_restart() {
-    let life = "0 START a term=0\n1 FOLLOW a term=1\n2 CRASH a\n3 START a term=1\n900 FOLLOW a term=6\n\
+fn regressions_long_after_a_restart_are_violations() {
+    let lines = "0 START a term=0\n1 FOLLOW a term=1\n2 CRASH a\n3 START a term=1\n900 FOLLOW a term=6\n\
                 901 COMMIT a index=8\n";
-    assert_eq!(found(&format!("{life}5000 FOLLOW a term=4\n")), "a's term went back from 6 to 4.");
-    let text = format!("{life}5000 COMMIT a index=2\n");
-    assert_eq!(found(&text), "a's commit index went back from 8 to 2.");
+    assert_eq!(
+        finding_texts(&format!("{lines}5000 FOLLOW a term=4\n")),
+        "a's term went back from 6 to 4."
+    );
+    let text = format!("{lines}5000 COMMIT a index=2\n");
+    assert_eq!(finding_texts(&text), "a's commit index went back from 8 to 2.");
 }
 
 #[test]
-fn what_missing_lines_would_explain_is_only_suspected() {
+fn a_violation_that_missing_lines_could_explain_is_a_suspicion() {
     let text = "0 START a term=0\n1 LEAD a term=1\n2 APPLY a index=1\n3 COMMIT a index=2\n3 APPLY a index=2\n\
                 4 COMMIT a index=1\n4 APPLY a index=1\n";
     let analysis = analyze(&[("", text)]);
@@ -181,7 +187,7 @@ fn what_missing_lines_would_explain_is_only_suspected() {
 }
 
 #[test]
-fn etcd_is_not_accused_of_what_has_an_innocent_reading() {
+fn etcd_lines_with_a_benign_explanation_are_suspicions() {
     let vote = |to| {
         format!(
             "aaaa0001 [logterm: 2, index: 9, vote: 0] cast MsgVote for {to} [logterm: 2, index: 9] at term 3"
@@ -207,7 +213,7 @@ fn etcd_is_not_accused_of_what_has_an_innocent_reading() {
 
 #[test]
 fn etcd_restored_from_a_backup_is_another_cluster() {
-    let life = |leader: &str| {
+    let lines = |leader: &str| {
         let start = |id| {
             format!(
                 "raft: newRaft {id} [peers: [], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"
@@ -216,12 +222,12 @@ fn etcd_restored_from_a_backup_is_another_cluster() {
         let elected = |id| format!("raft.node: {id} elected leader {leader} at term 2\n");
         [start("aaaa0001"), start("bbbb0002"), elected("aaaa0001"), elected("bbbb0002")].concat()
     };
-    let analysis = analyze(&[("", &(life("aaaa0001") + &life("bbbb0002")))]);
+    let analysis = analyze(&[("", &(lines("aaaa0001") + &lines("bbbb0002")))]);
     assert_eq!((analysis.outcome, analysis.diagnoses.len()), (Outcome::Holds, 2));
 }
 
 #[test]
-fn a_file_is_the_one_address_that_it_never_names() {
+fn a_file_is_matched_to_the_only_address_it_never_mentions() {
     let fails = |peers: [u8; 2]| {
         let line = |peer| {
             format!(

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// voted.
 const STEPS_BACK: usize = 64;
 
+/// Benign explanations that downgrade a finding to a suspicion.
 const SEPARATE: Basis = Basis::Doubtful("one of them was the only voter of a cluster of its own");
 
 const UNSENT: Basis =
@@ -19,8 +20,8 @@ const UNSENT: Basis =
 const UNSAVED: Basis =
     Basis::Doubtful("it never used its last entry, and may have lost it in a crash");
 const COPY: Basis = Basis::Doubtful("both lines have the same time, so one file may be a copy");
-const STRANGERS: Basis =
-    Basis::Doubtful("they name no common server, so they may be of two clusters");
+const UNRELATED: Basis =
+    Basis::Doubtful("they mention no common server, so they may belong to two clusters");
 
 /// The elections of one run.
 #[derive(Clone, Debug, Default)]
@@ -28,15 +29,15 @@ pub(super) struct Elections {
     /// The first vote of each server in each term.
     votes: BTreeMap<(u32, Server), Vote>,
     /// The double votes in each term.
-    doubles: BTreeMap<u32, Vec<Double>>,
+    double_votes: BTreeMap<u32, Vec<DoubleVote>>,
     /// The leader of each term: the first server that announced a win or sent entries in it.
     leaders: BTreeMap<u32, Leader>,
     /// Further servers that acted as leader in a term that already had one.
     rivals: BTreeSet<(u32, Server)>,
     /// The pairs of leaders already reported for a term, lower number first.
-    accused: BTreeSet<(u32, [Server; 2])>,
+    reported: BTreeSet<(u32, [Server; 2])>,
     /// The first vote for a log less up to date than the voter's, by term and candidate.
-    careless: BTreeMap<(u32, Server), (Server, u32)>,
+    outdated_votes: BTreeMap<(u32, Server), (Server, u32)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -44,11 +45,12 @@ struct Vote {
     candidate: Server,
     line: u32,
     /// The voter's start count when it voted.
-    life: u32,
+    incarnation: u32,
 }
 
+/// Two votes of one server for different candidates in the same term.
 #[derive(Clone, Copy, Debug)]
-struct Double {
+struct DoubleVote {
     voter: Server,
     first: Vote,
     second: Vote,
@@ -61,33 +63,33 @@ struct Leader {
     /// Whether a line shows its election. Otherwise it only sent entries.
     is_elected: bool,
     /// Whether it was the only voter of its configuration.
-    is_alone: bool,
+    is_sole_voter: bool,
     /// The time of its win, kept if its name may be only a file name, to detect copied files.
     time: Option<Timestamp>,
 }
 
 impl Elections {
     /// Returns a double vote for `one` and `other` in this term.
-    fn double(&self, term: u32, one: Server, other: Server) -> Option<Double> {
-        let both = |it: &&Double| {
+    fn double_vote(&self, term: u32, one: Server, other: Server) -> Option<DoubleVote> {
+        let both = |it: &&DoubleVote| {
             let pair = (it.first.candidate, it.second.candidate);
             pair == (one, other) || pair == (other, one)
         };
         // A third server's double vote is a better explanation than a leader's own.
-        let doubles = self.doubles.get(&term)?.iter().filter(both);
-        doubles.min_by_key(|it| [one, other].contains(&it.voter)).copied()
+        let double_votes = self.double_votes.get(&term)?.iter().filter(both);
+        double_votes.min_by_key(|it| [one, other].contains(&it.voter)).copied()
     }
 
     /// Returns the lines of second votes that produced two leaders. The two-leaders finding already
     /// covers them.
     pub fn explained_votes(&self) -> BTreeSet<u32> {
-        let doubles =
-            self.doubles.iter().flat_map(|(term, all)| all.iter().map(move |it| (*term, it)));
-        let is_explained = |(term, double): &(u32, &Double)| {
-            let (one, other) = (double.first.candidate, double.second.candidate);
-            self.accused.contains(&(*term, [one.min(other), one.max(other)]))
+        let double_votes =
+            self.double_votes.iter().flat_map(|(term, all)| all.iter().map(move |it| (*term, it)));
+        let is_explained = |(term, double_vote): &(u32, &DoubleVote)| {
+            let (one, other) = (double_vote.first.candidate, double_vote.second.candidate);
+            self.reported.contains(&(*term, [one.min(other), one.max(other)]))
         };
-        doubles.filter(is_explained).map(|(_, double)| double.second.line).collect()
+        double_votes.filter(is_explained).map(|(_, double_vote)| double_vote.second.line).collect()
     }
 }
 
@@ -104,44 +106,50 @@ impl Checkers {
         if term == 0 {
             return;
         }
-        let life = self.replica(voter).lives;
-        let vote = Vote { candidate, line: event.line, life };
+        let incarnation = self.replica(voter).start_count;
+        let vote = Vote { candidate, line: event.line, incarnation };
         let first = *self.run.elections.votes.entry((term, voter)).or_insert(vote);
         self.check(Property::OneVote);
         if first.candidate == candidate {
             return;
         }
-        let stood = first.candidate == voter || candidate == voter;
-        if stood && first.life == life && self.replica(voter).restarted.is_some() {
+        let was_candidate = first.candidate == voter || candidate == voter;
+        if was_candidate
+            && first.incarnation == incarnation
+            && self.replica(voter).restarted.is_some()
+        {
             // The candidacy may have been printed by the server's killed predecessor.
             return;
         }
         let has_led = self.run.elections.leaders.get(&term).is_some_and(|it| it.server == voter);
-        if is_inferred(event, context) && first.candidate == voter && first.life != life && !has_led
+        if is_inferred(event, context)
+            && first.candidate == voter
+            && first.incarnation != incarnation
+            && !has_led
         {
             // A candidate may ask for votes before it saves its own, which counts only if it wins.
             self.run.elections.votes.insert((term, voter), vote);
             return;
         }
-        let doubles = self.run.elections.doubles.entry(term).or_default();
-        let is_known = |it: &Double| it.voter == voter && it.second.candidate == candidate;
-        if doubles.iter().any(is_known) {
+        let double_votes = self.run.elections.double_votes.entry(term).or_default();
+        let is_known = |it: &DoubleVote| it.voter == voter && it.second.candidate == candidate;
+        if double_votes.iter().any(is_known) {
             return;
         }
-        let double = Double { voter, first, second: vote };
-        doubles.push(double);
+        let double_vote = DoubleVote { voter, first, second: vote };
+        double_votes.push(double_vote);
         let is_received =
-            |vote: Vote| self.run.survey.received.contains(&(term, voter, vote.candidate));
+            |vote: Vote| self.run.prescan.received.contains(&(term, voter, vote.candidate));
         let may_be_unsent = context.format.prints_before_saving()
             && !(is_received(first) && is_received(vote))
-            && !self.run.replicas[voter.place()].began_empty;
+            && !self.run.replicas[voter.index()].began_empty;
         let basis = if may_be_unsent { UNSENT } else { Basis::Stated };
         let [voter, one, other] = [voter, first.candidate, candidate].map(|it| self.name(it));
         let mut text = format!("{voter} voted for both {one} and {other} in term {term}.");
-        if double.is_forgotten() {
+        if double_vote.is_forgotten() {
             text.push_str(" It forgot its first vote when it restarted.");
         }
-        self.accuse(finding(event, Property::OneVote, text, &[first.line]), basis);
+        self.report(finding(event, Property::OneVote, text, &[first.line]), basis);
     }
 
     /// Records a leader, announced by itself or by another server, and checks that the term has no
@@ -151,16 +159,16 @@ impl Checkers {
             return;
         }
         self.check(Property::OneLeader);
-        let is_alone = self.replica(server).is_alone;
+        let is_sole_voter = self.replica(server).is_sole_voter;
         let time = context
             .time
             .filter(|it| context.format == Format::HashiCorp && !it.us.is_multiple_of(SECOND_US));
-        let leader = Leader { server, line: event.line, is_elected: true, is_alone, time };
-        let Run { elections, survey, .. } = &mut self.run;
+        let leader = Leader { server, line: event.line, is_elected: true, is_sole_voter, time };
+        let Run { elections, prescan, .. } = &mut self.run;
         let known = elections.leaders.entry(term).or_insert(leader);
         if known.server == server {
             let is_better =
-                !survey.guesses.contains(&event.line) && survey.guesses.contains(&known.line);
+                !prescan.guesses.contains(&event.line) && prescan.guesses.contains(&known.line);
             known.line = if is_better { event.line } else { known.line };
             known.is_elected = true;
             return;
@@ -168,57 +176,58 @@ impl Checkers {
         let first = *known;
         let pair = [first.server.min(server), first.server.max(server)];
         elections.rivals.insert((term, server));
-        if elections.accused.contains(&(term, pair)) {
+        if elections.reported.contains(&(term, pair)) {
             return;
         }
         let names = (self.name(first.server), self.name(server));
         if !first.is_elected {
             let text = format!("{} sent entries in term {term}, which {} led.", names.0, names.1);
-            self.accuse(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
+            self.report(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
             return;
         }
         let mut text = format!("{} and {} both led term {term}.", names.0, names.1);
         let mut proof = vec![first.line];
-        let double = self.run.elections.double(term, first.server, server);
-        let guesses = &self.run.survey.guesses;
-        let double = double
+        let double_vote = self.run.elections.double_vote(term, first.server, server);
+        let guesses = &self.run.prescan.guesses;
+        let double_vote = double_vote
             .filter(|it| ![it.first, it.second].iter().any(|vote| guesses.contains(&vote.line)));
-        if let Some(double) = &double {
-            text.push_str(&self.describe(double));
-            proof.extend([double.first.line, double.second.line]);
+        if let Some(double_vote) = &double_vote {
+            text.push_str(&self.describe(double_vote));
+            proof.extend([double_vote.first.line, double_vote.second.line]);
         } else if let Some(minority) = self.minority(term, [first.server, server]) {
             text.push_str(&minority);
         }
-        let [one, other] = [first.server, server].map(|it| self.run.survey.contacts[it.place()]);
-        let are_strangers =
+        let [one, other] = [first.server, server].map(|it| self.run.prescan.contacts[it.index()]);
+        let are_unrelated =
             one.len() > 1 && other.len() > 1 && !one.iter().any(|it| other.contains(it));
-        let basis = match (first.is_alone || is_alone, are_strangers && self.run.is_production) {
-            _ if time.is_some() && time == first.time => COPY,
-            (true, _) => SEPARATE,
-            (_, true) => STRANGERS,
-            _ => Basis::Stated,
-        };
-        if self.accuse(finding(event, Property::OneLeader, text, &proof), basis) || basis == COPY {
-            self.run.elections.accused.insert((term, pair));
+        let basis =
+            match (first.is_sole_voter || is_sole_voter, are_unrelated && self.run.is_production) {
+                _ if time.is_some() && time == first.time => COPY,
+                (true, _) => SEPARATE,
+                (_, true) => UNRELATED,
+                _ => Basis::Stated,
+            };
+        if self.report(finding(event, Property::OneLeader, text, &proof), basis) || basis == COPY {
+            self.run.elections.reported.insert((term, pair));
         }
     }
 
     /// Checks a server that sends entries or a heartbeat, and so acts as the leader of `term`.
     pub(super) fn sent_entries(&mut self, event: &Event, term: u32) {
         // A server that knows of a later term may be printing the entries' term.
-        if term == 0 || term < self.replica(event.server).term.what {
+        if term == 0 || term < self.replica(event.server).term.value {
             return;
         }
         // A server that has never left term 0 cannot lead, so this line is from an earlier test.
-        let replica = &self.run.replicas[event.server.place()];
-        if replica.began_empty && replica.term.what == 0 && self.run.survey.prints_followers {
+        let replica = &self.run.replicas[event.server.index()];
+        if replica.began_empty && replica.term.value == 0 && self.run.prescan.prints_followers {
             return;
         }
         let sender = Leader {
             server: event.server,
             line: event.line,
             is_elected: false,
-            is_alone: false,
+            is_sole_voter: false,
             time: None,
         };
         let elections = &mut self.run.elections;
@@ -233,18 +242,18 @@ impl Checkers {
             format!("{sender} sent entries in term {term}, which {leader} led.")
         } else {
             format!(
-                "{leader} and {sender} both sent entries in term {term}, as only its leader may."
+                "{leader} and {sender} both sent entries in term {term}, which only its leader may do."
             )
         };
         if let Some(led) = led {
-            text.push_str(&format!(" {sender} had led term {led}, and did not stop."));
+            text.push_str(&format!(" {sender} had led term {led}, and did not step down."));
         }
-        self.accuse(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
+        self.report(finding(event, Property::OneLeader, text, &[first.line]), Basis::Stated);
     }
 
-    fn describe(&self, double: &Double) -> String {
-        let voter = self.name(double.voter);
-        if double.is_forgotten() {
+    fn describe(&self, double_vote: &DoubleVote) -> String {
+        let voter = self.name(double_vote.voter);
+        if double_vote.is_forgotten() {
             format!(" {voter} forgot its vote when it restarted, and voted twice.")
         } else {
             format!(" {voter} voted for both.")
@@ -265,7 +274,8 @@ impl Checkers {
             return None;
         }
         let name = self.name(leader);
-        let text = format!(" {name} had {} of {servers} votes, which is no majority.", votes + 1);
+        let text =
+            format!(" {name} had {} of {servers} votes, which is not a majority.", votes + 1);
         let late = late.map(|(term, all)| format!(" With those of term {term} it had {all}."));
         Some(text + &late.unwrap_or_default())
     }
@@ -273,27 +283,27 @@ impl Checkers {
     /// Returns the last earlier term in which `leader` got votes, and its number of voters over
     /// both terms.
     fn late_votes(&self, leader: Server, term: u32) -> Option<(u32, usize)> {
-        let earlier = self.run.survey.voters.range((leader, 0)..(leader, term)).next_back();
+        let earlier = self.run.prescan.voters.range((leader, 0)..(leader, term)).next_back();
         let ((_, earlier), voters) = earlier?;
         let both: Servers = voters.iter().chain(self.voters(leader, term).iter()).collect();
         Some((*earlier, both.len() + 1))
     }
 
     fn voters(&self, candidate: Server, term: u32) -> Servers {
-        self.run.survey.voters.get(&(candidate, term)).copied().unwrap_or_default()
+        self.run.prescan.voters.get(&(candidate, term)).copied().unwrap_or_default()
     }
 
     /// Returns the end of a candidate's log when it asked for votes, and the line that shows it.
     pub(super) fn candidates_end(&self, candidate: Server, term: u32) -> Option<(Position, u32)> {
-        let (mut last, line) = *self.run.survey.asked.get(&(term, candidate))?;
+        let (mut last, line) = *self.run.prescan.asked.get(&(term, candidate))?;
         last.index += if last.term > 0 { self.run.index_shift } else { 0 };
         Some((last, line))
     }
 
     /// Returns a server that voted for `leader` despite having a more up-to-date log, and the
     /// vote's line.
-    pub(super) fn careless_voter(&self, leader: Server, term: u32) -> Option<(&str, u32)> {
-        let (voter, line) = self.run.elections.careless.get(&(term, leader))?;
+    pub(super) fn outdated_voter(&self, leader: Server, term: u32) -> Option<(&str, u32)> {
+        let (voter, line) = self.run.elections.outdated_votes.get(&(term, leader))?;
         Some((self.name(*voter), *line))
     }
 
@@ -306,7 +316,7 @@ impl Checkers {
         term: u32,
     ) {
         let Some((asked, _)) = self.candidates_end(candidate, term) else { return };
-        let prints_replication = self.run.survey.prints_replication;
+        let prints_replication = self.run.prescan.prints_replication;
         let voter = self.replica(event.server);
         let (own, stored, basis) = match context.detail {
             Some(Detail::LogEnd(own)) => (own, 0, Basis::Stated),
@@ -316,7 +326,7 @@ impl Checkers {
             _ => {
                 let Some(own) = voter.log.last_before(term, STEPS_BACK) else { return };
                 let may_be_lost =
-                    prints_replication && voter.lives == 0 && voter.log.last_used() <= asked;
+                    prints_replication && voter.start_count == 0 && voter.log.last_used() <= asked;
                 let basis = if may_be_lost { UNSAVED } else { Basis::WholeLog };
                 (own, voter.log.get(own.index).map_or(0, |entry| entry.line), basis)
             }
@@ -325,18 +335,17 @@ impl Checkers {
         if own <= asked {
             return;
         }
-        let careless = &mut self.run.elections.careless;
-        careless.entry((term, candidate)).or_insert((event.server, event.line));
+        let outdated_votes = &mut self.run.elections.outdated_votes;
+        outdated_votes.entry((term, candidate)).or_insert((event.server, event.line));
         let (voter, candidate) = (self.name(event.server), self.name(candidate));
-        let end = |place: Position| match place.index {
-            0 => "empty".to_owned(),
-            index => format!("at entry {} of term {}", self.printed(index), place.term),
+        let end = |position: Position| match position.index {
+            0 => "was empty".to_owned(),
+            index => format!("ended at entry {} of term {}", self.printed(index), position.term),
         };
         let start = format!("{voter} voted for {candidate} in term {term}, whose log");
         let text = if is_inferred(event, context) {
-            let verb = if asked.index == 0 { "was" } else { "ended" };
             format!(
-                "{start} {verb} {}, although {voter} had acknowledged or sent entry {} of term {}. \
+                "{start} {}, although {voter} had acknowledged or sent entry {} of term {}. \
                  It did not compare the logs, or it had lost that entry.",
                 end(asked),
                 self.printed(own.index),
@@ -344,12 +353,12 @@ impl Checkers {
             )
         } else {
             format!(
-                "{start} was less complete: it ended {}, {voter}'s own {}.",
+                "{start} was less up to date: it {}, while {voter}'s own {}.",
                 end(asked),
                 end(own)
             )
         };
-        self.accuse(finding(event, Property::CompleteLogWins, text, &[stored]), basis);
+        self.report(finding(event, Property::CompleteLogWins, text, &[stored]), basis);
     }
 }
 
@@ -360,9 +369,9 @@ fn is_inferred(event: &Event, context: &Context) -> bool {
         && matches!(event.what, EventKind::Sent(message) if message.id > 0)
 }
 
-impl Double {
+impl DoubleVote {
     /// Whether the voter restarted between its two votes.
     fn is_forgotten(&self) -> bool {
-        self.first.life != self.second.life
+        self.first.incarnation != self.second.incarnation
     }
 }

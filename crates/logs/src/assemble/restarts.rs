@@ -18,17 +18,18 @@ const SHORTEST_ELECTION_US: u64 = SECOND_US / 2;
 /// A server more than this many terms ahead of a new cluster belongs to an earlier test.
 const TERM_MARGIN: u32 = 2;
 
+/// Reasons, shown to the user, why a run may be more than one cluster.
 const REBUILT: &str = "every server came back empty, so this may be a new cluster";
 const RESTORED: &str = "a member was restored from a backup, which begins a new cluster";
 const TERMS_RESTART: &str = "the terms begin again, so this may be another test";
 
 /// Fills in the term of wins that lack one, and merges the lines of one start into a single event.
-pub(super) fn tidy(part: &[u32], records: &mut Records) {
+pub(super) fn normalize(part: &[u32], records: &mut Records) {
     let mut terms: [Option<Event>; MAX_SERVERS] = [None; MAX_SERVERS];
     let mut previous: [Option<usize>; MAX_SERVERS] = [None; MAX_SERVERS];
     for position in part.iter().map(|position| *position as usize) {
         let (event, context) = (&mut records.events[position], &mut records.contexts[position]);
-        let own = event.server.place();
+        let own = event.server.index();
         let is_production = context.format.is_production();
         if context.follows_gap || matches!(event.what, EventKind::Start { .. } | EventKind::Crash) {
             terms[own] = None;
@@ -54,9 +55,9 @@ pub(super) fn tidy(part: &[u32], records: &mut Records) {
             continue;
         }
         // etcd's Raft prints its first role before its initial state.
-        let what = event.what;
+        let kind = event.what;
         if let (EventKind::Start { term, .. }, Some(before)) =
-            (what, previous[own].replace(position))
+            (kind, previous[own].replace(position))
             && is_production
             && matches!(records.events[before].what, EventKind::Follow { term: same } | EventKind::Start { term: same, .. } if same == term)
         {
@@ -88,50 +89,50 @@ pub(super) fn split(
     records: &Records,
     section: &Section,
 ) -> Vec<(Range<usize>, Option<&'static str>)> {
-    let at = |place: usize| records.at(part[place]);
-    let is_empty_start = |place: usize| starts_empty(at(place).0, at(place).1);
+    let at = |offset: usize| records.at(part[offset]);
+    let is_empty_start = |offset: usize| starts_empty(at(offset).0, at(offset).1);
     let mut lanes = vec![Vec::new(); MAX_SERVERS];
     let mut last_named = [None; MAX_SERVERS];
-    for place in 0..part.len() {
-        let (event, context) = at(place);
+    for offset in 0..part.len() {
+        let (event, context) = at(offset);
         if !matches!(event.what, EventKind::Note | EventKind::Crash) {
-            lanes[event.server.place()].push(place as u32);
-            context.named(event).iter().for_each(|it| last_named[it.place()] = Some(place));
+            lanes[event.server.index()].push(offset as u32);
+            context.named(event).iter().for_each(|it| last_named[it.index()] = Some(offset));
         }
     }
-    let replaces_cluster = |place: usize, has_crashes: bool| {
+    let replaces_cluster = |offset: usize, has_crashes: bool| {
         let (mut starts, mut silent) = (0, 0);
         for (lane, last_named) in lanes.iter().zip(last_named).filter(|(_, it)| it.is_some()) {
-            match lane.get(lane.partition_point(|it| (*it as usize) < place)) {
+            match lane.get(lane.partition_point(|it| (*it as usize) < offset)) {
                 Some(next) if is_empty_start(*next as usize) => starts += 1,
-                None if last_named < Some(place) => silent += 1,
+                None if last_named < Some(offset) => silent += 1,
                 _ => return false,
             }
         }
         let is_restart = has_crashes && (section.test.is_some() || silent > 0);
-        !is_restart && (starts > 1 || silent == 0 && !at(place).1.format.is_production())
+        !is_restart && (starts > 1 || silent == 0 && !at(offset).1.format.is_production())
     };
 
     let mut pieces = Vec::new();
-    let (mut start, mut survey) = (0, Restarts::default());
-    for place in 0..part.len() {
-        let (event, context) = at(place);
-        if is_empty_start(place)
-            && !survey.with_term.is_empty()
-            && replaces_cluster(place, survey.has_crashes)
+    let (mut start, mut signs) = (0, ReplacementSigns::default());
+    for offset in 0..part.len() {
+        let (event, context) = at(offset);
+        if is_empty_start(offset)
+            && !signs.with_term.is_empty()
+            && replaces_cluster(offset, signs.has_crashes)
         {
-            pieces.push((start..place, survey.ambiguity(section)));
-            (start, survey) = (place, Restarts::default());
+            pieces.push((start..offset, signs.ambiguity(section)));
+            (start, signs) = (offset, ReplacementSigns::default());
         }
-        survey.observe(event, context);
+        signs.observe(event, context);
     }
-    pieces.push((start..part.len(), survey.ambiguity(section)));
+    pieces.push((start..part.len(), signs.ambiguity(section)));
     pieces
 }
 
 /// Evidence that the cluster was replaced at a point where the run could not be split.
 #[derive(Default)]
-struct Restarts {
+struct ReplacementSigns {
     terms: [u32; MAX_SERVERS],
     with_term: Servers,
     emptied: Servers,
@@ -140,7 +141,7 @@ struct Restarts {
     has_restore: bool,
 }
 
-impl Restarts {
+impl ReplacementSigns {
     fn observe(&mut self, event: &Event, context: &Context) {
         let server = event.server;
         self.has_crashes |= event.what == EventKind::Crash;
@@ -154,7 +155,7 @@ impl Restarts {
             return;
         }
         self.with_term.insert(server);
-        let before = std::mem::replace(&mut self.terms[server.place()], term);
+        let before = std::mem::replace(&mut self.terms[server.index()], term);
         let is_role = matches!(
             event.what,
             EventKind::Timeout { .. } | EventKind::Lead { .. } | EventKind::Follow { .. }
@@ -201,7 +202,7 @@ impl Stragglers {
             part.iter().any(|it| matches!(records.at(*it).0.what, EventKind::Lead { .. }));
         for position in part.iter().map(|position| *position as usize) {
             let (event, context) = (&mut records.events[position], &mut records.contexts[position]);
-            let (own, term) = (event.server.place(), context.own_term(event));
+            let (own, term) = (event.server.index(), context.own_term(event));
             let old_term = self.terms[own];
             let is_straggler = old_term > 0
                 && is_fresh

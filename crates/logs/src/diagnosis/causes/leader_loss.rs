@@ -1,8 +1,8 @@
 //! Classifies how each leadership ended, as a [`LeaderLoss`].
 
 use super::silence;
-use crate::diagnosis::case::Case;
 use crate::diagnosis::history::{EndKind, Leadership, Round, Warning, WarningKind};
+use crate::diagnosis::run_context::RunContext;
 use crate::diagnosis::timeline::LeaderPeriod;
 use crate::read::time::SECOND_US;
 use crate::{Detail, Refusal, Server, Servers};
@@ -20,6 +20,7 @@ const NEXT_EVENTS: usize = 32;
 /// A server that alone ends this many leaderships counts as disruptive.
 const REPEATED_CHALLENGES: usize = 3;
 
+/// The way in which a leadership ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::diagnosis) enum LeaderLoss {
     Transfer,
@@ -35,7 +36,7 @@ pub(in crate::diagnosis) enum LeaderLoss {
     /// A follower started an election just after receiving a heartbeat.
     EarlyTimeout,
     /// This follower stopped answering the leader and started an election.
-    Unheard(Server),
+    FollowerSilent(Server),
     /// The leader was deposed by an earlier leader that had lost its majority and never regained
     /// contact.
     Aftermath,
@@ -44,90 +45,94 @@ pub(in crate::diagnosis) enum LeaderLoss {
     Unexplained,
 }
 
-pub(super) fn of_eras(case: &Case) -> Vec<Option<LeaderLoss>> {
-    let mut downfalls: Vec<_> = case.eras.iter().map(|era| of_era(case, era)).collect();
+/// Classifies the end of each period's leadership; `None` if it has none, or it has not ended.
+pub(super) fn of_periods(cx: &RunContext) -> Vec<Option<LeaderLoss>> {
+    let mut losses: Vec<_> = cx.leader_periods.iter().map(|period| of_period(cx, period)).collect();
     let mut cut_off = None;
-    for (era, downfall) in case.eras.iter().zip(&mut downfalls) {
-        let Some(leadership) = era.leadership else { continue };
+    for (period, loss) in cx.leader_periods.iter().zip(&mut losses) {
+        let Some(leadership) = period.leadership else { continue };
         let answering = leadership.followers(|_, link| link.answers.is_some());
         cut_off =
             cut_off.filter(|server| !answering.contains(*server) && *server != leadership.leader);
-        match *downfall {
+        match *loss {
             Some(LeaderLoss::MajorityLost { .. }) if !leadership.links.is_empty() => {
                 cut_off = Some(leadership.leader)
             }
-            Some(LeaderLoss::Unheard(server) | LeaderLoss::Disrupted(server))
+            Some(LeaderLoss::FollowerSilent(server) | LeaderLoss::Disrupted(server))
                 if cut_off == Some(server) =>
             {
-                *downfall = Some(LeaderLoss::Aftermath)
+                *loss = Some(LeaderLoss::Aftermath)
             }
             _ => {}
         }
     }
-    let challenger = |era: &LeaderPeriod, downfall: Option<LeaderLoss>| match downfall? {
-        LeaderLoss::Unheard(server) => Some(server),
-        LeaderLoss::Unexplained => era.challenge.map(|round| round.candidate),
+    let challenger = |period: &LeaderPeriod, loss: Option<LeaderLoss>| match loss? {
+        LeaderLoss::FollowerSilent(server) => Some(server),
+        LeaderLoss::Unexplained => period.challenge.map(|round| round.candidate),
         _ => None,
     };
     let mut counts: BTreeMap<Server, usize> = BTreeMap::new();
-    for (era, downfall) in case.eras.iter().zip(&downfalls) {
-        challenger(era, *downfall).into_iter().for_each(|it| *counts.entry(it).or_default() += 1);
+    for (period, loss) in cx.leader_periods.iter().zip(&losses) {
+        challenger(period, *loss).into_iter().for_each(|it| *counts.entry(it).or_default() += 1);
     }
     // In the log of a single server, every election is that server's own.
     if let [(server, REPEATED_CHALLENGES..)] = counts.into_iter().collect::<Vec<_>>()[..]
-        && case.run.speakers.len() > 2
+        && cx.run.speakers.len() > 2
     {
-        for (era, downfall) in case.eras.iter().zip(&mut downfalls) {
-            if challenger(era, *downfall).is_some() {
-                *downfall = Some(LeaderLoss::Disrupted(server));
+        for (period, loss) in cx.leader_periods.iter().zip(&mut losses) {
+            if challenger(period, *loss).is_some() {
+                *loss = Some(LeaderLoss::Disrupted(server));
             }
         }
     }
-    downfalls
+    losses
 }
 
-fn of_era(case: &Case, era: &LeaderPeriod) -> Option<LeaderLoss> {
-    let leadership = era.leadership?;
-    let is_last = era.next.is_none();
-    let silent = silence::followers(case, leadership);
+fn of_period(cx: &RunContext, period: &LeaderPeriod) -> Option<LeaderLoss> {
+    let leadership = period.leadership?;
+    let is_last = period.next.is_none();
+    let silent = silence::followers(cx, leadership);
     let kind = leadership.end.map(|end| end.kind);
-    if is_last && case.has_shut_down() {
+    if is_last && cx.has_shut_down() {
         return None;
     }
-    if kind == Some(EndKind::QuorumLost) || case.is_blocking(silent) {
+    if kind == Some(EndKind::QuorumLost) || cx.is_blocking(silent) {
         return Some(LeaderLoss::MajorityLost { silent });
     }
-    if is_last && era.vacant_from.is_none() {
+    if is_last && period.leaderless_from.is_none() {
         return None;
     }
     if leadership.transfer.is_some() {
         return Some(LeaderLoss::Transfer);
     }
-    if has_stopped(era, leadership) {
+    if has_stopped(period, leadership) {
         return Some(LeaderLoss::Stopped);
     }
-    if resigns_unprompted(case, era, leadership) {
+    if resigns_unprompted(cx, period, leadership) {
         return Some(LeaderLoss::MajorityLost { silent: Servers::default() });
     }
     // Whatever the clocks say, a follower that had lost the leader started its election before the
     // rest.
-    let lost =
-        era.failed.iter().copied().chain(era.challenge).find(|it| silent.contains(it.candidate));
-    let lost =
-        lost.filter(|_| silence::has_majority(case, leadership)).map(|round| round.candidate);
-    if let Some(server) = disruptor(case, era, leadership, lost) {
+    let lost = period
+        .failed
+        .iter()
+        .copied()
+        .chain(period.challenge)
+        .find(|it| silent.contains(it.candidate));
+    let lost = lost.filter(|_| silence::has_majority(cx, leadership)).map(|round| round.candidate);
+    if let Some(server) = disruptor(cx, period, leadership, lost) {
         return Some(LeaderLoss::Disrupted(server));
     }
-    if let Some(downfall) = newer_term(case, era, leadership) {
-        return Some(downfall);
+    if let Some(loss) = newer_term(cx, period, leadership) {
+        return Some(loss);
     }
-    let failed_send = recent_warnings(case, era)
+    let failed_send = recent_warnings(cx, period)
         .find(|warning| warning.kind == WarningKind::Unreachable(leadership.leader));
     Some(match (lost, failed_send) {
-        _ if era.challenge.is_some_and(|round| round.fresh_heartbeat.is_some()) => {
+        _ if period.challenge.is_some_and(|round| round.fresh_heartbeat.is_some()) => {
             LeaderLoss::EarlyTimeout
         }
-        (Some(server), _) => LeaderLoss::Unheard(server),
+        (Some(server), _) => LeaderLoss::FollowerSilent(server),
         (_, Some(warning)) => LeaderLoss::Unreachable(warning.event),
         _ => LeaderLoss::Unexplained,
     })
@@ -135,24 +140,25 @@ fn of_era(case: &Case, era: &LeaderPeriod) -> Option<LeaderLoss> {
 
 /// Returns the warnings around the end of a period's leadership, latest first.
 pub(super) fn recent_warnings<'a>(
-    case: &'a Case,
-    era: &LeaderPeriod,
+    cx: &'a RunContext,
+    period: &LeaderPeriod,
 ) -> impl Iterator<Item = &'a Warning> {
-    let until = era.next.map_or(case.run.events.end, |next| next.begin);
-    let vacant_from = era.vacant_from.unwrap_or(until.saturating_sub(1)).max(case.run.events.start);
+    let until = period.next.map_or(cx.run.events.end, |next| next.begin);
+    let leaderless_from =
+        period.leaderless_from.unwrap_or(until.saturating_sub(1)).max(cx.run.events.start);
     // A frozen leader reports the delay only when it wakes up.
-    let end = era.leadership.and_then(|it| it.end).filter(|it| it.kind != EndKind::Restarted);
+    let end = period.leadership.and_then(|it| it.end).filter(|it| it.kind != EndKind::Restarted);
     let until = until.max(end.map_or(0, |end| end.event));
-    let warnings = case.history.warnings_in(era.leadership.map_or(0, |it| it.begin), until);
+    let warnings = cx.history.warnings_in(period.leadership.map_or(0, |it| it.begin), until);
     let recent = warnings.iter().rev().take(RECENT_WARNINGS);
-    recent.take_while(move |it| case.elapsed_us(it.event, vacant_from) < RECENT_US)
+    recent.take_while(move |it| cx.elapsed_us(it.event, leaderless_from) < RECENT_US)
 }
 
-fn has_stopped(era: &LeaderPeriod, leadership: &Leadership) -> bool {
+fn has_stopped(period: &LeaderPeriod, leadership: &Leadership) -> bool {
     leadership.end.is_some_and(|end| match end.kind {
         // If its followers answered until the end, only clock skew puts its successor first.
         EndKind::Stopped => {
-            era.next.is_none_or(|next| end.event < next.begin)
+            period.next.is_none_or(|next| end.event < next.begin)
                 || leadership.links.iter().any(|link| link.answered > 0 && link.missing() < 2)
         }
         EndKind::Restarted => true,
@@ -162,34 +168,34 @@ fn has_stopped(era: &LeaderPeriod, leadership: &Leadership) -> bool {
 
 /// Whether the leader stepped down within its own term, which it does only when no majority
 /// answers.
-fn resigns_unprompted(case: &Case, era: &LeaderPeriod, leadership: &Leadership) -> bool {
+fn resigns_unprompted(cx: &RunContext, period: &LeaderPeriod, leadership: &Leadership) -> bool {
     let own_term = EndKind::SteppedDown(leadership.term);
     let Some(end) = leadership.end.filter(|end| end.kind == own_term && leadership.term > 0) else {
         return false;
     };
     // Some programs print the old term first, and the new one in their next line.
-    let mut next = (end.event + 1..case.run.events.end).take(NEXT_EVENTS);
+    let mut next = (end.event + 1..cx.run.events.end).take(NEXT_EVENTS);
     let is_prompted = next.any(|at| {
-        let event = &case.log.events[at];
+        let event = &cx.log.events[at];
         event.server == leadership.leader
             && event.what.term() > leadership.term
-            && case.elapsed_us(end.event, at) <= SECOND_US / 200
+            && cx.elapsed_us(end.event, at) <= SECOND_US / 200
     });
     let waiting = leadership.followers(|_, link| link.missing() > 1);
-    let is_unchallenged = era.challenge.is_none_or(|round| round.begin > end.event);
-    case.prints_own_lines() && !is_prompted && (is_unchallenged || case.is_blocking(waiting))
+    let is_unchallenged = period.challenge.is_none_or(|round| round.begin > end.event);
+    cx.has_exact_format() && !is_prompted && (is_unchallenged || cx.is_blocking(waiting))
 }
 
 /// Returns the server that raised its term in elections nobody joined, and so deposed a working
 /// leader.
 fn disruptor(
-    case: &Case,
-    era: &LeaderPeriod,
+    cx: &RunContext,
+    period: &LeaderPeriod,
     leadership: &Leadership,
     lost: Option<Server>,
 ) -> Option<Server> {
     let EndKind::SteppedDown(term) = leadership.end?.kind else { return None };
-    let early = era.challenge.filter(|round| round.begin < leadership.alive);
+    let early = period.challenge.filter(|round| round.begin < leadership.last_active);
     let server = lost.or(early.map(|round| round.candidate))?;
     // Followers that answered until the end started elections only after the leader had stepped
     // down.
@@ -198,22 +204,22 @@ fn disruptor(
             && (1..=term).contains(&round.term)
             && (lost.is_none() || round.candidate == server)
     };
-    let mut rounds = era.failed.iter().filter(counts);
+    let mut rounds = period.failed.iter().filter(counts);
     let is_alone = |round: &&Round| {
-        let mut answers = case.history.answers_to(round);
+        let mut answers = cx.history.answers_to(round);
         let is_ignored = answers.all(|it| it.refusal.is_some() && it.term < round.term);
         round.candidate == server && (round.term == term || is_ignored)
     };
     // If the others elect a leader in a lower term, the server's later rounds fall in the next
     // period.
-    let has_overtaken = lost.is_some() && era.next.is_some_and(|next| next.term < term);
+    let has_overtaken = lost.is_some() && period.next.is_some_and(|next| next.term < term);
     if has_overtaken && rounds.clone().any(|round| round.term == term) {
         return Some(server);
     }
     // A leader that lasted much less than these rounds was elected after most of them.
     let mut own = rounds.clone().filter(|round| round.candidate == server);
-    let span_us = own.next().zip(own.next_back()).map(|(a, b)| case.elapsed_us(a.begin, b.begin));
-    let tenure_us = case.elapsed_us(leadership.begin, leadership.end?.event);
+    let span_us = own.next().zip(own.next_back()).map(|(a, b)| cx.elapsed_us(a.begin, b.begin));
+    let tenure_us = cx.elapsed_us(leadership.begin, leadership.end?.event);
     if leadership.has_victory && span_us.is_some_and(|span_us| tenure_us < span_us / 2) {
         return None;
     }
@@ -222,23 +228,27 @@ fn disruptor(
 }
 
 /// Detects a disruptive server from the leader's own lines alone, which need not have terms.
-fn newer_term(case: &Case, era: &LeaderPeriod, leadership: &Leadership) -> Option<LeaderLoss> {
+fn newer_term(
+    cx: &RunContext,
+    period: &LeaderPeriod,
+    leadership: &Leadership,
+) -> Option<LeaderLoss> {
     let end = leadership.end?.event;
-    let Detail::HigherTerm { from: Some(server), .. } = case.log.contexts()[end].detail? else {
+    let Detail::HigherTerm { from: Some(server), .. } = cx.log.contexts()[end].detail? else {
         return None;
     };
-    let answers = &case.history.answers;
+    let answers = &cx.history.answers;
     let earlier = answers[..answers.partition_point(|it| it.event < end)].iter().rev();
     let refusal = earlier
         .take(RECENT_WARNINGS)
-        .take_while(|it| case.elapsed_us(it.event, end) < RECENT_US)
+        .take_while(|it| cx.elapsed_us(it.event, end) < RECENT_US)
         .filter(|it| it.voter == leadership.leader && it.candidate == Some(server))
         .find(|it| it.refusal == Some(Refusal::HasLeader))?;
-    let is_alone = era.failed.iter().all(|it| it.candidate == server || it.begin > end);
-    let has_other_trouble = recent_warnings(case, era).any(|it| match it.kind {
+    let is_alone = period.failed.iter().all(|it| it.candidate == server || it.begin > end);
+    let has_other_trouble = recent_warnings(cx, period).any(|it| match it.kind {
         WarningKind::Unreachable(peer) => peer != server && it.event < end,
         kind => kind == WarningKind::Slow && it.server == leadership.leader,
     });
-    (is_alone && !has_other_trouble && era.next.is_none_or(|next| end < next.begin))
+    (is_alone && !has_other_trouble && period.next.is_none_or(|next| end < next.begin))
         .then_some(LeaderLoss::NewerTerm(server, refusal.event))
 }

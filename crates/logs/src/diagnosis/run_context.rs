@@ -6,6 +6,7 @@ use super::history::{History, Leadership};
 use super::timeline::LeaderPeriod;
 use crate::read::time::SECOND_US;
 use crate::{Detail, Format, Log, Run, Server, Servers, Span};
+use raftbank_text::{capitalize, list};
 
 /// A list names at most this many items.
 const ITEMS_LISTED: usize = 5;
@@ -16,34 +17,36 @@ const SHUTDOWN_US: u64 = 30 * SECOND_US;
 /// The phrase for a server whose only name is that of its file.
 const ANONYMOUS: &str = "this server";
 
-pub(super) struct Case<'a> {
+/// One run with its history and leader periods.
+pub(super) struct RunContext<'a> {
     pub log: &'a Log,
     pub run: &'a Run,
     pub history: &'a History,
-    pub eras: &'a [LeaderPeriod<'a>],
+    pub leader_periods: &'a [LeaderPeriod<'a>],
     /// Whether elections may have been won in lines that were not understood.
     pub may_miss_victories: bool,
     /// The only server that printed lines, if none of them gives its name.
     anonymous: Option<Server>,
 }
 
-impl<'a> Case<'a> {
+impl<'a> RunContext<'a> {
     /// `has_victories` tells whether any line of the log, in any run, was read as an election win.
     pub fn new(
         log: &'a Log,
         run: &'a Run,
         history: &'a History,
-        eras: &'a [LeaderPeriod<'a>],
+        leader_periods: &'a [LeaderPeriod<'a>],
         has_victories: bool,
     ) -> Self {
-        let mut case = Self { log, run, history, eras, may_miss_victories: false, anonymous: None };
+        let mut cx =
+            Self { log, run, history, leader_periods, may_miss_victories: false, anonymous: None };
         let answers = &history.answers;
         let is_all_refused = !answers.is_empty() && answers.iter().all(|it| it.refusal.is_some());
-        let has_failed = case.has_passed().map_or(is_all_refused, |has_passed| !has_passed);
-        case.may_miss_victories = case.is_free_text() && !has_victories && !has_failed;
+        let has_failed = cx.has_passed().map_or(is_all_refused, |has_passed| !has_passed);
+        cx.may_miss_victories = cx.is_free_text() && !has_victories && !has_failed;
         let only = run.speakers.iter().next().filter(|_| run.speakers.len() == 1);
-        case.anonymous = only.filter(|server| case.is_named_after_file(*server));
-        case
+        cx.anonymous = only.filter(|server| cx.is_named_after_file(*server));
+        cx
     }
 
     fn is_named_after_file(&self, server: Server) -> bool {
@@ -66,17 +69,17 @@ impl<'a> Case<'a> {
         self.log.tests()[self.run.test?].passed
     }
 
-    pub fn last_era(&self) -> &'a LeaderPeriod<'a> {
-        self.eras.last().expect("there is the era before the first leader")
+    pub fn last_period(&self) -> &'a LeaderPeriod<'a> {
+        self.leader_periods.last().expect("the period before the first leader always exists")
     }
 
     pub fn leaderships(&self) -> impl DoubleEndedIterator<Item = &'a Leadership> + Clone {
-        self.eras.iter().filter_map(|era| era.leadership)
+        self.leader_periods.iter().filter_map(|period| period.leadership)
     }
 
     /// Returns the leadership that is still in place at the end of the run.
-    pub fn incumbent(&self) -> Option<&'a Leadership> {
-        self.last_era().leadership.filter(|_| self.last_era().vacant_from.is_none())
+    pub fn current_leader(&self) -> Option<&'a Leadership> {
+        self.last_period().leadership.filter(|_| self.last_period().leaderless_from.is_none())
     }
 
     /// Returns the servers that are stopped at the end of the run.
@@ -92,11 +95,11 @@ impl<'a> Case<'a> {
             return false;
         };
         let is_error = |stop: &usize| self.is_error(*stop);
-        let rounds = self.last_era().failed.len();
+        let rounds = self.last_period().failed.len();
         !stops.iter().any(is_error)
             && (rounds <= 1
                 || self.elapsed_us(*first, *last) < SHUTDOWN_US
-                    && self.last_era().challenge.is_none_or(|it| it.begin > *first))
+                    && self.last_period().challenge.is_none_or(|it| it.begin > *first))
     }
 
     /// Whether the remaining servers are known not to form a majority without `servers`.
@@ -120,7 +123,7 @@ impl<'a> Case<'a> {
     }
 
     /// Whether the lines were written for this reader, so that their meaning is exact.
-    pub fn prints_own_lines(&self) -> bool {
+    pub fn has_exact_format(&self) -> bool {
         matches!(self.history.format, Format::Own | Format::Trace)
     }
 
@@ -151,7 +154,7 @@ impl<'a> Case<'a> {
     }
 
     pub fn names(&self, servers: Servers) -> String {
-        list(servers.iter().map(|server| self.name(server).to_owned()).collect())
+        short_list(servers.iter().map(|server| self.name(server).to_owned()).collect())
     }
 
     /// Returns "term", or "epoch" for Kafka.
@@ -181,7 +184,7 @@ impl<'a> Case<'a> {
             count if ranges.len() > ITEMS_LISTED => {
                 format!("{count} {word}s from {first} to {last}")
             }
-            _ => format!("{word}s {}", list(ranges)),
+            _ => format!("{word}s {}", short_list(ranges)),
         })
     }
 
@@ -204,6 +207,7 @@ impl<'a> Case<'a> {
     }
 }
 
+/// Builds a statement that cites the first few of `events`, without duplicates.
 pub(super) fn statement(text: String, events: impl IntoIterator<Item = usize>) -> Statement {
     let mut distinct = Vec::new();
     for event in events.into_iter().take(ITEMS_LISTED) {
@@ -211,29 +215,25 @@ pub(super) fn statement(text: String, events: impl IntoIterator<Item = usize>) -
             distinct.push(event);
         }
     }
-    Statement { text: sentence(text), events: distinct }
+    Statement { text: capitalize_anonymous(text), events: distinct }
 }
 
 /// Capitalises [`ANONYMOUS`] where it begins a sentence. Real names keep their case.
-pub(super) fn sentence(text: String) -> String {
+pub(super) fn capitalize_anonymous(text: String) -> String {
     if !text.contains(ANONYMOUS) {
         return text;
     }
     let sentences = text.split_inclusive(". ");
-    sentences
-        .map(|it| if it.starts_with(ANONYMOUS) { capitalized(it) } else { it.into() })
-        .collect()
+    sentences.map(|it| if it.starts_with(ANONYMOUS) { capitalize(it) } else { it.into() }).collect()
 }
 
-pub(super) fn list(mut items: Vec<String>) -> String {
+/// Joins items with commas and "and", ending a long list with "3 others".
+pub(super) fn short_list(mut items: Vec<String>) -> String {
     if items.len() > ITEMS_LISTED {
         let others = items.split_off(ITEMS_LISTED - 1).len();
         items.push(format!("{others} others"));
     }
-    match items.split_last() {
-        Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
-        _ => items.concat(),
-    }
+    list(items)
 }
 
 pub(super) fn times(count: usize) -> String {
@@ -244,12 +244,12 @@ pub(super) fn times(count: usize) -> String {
     }
 }
 
+/// Formats a number of elections as `an election` or `3 elections`.
+pub(super) fn election_count(number: usize) -> String {
+    if number == 1 { "an election".to_owned() } else { format!("{number} elections") }
+}
+
 /// Formats a count as ` 3 times`, or as an empty string for 1.
 pub(super) fn repeatedly(count: usize) -> String {
     if count > 1 { format!(" {}", times(count)) } else { String::new() }
-}
-
-pub(super) fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

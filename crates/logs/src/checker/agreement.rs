@@ -1,8 +1,8 @@
 //! Checks that all servers commit the same entries (State Machine Safety), and that every later
 //! leader has them (Leader Completeness).
 
+use super::prescan::NextTerm;
 use super::replica::Role;
-use super::survey::NextTerm;
 use super::{Basis, Checkers, Run, finding};
 use crate::context::{Context, Detail};
 use crate::event::{Event, Position, Server, Value};
@@ -43,7 +43,7 @@ pub(super) struct Committed {
     highest: BTreeMap<u32, (u64, Event)>,
     /// The latest reported disagreement, so that a commit and an apply of one entry give one
     /// finding.
-    accused: Option<(Server, u64)>,
+    reported: Option<(Server, u64)>,
 }
 
 /// A committed entry, as the first server to commit it reported it.
@@ -102,8 +102,8 @@ impl Checkers {
         index: u64,
         value: Option<(Source, Value)>,
     ) {
-        let Run { survey, replicas, .. } = &mut self.run;
-        let replica = &mut replicas[event.server.place()];
+        let Run { prescan, replicas, .. } = &mut self.run;
+        let replica = &mut replicas[event.server.index()];
         let own = replica.latest_term;
         // The server learned of the commit in its current term, which it may not have printed yet.
         let is_current = next.term <= own || next.is_entered;
@@ -111,15 +111,15 @@ impl Checkers {
             Some(Detail::Term(term)) => term,
             _ if is_current
                 && own > 0
-                && survey.prints_followers
+                && prescan.prints_followers
                 && (next.term > 0 || replica.role == Role::Leader) =>
             {
                 own
             }
             _ if next.term > 0 => next.term.max(own),
-            _ => survey.latest_term,
+            _ => prescan.latest_term,
         };
-        let leads = replica.role == Role::Leader && replica.term.what == own && is_current;
+        let leads = replica.role == Role::Leader && replica.term.value == own && is_current;
         replica.claim = Some(Claim {
             event: *event,
             index,
@@ -131,8 +131,8 @@ impl Checkers {
     }
 
     /// Compares a server's pending commit claim with the entries that others committed.
-    pub(super) fn settle_claim(&mut self, server: Server) {
-        let replica = &mut self.run.replicas[server.place()];
+    pub(super) fn resolve_claim(&mut self, server: Server) {
+        let replica = &mut self.run.replicas[server.index()];
         let Some(mut claim) = replica.claim.take() else { return };
         // Only a leader commits an entry of its own term.
         let entry_term = replica.log.get(claim.index).map(|entry| entry.term);
@@ -142,11 +142,11 @@ impl Checkers {
         if claim.index > highest.0 {
             *highest = (claim.index, claim.event);
         }
-        replica.log.hint(claim.index);
+        replica.log.note_index(claim.index);
         let last = claim.index.min(replica.log.last_index());
         // If the commit reaches beyond its known entries, it may have replaced them silently, as
         // with a snapshot.
-        let is_reliable = !replica.log.has_leaps && claim.index <= last;
+        let is_reliable = !replica.log.has_gaps && claim.index <= last;
         let known =
             if is_reliable { replica.claimed.max(replica.log.base()).min(last) } else { last };
         replica.claimed = replica.claimed.max(last);
@@ -160,8 +160,8 @@ impl Checkers {
 
     /// Compares one entry of a commit claim with the known committed entry.
     fn claim_entry(&mut self, claim: &Claim, index: u64) {
-        let log = &self.run.replicas[claim.event.server.place()].log;
-        let stored = log.get(index).filter(|_| !log.has_leaps).copied();
+        let log = &self.run.replicas[claim.event.server.index()].log;
+        let stored = log.get(index).filter(|_| !log.has_gaps).copied();
         let mut values = [None; 3];
         values[Source::Store as usize] = stored.and_then(|entry| entry.value);
         if let Some((source, value)) = claim.value.filter(|_| index == claim.index) {
@@ -187,7 +187,7 @@ impl Checkers {
             self.check(Property::CommittedAgree);
         }
         if let Some(basis) = differs
-            && self.run.committed.accused.replace((server, index)) != Some((server, index))
+            && self.run.committed.reported.replace((server, index)) != Some((server, index))
         {
             let (one, other) = (self.name(known.server), self.name(server));
             let printed = self.printed(index);
@@ -200,7 +200,7 @@ impl Checkers {
             };
             text.push_str(&self.minority_of(index, &known).unwrap_or_default());
             let proof = [known.line, known.stored, stored];
-            self.accuse(finding(&claim.event, Property::CommittedAgree, text, &proof), basis);
+            self.report(finding(&claim.event, Property::CommittedAgree, text, &proof), basis);
         }
     }
 
@@ -208,7 +208,7 @@ impl Checkers {
     /// that covers it.
     fn minority_of(&self, index: u64, entry: &Entry) -> Option<String> {
         let servers =
-            self.run.size.filter(|_| self.run.survey.followers_store && entry.term > 0)?;
+            self.run.size.filter(|_| self.run.prescan.followers_store && entry.term > 0)?;
         let mut holders = self.run.entries.holders(index, entry.term);
         let replicas = (0..).map(Server).zip(&self.run.replicas);
         holders.extend(replicas.filter(|(_, it)| it.log.base() >= index).map(|(server, _)| server));
@@ -220,12 +220,17 @@ impl Checkers {
     }
 
     /// Checks that a new leader has every entry committed in earlier terms (Raft paper, §5.4).
-    pub(super) fn look_for_committed(&mut self, event: &Event, context: &Context, term: u32) {
+    pub(super) fn check_leader_completeness(
+        &mut self,
+        event: &Event,
+        context: &Context,
+        term: u32,
+    ) {
         for server in (0..self.run.replicas.len() as u8).map(Server) {
             let replica = self.replica(server);
             let is_over = |claim: Claim| claim.term < term || claim.is_last || claim.led.is_some();
             if replica.latest_term < term && replica.claim.is_some_and(is_over) {
-                self.settle_claim(server);
+                self.resolve_claim(server);
             }
         }
         let stated_end = match context.detail {
@@ -260,7 +265,7 @@ impl Checkers {
         let text = format!(
             "{leader} led term {term} with {end}, after {other} had committed entry {index}."
         );
-        self.accuse(
+        self.report(
             finding(event, Property::LeaderHasCommitted, text, &[commit.line, line]),
             Basis::WholeLog,
         );
@@ -268,10 +273,10 @@ impl Checkers {
 
     /// Compares a leader's entries with the committed ones. Returns whether one is missing.
     fn compare_entries(&mut self, event: &Event, term: u32, stated_end: Option<Position>) -> bool {
-        let followers_store = self.run.survey.followers_store;
+        let followers_store = self.run.prescan.followers_store;
         let Run { replicas, committed, .. } = &mut self.run;
-        let replica = &mut replicas[event.server.place()];
-        if replica.log.has_leaps || !(followers_store || replica.log.has_entries()) {
+        let replica = &mut replicas[event.server.index()];
+        if replica.log.has_gaps || !(followers_store || replica.log.has_entries()) {
             return false;
         }
         let is_known = |last: Position| {
@@ -320,19 +325,20 @@ impl Checkers {
             proof.push(dropped.line);
         } else if entry.is_counted_late {
             text.push_str(&format!(
-                " {other} led term {} and counted copies of an entry of term {}, which do not \
-                 commit it.",
+                " {other} led term {} and committed an entry of term {} by counting replicas, which is unsafe.",
                 entry.committed_in, entry.term
             ));
-        } else if let Some((voter, line)) = self.careless_voter(event.server, term) {
-            text.push_str(&format!(" {voter} voted for it, though its own log was more complete."));
+        } else if let Some((voter, line)) = self.outdated_voter(event.server, term) {
+            text.push_str(&format!(
+                " {voter} voted for it, though its own log was more up to date."
+            ));
             proof.push(line);
         } else if let Some(minority) = self.minority(term, [event.server; 2]) {
             text.push_str(&minority);
         } else if let Some(minority) = self.minority_of(index, &entry) {
             text.push_str(&minority);
         }
-        self.accuse(finding(event, Property::LeaderHasCommitted, text, &proof), Basis::WholeLog);
+        self.report(finding(event, Property::LeaderHasCommitted, text, &proof), Basis::WholeLog);
         true
     }
 }
