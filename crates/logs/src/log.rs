@@ -129,7 +129,8 @@ impl fmt::Display for Unusable {
             Self::NoEvent { nearest: None, unknown_words, .. } if !unknown_words.is_empty() => {
                 write!(
                     f,
-                    "No line contains a Raft event with a known keyword, such as VOTE or LEAD. The log has '{}' instead.",
+                    "No line contains a Raft event with a known keyword, such as VOTE or LEAD. \
+                     The log has '{}' instead.",
                     unknown_words[0].0
                 )
             }

@@ -325,7 +325,8 @@ impl Checkers {
             proof.push(dropped.line);
         } else if entry.is_counted_late {
             text.push_str(&format!(
-                " {other} led term {} and committed an entry of term {} by counting replicas, which is unsafe.",
+                " {other} led term {} and committed an entry of term {} by counting replicas, \
+                 which is unsafe.",
                 entry.committed_in, entry.term
             ));
         } else if let Some((voter, line)) = self.outdated_voter(event.server, term) {

@@ -242,7 +242,8 @@ impl Checkers {
             format!("{sender} sent entries in term {term}, which {leader} led.")
         } else {
             format!(
-                "{leader} and {sender} both sent entries in term {term}, which only its leader may do."
+                "{leader} and {sender} both sent entries in term {term}, which only its leader \
+                 may do."
             )
         };
         if let Some(led) = led {

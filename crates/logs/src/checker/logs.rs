@@ -135,7 +135,8 @@ impl Checkers {
             format!("{names} had different entries at index {index}, both of term {term}.")
         } else if known.previous != 0 && previous != 0 && known.previous != previous {
             format!(
-                "{one} and {other} have the same entry {index}, but different entries before it. The follower did not check the previous entry."
+                "{one} and {other} have the same entry {index}, but different entries before it. \
+                 The follower did not check the previous entry."
             )
         } else {
             return;

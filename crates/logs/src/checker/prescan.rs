@@ -117,7 +117,8 @@ fn next_terms(events: &[Event], contexts: &[Context]) -> Vec<NextTerm> {
         let next = &mut next[event.server.index()];
         all[position] = *next;
         match (event.what, context.own_term(event)) {
-            // An entry's term may be older than its server's, and so may a vote that waited for the disk.
+            // An entry's term may be older than its server's, and so may a vote that waited for
+            // the disk.
             (
                 EventKind::Store { term, .. }
                 | EventKind::Snapshot { term, .. }

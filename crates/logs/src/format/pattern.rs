@@ -47,7 +47,10 @@ pub struct Pattern {
 pub enum PatternError {
     #[error("begin with a kind and '=', as in 'LEAD=node {{server}} won term {{term}}'")]
     NoKind,
-    #[error("'{0}' is not a line kind; use one of {kinds}", kinds = KINDS.map(|(name, _)| name).join(", "))]
+    #[error(
+        "'{0}' is not a line kind; use one of {kinds}",
+        kinds = KINDS.map(|(name, _)| name).join(", ")
+    )]
     UnknownKind(String),
     #[error("write the text of the line after '='")]
     Empty,

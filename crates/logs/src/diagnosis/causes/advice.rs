@@ -120,7 +120,8 @@ fn for_author(kind: CauseKind) -> &'static str {
              AppendEntries handler."
         }
         DisruptiveServer => {
-            "Find out why heartbeats did not reach that server. If the test cut it off, this is normal for plain Raft; pre-vote prevents it (Raft dissertation, §9.6)."
+            "Find out why heartbeats did not reach that server. If the test cut it off, this is \
+             normal for plain Raft; pre-vote prevents it (Raft dissertation, §9.6)."
         }
         EmptyDisk => {
             "Check that currentTerm, votedFor and the log are saved before every answer, and read \
@@ -145,8 +146,8 @@ pub(super) fn after_refusal(reason: Refusal, format: Format) -> Option<String> {
                 .to_owned()
         }
         (Refusal::OutdatedLog, None) => {
-            "A server with the newer log must be able to time out: reset the election timer when a vote \
-             is granted, and not when one is refused."
+            "A server with the newer log must be able to time out: reset the election timer when \
+             a vote is granted, and not when one is refused."
                 .to_owned()
         }
         (Refusal::HasLeader, _) => {

@@ -269,6 +269,7 @@ fn uncounted(cx: &RunContext, tallies: &[Tally]) -> Explanation {
     let events = [first.round.begin].into_iter().chain(first.grants.iter().map(|it| it.event));
     let shown = vec![statement(text, events)];
     Explanation::new(cx, CauseKind::VotesUncounted, summary, shown).suggesting(
-        "The answers are lost, come after the next timeout, or are not counted; or the win is not logged.",
+        "The answers are lost, come after the next timeout, or are not counted; or the win is not \
+         logged.",
     )
 }

@@ -1,4 +1,5 @@
-//! [`Sentence`]: a tokenized free-text line, with queries for its speaker (the server that printed it), its peers, terms and clauses.
+//! [`Sentence`], a tokenized free-text line, with queries for its speaker (the server that
+//! printed it), its peers, terms and clauses.
 
 use super::labels::{self, BARE_SERVERS, is_verb};
 use super::lexer::{self, Gap, Token};
