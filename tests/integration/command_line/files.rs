@@ -105,7 +105,7 @@ fn what_is_too_large_or_ambiguous_is_refused_with_its_cause() {
         ("audit", " ".repeat(17 << 20), "longer than 16 MB"),
         ("audit", format!(r#"{{"bank":{deep}}}"#), "invalid type: sequence"),
         ("audit", format!(r#"{{{keys}"a":1}}"#), "does not say whose disk"),
-        ("check", format!(r#"{{"a":{}"#, "[".repeat(500_000)), "says what a server did"),
+        ("check", format!(r#"{{"a":{}"#, "[".repeat(500_000)), "contains a Raft event"),
         ("check", "\n".repeat(17_000_000), "empty"),
     ] {
         let (code, printed) = result(command, content);

@@ -287,7 +287,7 @@ impl Inference {
             self.finding.get_or_insert_with(|| Finding {
                 property: Property::MajorityElects,
                 text: format!(
-                    "{node} led term {term} with {votes} of {node_count} votes, which is no majority."
+                    "{node} led term {term} with {votes} of {node_count} votes, which is not a majority."
                 ),
                 proof: [&replica.election[..], &[line]].concat(),
             });
