@@ -1,4 +1,4 @@
-//! The parts of an answer.
+//! The types that make up an answer: headline, claim, reasons, request path and remedies.
 
 use super::words::{list, took};
 use crate::bank::RequestId;
@@ -8,34 +8,34 @@ use crate::trace::{Event, EventId, Trace};
 use serde::Serialize;
 use std::fmt;
 
-/// An explanation.
+/// The answer to a [`Question`](super::Question).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Answer {
-    /// The answer in a sentence.
+    /// A one-sentence summary.
     pub headline: String,
-    /// What the headline claims, for programs.
+    /// The headline in machine-readable form.
     pub claim: Claim,
     /// The reasons, most important first.
     pub reasons: Vec<Reason>,
-    /// A request's path so far, in parts.
+    /// The legs of a request's path so far. Empty for other questions.
     pub path: Vec<Leg>,
-    /// What would change it, the best first.
+    /// Suggested fixes, best first.
     pub remedies: Vec<Remedy>,
-    /// What is missing because the trace has forgotten it.
+    /// A note on evidence that is missing because the trace has discarded old events.
     pub forgotten: Option<String>,
 }
 
-/// Something that can be done now, and helps.
+/// A suggested fix that can be applied now.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(into = "String")]
 pub struct Remedy {
     /// An instruction: `Restart S2.`
     pub text: String,
-    /// What carries it out, in this order.
+    /// The actions that apply the fix, in order.
     pub actions: Vec<Action>,
 }
 
-/// What an answer claims, so that programs can check it and tests do.
+/// The machine-readable claim of an answer, which tests and programs can check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "is", rename_all = "snake_case")]
 pub enum Claim {
@@ -47,7 +47,7 @@ pub enum Claim {
     Leads { server: ServerId, term: Term },
     /// The server follows a leader, or waits for one.
     Follows { server: ServerId, leader: Option<ServerId> },
-    /// The server asks for votes or pre-votes.
+    /// The server is requesting votes or pre-votes.
     Campaigns { server: ServerId, term: Term },
     /// The server is down.
     Down { server: ServerId },
@@ -57,7 +57,7 @@ pub enum Claim {
     NoVote { voter: ServerId, candidate: ServerId },
     /// The block is being mined.
     Mining { server: ServerId, height: Index },
-    /// The block is in a log, but no server knows it as committed.
+    /// The block is in a log, but no server knows it to be committed.
     NotCommitted {
         height: Index,
         hash: Hash,
@@ -74,13 +74,13 @@ pub enum Claim {
     Dropped { server: ServerId, height: Index, hash: Hash },
     /// The server refused the block.
     Refused { server: ServerId, height: Index },
-    /// The request waits for its answer.
+    /// The request has not been answered yet.
     Waits {
         request: RequestId,
-        /// How far it has come.
+        /// The request's progress.
         #[serde(skip)]
         stage: Stage,
-        /// The server that has it, or had it last, if that one reaches no majority.
+        /// The server that holds the request, or held it last, if it cannot reach a majority.
         #[serde(skip_serializing_if = "Option::is_none")]
         stuck_at: Option<ServerId>,
     },
@@ -88,45 +88,45 @@ pub enum Claim {
     Answered { request: RequestId },
 }
 
-/// How far a request that waits has come.
+/// The progress of a pending request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
-    /// No server has it, and no message.
+    /// The request is neither at a server nor in flight.
     #[default]
     Nowhere,
-    /// A message takes it to this server.
+    /// The request is in flight to this server.
     OnItsWay(ServerId),
-    /// This server had no room for it.
+    /// This server rejected the request because its queue was full.
     SentAway(ServerId),
-    /// This server keeps it until it knows a leader.
+    /// This server is holding the request until it knows a leader.
     Held(ServerId),
-    /// It is in line at this leader.
+    /// The request is in this leader's queue.
     InLine(ServerId),
-    /// This server is mining a block with it.
+    /// This server is mining a block that contains the request.
     Mining(ServerId, Index),
-    /// It stands in a block of this server's log that is not committed.
+    /// The request is in an uncommitted block in this server's log.
     InLog(ServerId, Index),
-    /// This server is finding out whether it may tell the balance.
+    /// This server is confirming that it may serve the read.
     Reading(ServerId),
-    /// The bank is done with it, and its client does not know.
+    /// The outcome is decided, but the client has not received it.
     Decided,
 }
 
-/// A reason, with the reasons behind it.
+/// A node in an answer's tree of reasons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Reason {
-    /// A sentence.
+    /// The reason as a sentence.
     pub text: String,
-    /// The events on which it is based.
+    /// The trace events that are its evidence.
     pub moments: Vec<EventId>,
-    /// The reasons behind it.
+    /// The reasons that explain this one.
     pub because: Vec<Reason>,
-    /// How to merge it with the same reason for other servers.
+    /// The template for merging this reason with the same one about other servers.
     #[serde(skip)]
     alike: Option<Alike>,
 }
 
-/// The text before and after the name of a server. Reasons with the same text can be merged.
+/// A sentence split around its server names. Reasons with equal `before` and `after` are merged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Alike {
     before: String,
@@ -134,17 +134,17 @@ struct Alike {
     after: String,
 }
 
-/// A part of a request's path.
+/// One leg of a request's path.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Leg {
-    /// Where the request was: `client`, `channel`, `mempool`, `mining`, `replication`, …
+    /// The request's location: `client`, `channel`, `mempool`, `mining`, `replication`, …
     pub part: &'static str,
     pub took: Span,
-    /// True if it is still there.
+    /// Whether the request is still in this leg.
     pub under_way: bool,
-    /// What happened there.
+    /// A short description of the leg.
     pub text: String,
-    /// The events at its beginning and its end.
+    /// The events that started and ended the leg.
     pub moments: Vec<EventId>,
 }
 
@@ -160,7 +160,7 @@ impl Answer {
         }
     }
 
-    /// The answer to a question about something that does not exist.
+    /// Builds the answer to a question about something that does not exist.
     pub(super) fn nothing(headline: impl Into<String>) -> Self {
         Self::new(headline, Claim::Nothing)
     }
@@ -175,7 +175,8 @@ impl Answer {
         self
     }
 
-    /// Removes duplicate remedies and moments, and moments that the trace has forgotten.
+    /// Merges similar reasons and removes duplicate remedies, duplicate events and discarded
+    /// events.
     pub(super) fn settle(&mut self, trace: &Trace) {
         let mut seen = Set::new();
         self.remedies.retain(|remedy| seen.insert(remedy.text.clone()));
@@ -184,7 +185,7 @@ impl Answer {
         for reason in &mut self.reasons {
             missing |= reason.settle(trace);
         }
-        // Parts that took no time are left out.
+        // Omit legs that took no time.
         self.path.retain(|leg| leg.took > Span::ZERO || leg.under_way);
         for leg in &mut self.path {
             missing |= settle(&mut leg.moments, trace);
@@ -194,7 +195,7 @@ impl Answer {
         }
     }
 
-    /// Notes that something is missing, if the trace has forgotten anything at all.
+    /// Notes that `subject` is no longer in the trace, if the trace has discarded any events.
     pub(super) fn lacking(mut self, what: &str, trace: &Trace) -> Self {
         if trace.forgotten() > 0 && self.forgotten.is_none() {
             let kept = trace.iter().len();
@@ -231,15 +232,14 @@ impl Reason {
         Self { text: text.into(), moments: Vec::new(), because: Vec::new(), alike: None }
     }
 
-    /// A reason about a server, which can be merged with the same reason for others: `before`, the
-    /// name, `after`.
+    /// Builds a reason about one server that can be merged with the same reason about others.
     pub(super) fn of(before: String, name: impl fmt::Display, after: String) -> Self {
         let text = format!("{before}{name}{after}");
         let alike = Some(Alike { before, names: vec![name.to_string()], after });
         Self { text, moments: Vec::new(), because: Vec::new(), alike }
     }
 
-    /// Adds the events on which it is based.
+    /// Adds event ids as evidence.
     pub(super) fn at(mut self, moments: impl IntoIterator<Item = EventId>) -> Self {
         self.moments.extend(moments);
         self
@@ -256,7 +256,7 @@ impl Reason {
         Self { text: format!("{} {}", self.text, next.text), alike: None, ..self }.at(next.moments)
     }
 
-    /// True if all of its evidence is older than an event, as that of a cause must be.
+    /// Whether all of the evidence is older than `effect`, as it must be for a cause.
     pub(super) fn precedes(&self, effect: &Event) -> bool {
         self.moments.iter().all(|moment| *moment < effect.id)
     }
@@ -266,7 +266,7 @@ impl Reason {
         self
     }
 
-    /// True if both say the same of different servers.
+    /// Whether the two reasons differ only in the servers that they name.
     fn is_like(&self, other: &Self) -> bool {
         match (&self.alike, &other.alike) {
             (Some(one), Some(other)) => (&one.before, &one.after) == (&other.before, &other.after),
@@ -309,14 +309,14 @@ fn fold(reasons: Vec<Reason>) -> Vec<Reason> {
     folded
 }
 
-/// Sorts moments and removes duplicates; true if the trace has forgotten one.
+/// Sorts event ids and removes duplicates and discarded events. Returns whether any was discarded.
 fn settle(moments: &mut Vec<EventId>, trace: &Trace) -> bool {
     let all: Set<EventId> = moments.drain(..).collect();
     moments.extend(all.iter().filter(|moment| trace.get(**moment).is_some()));
     moments.len() < all.len()
 }
 
-/// Indented lines. With `{:#}`, each line has the numbers of its events.
+/// Writes the answer as indented lines. With `{:#}`, each line also lists its event ids.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.headline)?;

@@ -1,4 +1,6 @@
-//! Explains why a block is committed, is not, or is missing.
+//! Answers questions about a block, and explains why an uncommitted block is not committed yet.
+//!
+//! Committed blocks are handled by [`committed`], absent ones by [`missing_block`].
 
 use super::facts::BlockFact;
 use super::leader::{self, hardly_leads, remedies};
@@ -17,7 +19,7 @@ use crate::sim::view::is_superseded;
 use crate::trace::EventKind;
 use crate::view::Tally;
 
-/// Explains a server's block at a height, whether it is there or not.
+/// Explains the block at an index of a server's log, or its absence.
 pub fn answer(scene: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
     let Some(node) = scene.world.node(id) else {
         return Answer::nothing(format!("There is no server {id} in this cluster."));
@@ -39,7 +41,7 @@ pub fn answer(scene: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer
     fate::absent(scene, server, height)
 }
 
-/// Explains the block at a height on the disk of a server that is down.
+/// Explains the block at an index on the disk of a server that is down.
 fn while_down(scene: &ExplainContext<'_>, id: ServerId, height: Index) -> Answer {
     if let Some(block) = block_on_disk(scene, id, height) {
         return about(scene, id, &block);
@@ -86,7 +88,7 @@ pub fn answer_hash(scene: &ExplainContext<'_>, prefix: &str) -> Answer {
     }
 }
 
-/// The blocks on the disks of the servers that are down.
+/// Returns the blocks on the disks of the servers that are down.
 pub fn blocks_at_rest<'a>(
     scene: &ExplainContext<'a>,
 ) -> impl Iterator<Item = (ServerId, Block)> + use<'a> {
@@ -99,7 +101,7 @@ pub fn blocks_at_rest<'a>(
 }
 
 fn block_on_disk(scene: &ExplainContext<'_>, id: ServerId, height: Index) -> Option<Block> {
-    // Where servers sign, an unfinished change of the disk counts already.
+    // With signatures on, the disk may hold an unfinished change, which recovery would complete.
     if scene.stored(id, ServerKey::Change).is_some()
         && let Ok(server) = scene.world.recover(id)
     {
@@ -128,7 +130,7 @@ pub fn about(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Ans
     }
 }
 
-/// Explains a block that no server knows as committed.
+/// Explains a block that no server knows to be committed.
 pub fn not_committed(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Answer {
     match scene.leader() {
         None => leaderless(scene, block),
@@ -142,7 +144,7 @@ pub fn not_committed(scene: &ExplainContext<'_>, holder: ServerId, block: &Block
     }
 }
 
-/// The voters whose disks hold a block.
+/// Returns the voters among `members` whose disks hold a block.
 fn holders(scene: &ExplainContext<'_>, block: &Block) -> Set<ServerId> {
     let members = scene.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
@@ -155,7 +157,7 @@ fn on_disks(scene: &ExplainContext<'_>, members: &Membership, block: &Block) -> 
     scene.state(BlockFact::OnDisks { block, holders }).text
 }
 
-/// `is not committed`, or less than that if the evidence does not show it.
+/// Returns `is not committed`, or a weaker phrase if the evidence does not prove that.
 pub fn is_uncommitted(scene: &ExplainContext<'_>, block: &Block) -> String {
     let is_certain = committed::is_surely_uncommitted(scene, block);
     scene.state(BlockFact::Uncommitted { block, is_certain }).text
@@ -180,12 +182,12 @@ fn leaderless(scene: &ExplainContext<'_>, block: &Block) -> Answer {
         .try_this(leader::answer(scene).remedies)
 }
 
-/// The latest term that had a leader, as this block and the logs of the servers that are up show.
+/// Returns the latest term of this block or of any block in the log of a server that is up.
 fn latest_block_term(scene: &ExplainContext<'_>, block: &Block) -> Term {
     scene.up().map(|server| server.raft().last_term()).fold(block.term(), Term::max)
 }
 
-/// The only servers that believe that they lead are of earlier terms than some block.
+/// Explains a block when the only leader is stale: a later term has already produced a block.
 fn leader_replaced(scene: &ExplainContext<'_>, former: &Server, block: &Block) -> Answer {
     let newest = scene.up().max_by_key(|server| server.raft().log().last()).unwrap_or(former);
     let members = newest.raft().membership();
@@ -204,7 +206,7 @@ fn leader_replaced(scene: &ExplainContext<'_>, former: &Server, block: &Block) -
         .because([Reason::new(replaced), Reason::new(on_disks(scene, members, block))])
 }
 
-/// The leader has it too, and has not committed it.
+/// Explains a block that is in the leader's log but not committed yet.
 fn in_leaders_log(scene: &ExplainContext<'_>, leader: &Server, block: &Block) -> Answer {
     let (height, id) = (block.height(), leader.id());
     let members = leader.raft().membership();
@@ -264,7 +266,7 @@ fn in_leaders_log(scene: &ExplainContext<'_>, leader: &Server, block: &Block) ->
     answer.try_this(remedies(scene, members, &Set::from([id])))
 }
 
-/// A block of an earlier term is committed together with the first block of the leader's own term.
+/// Explains that a block of an earlier term commits with the first block of the leader's term.
 fn waits_for_own_term(
     scene: &ExplainContext<'_>,
     leader: &Server,
@@ -306,7 +308,7 @@ fn waits_for_own_term(
     }
 }
 
-/// What a server is mining, and for how long.
+/// Describes the block that a server is mining and the time spent on it.
 pub fn being_mined(scene: &ExplainContext<'_>, server: &Server) -> Reason {
     let Some(mining) = server.mining() else {
         return Reason::new(format!("{} is mining nothing.", server.id()));
@@ -337,13 +339,15 @@ pub fn being_mined(scene: &ExplainContext<'_>, server: &Server) -> Reason {
     .at(began.map(|event| event.id))
 }
 
-/// Whether a block that the leader lacks `will` be dropped, or only `may`: until another is committed in
-/// its place, its holder can still be elected and commit it (paper, figure 8).
+/// Returns the verb for "… be dropped", for a block that the leader lacks.
+///
+/// It is `will` once another block is committed at that index. Until then it is `may`, because the
+/// block's holder can still be elected and commit it (paper, figure 8).
 pub fn will_or_may(world: &World, block: &Block) -> &'static str {
     if is_superseded(world, block) { "will" } else { "may" }
 }
 
-/// The leader has a different block there, or none.
+/// Explains a block where the leader's log has a different block, or none.
 fn conflicts(
     scene: &ExplainContext<'_>,
     leader: &Server,

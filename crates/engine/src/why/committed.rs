@@ -17,7 +17,8 @@ pub fn is_committed(scene: &ExplainContext<'_>, block: &Block) -> bool {
     knows(scene, block).next().is_some() || first_applied(scene, block.hash()).is_some()
 }
 
-/// True if the evidence rules out that a block is committed, which no server that is up knows to be.
+/// Whether the evidence rules out that a block is committed. The caller has already checked that no
+/// server that is up knows it to be.
 pub fn is_surely_uncommitted(scene: &ExplainContext<'_>, block: &Block) -> bool {
     let height = block.height();
     let is_rival = |what: &EventKind| {
@@ -35,7 +36,7 @@ pub fn is_surely_uncommitted(scene: &ExplainContext<'_>, block: &Block) -> bool 
         || scene.newest(is_rival).is_some()
 }
 
-/// The servers that are up and know a block as committed.
+/// Returns the servers that are up and know a block to be committed.
 fn knows<'a>(
     scene: &ExplainContext<'a>,
     block: &Block,
@@ -50,7 +51,7 @@ fn knows<'a>(
         .map(|server| server.id())
 }
 
-/// The event in which a block was first applied.
+/// Returns the event in which a block was first applied.
 pub fn first_applied<'a>(scene: &ExplainContext<'a>, hash: Hash) -> Option<&'a Event> {
     scene.trace.iter().find(|event| {
         matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.hash() == hash)
@@ -77,7 +78,7 @@ pub fn answer(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> An
     }
 }
 
-/// Says that a server does not know of a commit, and whether it is about to learn of it.
+/// Explains that a server has not learned of a commit yet, and whether it soon will.
 fn unaware(scene: &ExplainContext<'_>, holder: ServerId) -> Reason {
     let leader = scene.leader().filter(|leader| leader.raft().progress(holder).is_some());
     let apart = leader.and_then(|leader| scene.apart(holder, leader.id()));
@@ -91,7 +92,7 @@ fn unaware(scene: &ExplainContext<'_>, holder: ServerId) -> Reason {
 /// A leader's decision that a block is committed.
 struct Commit<'a> {
     leader: ServerId,
-    /// The event in which its commit index rose to `index`.
+    /// The event in which the leader's commit index advanced to `index`.
     rose: &'a Event,
     index: Index,
     basis: CommitBasis,
@@ -139,7 +140,7 @@ fn first_commit<'a>(scene: &ExplainContext<'a>, block: &Block) -> Option<Commit<
     Some(Commit { leader, rose, index, basis, decider })
 }
 
-/// The reasons for the commit: the block was mined, durable, and counted.
+/// Lists the steps that led to a commit: mining, persisting and reaching a majority.
 fn history(scene: &ExplainContext<'_>, block: &Block, commit: &Commit<'_>) -> Vec<Reason> {
     let Commit { leader, rose, index, decider, .. } = *commit;
     let mined = mined(scene, block.hash()).map(|(mined, miner, attempts)| BlockFact::Mined {
@@ -154,7 +155,7 @@ fn history(scene: &ExplainContext<'_>, block: &Block, commit: &Commit<'_>) -> Ve
     [mined, saved, Some(decided)].into_iter().flatten().map(|fact| scene.state(fact)).collect()
 }
 
-/// Who mined a block, and with how many nonces.
+/// Returns the event in which a block was mined, its miner and the number of nonces tried.
 pub fn mined<'a>(scene: &ExplainContext<'a>, hash: Hash) -> Option<(&'a Event, ServerId, u64)> {
     scene.back().find_map(|event| match &event.what {
         EventKind::Server(who, Fact::Mined { block, attempts }) if block.hash() == hash => {
@@ -164,7 +165,7 @@ pub fn mined<'a>(scene: &ExplainContext<'a>, hash: Hash) -> Option<(&'a Event, S
     })
 }
 
-/// The servers whose disks ever got a block, each with the first event that shows it.
+/// Returns the servers that ever persisted a block, each with the first event that shows it.
 pub fn ever_saved<'a>(scene: &ExplainContext<'a>, block: &Block) -> Vec<(ServerId, &'a Event)> {
     let mut disks: Vec<(ServerId, &Event)> = Vec::new();
     for event in scene.trace.iter() {
@@ -177,7 +178,7 @@ pub fn ever_saved<'a>(scene: &ExplainContext<'a>, block: &Block) -> Vec<(ServerI
     disks
 }
 
-/// The servers whose disks are known to have held a block at an event, each with the event of saving.
+/// Returns the servers whose disks held a block at event `at`, each with the event that saved it.
 fn saved_by<'a>(
     scene: &ExplainContext<'a>,
     block: &Block,
@@ -206,7 +207,8 @@ fn saved_by<'a>(
     disks
 }
 
-/// Whether a server's disk holds a block after an event, if the server wrote or read its place then.
+/// If an event writes or recovers the block's index on a disk, returns the server and whether its
+/// disk holds the block afterwards.
 pub fn disk_change(event: &Event, block: &Block) -> Option<(ServerId, bool)> {
     match &event.what {
         EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {

@@ -1,4 +1,4 @@
-//! Explains damaged disks: who abstains from elections, and what a repair waits for.
+//! Explains damaged disks: which servers abstain from elections, and what a repair is waiting for.
 
 use super::facts::DiskFact;
 use super::scene::ExplainContext;
@@ -12,7 +12,8 @@ use crate::sim::{Action, Down};
 use crate::trace::StopReason;
 use crate::view::Tally;
 
-/// The voters that could vote, if damaged disks keep the bank closed whatever is healed or repaired.
+/// Returns the voters that could still vote, if disk damage leaves too few for any election, even
+/// after all healing and repairs.
 fn closure(scene: &ExplainContext<'_>) -> Option<Tally> {
     let members = scene.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
@@ -26,13 +27,14 @@ fn closure(scene: &ExplainContext<'_>) -> Option<Tally> {
     (!sound.is_quorum()).then_some(sound)
 }
 
-/// A server's part in an election, once it is started and repaired as far as possible without a leader.
+/// The state of a server's log for an election, once the server is started and repaired as far as
+/// is possible without a leader.
 enum Log {
-    /// Its log is whole, and ends here.
+    /// The log is intact and ends at this position.
     Sound(Position),
-    /// It lost blocks, and votes for a log that ends here or later.
+    /// The server lost blocks, and votes only for a log that ends at this position or later.
     Short(Position),
-    /// It cannot start, or votes for nobody.
+    /// The server cannot start, or votes for nobody.
     Useless,
 }
 
@@ -73,7 +75,7 @@ pub fn slow_disk(scene: &ExplainContext<'_>, server: ServerId) -> Option<Reason>
     (sync > usual).then(|| scene.state(DiskFact::Slow { server, sync, usual }))
 }
 
-/// Finds the damage of a server's disk. A server that is down need not have noticed it yet.
+/// Finds the damage on a server's disk. A server that is down may not have noticed it yet.
 fn find(scene: &ExplainContext<'_>, id: ServerId) -> Option<DiskFact<'static>> {
     match scene.world.node(id)?.server() {
         Some(server) if server.has_foreign_chain() => Some(DiskFact::ForeignChain { server: id }),
@@ -89,7 +91,7 @@ fn find(scene: &ExplainContext<'_>, id: ServerId) -> Option<DiskFact<'static>> {
     }
 }
 
-/// Describes the damage of a server's disk, unless its failure to start has said the same.
+/// Describes the damage on a server's disk, unless its failure to start already reports it.
 pub fn damage(scene: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     let fact = find(scene, id)?;
     let is_told = match (&fact, scene.world.node(id)?.down()) {
@@ -107,13 +109,13 @@ pub fn repair_stage(scene: &ExplainContext<'_>, server: ServerId) -> Option<Reas
     Some(scene.state(DiskFact::Repairing { server, stage: scene.world.repair_stage(server)? }))
 }
 
-/// Asks for a repair, unless there is one or the run's engine has none.
+/// Suggests a repair, unless one is running or the run's engine revision does not support repairs.
 pub fn remedy(scene: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
     let remedy = || Remedy::new(format!("Repair {id} from the others."), Action::repair(id));
     scene.world.can_repair(id).then(remedy)
 }
 
-/// Why damage prevents an election, as the end of a sentence with its reasons; `None` if it does not.
+/// Returns a clause and its reasons if disk damage prevents an election.
 pub fn no_election(scene: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
     let (fact, counted) = match (closure(scene), scene.view.blocking_abstainers()) {
         (Some(sound), _) => {

@@ -1,8 +1,8 @@
-//! What the receiver of a message did with it.
+//! Reports how the receiver of a message handled it, as data for the message inspector.
 //!
-//! The decision is read from the receiver's reply and from the facts that the arrival caused. For a
-//! message that is still in flight, a copy of the world is stepped until it has been handled, and the
-//! events of that copy are read in the same way.
+//! The decision is inferred from the receiver's reply and from the events that the arrival caused.
+//! For a message that is still in flight, a copy of the world is stepped until the message has been
+//! handled (a forecast), and the copy's events are read in the same way.
 
 use super::denial::{self, Denial};
 use super::past::{self, Past};
@@ -17,19 +17,20 @@ use crate::sim::{ActionKind, Stamped, World};
 use crate::trace::{Envelope, Event, EventId, EventKind, MessageId, Trace};
 use std::cmp::Ordering;
 
-/// How far a forecast looks ahead. It must take no longer than a few frames.
+/// Step limit of a forecast, which must finish within a few frames.
 const FORECAST_STEPS_MAX: usize = 1_000;
 
-/// How many of the newest events a forecast begins with.
+/// Number of recent events copied into a forecast's trace.
 const FORECAST_LEAD_IN: u64 = 8_192;
 
-/// A message, and what became of it.
+/// A message and its outcome.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Delivery {
-    /// The message as its receiver gets it: an attacker may have altered it.
+    /// The message as received, which differs from the one sent if it was tampered with.
     pub passage: Envelope,
-    /// True if it is in flight, and `outcome` is what will happen if nothing intervenes.
+    /// Whether the message is still in flight, so that `outcome` predicts what happens if nothing
+    /// intervenes.
     pub is_forecast: bool,
     pub outcome: DeliveryOutcome,
 }
@@ -37,60 +38,63 @@ pub struct Delivery {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum DeliveryOutcome {
-    /// It is in flight, and arrives later than a forecast looks.
+    /// The message arrives beyond the forecast's step limit.
     InFlight,
-    /// Its receiver is paused.
+    /// The receiver is paused.
     Paused,
     Lost(DropReason),
     Handled(Handling),
 }
 
-/// What a receiver did with a message.
+/// A receiver's handling of a message.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Handling {
     pub decision: Decision,
-    /// What the receiver reported because of it.
+    /// The facts that the receiver reported as a result.
     pub facts: Vec<Fact>,
     /// `None` unless the message is a RequestVote, an AppendEntries or an InstallSnapshot.
     pub response: Option<Response>,
-    /// The index at which the receiver, a leader, at once sent entries back to the sender.
+    /// The first index of the entries that the receiver, a leader, immediately sent back.
     pub sends_from: Option<Index>,
 }
 
-/// The check at which a receiver stopped, or that the message passed them all.
+/// The check that a message failed at its receiver, or `Accepted` if it passed them all.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Decision {
-    /// The vote is granted, the entries or the snapshot's part are taken, or the result is processed.
+    /// The vote was granted, the entries or snapshot chunk were accepted, or the reply was
+    /// processed.
     Accepted,
     /// The receiver is in this later term.
     StaleTerm(Term),
-    /// The result is of a later term, which the receiver enters.
+    /// The reply carries a later term, which the receiver adopts.
     NewerTerm,
-    /// The receiver stays with this leader, which may be itself.
+    /// The receiver believes that this leader, possibly itself, is still alive.
     LeaderIsAlive(ServerId),
     AlreadyVoted(ServerId),
     /// The receiver's log, which ends here, is more up to date.
     LogIsNewer(Position),
     /// The receiver lost entries, and votes for nobody until it has them again.
     Abstains,
-    /// The receiver lacks the entry before the new ones. It has one of this term there, or none; the
-    /// outer `None` means that the trace cannot tell which.
+    /// The receiver's log does not match the entry before the new ones. The inner option is the
+    /// term of its own entry at that index, if any. The outer `None` means that the trace cannot
+    /// tell.
     LogMismatch(Option<Option<Term>>),
-    /// The block or the snapshot at this index does not verify, and why.
+    /// The block or snapshot at this index failed verification, for the given reason.
     Invalid(Index, String),
-    /// The receiver is no longer in the role that waits for this result.
+    /// The receiver has left the role that was waiting for this reply.
     NotWaiting,
-    /// The receiver dropped it without a reply, as it does with what no correct server sends.
+    /// The receiver dropped the message without replying, as it does with any that no correct
+    /// server would send.
     Ignored,
-    /// The receiver is made to lie, so its reply says nothing of its checks.
+    /// The receiver is Byzantine, so its reply reveals nothing about its checks.
     Lying,
     /// The trace cannot tell.
     Unknown,
 }
 
-/// What became of a message, or will; `None` if the trace knows nothing of it.
+/// Returns the actual or predicted outcome of a message; `None` if the trace has no record of it.
 ///
 /// `trace` must belong to `world`.
 pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery> {
@@ -162,7 +166,7 @@ fn forecast(world: &World, trace: &Trace, passage: &Envelope) -> Option<Delivery
     None
 }
 
-/// Reads the end of a message that is no longer in flight.
+/// Reads the outcome of a message that is no longer in flight from the trace.
 fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery> {
     let view = world.view();
     let scene = ExplainContext::new(world, trace, &view);
@@ -217,7 +221,7 @@ fn handling(scene: &ExplainContext<'_>, arrival: &Event, passage: &Envelope) -> 
     Handling { decision, response, ..handling }
 }
 
-/// A server at the arrival of a Raft message.
+/// A server at the moment when a Raft message arrives.
 struct Receiver<'a> {
     scene: &'a ExplainContext<'a>,
     id: ServerId,
@@ -227,7 +231,7 @@ struct Receiver<'a> {
 }
 
 impl Receiver<'_> {
-    /// The actions that told it to lie (true) or to stop, the newest first.
+    /// Returns the actions that made the server start (`true`) or stop lying, newest first.
     fn orders_to_lie(&self) -> impl Iterator<Item = (&Stamped, bool)> {
         self.scene.world.actions().iter().rev().filter_map(|stamped| match stamped.action.kind() {
             ActionKind::Lie { server, trick } if server == self.id => {
@@ -274,7 +278,7 @@ impl Receiver<'_> {
         }
     }
 
-    /// Without a reply, only the facts tell.
+    /// Infers the decision from the reported facts alone, because there is no reply.
     fn has_not_replied(&self, response: &Response) -> Decision {
         let told = self.facts.iter().find_map(|fact| match fact {
             Fact::BlockRefused { height, why, .. } | Fact::SnapshotRefused { height, why, .. } => {
@@ -285,7 +289,7 @@ impl Receiver<'_> {
             }
             _ => None,
         });
-        // A server that begins to lie may hold back the replies that it owed.
+        // A server that starts lying may withhold replies that it still owed.
         let is_honest = self.orders_to_lie().next().is_none();
         told.unwrap_or(match response {
             Response::Nothing if is_honest => Decision::Ignored,
@@ -293,7 +297,7 @@ impl Receiver<'_> {
         })
     }
 
-    /// A result, or a message that has none.
+    /// Infers the decision for a reply, or for another message that expects no reply.
     fn processed(&self, message: &Message<Block>) -> Decision {
         let entered = self.facts.iter().find_map(|fact| match fact {
             Fact::EnteredTerm(term) => Some(*term),

@@ -1,6 +1,6 @@
-//! Finds out why a voter refused its vote.
+//! Infers why a voter refused its vote.
 //!
-//! A refusal carries no reason, so the reason is read from what the voter had reported until then.
+//! A vote reply carries no reason, so it is reconstructed from the voter's earlier trace events.
 
 use super::letter::between;
 use super::past::{self, Past};
@@ -10,12 +10,12 @@ use crate::raft::{Message, Position, RequestVote};
 use crate::server::{Fact, Packet};
 use crate::trace::{Envelope, Event, EventId, EventKind};
 
-/// The reasons, in the order in which a voter checks a request.
+/// A reason to refuse a vote. The variants are in the order in which a voter checks them.
 #[derive(Clone, Copy, Debug)]
 pub enum Denial {
     /// The voter was in this later term.
     StaleTerm(Term),
-    /// It had led since this event, and a majority still answered it.
+    /// The voter had been leader since this event, and was still hearing from a majority.
     Leads(EventId),
     HeardLeader {
         leader: ServerId,
@@ -23,13 +23,13 @@ pub enum Denial {
         silence: Span,
     },
     VotedFor(ServerId, EventId),
-    /// Its own log, which ended here, was more up to date.
+    /// The voter's log, which ended at this position, was more up to date.
     LogIsNewer(Position),
-    /// It had lost blocks.
+    /// The voter had lost blocks.
     Abstains,
 }
 
-/// The reason for a refusal that is known to have been given; `None` if the trace cannot tell.
+/// Finds the reason for a refusal that is known to have happened; `None` if the trace cannot tell.
 pub fn find(
     scene: &ExplainContext<'_>,
     (voter, candidate): (ServerId, ServerId),
@@ -51,7 +51,7 @@ pub fn find(
         past.log.and_then(|last| past::abstained(scene, voter, arrival, (last, request.last_log)));
     let other = other.or(newer.map(Denial::LogIsNewer));
     let other = other.or((abstained == Some(true)).then_some(Denial::Abstains));
-    // A voter that stays with its leader ignores a later term, and any other voter enters it.
+    // A voter that still trusts its leader ignores a later term; any other voter adopts it.
     let entered_term = scene
         .caused_by(arrival)
         .any(|event| matches!(event.what, EventKind::Server(_, Fact::EnteredTerm(_))));
@@ -66,7 +66,7 @@ pub fn find(
     let patience = scene.world.config().election_timeout_min;
     if leader == voter {
         let recent = scene.before(arrival.id).take_while(|event| silence(event) < patience);
-        // Winning the election counts as an answer from everybody.
+        // Winning the election counts as having heard from every voter.
         let is_new =
             since != arrival.id && scene.event(since).is_some_and(|won| silence(won) < patience);
         let is_supported =
@@ -89,8 +89,8 @@ pub fn find(
     }
 }
 
-/// Whether a majority answered the leader of a term in the events just before an arrival. `None` if its
-/// members changed in them, because new members count as having answered.
+/// Whether a majority replied to the leader in the `recent` events before an arrival. Returns
+/// `None` if the membership changed meanwhile, because new members count as having replied.
 fn was_answered<'a>(
     scene: &ExplainContext<'a>,
     (leader, term): (ServerId, Term),

@@ -1,4 +1,4 @@
-//! Explains why a server does not have a block.
+//! Explains why a server lacks a block: it never received the block, refused it, or lost it.
 
 use super::facts::{BlockFact, BlockLoss};
 use super::replication::missing;
@@ -12,7 +12,7 @@ use crate::raft::Message;
 use crate::server::{Fact, Server};
 use crate::trace::{Event, EventKind};
 
-/// Explains why a server that is up has no block at a height.
+/// Explains why a server that is up has no block at an index.
 pub fn absent(scene: &ExplainContext<'_>, server: &Server, height: Index) -> Answer {
     let (id, last) = (server.id(), server.raft().last_index());
     let held = last_held(scene, id, height);
@@ -33,7 +33,7 @@ pub fn absent(scene: &ExplainContext<'_>, server: &Server, height: Index) -> Ans
     answer.because(lacks_it.then(|| damage::damage(scene, id)).flatten())
 }
 
-/// The newest block that the trace shows in a server's log at a height, and the event that shows it.
+/// Returns the latest block that the trace shows at an index of a server's log, with its event.
 pub fn last_held<'a>(
     scene: &ExplainContext<'a>,
     id: ServerId,
@@ -51,7 +51,7 @@ pub fn last_held<'a>(
     })
 }
 
-/// Explains a height at which the trace shows no block of this server.
+/// Explains an index at which the trace never shows a block on this server.
 fn not_there(scene: &ExplainContext<'_>, server: &Server, height: Index, last: Index) -> Answer {
     let id = server.id();
     let leader = scene.leader().filter(|leader| leader.id() != id);
@@ -155,7 +155,7 @@ fn overwritten(scene: &ExplainContext<'_>, truncated: &Event) -> Option<Reason> 
     Some(scene.state(fact).because(vote::won(scene, leader, term)))
 }
 
-/// Says that a block was never committed, if the trace has its whole history.
+/// States that a block was never committed, if the trace covers the block's whole history.
 fn never_committed(scene: &ExplainContext<'_>, block: &Block) -> Option<Reason> {
     committed::mined(scene, block.hash())?;
     let is_so =

@@ -1,4 +1,4 @@
-//! Follows a request: the parts of its path, and how its block reached each server's disk.
+//! Timing data for one request: the legs of its path, and how its block reached each server's disk.
 
 use super::scene::ExplainContext;
 use super::trail::Trail;
@@ -12,35 +12,35 @@ use crate::server::{Fact, Packet};
 use crate::sim::World;
 use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, Trace};
 
-/// The path of a request.
+/// The path of a request and the replication of its block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Followed {
-    /// Its parts, in order.
+    /// The legs of the path, in order.
     pub legs: Vec<Leg>,
-    /// The miner, height and hash of its block, once it is mined.
+    /// The miner, index and hash of the request's block, once it is mined.
     pub block: Option<(ServerId, Index, Hash)>,
-    /// How the block reached each server, in the order of their numbers.
+    /// The block's replication to each server, in order of server id.
     pub copies: Vec<Copy>,
 }
 
-/// How a block reached one server.
+/// The steps by which a block reached one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Copy {
     pub server: ServerId,
-    /// When a leader sent the append that arrived, or the newest append if none has. `None` for the
+    /// The sending of the append that arrived, or of the latest one if none has. `None` for the
     /// miner.
     pub sent: Option<Moment>,
-    /// When the append arrived; for the miner, when the block was mined.
+    /// The arrival of the append; for the miner, the end of mining.
     pub arrived: Option<Moment>,
-    /// When it was durable there.
+    /// The moment at which the block became durable on this server.
     pub durable: Option<Moment>,
-    /// When a leader learned that. The miner needs no message for it.
+    /// The arrival of the acknowledgement at a leader. `None` for the miner, which needs none.
     pub heard: Option<Moment>,
     /// The first append with the block that was lost.
     pub lost: Option<Lost>,
 }
 
-/// How an append was lost.
+/// The loss of an append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lost {
     pub sent: Moment,
@@ -50,7 +50,7 @@ pub struct Lost {
 
 pub type Moment = (EventId, Time);
 
-/// Follows a request as far as it has come; `None` if there is no such request.
+/// Returns a request's path so far; `None` if there is no such request.
 ///
 /// `trace` must belong to `world`.
 pub fn follow(world: &World, trace: &Trace, id: RequestId) -> Option<Followed> {
@@ -66,7 +66,7 @@ pub fn follow(world: &World, trace: &Trace, id: RequestId) -> Option<Followed> {
     Some(Followed { legs, block: Some((miner, block.height(), block.hash())), copies })
 }
 
-/// Reads the trace once, from the mining on, until every server is done.
+/// Scans the trace once, from the mining event until every server has acknowledged the block.
 fn copies(scene: &ExplainContext<'_>, mined: &Event, miner: ServerId, block: &Block) -> Vec<Copy> {
     let mut copies: Vec<Copy> = scene.world.nodes().map(|(server, _)| Copy::of(server)).collect();
     let at = |server: ServerId| copies_place(scene, server);
@@ -84,7 +84,7 @@ fn copies(scene: &ExplainContext<'_>, mined: &Event, miner: ServerId, block: &Bl
     copies
 }
 
-/// Servers are numbered from 1 on without gaps.
+/// Returns the position of a server among the world's nodes, and so in the list of copies.
 fn copies_place(scene: &ExplainContext<'_>, server: ServerId) -> Option<usize> {
     scene.world.nodes().position(|(id, _)| id == server)
 }
@@ -98,7 +98,7 @@ impl Copy {
         self.durable.is_some() && (self.heard.is_some() || self.server == miner)
     }
 
-    /// Only the first occurrence of each step counts.
+    /// Records a step. Only the first occurrence of each step counts.
     fn take(&mut self, step: Step, moment: Moment) {
         match step {
             Step::Sent(_) if self.arrived.is_none() => self.sent = Some(moment),
@@ -115,7 +115,7 @@ impl Copy {
     }
 }
 
-/// A step of a block on its way to a server.
+/// A step in the replication of a block to a server.
 #[derive(Clone, Copy)]
 enum Step {
     Sent(ServerId),
@@ -157,14 +157,14 @@ impl Step {
     }
 }
 
-/// The receiver of the block, if the message carries it.
+/// Returns the message's receiver, if the message carries the block.
 fn carries(passage: &Envelope, block: &Block) -> Option<ServerId> {
     let Endpoint::Server(to) = passage.to else { return None };
     let Packet::Raft(Message::AppendEntries(append), _) = &*passage.packet else { return None };
     append.entries.iter().any(|entry| entry.hash() == block.hash()).then_some(to)
 }
 
-/// The sender, if the message acknowledges the block.
+/// Returns the message's sender, if the message acknowledges the block.
 fn acknowledges(passage: &Envelope, block: &Block) -> Option<ServerId> {
     let Endpoint::Server(from) = passage.from else { return None };
     let Packet::Raft(Message::AppendEntriesReply(reply), _) = &*passage.packet else { return None };

@@ -1,4 +1,4 @@
-//! Explains a leadership transfer that holds up the bank, or that left it without a leader.
+//! Explains a leadership transfer that is stalling the cluster, or that left it without a leader.
 
 use super::Reason;
 use super::facts::{ElectionFact, HandoverOutcome};
@@ -15,11 +15,11 @@ use crate::trace::{Event, EventId, EventKind};
 pub struct Transfer<'a> {
     pub to: ServerId,
     pub began: &'a Event,
-    /// The event in which the leader gave it up, stepped down or went down.
+    /// The event in which the leader abandoned the transfer, stepped down or went down.
     pub ended: Option<&'a Event>,
 }
 
-/// The newest transfer that a server began before an event.
+/// Returns the latest transfer that a server started before an event.
 pub fn newest<'a>(
     scene: &ExplainContext<'a>,
     leader: ServerId,
@@ -38,14 +38,14 @@ pub fn newest<'a>(
     Some(Transfer { to, began, ended })
 }
 
-/// If a leader is handing over to a server that cannot answer it: that, as a clause.
+/// Returns a clause if the leader is transferring leadership to a server that it cannot reach.
 pub fn stalled(scene: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let to = leader.raft().transferee()?;
     scene.apart(leader.id(), to)?;
     Some(format!("is handing its leadership over to {to}, which does not answer"))
 }
 
-/// What a leader that is handing over waits for.
+/// Explains what a leader's ongoing transfer is waiting for.
 pub fn under_way(scene: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
     let (id, raft) = (leader.id(), leader.raft());
     let Some(to) = raft.transferee() else {
@@ -70,7 +70,7 @@ pub fn under_way(scene: &ExplainContext<'_>, leader: &Server) -> Option<Reason> 
     Some(Reason::new(text).at(began.map(|event| event.id)).because(obstacle).because(timeout))
 }
 
-/// If the last leader is gone and its successor has not taken over: that as a clause, and why.
+/// Returns a clause and its reason if the last leader is gone and its successor has not taken over.
 pub fn failed(scene: &ExplainContext<'_>) -> Option<(String, Reason)> {
     let (leader, Transfer { to, began, ended }) = last_leaders_transfer(scene)?;
     let stood = scene.newest_fact(to, |fact| matches!(fact, Fact::BecameCandidate(_)));
@@ -93,8 +93,8 @@ pub fn failed(scene: &ExplainContext<'_>) -> Option<(String, Reason)> {
     Some((scene.state(fact(true)).text, scene.state(fact(false)).because(cause)))
 }
 
-/// Finds the fault that kept the request to take over from the successor. A fault that began after the
-/// request was dropped, or after the transfer ended without one, is no cause.
+/// Finds the fault that kept the TimeoutNow message from the successor. A fault is not a cause if
+/// it began after the message was dropped, or after the transfer ended without sending one.
 fn obstacle<'a>(
     scene: &ExplainContext<'a>,
     (leader, to): (ServerId, ServerId),
@@ -113,22 +113,23 @@ fn obstacle<'a>(
     }
 }
 
-/// The server that led last, if none does now, and the transfer with which its leadership ended.
+/// Returns the last leader, if there is none now, and the transfer that ended its leadership.
 fn last_leaders_transfer<'a>(scene: &ExplainContext<'a>) -> Option<(ServerId, Transfer<'a>)> {
     let (leader, won, lost) = super::leader::last_term_led(scene)?;
-    // A leader that removes itself tells its successor as it steps down, and begins no transfer.
+    // A leader that removes itself sends TimeoutNow as it steps down, without starting a transfer.
     if let Some(TrackedMessage { sent, passage, .. }) = timeout_now(scene, leader, lost)
         && let Endpoint::Server(to) = passage.to
     {
         return Some((leader, Transfer { to, began: sent, ended: Some(lost) }));
     }
     let transfer = newest(scene, leader, lost.id).filter(|transfer| transfer.began.id > won.id)?;
-    // One that worked on after a transfer, beyond its last writes, was lost for another reason.
+    // If the leader outlived the transfer by more than its last writes, something else ended its
+    // term.
     let last_writes = scene.world.disk_sync(leader).times(2);
     (lost.at <= transfer.ended?.at + last_writes).then_some((leader, transfer))
 }
 
-/// The newest message that tells a successor to stand, if it was not sent before an event.
+/// Returns the leader's latest TimeoutNow message, unless it was sent before `since`.
 fn timeout_now<'a>(
     scene: &ExplainContext<'a>,
     leader: ServerId,
@@ -143,7 +144,7 @@ fn timeout_now<'a>(
     })?)
 }
 
-/// Where that message is, if it has not arrived.
+/// Explains why a TimeoutNow message has not arrived.
 fn undelivered<'a>(
     scene: &ExplainContext<'a>,
     letter: &TrackedMessage<'a>,

@@ -1,5 +1,5 @@
-//! Explains why a follower that hears its leader stays behind: it refuses the leader's blocks, or
-//! needs a snapshot.
+//! Explains why a reachable follower stays behind: it refuses the leader's blocks, or needs a
+//! snapshot.
 
 use super::Reason;
 use super::facts::{DiskFact, NetworkFact, ReplicationFact};
@@ -12,14 +12,14 @@ use crate::server::{Fact, Server};
 use crate::sim::{Action, ActionKind};
 use crate::trace::{Event, EventKind};
 
-/// What keeps a follower behind.
+/// The reason why a follower stays behind.
 pub struct Lag {
-    /// As a clause after the follower's name: `refuses the blocks of S1`.
+    /// A clause to follow the follower's name: `refuses the blocks of S1`.
     pub clause: String,
     pub reason: Reason,
 }
 
-/// What keeps a follower behind its leader, other than the time that messages take.
+/// Finds what keeps a follower behind its leader, apart from ordinary message latency.
 pub fn lag(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
     refusal(scene, leader, follower).or_else(|| snapshot(scene, leader, scene.server(follower)?))
 }
@@ -32,8 +32,8 @@ struct Refusal<'a> {
     why: &'a str,
 }
 
-/// The follower's newest refusal of what the leader sent, and how many it has made in a row. `None`
-/// if it has taken something since.
+/// Returns the follower's latest refusal of the leader's data and the number of consecutive
+/// refusals. `None` if it has accepted anything since.
 fn last_refusal<'a>(
     scene: &ExplainContext<'a>,
     leader: &Server,
@@ -63,7 +63,7 @@ fn last_refusal<'a>(
     refusals.into_iter().next().filter(|last| last.height > matched).map(|last| (last, times))
 }
 
-/// The follower has refused what the leader sent, and has taken nothing since.
+/// Explains that a follower refused the leader's data and has accepted nothing since.
 pub fn refusal(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
     let id = leader.id();
     let (Refusal { event, is_snapshot, height, why }, times) =
@@ -81,21 +81,22 @@ pub fn refusal(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) 
     Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
 }
 
-/// True if the follower will refuse the leader's blocks however often they are sent. A block that was
-/// altered on its way is simply sent again.
+/// Whether the follower will refuse the leader's blocks however often they are sent. This excludes
+/// a block that was tampered with in flight, which is simply sent again.
 pub fn keeps_refusing(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> bool {
     last_refusal(scene, leader, follower)
         .is_some_and(|(last, _)| altered(scene, last.event).is_none())
 }
 
-/// An attacker altered the message that was refused in this event.
+/// Reports that the message refused in this event had been tampered with, if so.
 pub fn altered(scene: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
     let altered = scene.cause(scene.cause(refused)?)?;
     let is_altered = matches!(altered.what, EventKind::Tampered(_));
     is_altered.then(|| scene.state(ReplicationFact::Altered { refused, altered }))
 }
 
-/// Leader and follower have different blocks of one term at one height, which Raft cannot see.
+/// Reports that leader and follower hold different blocks with the same index and term, which Raft
+/// cannot detect.
 pub fn fork(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
     let (id, server) = (leader.id(), scene.server(follower)?);
     let (own, theirs) = (server.base().0..=server.raft().last_index().0)
@@ -120,7 +121,7 @@ pub fn fork(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> 
     Some(Reason::new(text).because(edits))
 }
 
-/// The leader no longer has the blocks that the follower needs next.
+/// Explains that the leader has compacted the blocks that the follower needs next.
 fn snapshot(scene: &ExplainContext<'_>, leader: &Server, server: &Server) -> Option<Lag> {
     let (id, follower) = (leader.id(), server.id());
     let Flow::Snapshot { snapshot, offset, .. } = leader.raft().progress(follower)?.flow() else {
@@ -155,7 +156,7 @@ fn snapshot(scene: &ExplainContext<'_>, leader: &Server, server: &Server) -> Opt
     Some(Lag { clause: clause.to_owned(), reason })
 }
 
-/// The snapshots that a follower has installed without catching up, although nothing interrupted it.
+/// Reports the snapshots that a follower has installed, uninterrupted, without catching up.
 fn repeated(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
     let id = leader.id();
     let uninterrupted = scene.back().take_while(|event| match &event.what {
@@ -189,7 +190,7 @@ fn repeated(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> 
     )
 }
 
-/// The link between two servers is slower or loses more than the network, in either direction.
+/// Reports a link with more delay or loss than the network's setting, in either direction.
 pub fn slow_link(scene: &ExplainContext<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
     let (channel, ends) = (scene.world.channel(), [one, other].map(Endpoint::Server));
     let (there, back) = (channel.link(ends[0], ends[1]), channel.link(ends[1], ends[0]));

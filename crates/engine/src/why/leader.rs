@@ -1,4 +1,4 @@
-//! Explains why there is no leader.
+//! Answers "Why is there no leader?": describes the election in progress, or what prevents one.
 
 use super::facts::{BallotState, ElectionFact, LeaderLoss, NetworkFact};
 use super::scene::{ExplainContext, goes_down, is_quorum};
@@ -38,7 +38,7 @@ fn there_is_one(scene: &ExplainContext<'_>, leader: &Server) -> Answer {
         .try_this(remedies)
 }
 
-/// The headline for a leader that reaches a majority and yet gets nothing done.
+/// Returns a headline if the leader reaches a majority but still makes no progress.
 pub fn held_up(scene: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     let (id, raft) = (leader.id(), leader.raft());
     let leads = format!("{id} leads term {}", raft.term());
@@ -53,14 +53,14 @@ pub fn held_up(scene: &ExplainContext<'_>, leader: &Server) -> Option<String> {
     })
 }
 
-/// A leader's handover, and the followers that refuse its blocks.
+/// Describes a leader's ongoing transfer, and the followers that refuse its blocks.
 pub fn hindrances(scene: &ExplainContext<'_>, leader: &Server) -> Vec<Reason> {
     let followers = leader.raft().membership().all();
     let refusals = followers.filter_map(|id| Some(lag::refusal(scene, leader, id)?.reason));
     handover::under_way(scene, leader).into_iter().chain(refusals).collect()
 }
 
-/// Why a server is paused or reaches no quorum; `None` if neither is so.
+/// Explains that a server is paused or cannot reach a quorum; `None` if neither is the case.
 pub fn hardly_leads(scene: &ExplainContext<'_>, leader: &Server) -> Option<Reason> {
     let id = leader.id();
     if let Some(paused) = scene.halted(id) {
@@ -71,7 +71,7 @@ pub fn hardly_leads(scene: &ExplainContext<'_>, leader: &Server) -> Option<Reaso
     (!reach.is_quorum()).then(|| reaches(scene, leader).because(barriers))
 }
 
-/// A later term keeps this leader from committing, and it does not know yet.
+/// Explains that a later term, unknown to this leader, keeps it from committing.
 pub fn deposed(scene: &ExplainContext<'_>, server: &Server) -> Option<Reason> {
     match scene.view.authority(server.id())?.obstacle? {
         Obstacle::Replaced(by, term) => Some(
@@ -98,7 +98,7 @@ fn there_is_none(scene: &ExplainContext<'_>) -> Answer {
         .try_this(remedies)
 }
 
-/// What prevents an election, as the end of a sentence, with its reasons.
+/// Returns a clause that completes "There is no leader: …", with its reasons.
 pub fn now(scene: &ExplainContext<'_>, members: &Membership) -> (String, Vec<Reason>) {
     let running: Vec<&Server> = running_voters(scene, members).collect();
     if scene.view.connected_voters().is_empty() {
@@ -114,7 +114,7 @@ pub fn now(scene: &ExplainContext<'_>, members: &Membership) -> (String, Vec<Rea
     }
 }
 
-/// How far voters that reach a majority are from electing a leader.
+/// Describes the progress towards an election among voters that can reach a majority.
 fn next_election(scene: &ExplainContext<'_>, running: &[&Server]) -> (String, Vec<Reason>) {
     let term = scene.latest_term();
     let campaigns = |role: Role| {
@@ -164,7 +164,7 @@ fn next_election(scene: &ExplainContext<'_>, running: &[&Server]) -> (String, Ve
     (text, reasons)
 }
 
-/// Says that nobody has campaigned since the last leadership ended, if the trace shows that.
+/// States that no election has started since the last leadership ended, if the trace proves that.
 fn no_timeout_yet(scene: &ExplainContext<'_>) -> Option<String> {
     let since = last_term_led(scene).map(|(_, _, ended)| ended);
     let campaign = scene.newest(|what| {
@@ -244,7 +244,7 @@ fn stand(number: usize) -> &'static str {
     if number == 1 { "stands" } else { "stand" }
 }
 
-/// The votes or pre-votes that a server has counted.
+/// Describes the votes or pre-votes that a server has counted.
 fn counted(scene: &ExplainContext<'_>, candidate: &Server) -> Reason {
     let raft = candidate.raft();
     scene.state(ElectionFact::Counted {
@@ -255,7 +255,7 @@ fn counted(scene: &ExplainContext<'_>, candidate: &Server) -> Reason {
     })
 }
 
-/// The state of a candidate's election.
+/// Describes the state of a candidate's election.
 pub fn stands(scene: &ExplainContext<'_>, candidate: &Server, ballots: Vec<Ballot>) -> Reason {
     let (id, raft) = (candidate.id(), candidate.raft());
     let began = scene.newest_fact(
@@ -270,13 +270,13 @@ pub fn stands(scene: &ExplainContext<'_>, candidate: &Server, ballots: Vec<Ballo
     counted(scene, candidate).and(again).citing(began).because(ballots.map(|ballot| ballot.reason))
 }
 
-/// The state of a server's pre-vote.
+/// Describes the state of a server's pre-vote.
 pub fn asks(scene: &ExplainContext<'_>, asker: &Server) -> Reason {
     let others = vote::ballots(scene, asker).into_iter().filter(|it| it.voter != asker.id());
     counted(scene, asker).because(others.map(|ballot| ballot.reason))
 }
 
-/// Servers that cannot win because too many of the others have a more up-to-date log.
+/// Lists the servers that cannot win because too many others have a more up-to-date log.
 fn behind(scene: &ExplainContext<'_>, running: &[&Server]) -> Vec<Reason> {
     if !scene.is_on(crate::base::Rule::ElectionRestriction) {
         return Vec::new();
@@ -310,7 +310,8 @@ fn place(position: Position) -> String {
     super::words::end(position)
 }
 
-/// The server that was elected last, if it leads no more, and the events that began and ended that.
+/// Returns the most recent leader, if there is none now, with the events that began and ended its
+/// leadership.
 pub fn last_term_led<'a>(scene: &ExplainContext<'a>) -> Option<(ServerId, &'a Event, &'a Event)> {
     if scene.leader().is_some() {
         return None;
@@ -320,11 +321,12 @@ pub fn last_term_led<'a>(scene: &ExplainContext<'a>) -> Option<(ServerId, &'a Ev
     Some((id, won, scene.trace.after(won.id).find(|event| ends(event, id))?))
 }
 
-/// The last leader, and how its leadership ended.
+/// Describes the last leader and how it lost its leadership.
 fn last_leader(scene: &ExplainContext<'_>) -> Option<Reason> {
     let (id, won, ended) = last_term_led(scene)?;
     let EventKind::Server(_, Fact::BecameLeader(term)) = won.what else { return None };
-    // A leader that checks its quorum steps down at a timer, one that is removed at an answer or a sync.
+    // CheckQuorum makes a leader step down on a timer; a removed leader does so on a reply or a
+    // sync.
     let how = match (&ended.what, scene.cause(ended).map(|cause| &cause.what)) {
         (EventKind::Crashed { .. }, _) => LeaderLoss::Crashed,
         (EventKind::Stopped(_, reason), _) => LeaderLoss::Stopped(reason),
@@ -337,13 +339,13 @@ fn last_leader(scene: &ExplainContext<'_>) -> Option<Reason> {
     Some(scene.state(ElectionFact::Led { leader: id, term, won, ended, how }))
 }
 
-/// True if an event ends the leadership of a server that leads.
+/// Whether an event ends the leadership of a server, given that it is leader.
 pub fn ends(event: &Event, leader: ServerId) -> bool {
     goes_down(&event.what, leader)
         || matches!(event.what, EventKind::Server(server, Fact::BecameFollower(..)) if server == leader)
 }
 
-/// What would reconnect a majority.
+/// Suggests actions that would reconnect a majority.
 pub fn remedies(
     scene: &ExplainContext<'_>,
     members: &Membership,

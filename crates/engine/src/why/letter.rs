@@ -1,4 +1,4 @@
-//! The fate of a message.
+//! Tracks a sent message through the trace: did it arrive, was it dropped, or is it in flight?
 
 use super::Reason;
 use super::facts::{Label, NetworkFact, Whereabouts};
@@ -8,7 +8,7 @@ use crate::channel::DropReason;
 use crate::sim::{Action, ActionKind, Stamped};
 use crate::trace::{Envelope, Event, EventId, EventKind, MessageId};
 
-/// A message and its fate. Duplicates count as the message itself.
+/// A sent message and its outcome. Duplicates count as the message itself.
 #[derive(Clone, Copy)]
 pub struct TrackedMessage<'a> {
     pub passage: &'a Envelope,
@@ -19,23 +19,23 @@ pub struct TrackedMessage<'a> {
 
 #[derive(Clone, Copy)]
 pub enum Fate<'a> {
-    /// One copy arrives at this time, or has been waiting for a paused server since then.
+    /// A copy is due at this time. If that has passed, the copy is buffered at a paused server.
     OnItsWay(Time, MessageId),
     Arrived(&'a Event),
     Dropped(&'a Event, DropReason),
-    /// The trace has forgotten it.
+    /// The outcome is not in the trace.
     Unknown,
 }
 
 impl<'a> ExplainContext<'a> {
-    /// The newest message of a kind.
+    /// Tracks the latest sent message that matches a predicate.
     pub fn newest_letter(&self, is_it: impl Fn(&Envelope) -> bool) -> Option<TrackedMessage<'a>> {
         let sent =
             self.newest(|what| matches!(what, EventKind::Sent(passage) if is_it(passage)))?;
         self.letter(sent)
     }
 
-    /// Finds the fate of a message that was sent in this event.
+    /// Tracks the message that was sent in this event.
     pub fn letter(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
         let EventKind::Sent(passage) = &sent.what else { return None };
         Some(TrackedMessage { passage, sent, fate: self.fate(sent, passage) })
@@ -74,13 +74,13 @@ impl<'a> ExplainContext<'a> {
         first.map_or(fate, |(at, copy)| Fate::OnItsWay(at, copy))
     }
 
-    /// The action with which somebody delayed a message.
+    /// Returns the user's actions that delayed a message.
     pub fn delays(&self, of: MessageId) -> Vec<&'a Stamped> {
         let holds = |action: &Action| matches!(action.kind(), ActionKind::Delay { message, .. } if message == of);
         self.world.actions().iter().filter(|stamped| holds(&stamped.action)).collect()
     }
 
-    /// The event in which a message was sent, from the event in which it arrived or was dropped.
+    /// Returns the event in which a message was sent, given the event of its arrival or loss.
     pub fn sending(&self, event: &Event) -> Option<&'a Event> {
         let mut at = self.cause(event)?;
         while !matches!(at.what, EventKind::Sent(_)) {
@@ -92,14 +92,14 @@ impl<'a> ExplainContext<'a> {
         Some(at)
     }
 
-    /// Explains where a message is that has not arrived. `what` names it: `S1's vote request to
-    /// S2`.
+    /// Explains why a message has not arrived. `name` is its name in the sentence: `S1's vote
+    /// request to S2`.
     pub fn not_arrived(&self, letter: &TrackedMessage<'a>, what: &str) -> Option<Reason> {
         self.undelivered(letter, Label::Whole(what.to_owned()))
     }
 
-    /// Does the same for one of several similar messages. `before` is the text before the
-    /// receiver's name.
+    /// Like [`Self::not_arrived`], but the reason can be merged with those for other receivers.
+    /// `before` is the text before the receiver's name.
     pub fn not_arrived_there(&self, letter: &TrackedMessage<'a>, before: String) -> Option<Reason> {
         self.undelivered(letter, Label::BeforeReceiver(before))
     }
@@ -125,13 +125,13 @@ impl<'a> ExplainContext<'a> {
         Some(self.state(NetworkFact::Undelivered { label, passage, sent, whereabouts }))
     }
 
-    /// True if a message that is due at this time waits for its paused receiver.
+    /// Whether a message due at this time is buffered at its paused receiver.
     pub fn is_buffered(&self, receiver: Endpoint, due: Time) -> bool {
         due <= self.now() && matches!(receiver, Endpoint::Server(id) if self.is_paused(id))
     }
 }
 
-/// True if a message goes from one server to another.
+/// Whether a message goes from `from` to `to`.
 pub fn between(passage: &Envelope, from: ServerId, to: ServerId) -> bool {
     passage.from == Endpoint::Server(from) && passage.to == Endpoint::Server(to)
 }

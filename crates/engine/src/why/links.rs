@@ -1,7 +1,8 @@
-//! The history of the network: which action broke a link or made it lossy, and which one ended that.
+//! The history of network faults: which action broke a link or made it lossy, and which one ended
+//! that.
 //!
-//! The world lists only the actions from outside. Those of chaos are in the trace alone, and either
-//! kind can undo the other, so both are read together.
+//! The world records only the user's actions. Those of chaos mode appear only in the trace. Either
+//! kind can undo the other, so both are merged into one history.
 
 use super::past;
 use super::scene::{ExplainContext, is_quorum};
@@ -17,22 +18,22 @@ use std::fmt;
 #[derive(Clone, Copy, Debug)]
 pub struct LinkChange<'a> {
     pub at: Time,
-    /// `None` if the trace has forgotten it.
+    /// The action's event; `None` if the trace has discarded it.
     pub event: Option<EventId>,
     pub action: &'a Action,
     pub by_chaos: bool,
-    /// Its position among the world's actions, which orders the forgotten changes of one instant.
+    /// The position in the world's actions, which orders simultaneous changes that have no event.
     position: Option<usize>,
 }
 
 /// The changes of the network, oldest first.
 pub struct LinkHistory<'a> {
     changes: Vec<LinkChange<'a>>,
-    /// False if older changes are missing, because the trace has forgotten what chaos did.
+    /// False if older changes are missing because the trace has discarded actions of chaos mode.
     is_complete: bool,
 }
 
-/// A link in one direction: from, to.
+/// A directed link: `(from, to)`.
 pub type Link = (Endpoint, Endpoint);
 
 impl<'a> ExplainContext<'a> {
@@ -74,7 +75,7 @@ impl<'a> ExplainContext<'a> {
         LinkHistory { changes, is_complete: reliable == 0 }
     }
 
-    /// The action that began to keep a server from its majority, if one did at an event, or does now.
+    /// Returns the action that cut a server off from a majority, as of event `at` or else now.
     pub fn cut_off_by(&self, id: ServerId, at: Option<&Event>) -> Option<LinkChange<'a>> {
         let members = match at {
             Some(event) => past::members(self, id, event.id)?,
@@ -103,7 +104,8 @@ impl<'a> ExplainContext<'a> {
 }
 
 impl<'a> LinkHistory<'a> {
-    /// The action that had severed a link at an event, or has now: the first since it was last whole.
+    /// Returns the action that broke a link, as of event `at` or else now. Of several, it is the
+    /// first since the link last worked.
     pub fn severed_by(
         &self,
         link: Link,
@@ -119,13 +121,14 @@ impl<'a> LinkHistory<'a> {
         })
     }
 
-    /// The first action after an event that removed this reason from a link.
+    /// Returns the first action after `at` that removed this fault from a link.
     pub fn mended_by(&self, link: Link, reason: DropReason, at: &Event) -> Option<LinkChange<'a>> {
         let mut later = self.split(Some(at)).1.iter().copied();
         later.find(|change| severs(change.action, link, reason) == Some(false))
     }
 
-    /// The action since which a link has worked that works now, and dropped a message for this reason.
+    /// Returns the action since which a link has worked, given that it works now and earlier
+    /// dropped a message for `reason`.
     pub fn whole_since(
         &self,
         link: Link,
@@ -154,7 +157,7 @@ impl<'a> LinkHistory<'a> {
         (!may_be_later).then_some(found)
     }
 
-    /// True if no action after an event set the loss rate of a link.
+    /// Whether no action after `at` set the link's loss rate.
     pub fn keeps_loss_since(&self, link: Link, at: &Event) -> bool {
         self.split(Some(at)).1.iter().all(|change| match change.action.kind() {
             ActionKind::Network { .. } | ActionKind::Heal => false,
@@ -163,8 +166,8 @@ impl<'a> LinkHistory<'a> {
         })
     }
 
-    /// The loss rate of a link at an event, in a network that began with the rate `initial`, and the
-    /// first later action that changed it. `None` if the history is incomplete.
+    /// Returns a link's loss rate at an event, given the network's `initial` rate, and the first
+    /// later action that changed it. `None` if the history is incomplete.
     pub fn loss(
         &self,
         link: Link,
@@ -189,7 +192,7 @@ impl<'a> LinkHistory<'a> {
         self.is_complete.then_some((rate, changed))
     }
 
-    /// The changes before an event, and those after it. Without one, all are before.
+    /// Splits the changes into those before and after an event. Without an event, all come before.
     fn split(&self, at: Option<&Event>) -> (&[LinkChange<'a>], &[LinkChange<'a>]) {
         let is_earlier =
             |change: &LinkChange<'_>| at.is_none_or(|event| change.event < Some(event.id));
@@ -198,13 +201,13 @@ impl<'a> LinkHistory<'a> {
 }
 
 impl LinkChange<'_> {
-    /// A key that sorts changes in the order in which they happened.
+    /// Returns a key that sorts changes chronologically.
     pub fn order(&self) -> (Time, Option<EventId>, Option<usize>) {
         (self.at, self.event, self.position)
     }
 }
 
-/// What follows "since" or "until": `` `heal` at 1.250 s ``.
+/// Writes a phrase to follow "since" or "until": `` `heal` at 1.250 s ``.
 impl fmt::Display for LinkChange<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let who = if self.by_chaos { "chaos did " } else { "" };
@@ -226,8 +229,8 @@ fn changes_network(action: &Action) -> bool {
     )
 }
 
-/// What an action does to a link in one direction: `true` if it severs the link for this reason,
-/// `false` if it removes the reason.
+/// Returns an action's effect on a directed link: `Some(true)` if it breaks the link for this
+/// reason, `Some(false)` if it removes that fault.
 fn severs(action: &Action, (from, to): Link, reason: DropReason) -> Option<bool> {
     let divided = reason == DropReason::Partition;
     let is_it = |sender: Endpoint, receiver: Endpoint| (sender, receiver) == (from, to);

@@ -15,15 +15,15 @@ use crate::trace::{DiskRecord, Event, EventId, EventKind};
 
 /// The history of a server's newest copy of a block.
 pub struct CopyHistory<'a> {
-    /// `None` if the trace first shows the block in a recovery.
+    /// The event that appended the block; `None` if the trace first shows it in a recovery.
     pub appended: Option<&'a Event>,
-    /// The event since which its disk had held it.
+    /// The event that made the block durable.
     pub saved: Option<&'a Event>,
     pub acknowledged: Option<&'a Event>,
     pub loss: BlockLoss<'a>,
 }
 
-/// Finds out how a server lost a block that it does not have.
+/// Finds out how a server lost a block that it no longer has.
 pub fn history<'a>(scene: &ExplainContext<'a>, id: ServerId, block: &Block) -> CopyHistory<'a> {
     let is_it = |other: &Block| other.hash() == block.hash();
     let appended = scene.newest_fact(id, |fact| matches!(fact, Fact::Appended(it) if is_it(it)));
@@ -65,7 +65,7 @@ pub fn history<'a>(scene: &ExplainContext<'a>, id: ServerId, block: &Block) -> C
     copy
 }
 
-/// The loss, if a running server removes a block from its log in this event.
+/// Returns the loss if a running server removes the block from its log in this event.
 fn leaves_log<'a>(
     scene: &ExplainContext<'a>,
     event: &'a Event,
@@ -99,7 +99,7 @@ fn leaves_log<'a>(
     }
 }
 
-/// The loss of a saved block after an event that may edit the disk, given the loss before it.
+/// Updates the known loss of a saved block (`before`) for an event that may edit the disk.
 fn after_edit<'a>(
     event: &'a Event,
     id: ServerId,
@@ -120,7 +120,7 @@ fn after_edit<'a>(
                 Some(_) => BlockLoss::Edited(event),
             }
         }
-        // An order to erase takes effect at once.
+        // A repair step that erases the disk takes effect immediately.
         ActionKind::RepairStep { server, order: Some(order) }
             if server == id && order.step.erases() =>
         {
@@ -133,8 +133,8 @@ fn after_edit<'a>(
     }
 }
 
-/// True if a server acknowledges a block in this event. Replies of earlier terms, which may have waited
-/// for the disk, are about another block at that height.
+/// Whether a server acknowledges a block in this event. Replies from earlier terms, which may have
+/// been waiting for the disk, refer to another block at that index.
 fn acknowledges(event: &Event, id: ServerId, block: &Block, term: Term) -> bool {
     let EventKind::Sent(passage) = &event.what else { return false };
     let Some(Message::AppendEntriesReply(reply)) = raft_message(passage) else { return false };

@@ -1,4 +1,4 @@
-//! Explains a request that no message and no running server has.
+//! Explains a pending request that is neither in flight nor at any running server.
 
 use super::facts::{Holding, RequestFact};
 use super::letter::Fate;
@@ -49,7 +49,7 @@ pub fn transfer(scene: &ExplainContext<'_>, trail: &Trail<'_>) -> Place {
     nowhere(scene, trail).because(reason)
 }
 
-/// Explains where a balance check was last seen. Servers report nothing when they give one up.
+/// Explains where a balance check was last seen. Servers emit no event when they drop one.
 pub fn balance_check(scene: &ExplainContext<'_>, trail: &Trail<'_>) -> Place {
     let reason = last_arrival(trail).and_then(|got| {
         let Endpoint::Server(server) = got.what.passage()?.to else { return None };
@@ -74,7 +74,7 @@ fn last_arrival<'a>(trail: &Trail<'a>) -> Option<&'a Event> {
 /// Finds out how a transfer left a queue without being relayed or mined.
 fn left_queue<'a>(scene: &ExplainContext<'a>, server: ServerId, queued: &Event) -> Holding<'a> {
     let Some(ended) = scene.went_down_after(server, queued) else { return Holding::Unknown };
-    // Mining any block clears the queue of the requests that the log has already.
+    // Mining any block also clears the queue of requests that are already in the log.
     let mut meanwhile = scene.trace.after(queued.id).take_while(|event| event.id < ended.id);
     let has_mined = meanwhile
         .any(|it| matches!(it.what, EventKind::Server(who, Fact::Mined { .. }) if who == server));
@@ -85,7 +85,7 @@ fn left_queue<'a>(scene: &ExplainContext<'a>, server: ServerId, queued: &Event) 
 fn not_kept(scene: &ExplainContext<'_>, trail: &Trail<'_>, got: &Event) -> Option<Reason> {
     let Endpoint::Server(server) = got.what.passage()?.to else { return None };
     let past = Past::before(scene, server, got.id);
-    // A server also stays silent if the request is in its queue already.
+    // A server also emits no event if the request is already in its queue.
     let is_new = trail.submitted().is_some()
         && trail.newest(Some(got.id), |what| what.server() == Some(server)).is_none();
     let had_no_room = past.role.is_some()

@@ -1,43 +1,41 @@
-//! 'Why?': explains the present state of a world from its trace.
+//! The "Why?" feature: explains the current state of a world from its trace.
 //!
-//! [`answer()`] takes a [`Question`] about a server, a vote, a block or a request, and returns an
-//! [`Answer`]: a headline, a tree of reasons, each with the events on which it is based, and what
-//! would change it. Every answer is derived from the servers' states, the messages in flight and
-//! the events so far.
+//! [`answer()`] takes a [`Question`] about a server, a vote, a block or a request. It returns an
+//! [`Answer`]: a headline, a tree of reasons that cite trace events, and suggested fixes. Every
+//! answer is derived from the servers' states, the messages in flight and the events so far.
 //!
-//! [`delivery()`] tells what the receiver of one message did with it, as data.
+//! [`delivery()`] reports, as data, how the receiver of one message handled it.
 //!
-//! # How an absence is explained
+//! # Explaining what did not happen
 //!
-//! Most questions are about something that did *not* happen, for which there is no event. The
-//! method is always the same: what should have happened next, and how far did it come? If a vote is
-//! missing, the request was not sent, is in flight, was dropped or was refused, or the same is true
-//! of its answer ([`vote`]). If a voter lacks a block, the same is true of an append
-//! ([`replication`]). A dropped message leads to the link, and the link to the action that cut it
-//! ([`reach`]). A fault that is over is told in the past tense, with the action that ended it
-//! ([`links`]), and only as long as nothing newer explains the absence.
+//! Most questions are about something that did *not* happen, and so has no event. The method is
+//! always to ask what should have happened next, and how far it got. If a vote is missing, the
+//! request or its reply was not sent, is in flight, was dropped or was refused ([`vote`]). If a
+//! voter lacks a block, the same holds for an append ([`replication`]). A dropped message leads to
+//! its link, and the link to the action that cut it ([`reach`]). A fault that is over is described
+//! in the past tense with the action that ended it ([`links`]), and only while nothing newer
+//! explains the absence.
 //!
-//! Some causes are no lost message: a leadership transfer ([`handover`]), a follower that needs a
-//! snapshot or refuses blocks ([`lag`]), and a server that was removed ([`removal`]).
+//! Other causes involve no lost message: a leadership transfer ([`handover`]), a follower that
+//! needs a snapshot or refuses blocks ([`lag`]), and a removed server ([`removal`]).
 //!
 //! # Evidence
 //!
-//! A claim about the past, the network or a disk is first a typed fact with the events that show it
-//! ([`facts`]), and its sentence is derived from that. A cause is named only if it came before its
-//! effect. Where the trace has no evidence, the answer says that it cannot tell.
+//! A claim about the past, the network or a disk starts as a typed fact with the events that prove
+//! it ([`facts`]), and its sentence is derived from the fact. A cause is named only if it preceded
+//! its effect. Where the trace has no evidence, the answer says that it cannot tell.
 //!
-//! # What is known, and by whom
-//!
-//! An answer sees all servers at once, which no server can. Where it matters, it says who knows: a
-//! block may be committed although its server does not know it yet.
+//! An answer sees all servers at once, which no server can. Where it matters, it says who knows
+//! what: a block may be committed before a server that holds it learns so.
 //!
 //! # Caveats
 //!
-//! - The trace keeps only the newest events. Reasons based on older ones are left out, and the
+//! - The trace keeps only the latest events. Reasons based on older ones are omitted, and the
 //!   answer says so ([`Answer::forgotten`]).
-//! - Blocks on disks are compared by the hash in their text. Only a recovery finds out whether the
-//!   rest of the text is intact.
-//! - With a rule switched off, promises break, and answers that rely on them may sound odd.
+//! - Blocks on disks are compared by their stored hash. Only a recovery verifies the rest of the
+//!   stored text.
+//! - With a rule switched off, invariants can be violated, and answers that rely on them may sound
+//!   odd.
 
 mod answer;
 mod block;
@@ -109,7 +107,7 @@ fn explain(scene: &ExplainContext<'_>, question: &Question) -> Answer {
     answer
 }
 
-/// A request that is stuck: the server that has it reaches no majority.
+/// Returns a pending request whose server cannot reach a majority, if there is one.
 ///
 /// `trace` must belong to `world`.
 pub fn stuck_request(world: &World, trace: &Trace) -> Option<RequestId> {
@@ -121,7 +119,7 @@ pub fn stuck_request(world: &World, trace: &Trace) -> Option<RequestId> {
     })
 }
 
-/// The event that keeps a server from its majority at this moment, if one does.
+/// Returns the event that cut a server off from a majority, if it is cut off now.
 ///
 /// `trace` must belong to `world`.
 pub fn cut_off(world: &World, trace: &Trace, server: ServerId) -> Option<EventId> {

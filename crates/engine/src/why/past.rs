@@ -1,4 +1,4 @@
-//! A server's state at an earlier event, read from the facts that it reported.
+//! Reconstructs a server's state at an earlier event from the facts that it reported to the trace.
 
 use super::scene::ExplainContext;
 use crate::base::{Index, Membership, ServerId, Term, Time};
@@ -8,7 +8,7 @@ use crate::server::{Fact, Server};
 use crate::sim::{ActionKind, Clock};
 use crate::trace::{Event, EventId, EventKind};
 
-/// What a server knew just before an event, as far as the trace says.
+/// A server's state just before an event. A field is `None` where the trace does not show it.
 #[derive(Default)]
 pub struct Past {
     pub term: Option<Term>,
@@ -16,7 +16,7 @@ pub struct Past {
     /// The event that shows the term.
     pub moment: Option<EventId>,
     pub vote: Option<(Term, ServerId, EventId)>,
-    /// The leader that it knew (perhaps itself), and the event that shows it.
+    /// The leader that it knew (possibly itself), and the event that shows it.
     pub leader: Option<(ServerId, EventId)>,
     pub log: Option<Position>,
     pub log_moment: Option<EventId>,
@@ -26,7 +26,7 @@ impl Past {
     pub fn before(scene: &ExplainContext<'_>, server: ServerId, at: EventId) -> Self {
         let mut past = Self::default();
         let mut vote_known = false;
-        // Blocks above this height were truncated later.
+        // Blocks above this index were truncated later.
         let mut most = u64::MAX;
         for event in scene.before(at) {
             let EventKind::Server(whose, fact) = &event.what else { continue };
@@ -87,7 +87,8 @@ impl Past {
         past
     }
 
-    /// What is older than the trace is still in the server, unless it has changed since.
+    /// Fills in state older than the trace from the live server, unless that state has changed
+    /// since.
     fn fill_from_present(&mut self, scene: &ExplainContext<'_>, server: ServerId, at: EventId) {
         if self.term.is_none()
             && let Some(raft) = unchanged(scene, server, at, changes_role)
@@ -106,8 +107,8 @@ impl Past {
     }
 }
 
-/// The term of the entry that a server had at an index just before an event: `Some(None)` if it had
-/// none, and `None` if the trace cannot tell.
+/// Returns the term of a server's entry at an index just before an event: `Some(None)` if it had no
+/// entry, and `None` if the trace cannot tell.
 pub fn term_at(
     scene: &ExplainContext<'_>,
     server: ServerId,
@@ -132,7 +133,7 @@ pub fn term_at(
     })
 }
 
-/// The membership in force at a server just before an event; `None` if the trace cannot tell.
+/// Returns a server's membership just before an event; `None` if the trace cannot tell.
 pub fn members(scene: &ExplainContext<'_>, server: ServerId, at: EventId) -> Option<Membership> {
     let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
     let reported = facts_of(server, scene.before(at)).find_map(|fact| match fact {
@@ -147,7 +148,8 @@ pub fn members(scene: &ExplainContext<'_>, server: ServerId, at: EventId) -> Opt
     reported.or_else(|| unchanged(scene, server, at, changes).map(Raft::membership)).cloned()
 }
 
-/// What a server's clock showed at any earlier time, although its rate may have changed since.
+/// Returns a function from any earlier world time to the server's local time, allowing for changes
+/// of its clock rate.
 pub fn clock(scene: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> Time + use<> {
     let mut clock = Clock::default();
     let mut periods = vec![(Time::ZERO, clock)];
@@ -163,7 +165,8 @@ pub fn clock(scene: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> T
 }
 
 /// Whether lost blocks kept a server from voting at an event, given the ends of its own log and the
-/// candidate's. `None` if the trace cannot tell, because its disk was edited and it has gone down since.
+/// candidate's. `None` if the trace cannot tell, because the disk was edited and the server has
+/// gone down since.
 pub fn abstained(
     scene: &ExplainContext<'_>,
     id: ServerId,
@@ -179,7 +182,8 @@ pub fn abstained(
     (!was_edited).then_some(false)
 }
 
-/// A server's Raft as it is now, if it has reported no such change since an event.
+/// Returns a server's current Raft state, if it has neither restarted nor reported a matching
+/// change since an event.
 fn unchanged<'a>(
     scene: &ExplainContext<'a>,
     server: ServerId,

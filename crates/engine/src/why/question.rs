@@ -1,4 +1,4 @@
-//! Questions, and their text.
+//! The questions that "Why?" answers, with their parser and text form.
 
 use crate::bank::RequestId;
 use crate::base::{Index, ServerId};
@@ -6,7 +6,7 @@ use serde::Serialize;
 use std::fmt;
 use std::str::FromStr;
 
-/// Something that can be explained.
+/// A question about the current state of a world.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(into = "String")]
 pub enum Question {
@@ -15,24 +15,20 @@ pub enum Question {
     /// `S1`: why is this server in its present state?
     Server(ServerId),
     /// `S2 vote S1`: why did S2 vote for S1, or why not?
-    Vote {
-        /// Who votes.
-        voter: ServerId,
-        candidate: ServerId,
-    },
+    Vote { voter: ServerId, candidate: ServerId },
     /// `S1 block 7`: why is this block committed, not committed, or missing?
     Block { server: ServerId, height: Index },
-    /// `block 00a3f2c9`: the same, for the beginning of a hash.
+    /// `block 00a3f2c9`: the same question, for the block with this hash prefix.
     Hash(String),
     /// `Alice #3`: where is this request?
     Request(RequestId),
 }
 
-/// The forms of a question, for error messages.
+/// The accepted forms of a question, for error messages.
 const FORMS: &str = "ask 'no leader', about a server ('S1'), a vote ('S2 vote S1'), a block ('S1 \
                      block 7' or 'block 00a3f2c9'), or a request ('Alice #3')";
 
-/// The least and the most digits of a hash.
+/// The allowed lengths of a hash prefix.
 const HASH_DIGITS: std::ops::RangeInclusive<usize> = 4..=64;
 
 impl fmt::Display for Question {
@@ -54,8 +50,8 @@ impl From<Question> for String {
     }
 }
 
-/// Reads the text that [`Display`](fmt::Display) writes. Blanks and the case of names do not
-/// matter.
+/// Parses the text that [`Display`](fmt::Display) writes, ignoring extra whitespace and the case of
+/// names.
 impl FromStr for Question {
     type Err = String;
 

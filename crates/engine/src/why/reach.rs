@@ -10,18 +10,18 @@ use crate::channel::DropReason;
 use crate::trace::{Event, EventId, EventKind};
 
 impl<'a> ExplainContext<'a> {
-    /// Why a server cannot talk to another: the other is not running, or the link is broken in at
-    /// least one direction.
+    /// Explains why a server cannot talk to another: the other is not running, or the link is
+    /// broken in at least one direction.
     pub fn apart(&self, one: ServerId, other: ServerId) -> Option<Reason> {
         self.halted(other).or_else(|| self.link_broken(one, other))
     }
 
-    /// Why a link does not carry messages in both directions; `None` if it does.
+    /// Explains why a link is broken in either direction; `None` if it works both ways.
     pub fn link_broken(&self, one: ServerId, other: ServerId) -> Option<Reason> {
         let (from, to, both_ways, (reason, since)) =
             match (self.gap(one, other), self.gap(other, one)) {
                 (Some(there), Some(back)) => {
-                    // They are cut off from each other only since both directions are broken.
+                    // They have been cut off from each other only since the second direction broke.
                     let order = |change: Option<LinkChange<'_>>| change.map(|it| it.order());
                     let later = if order(back.1) > order(there.1) { back } else { there };
                     (one, other, true, (there.0, later.1.filter(|_| there.1.and(back.1).is_some())))
@@ -33,14 +33,14 @@ impl<'a> ExplainContext<'a> {
         Some(self.state(NetworkFact::Severed { from, to, both_ways, reason, since }))
     }
 
-    /// The reason why nothing passes in one direction, and the action that caused it.
+    /// Returns why a directed link drops all messages, and the action that caused it.
     fn gap(&self, from: ServerId, to: ServerId) -> Option<(DropReason, Option<LinkChange<'a>>)> {
         let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
         let reason = self.world.channel().passes(from, to).err()?;
         Some((reason, self.link_history().severed_by((from, to), reason, None)))
     }
 
-    /// Why a server is not running: it is down or paused.
+    /// Explains that a server is down or paused; `None` if it is running.
     pub fn halted(&self, server: ServerId) -> Option<Reason> {
         let node = self.world.node(server)?;
         if let Some(down) = node.down() {
@@ -50,12 +50,12 @@ impl<'a> ExplainContext<'a> {
         node.is_paused().then(paused)
     }
 
-    /// The event in which a server last went down or failed to start.
+    /// Returns the event in which a server last went down or failed to start.
     pub fn ended(&self, id: ServerId) -> Option<&'a Event> {
         self.newest(|what| goes_down(what, id))
     }
 
-    /// Since when a server has been paused, by somebody or by chaos.
+    /// Returns the time and event at which the user or chaos mode last paused a server.
     fn paused_by(&self, id: ServerId) -> Option<(Time, Option<EventId>)> {
         let action = Action::Pause { server: id };
         let event = self.newest(|what| matches!(what, EventKind::Acted(it) if **it == action));

@@ -1,4 +1,4 @@
-//! Explains why a balance check waits at a server.
+//! Explains why a balance check (a ReadIndex read) is still pending at a server.
 
 use super::block::{self, being_mined};
 use super::letter::{TrackedMessage, between};
@@ -10,7 +10,7 @@ use crate::base::{Index, ServerId, Set};
 use crate::raft::{Message, ReadId, ReadStage, Round};
 use crate::server::{Packet, Server};
 
-/// The state of a read that a server has accepted.
+/// Describes the state of a read that a server has accepted.
 pub fn place(scene: &ExplainContext<'_>, server: &Server, read: ReadId) -> Place {
     let id = server.id();
     if let Some(removal) = removal::removal(scene, id) {
@@ -30,7 +30,7 @@ pub fn place(scene: &ExplainContext<'_>, server: &Server, read: ReadId) -> Place
     }
 }
 
-/// A follower must ask the leader for a read index.
+/// Explains a read whose follower is waiting for the leader's read index.
 fn passed_on(scene: &ExplainContext<'_>, server: &Server, leader: ServerId, read: ReadId) -> Place {
     let id = server.id();
     let text = format!("{id} has asked {leader}, its leader, how far it must see.");
@@ -114,7 +114,7 @@ fn has_own_commit(server: &Server) -> bool {
     raft.log().term_at(raft.commit()) == Some(raft.term())
 }
 
-/// A new leader does not know yet which blocks are committed.
+/// Explains a read at a new leader, which does not know yet which blocks are committed.
 fn before_own_commit(scene: &ExplainContext<'_>, server: &Server) -> Place {
     let (id, raft) = (server.id(), server.raft());
     let term = raft.term();
@@ -133,7 +133,7 @@ fn before_own_commit(scene: &ExplainContext<'_>, server: &Server) -> Place {
     }
 }
 
-/// A round of heartbeats must show that no later leader exists.
+/// Explains a read that is waiting for a round of heartbeats to confirm the leader.
 fn in_round(scene: &ExplainContext<'_>, server: &Server, round: Round) -> Place {
     let (id, raft) = (server.id(), server.raft());
     let members = raft.membership();
@@ -157,7 +157,7 @@ fn in_round(scene: &ExplainContext<'_>, server: &Server, round: Round) -> Place 
     place
 }
 
-/// Where a heartbeat or its answer is.
+/// Explains why a voter has not acknowledged a round of heartbeats.
 fn why_silent(scene: &ExplainContext<'_>, id: ServerId, voter: ServerId, round: Round) -> Reason {
     let asked = newest(scene, id, voter, |message| match message {
         Message::AppendEntries(append) => append.round >= round,

@@ -1,4 +1,4 @@
-//! Explains that a server was removed from the members.
+//! Explains that a membership change removed a server from the cluster.
 
 use super::committed::first_applied;
 use super::facts::ServerFact;
@@ -8,7 +8,7 @@ use crate::base::{Index, ServerId};
 use crate::server::{Fact, Server};
 use crate::trace::{Event, EventKind};
 
-/// How a server that was a member came to be none, if a committed change has removed it.
+/// Describes the removal of a server, if a committed membership change has removed it.
 pub fn removal(scene: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     let farthest = scene.up().map(Server::raft).max_by_key(|raft| raft.commit())?;
     let (since, members) = farthest.membership_at(farthest.commit());
@@ -20,7 +20,7 @@ pub fn removal(scene: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     // Only members are sent blocks.
     let was_member = scene.world.setup().membership.contains(id)
         || scene.server(id).is_some_and(|server| server.raft().last_index() > Index::ZERO);
-    // Its own log may hold later changes, of which nobody knows yet that they are committed.
+    // Its own log may hold later changes that nobody knows to be committed yet.
     let is_ahead = scene.server(id).is_some_and(|it| it.raft().membership_index() > since);
     if members.contains(id) || is_being_added || is_ahead || !was_member {
         return None;
@@ -38,7 +38,7 @@ pub fn removal(scene: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
     Some(scene.state(ServerFact::Removed { server: id, members, mined, is_abandoned }))
 }
 
-/// The event in which the committed block that last removed a server was mined.
+/// Returns the mining event of the committed block that last removed a server.
 fn removing_block<'a>(scene: &ExplainContext<'a>, id: ServerId) -> Option<&'a Event> {
     let mut removing = None;
     for event in scene.back() {
@@ -50,13 +50,13 @@ fn removing_block<'a>(scene: &ExplainContext<'a>, id: ServerId) -> Option<&'a Ev
             None => {}
         }
     }
-    // Without a membership that contains it, only the start of the run shows that it was a member.
+    // No earlier block lists the server, so check that it was a member before this one.
     let before =
         removing.and_then(|event| super::past::members(scene, event.what.server()?, event.id));
     removing.filter(|_| before.is_some_and(|members| members.contains(id)))
 }
 
-/// Corrects the answer about a server that is up, if it was removed.
+/// Amends the answer about a server that is up, if it was removed.
 pub fn explain(scene: &ExplainContext<'_>, server: &Server, answer: Answer) -> Answer {
     let id = server.id();
     let Some(removal) = removal(scene, id) else { return answer };

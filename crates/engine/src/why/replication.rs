@@ -1,4 +1,5 @@
-//! Explains why a voter does not count for a block yet.
+//! Explains why a leader has no acknowledgement of a block from a voter, and reads blocks from
+//! disks.
 
 use super::facts::{Hold, Rejection, ReplicationFact};
 use super::letter::{Fate, TrackedMessage, between};
@@ -13,7 +14,7 @@ use crate::server::{Fact, Packet, Server};
 use crate::trace::{DiskRecord, Envelope, Event, EventKind};
 
 impl<'a> ExplainContext<'a> {
-    /// The hash of the block that a server's disk holds at a height.
+    /// Returns the hash of the block at an index on a server's disk.
     pub fn on_disk(&self, id: ServerId, height: Index) -> Option<Hash> {
         match self.kept(id, ServerKey::Block(height))? {
             DiskRecord::Block { height: at, hash, .. } if at == height => Some(hash),
@@ -21,7 +22,7 @@ impl<'a> ExplainContext<'a> {
         }
     }
 
-    /// The height of the snapshot on a server's disk.
+    /// Returns the index of the snapshot on a server's disk.
     pub fn snapshot_on_disk(&self, id: ServerId) -> Option<Index> {
         match self.kept(id, ServerKey::Snapshot)? {
             DiskRecord::Snapshot { height, .. } => Some(height),
@@ -29,12 +30,12 @@ impl<'a> ExplainContext<'a> {
         }
     }
 
-    /// True if a server's snapshot, in memory or on disk, covers a height.
+    /// Whether a server's snapshot, in memory or on disk, covers an index.
     pub fn has_compacted(&self, id: ServerId, height: Index) -> bool {
         self.server(id).map(Server::base).or_else(|| self.snapshot_on_disk(id)) >= Some(height)
     }
 
-    /// The text under a key of a server's disk.
+    /// Returns the value of a key on a server's disk.
     pub fn stored(&self, id: ServerId, key: ServerKey) -> Option<&'a str> {
         Some(self.world.node(id)?.disk().image().get(key.to_string().as_str())?)
     }
@@ -44,7 +45,7 @@ impl<'a> ExplainContext<'a> {
     }
 }
 
-/// Why a leader cannot count this voter for a block of its log yet; `None` if it can.
+/// Explains why a leader cannot count a voter towards a block's majority yet; `None` if it can.
 pub fn missing(
     scene: &ExplainContext<'_>,
     leader: &Server,
@@ -70,7 +71,7 @@ pub fn missing(
     if progress.match_index() >= height {
         return None;
     }
-    // A snapshot stands for the committed block at that height, which may be another.
+    // A snapshot covers the committed block at that index, which may be a different one.
     let is_in_snapshot =
         leader.raft().commit() >= height && scene.snapshot_on_disk(voter) >= Some(height);
     if is_in_snapshot || scene.on_disk(voter, height) == Some(hash) {
@@ -89,7 +90,7 @@ pub fn missing(
         scene.newest_fact(id, is_start).is_some()
     };
     let never_sent = letter.is_none() && knows_term();
-    // Once the leader has gone back to earlier blocks, an old attempt explains nothing.
+    // Once the leader has backed up to earlier blocks, an old append explains nothing.
     let letter = letter.filter(|letter| {
         progress.next_index() > height
             || matches!(letter.fate, Fate::OnItsWay(..))
@@ -138,7 +139,7 @@ fn carries(passage: &Envelope, leader: &Server, block: &Block) -> bool {
     }
 }
 
-/// The voter has the block, but the leader does not know that.
+/// Explains that the voter has the block, but the leader has no acknowledgement.
 fn unheard(scene: &ExplainContext<'_>, leader: &Server, voter: ServerId, block: &Block) -> Reason {
     let (id, term, height) = (leader.id(), leader.raft().term(), block.height());
     let answer = scene.newest_letter(|passage| {
@@ -171,7 +172,7 @@ fn unheard(scene: &ExplainContext<'_>, leader: &Server, voter: ServerId, block: 
     }
 }
 
-/// Explains why no append with the block is under way.
+/// Explains why no append with the block is in flight.
 fn unsent(
     scene: &ExplainContext<'_>,
     leader: &Server,
@@ -236,7 +237,7 @@ fn received(
     scene.state(ReplicationFact::Rejected { voter, block, arrival, rejection })
 }
 
-/// Reads from a voter's reply why it did not take an append.
+/// Reads from a voter's reply why it rejected an append.
 fn rejection(
     scene: &ExplainContext<'_>,
     leader: &Server,

@@ -1,8 +1,8 @@
 //! Finds the reply to a Raft request in the trace.
 //!
-//! A reply that leaves at once names the request's arrival as its cause. One that waits for the disk
-//! names the sync instead. Those leave in the order in which their requests arrived, so they are paired by
-//! following the queue from a moment at which it was empty.
+//! An immediate reply has the request's arrival as its cause. A reply that had to wait for the disk
+//! has the sync as its cause instead. Such replies are sent in the order in which their requests
+//! arrived, so they are matched by replaying the queue from a moment at which it was empty.
 
 use super::scene::ExplainContext;
 use crate::base::{Endpoint, ServerId};
@@ -12,18 +12,18 @@ use crate::server::{Fact, Packet};
 use crate::trace::{Envelope, Event, EventId, EventKind};
 use std::collections::VecDeque;
 
-/// What became of the reply to a request.
+/// The state of the reply to a request.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum Response {
     Sent(Envelope),
-    /// It waits for the receiver's disk, and this is what will leave if nothing intervenes.
+    /// The reply is waiting for the receiver's disk, and will be this one if nothing intervenes.
     Due(Envelope),
-    /// Nothing has left yet, and the receiver's disk is busy.
+    /// No reply has been sent yet, and the receiver's disk is busy.
     Pending,
-    /// The receiver went down before any reply left.
+    /// The receiver went down before replying.
     WentDown,
-    /// The receiver sends none.
+    /// The receiver does not reply.
     Nothing,
     /// The trace cannot tell.
     Unknown,
@@ -43,7 +43,7 @@ pub fn is_request(message: &Message<Block>) -> bool {
     )
 }
 
-/// The reply of `server` to the request that arrived in this event.
+/// Finds the reply of `server` to the request that arrived in this event.
 pub fn find(
     scene: &ExplainContext<'_>,
     server: ServerId,
@@ -92,7 +92,7 @@ pub fn find(
             }
             _ if shows_empty_queue(scene, server, event) => return Response::Nothing,
             EventKind::Sent(sent) if is_reply(sent) => {
-                // Requests that it does not fit were dropped without a reply.
+                // Earlier requests that this reply does not match were dropped without a reply.
                 while let Some((id, asked)) = queue.pop_front() {
                     match (raft_message(sent).is_some_and(|it| fits(asked, it)), id == arrival.id) {
                         (true, true) => return Response::Sent(sent.clone()),
@@ -109,7 +109,8 @@ pub fn find(
     if is_busy { Response::Pending } else { Response::Nothing }
 }
 
-/// True if no message of a server waited for its disk: it has just started, or sent without a sync.
+/// Whether an event proves that none of a server's messages was waiting for its disk: the server
+/// has just started, or sent a message without a sync.
 fn shows_empty_queue(scene: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
     match &event.what {
         EventKind::Server(who, Fact::Recovered { .. }) => *who == server,
@@ -122,7 +123,7 @@ fn shows_empty_queue(scene: &ExplainContext<'_>, server: ServerId, event: &Event
     }
 }
 
-/// True if what a reply echoes is of this request.
+/// Whether the fields that a reply echoes match this request.
 fn fits(request: &Message<Block>, reply: &Message<Block>) -> bool {
     match (request, reply) {
         (Message::RequestVote(request), Message::RequestVoteReply(reply)) => {

@@ -1,4 +1,4 @@
-//! Explains where a request is, and why it is not answered.
+//! Explains where a client's request is and why it is still pending, or how it was answered.
 
 use super::block::{self, being_mined};
 use super::facts::RequestFact;
@@ -17,7 +17,7 @@ use crate::server::{Fact, Packet, Server};
 use crate::sim::Flight;
 use crate::trace::{EventKind, MessageId};
 
-/// How many lost attempts are listed.
+/// The maximum number of failed attempts that an answer lists.
 const MISHAPS: usize = 3;
 
 /// Explains what a request waits for, or how it was answered.
@@ -50,7 +50,7 @@ pub fn answer(scene: &ExplainContext<'_>, id: RequestId) -> Answer {
     answer
 }
 
-/// The state of a request, if its client still knows it.
+/// Returns the state of a request, if its client still remembers it.
 pub fn state<'a>(scene: &ExplainContext<'a>, id: RequestId) -> Option<&'a RequestState> {
     scene.world.client(id.client)?.requests().into_iter().find(|state| state.request.id == id)
 }
@@ -67,7 +67,7 @@ fn unknown(id: RequestId, requests: &[&RequestState]) -> Answer {
     Answer::nothing(headline)
 }
 
-/// Where a request is: the end of the headline, the reasons, and the remedies.
+/// The location of a pending request: its stage, the end of the headline, reasons and remedies.
 pub struct Place {
     pub stage: Stage,
     pub text: String,
@@ -112,7 +112,7 @@ fn waits(
         None => format!("{id} waits: {}", place.text),
     };
     let stuck_at = stuck.as_ref().map(|(at, _)| *at);
-    // The cause comes first, and with it what ends it.
+    // The cause of being stuck comes first, and so do its remedies.
     let cause = stuck.map(|(_, cause)| cause).filter(|cause| !tells(&place.reasons, &cause.text));
     let handover = handover::failed(scene).map(|(_, reason)| reason);
     let handover =
@@ -151,7 +151,8 @@ fn waits(
         .try_this(place.remedies)
 }
 
-/// The server that has the request, or had it last, and reaches no majority; and why it does not.
+/// Returns the server that holds or last held the request and cannot reach a majority, with the
+/// reason.
 fn stuck(
     scene: &ExplainContext<'_>,
     trail: &Trail<'_>,
@@ -169,7 +170,7 @@ fn stuck(
     holders.into_iter().find_map(|at| Some((at, leader::hardly_leads(scene, scene.server(at)?)?)))
 }
 
-/// True if some reason says this already.
+/// Whether a tree of reasons already contains this sentence.
 fn tells(reasons: &[Reason], text: &str) -> bool {
     reasons.iter().any(|reason| reason.text == text || tells(&reason.because, text))
 }
@@ -213,7 +214,7 @@ fn answered(
     answer.because(reason).because(by).because(trail.mishaps(MISHAPS))
 }
 
-/// How the committed block at a height came about.
+/// Explains how the block at an index was committed.
 fn committed_at(scene: &ExplainContext<'_>, height: Index) -> Option<Reason> {
     let knows = scene
         .up()
@@ -222,7 +223,7 @@ fn committed_at(scene: &ExplainContext<'_>, height: Index) -> Option<Reason> {
     Some(Reason::new(inner.headline).because(inner.reasons))
 }
 
-/// Where a transfer waits: the farthest place that it has reached.
+/// Locates a pending transfer at the furthest stage that it has reached.
 fn transfer(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     if let Some(height) = executed(scene, trail, id) {
         let place = missing_reply(scene, trail, Some(height))
@@ -230,7 +231,7 @@ fn transfer(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Pla
         return place.because(committed_at(scene, height));
     }
     let logged = in_a_log(scene, trail, id);
-    // A log that is not the leader's tells of an earlier try.
+    // A copy in a log other than the leader's is left over from an earlier attempt.
     let leads = |holder: ServerId| scene.leader().is_some_and(|it| it.id() == holder);
     if let Some((holder, block)) = logged.filter(|(holder, _)| leads(*holder)) {
         return in_block(scene, holder, block);
@@ -255,7 +256,7 @@ fn transfer(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Pla
         .unwrap_or_else(|| lost_request::transfer(scene, trail))
 }
 
-/// It stands in a block of a log that is not committed.
+/// Describes a transfer in an uncommitted block.
 fn in_block(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Place {
     let inner = block::about(scene, holder, block);
     let status = match inner.claim {
@@ -269,7 +270,7 @@ fn in_block(scene: &ExplainContext<'_>, holder: ServerId, block: &Block) -> Plac
         .try_this(inner.remedies)
 }
 
-/// The height of the committed block with the request's outcome.
+/// Returns the index of the committed block that decided the request.
 fn executed(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Index> {
     let known = scene.up().find_map(|server| match server.committed_ledger().seen(id) {
         Seen::Recorded { height, .. } => Some(height),
@@ -278,8 +279,8 @@ fn executed(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Opt
     known.or_else(|| trail.applied().map(|(_, block)| block.height()))
 }
 
-/// A block with the transfer that is not applied yet, preferably in the log of the newest leader or of
-/// the server that mined it.
+/// Finds an unapplied block with the transfer, preferring the logs of the leader and of the block's
+/// miner.
 fn in_a_log<'a>(
     scene: &ExplainContext<'a>,
     trail: &Trail<'_>,
@@ -294,7 +295,7 @@ fn in_a_log<'a>(
     })
 }
 
-/// The request waits at a server.
+/// Locates a request in a server's queue.
 fn in_a_queue(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Place> {
     let position = |server: &Server| server.mempool().iter().position(|one| one.id == id);
     let leader = scene.leader();
@@ -344,14 +345,14 @@ fn in_a_queue(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> O
     Some(Place::new(text).at(Stage::InLine(who)).because(reasons))
 }
 
-/// A message with the request is in flight.
+/// Locates a request in a message in flight.
 fn under_way(scene: &ExplainContext<'_>, id: RequestId, what: &str) -> Option<Place> {
     let carries = |flight: &Flight| match &*flight.packet {
         Packet::Relay { request, .. } | Packet::Request(request) => request.id == id,
         Packet::Raft(..) | Packet::Reply(..) => false,
     };
     let flights = scene.world.in_flight().filter(|(_, flight)| carries(flight));
-    // A relayed request has come further.
+    // A relayed copy has got further than the client's own.
     let is_relay = |flight: &Flight| matches!(&*flight.packet, Packet::Relay { .. });
     let (message, flight) = flights.max_by_key(|(_, flight)| is_relay(flight))?;
     let (from, to) = (flight.from, flight.to);
@@ -396,7 +397,7 @@ fn no_reply(scene: &ExplainContext<'_>, trail: &Trail<'_>, height: Index) -> Pla
     Place::new(text).at(Stage::Decided).because([Reason::new(rule)])
 }
 
-/// The newest answer was that a server is busy.
+/// Describes a request whose latest reply was "busy".
 fn sent_away(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Option<Place> {
     let reply = trail.replies().next().filter(is_busy)?;
     let (from, client) = (reply.passage.from, id.client);
@@ -420,7 +421,7 @@ pub fn is_busy(reply: &TrackedMessage<'_>) -> bool {
     matches!(&*reply.passage.packet, Packet::Reply(reply, _) if reply.verdict == Verdict::Busy)
 }
 
-/// Where a balance check waits.
+/// Locates a pending balance check.
 fn balance(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Place {
     let reader = scene.up().find_map(|server| {
         let (read, _) = server.waiting_reads().find(|(_, request)| *request == id)?;
@@ -437,12 +438,13 @@ fn balance(scene: &ExplainContext<'_>, trail: &Trail<'_>, id: RequestId) -> Plac
         .unwrap_or_else(|| lost_request::balance_check(scene, trail))
 }
 
-/// Finds a final reply that is still in flight.
+/// Finds a reply, other than "busy", that is still in flight.
 fn reply_in_flight<'a>(trail: &Trail<'a>) -> Option<TrackedMessage<'a>> {
     trail.replies().find(|reply| !is_busy(reply) && matches!(reply.fate, Fate::OnItsWay(..)))
 }
 
-/// Explains a request whose reply is in flight, or else was lost. A committed transfer has a `height`.
+/// Explains a request whose reply is in flight or was lost. `height` is set for a committed
+/// transfer.
 fn missing_reply(
     scene: &ExplainContext<'_>,
     trail: &Trail<'_>,
@@ -464,7 +466,7 @@ fn reply_under_way(scene: &ExplainContext<'_>, trail: &Trail<'_>) -> Option<Plac
     reply_in_flight(trail).and_then(|_| missing_reply(scene, trail, None))
 }
 
-/// Where a missing reply is.
+/// Explains why a reply has not arrived.
 fn missing(scene: &ExplainContext<'_>, reply: &TrackedMessage<'_>) -> Option<Reason> {
     let (from, to) = (reply.passage.from, reply.passage.to);
     scene.not_arrived(reply, &format!("{from}'s reply to {to}"))

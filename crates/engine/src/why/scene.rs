@@ -1,4 +1,4 @@
-//! A world and its trace, with helpers for explanations.
+//! [`ExplainContext`]: the world and trace that an explanation reads, with queries on both.
 
 use super::Reason;
 use super::facts::AnyFact;
@@ -14,7 +14,7 @@ pub struct ExplainContext<'a> {
     pub world: &'a World,
     pub trace: &'a Trace,
     pub view: &'a ClusterView,
-    /// A function that is called with every fact that is stated.
+    /// A callback for every stated fact, which the ground-truth tests use to check it.
     pub observer: &'a dyn Fn(&AnyFact<'_>),
 }
 
@@ -23,7 +23,7 @@ impl<'a> ExplainContext<'a> {
         Self { world, trace, view, observer: &|_| {} }
     }
 
-    /// Puts a fact into words.
+    /// Turns a fact into a sentence with its evidence.
     pub fn state<'f>(&self, fact: impl Into<AnyFact<'f>>) -> Reason {
         let fact = fact.into();
         (self.observer)(&fact);
@@ -35,8 +35,8 @@ impl<'a> ExplainContext<'a> {
         self.trace.forgotten() == 0
     }
 
-    /// The position in the world's actions from which chaos cannot have undone one unseen. The actions
-    /// of chaos are in the trace alone, so they are forgotten with it.
+    /// Returns the position in the world's actions from which none can have been undone unnoticed
+    /// by chaos mode, whose own actions exist only in the trace and are discarded with it.
     pub fn first_reliable_action(&self) -> usize {
         let actions = self.world.actions();
         let forgotten = |it: &Stamped| {
@@ -51,13 +51,14 @@ impl<'a> ExplainContext<'a> {
         }
     }
 
-    /// True if a server was ever made to lie, so that its messages are no evidence of its state.
+    /// Whether a server was ever Byzantine, in which case its messages are no evidence of its
+    /// state.
     pub fn has_lied(&self, id: ServerId) -> bool {
         let lies = |it: &Stamped| matches!(it.action.kind(), ActionKind::Lie { server, trick: Some(_) } if server == id);
         self.world.actions().iter().any(lies)
     }
 
-    /// The first crash or stop of a server after an event.
+    /// Returns the first crash or stop of a server after an event.
     pub fn went_down_after(&self, id: ServerId, event: &Event) -> Option<&'a Event> {
         self.trace.after(event.id).find(|later| goes_down(&later.what, id))
     }
@@ -70,26 +71,26 @@ impl<'a> ExplainContext<'a> {
         self.trace.get(id)
     }
 
-    /// The cause of an event, if it is still kept.
+    /// Returns the cause of an event, if it is still in the trace.
     pub fn cause(&self, event: &Event) -> Option<&'a Event> {
         self.event(event.cause?)
     }
 
-    /// The events before one, the newest first.
+    /// Iterates over the events before `id`, newest first.
     pub fn before(&self, id: EventId) -> impl Iterator<Item = &'a Event> + use<'a> {
         let trace = self.trace;
         let first = trace.forgotten() + 1;
         (first..id.0.min(trace.last_id().0 + 1)).rev().filter_map(move |id| trace.get(EventId(id)))
     }
 
-    /// What an arrival caused at once.
+    /// Iterates over the events that an arrival caused immediately.
     pub fn caused_by(&self, arrival: &Event) -> impl Iterator<Item = &'a Event> + use<'a> {
         let (id, at) = (arrival.id, arrival.at);
         let at_once = self.trace.after(id).take_while(move |event| event.at == at);
         at_once.filter(move |event| event.cause == Some(id))
     }
 
-    /// True if the blocks or the snapshot of a message that arrived did not verify.
+    /// Whether the blocks or the snapshot in an arrived message failed verification.
     pub fn was_refused(&self, arrival: &Event) -> bool {
         self.caused_by(arrival).any(|event| {
             matches!(
@@ -99,29 +100,29 @@ impl<'a> ExplainContext<'a> {
         })
     }
 
-    /// All events, the newest first.
+    /// Iterates over all events, newest first.
     pub fn back(&self) -> impl Iterator<Item = &'a Event> + use<'a> {
         self.before(EventId(u64::MAX))
     }
 
-    /// The newest event of a kind.
+    /// Returns the latest event that matches a predicate.
     pub fn newest(&self, is_it: impl Fn(&EventKind) -> bool) -> Option<&'a Event> {
         self.back().find(|event| is_it(&event.what))
     }
 
-    /// The newest fact of a kind about a server.
+    /// Returns the latest event in which a server reported a matching fact.
     pub fn newest_fact(&self, of: ServerId, is_it: impl Fn(&Fact) -> bool) -> Option<&'a Event> {
         self.newest(
             |what| matches!(what, EventKind::Server(server, fact) if *server == of && is_it(fact)),
         )
     }
 
-    /// The event of an action.
+    /// Returns the trace event of a user's action.
     pub fn acted(&self, action: &Stamped) -> Option<&'a Event> {
         self.acted_after(action, None)
     }
 
-    /// The same, if it is known to come after another event.
+    /// Returns the trace event of a user's action that is known to come after the event `after`.
     pub fn acted_after(&self, action: &Stamped, after: Option<EventId>) -> Option<&'a Event> {
         let events = self.from(action.at).take_while(|event| event.at == action.at);
         let events = events.filter(|event| Some(event.id) > after && event.cause.is_none());
@@ -150,7 +151,7 @@ impl<'a> ExplainContext<'a> {
         self.world.server(id)
     }
 
-    /// The servers that are up, including paused ones.
+    /// Iterates over the servers that are up, including paused ones.
     pub fn up(&self) -> impl Iterator<Item = &'a Server> + use<'a> {
         self.world.nodes().filter_map(|(_, node)| node.server())
     }
@@ -164,7 +165,7 @@ impl<'a> ExplainContext<'a> {
         self.world.node(id).is_some_and(|node| node.is_paused())
     }
 
-    /// The latest term of any server that is up.
+    /// Returns the latest term of any server that is up.
     pub fn latest_term(&self) -> Term {
         self.view.latest_term().unwrap_or_default()
     }
@@ -183,7 +184,7 @@ impl<'a> ExplainContext<'a> {
             .unwrap_or_else(|| Tally::of(server.raft().membership(), |_| false))
     }
 
-    /// The time until a server's timer runs out, in the world's time.
+    /// Returns the time until a server's timer fires, in world time rather than on its local clock.
     pub fn until(&self, server: ServerId, timer: Timer) -> Span {
         let node = self.world.node(server);
         let due = node.map_or(timer.deadline, |node| node.clock().world(timer.deadline));

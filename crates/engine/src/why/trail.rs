@@ -1,4 +1,4 @@
-//! Reconstructs the path of a request from the trace.
+//! Collects the trace events about one client request, and divides its path into timed legs.
 
 use super::Leg;
 use super::letter::TrackedMessage;
@@ -11,7 +11,7 @@ use crate::client;
 use crate::server::{Fact, Packet, Server};
 use crate::trace::{Envelope, Event, EventId, EventKind};
 
-/// The most hops that are followed back; no request is relayed more often.
+/// The maximum number of hops to trace back. No request is relayed more often.
 const MAX_HOPS: usize = 8;
 
 /// All events about one request that the trace still has, oldest first.
@@ -21,15 +21,15 @@ pub struct Trail<'a> {
     pub events: Vec<&'a Event>,
 }
 
-/// How a request reached the server that handled it.
+/// The route by which a request reached the server that handled it.
 struct Origin<'a> {
     /// The event in which the client sent it.
     sent: &'a Event,
     /// The servers that relayed it, in order.
     through: Vec<ServerId>,
-    /// When it was held until a leader was known: from, to.
+    /// The waits at relays that knew no leader: server, first event and last event.
     held: Vec<(ServerId, &'a Event, &'a Event)>,
-    /// The end of a sentence, if somebody delayed it by hand.
+    /// A sentence suffix that names the user's `delay` actions, if any.
     held_back: String,
 }
 
@@ -48,7 +48,7 @@ impl<'a> Trail<'a> {
         self.events.iter().rev().copied().find(|event| event.id < limit && is_it(&event.what))
     }
 
-    /// The events in which the client sent it, newest first.
+    /// Iterates over the client's attempts to send the request, newest first.
     pub fn attempts(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let from_client = |event: &&&Event| {
             matches!(&event.what, EventKind::Sent(Envelope { from: Endpoint::Client(_), .. }))
@@ -57,7 +57,7 @@ impl<'a> Trail<'a> {
         self.events.iter().rev().filter(from_client).filter_map(move |event| scene.letter(event))
     }
 
-    /// The events in which a reply to it was sent, newest first.
+    /// Iterates over the replies to the request, newest first.
     pub fn replies(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let is_reply = |event: &&&Event| match &event.what {
             EventKind::Sent(passage) => matches!(&*passage.packet, Packet::Reply(..)),
@@ -79,7 +79,7 @@ impl<'a> Trail<'a> {
         })
     }
 
-    /// The event in which a block with it was first applied.
+    /// Returns the first application of a block that contains the request.
     pub fn applied(&self) -> Option<(&'a Event, &'a Block)> {
         self.events.iter().find_map(|event| match &event.what {
             EventKind::Server(_, Fact::Applied { block, .. }) => Some((*event, block)),
@@ -87,7 +87,7 @@ impl<'a> Trail<'a> {
         })
     }
 
-    /// The event in which its block was mined: the block that was applied, or else the newest.
+    /// Returns the mining of the request's block: the block that was applied, or else the latest.
     pub fn mined(&self) -> Option<(&'a Event, ServerId, &'a Block)> {
         let applied = self.applied().map(|(_, block)| block.hash());
         self.events.iter().rev().find_map(|event| match &event.what {
@@ -100,7 +100,7 @@ impl<'a> Trail<'a> {
         })
     }
 
-    /// The parts of its path, with the time that each took.
+    /// Returns the legs of the request's path, with their durations.
     pub fn legs(&self, operation: &Operation) -> Vec<Leg> {
         let mut legs = match operation {
             Operation::Transfer { .. } => self.transfer_legs(),
@@ -110,7 +110,7 @@ impl<'a> Trail<'a> {
         legs
     }
 
-    /// False if the request has left a part of its path without an event that ends the part, as in a crash.
+    /// Whether the request is still in an unfinished leg. A crash can end a leg without any event.
     fn is_still_in(&self, leg: &Leg) -> bool {
         let (scene, id) = (&self.scene, self.id);
         let began = leg.moments.first().and_then(|began| scene.event(*began));
@@ -159,7 +159,8 @@ impl<'a> Trail<'a> {
         legs
     }
 
-    /// A balance check needs no block; a majority confirms the leader instead.
+    /// Returns the legs of a balance check, which needs no block: a majority confirms the leader
+    /// instead.
     fn balance_legs(&self) -> Vec<Leg> {
         let mut legs = Vec::new();
         let replied =
@@ -194,7 +195,7 @@ impl<'a> Trail<'a> {
         legs
     }
 
-    /// From the client to the server that accepted it.
+    /// Adds the legs from the client to the server that accepted the request.
     fn way_there(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
         let origin = taken.and_then(|taken| self.origin(taken));
         let Some(origin) = origin else {
@@ -221,7 +222,7 @@ impl<'a> Trail<'a> {
         }
     }
 
-    /// True if a copy may still reach a server.
+    /// Whether a copy of the request may still reach a server.
     fn is_on_its_way(&self) -> bool {
         self.scene.world.in_flight().any(|(_, flight)| match &*flight.packet {
             Packet::Request(request) | Packet::Relay { request, .. } => request.id == self.id,
@@ -244,7 +245,7 @@ impl<'a> Trail<'a> {
         legs.push(self.leg("client", submitted, Some(sent), text));
     }
 
-    /// From a server to the client.
+    /// Adds the leg from a server back to the client.
     fn way_back(&self, from: &'a Event, legs: &mut Vec<Leg>) {
         let answered = self.answered();
         let text = match self.replies().count() {
@@ -254,7 +255,7 @@ impl<'a> Trail<'a> {
         legs.push(self.leg("reply", from, answered, text));
     }
 
-    /// When mining of its block began.
+    /// Returns the event that started the mining of the request's block.
     fn mining_began(
         &self,
         who: ServerId,
@@ -276,7 +277,7 @@ impl<'a> Trail<'a> {
         })
     }
 
-    /// How it reached the server that accepted it.
+    /// Traces the request back from the server that accepted it to the client.
     fn origin(&self, taken: &'a Event) -> Option<Origin<'a>> {
         let mut arrival = self.scene.cause(taken)?;
         let mut origin = Origin {
@@ -311,7 +312,7 @@ impl<'a> Trail<'a> {
         None
     }
 
-    /// The end of a sentence, if somebody delayed the message by hand.
+    /// Returns a sentence suffix that names the user's `delay` actions on a message, if any.
     fn held_back(&self, arrival: Option<&Event>) -> String {
         let passage = arrival.and_then(|event| event.what.passage());
         let delays = passage.map(|passage| self.scene.delays(passage.message)).unwrap_or_default();
@@ -320,14 +321,14 @@ impl<'a> Trail<'a> {
 
     fn leg(&self, part: &'static str, from: &Event, to: Option<&Event>, text: String) -> Leg {
         let end = to.map_or(self.scene.now(), |event| event.at);
-        // Parts that were skipped end before they begin.
+        // A skipped leg would end before it begins.
         let took = end.since(from.at.min(end));
         let moments = [Some(from.id), to.map(|event| event.id)].into_iter().flatten().collect();
         Leg { part, took, under_way: to.is_none(), text, moments }
     }
 }
 
-/// True if a server (or this one, if given) accepted it.
+/// Whether a server (`who`, if given) accepts the request in this event.
 fn takes(what: &EventKind, who: Option<ServerId>) -> bool {
     match what {
         EventKind::Server(server, Fact::Queued(_) | Fact::Held(_)) => {
@@ -337,7 +338,7 @@ fn takes(what: &EventKind, who: Option<ServerId>) -> bool {
     }
 }
 
-/// True if an event is about a request, or about a block that was mined or applied with it.
+/// Whether an event is about a request, or about mining or applying a block that contains it.
 pub fn is_about(event: &Event, id: RequestId) -> bool {
     match &event.what {
         EventKind::Client(_, told) => match told {

@@ -1,4 +1,4 @@
-//! What kept a client's earlier tries from coming to anything.
+//! Explains why a client's earlier attempts to send a request failed.
 
 use super::facts::{AttemptFailure, RequestFact};
 use super::letter::{Fate, TrackedMessage};
@@ -10,7 +10,7 @@ use crate::server::{Fact, Packet};
 use crate::trace::{Event, EventKind};
 
 impl<'a> Trail<'a> {
-    /// What became of the tries that failed, the newest first.
+    /// Describes up to `most` failed attempts, newest first.
     pub fn mishaps(&self, most: usize) -> Vec<Reason> {
         let mut later: Option<&'a Event> = None;
         let mut reasons = Vec::new();
@@ -39,7 +39,7 @@ impl<'a> Trail<'a> {
         Reason::new(format!("{from}'s request to {to} at {at} failed: {why}.")).at(moments)
     }
 
-    /// Says why nothing had come of a try when the next one was sent, as a clause.
+    /// Returns a clause on why an attempt was still unanswered when the client retried.
     pub fn failure(&self, letter: &TrackedMessage<'a>, retry: &'a Event) -> Reason {
         let why = self.reply_failure(letter.sent, retry).unwrap_or_else(|| {
             match self.last_holder(*letter, retry) {
@@ -50,8 +50,8 @@ impl<'a> Trail<'a> {
         self.scene.state(RequestFact::AttemptFailed { id: self.id, sent: letter.sent, retry, why })
     }
 
-    /// The fate of the replies that were sent between two tries. Once one has left, no later fault of a
-    /// server is a cause.
+    /// Finds what happened to the replies sent between two attempts. Once a reply has been sent,
+    /// later faults of its server are not a cause.
     fn reply_failure(&self, sent: &Event, retry: &Event) -> Option<AttemptFailure<'a>> {
         let between = self.replies().filter(|reply| (sent.id..retry.id).contains(&reply.sent.id));
         let failures = between.map(|reply| match reply.fate {
@@ -68,7 +68,7 @@ impl<'a> Trail<'a> {
         })
     }
 
-    /// Follows a try through its relays to the last server that received it before the retry.
+    /// Follows an attempt through its relays to the last server that received it before the retry.
     fn last_holder(
         &self,
         mut letter: TrackedMessage<'a>,
@@ -127,7 +127,7 @@ impl<'a> Trail<'a> {
         fault.unwrap_or(AttemptFailure::Unknown)
     }
 
-    /// The servers that have had the request since the client last sent it.
+    /// Returns the servers that have held the request since the client last sent it.
     pub fn newest_holders(&self) -> Vec<ServerId> {
         let arrived = self.attempts().next().filter(|try_| matches!(try_.fate, Fate::Arrived(_)));
         match arrived.map(|try_| (try_.passage.to, try_.sent)) {
@@ -136,7 +136,7 @@ impl<'a> Trail<'a> {
         }
     }
 
-    /// The servers that passed the request on, and the one that had it last.
+    /// Returns the servers that relayed the request, followed by the one that held it last.
     fn holders(&self, first: ServerId, sent: &Event) -> Vec<ServerId> {
         let mut holders = vec![first];
         for event in self.events.iter().filter(|event| event.id > sent.id) {

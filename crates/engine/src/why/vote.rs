@@ -1,4 +1,4 @@
-//! Explains why a candidate has a vote or not.
+//! Explains why a voter did or did not vote for a candidate, and how an election was won.
 
 use super::denial::{self, Denial};
 use super::facts::{BallotState, ElectionFact, NoReply};
@@ -13,14 +13,14 @@ use crate::server::{Fact, Packet, Server};
 use crate::trace::{Envelope, Event, EventKind};
 use std::sync::Arc;
 
-/// The state of one vote.
+/// The state of one voter's vote for a candidate, with its explanation.
 pub struct Ballot {
     pub voter: ServerId,
     pub state: BallotState,
     pub reason: Reason,
 }
 
-/// Explains the voter's last answer to the candidate.
+/// Explains the voter's response to the candidate's latest request.
 pub fn answer(scene: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) -> Answer {
     for server in [voter, candidate] {
         if scene.world.node(server).is_none() {
@@ -47,7 +47,7 @@ pub fn answer(scene: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) 
     Answer::new(scene.state(fact).text, claim).because([reason]).because(removals)
 }
 
-/// The state of each vote for a candidate, its own first.
+/// Returns the state of each vote for a candidate, its own first.
 pub fn ballots(scene: &ExplainContext<'_>, candidate: &Server) -> Vec<Ballot> {
     let members = candidate.raft().membership();
     let voters = members.all().filter(|voter| members.is_voter(*voter));
@@ -66,7 +66,7 @@ fn ballot(scene: &ExplainContext<'_>, candidate: &Server, voter: ServerId) -> Ba
     let counted = raft.votes().get(&voter);
     if let Some((letter, request)) = newest_request(scene, voter, id, is_it) {
         let ballot = after_request(scene, voter, id, request, &letter);
-        // A late answer to an earlier pre-vote request counts too.
+        // A late reply to an earlier pre-vote request counts too.
         if counted.is_none_or(|yes| {
             ballot.state == if *yes { BallotState::Granted } else { BallotState::Refused }
         }) {
@@ -107,7 +107,7 @@ fn is_vote(fact: &Fact, term: Term, candidate: ServerId) -> bool {
     matches!(fact, Fact::Voted(in_term, whom) if (*in_term, *whom) == (term, candidate))
 }
 
-/// How far a vote request has come, and its answer.
+/// Determines the state of a vote by tracking its request and reply.
 fn after_request<'a>(
     scene: &ExplainContext<'a>,
     voter: ServerId,
@@ -125,14 +125,14 @@ fn after_request<'a>(
             _ => Ballot { voter, state: BallotState::Lost, reason },
         };
     }
-    // A duplicated request is answered twice, and the first answer to arrive counts.
+    // A duplicated request gets two replies, and the first to arrive counts.
     let is_copy = |event: &&Event| matches!(&event.what, EventKind::Arrived(it) if Arc::ptr_eq(&it.packet, &letter.passage.packet));
     let arrivals = scene.trace.after(letter.sent.id).filter(is_copy);
     let replies =
         arrivals.map(|arrival| (arrival, reply_to(scene, voter, arrival, letter.passage)));
     let best = replies.min_by_key(|(_, reply)| match reply.map(|(letter, _)| letter.fate) {
         Ok(Fate::Arrived(event)) => (0, Some(event.id)),
-        // The reply that the trace cannot pair with its request may have arrived.
+        // A reply that the trace cannot match to its request may have arrived.
         Err(NoReply::Unknown) => (1, None),
         Ok(Fate::OnItsWay(..)) => (2, None),
         Err(NoReply::WaitsForDisk) => (3, None),
@@ -220,7 +220,7 @@ fn unanswered(
     Ballot { voter, state, reason }
 }
 
-/// Puts the reason of a refusal into words.
+/// Explains why a voter refused a request.
 fn denial(
     scene: &ExplainContext<'_>,
     voter: ServerId,
@@ -295,7 +295,7 @@ pub fn won(scene: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<R
     Some(scene.state(ElectionFact::Won { leader, term, won, votes, uncounted }))
 }
 
-/// The votes that had reached a candidate when it won; `None` if the trace cannot tell.
+/// Returns the votes that had reached a candidate when it won; `None` if the trace cannot tell.
 fn received_votes<'a>(
     scene: &ExplainContext<'a>,
     candidate: ServerId,
@@ -312,7 +312,7 @@ fn received_votes<'a>(
             && between(passage, voter, candidate)
             && let Some(reply) = reply(passage).filter(|it| !it.pre_vote && it.term == term)
         {
-            // Only a voter's first answer counts.
+            // Only a voter's first reply counts.
             answers.entry(voter).or_insert((reply.granted, event));
         }
     }

@@ -1,4 +1,4 @@
-//! Wording of times, rates and lists.
+//! Formats durations, times, rates, log positions and vote counts for the sentences of an answer.
 
 use crate::base::random::{self, Ppm};
 use crate::base::{Index, Membership, ServerId, Set, Span, Term, Time};
@@ -6,7 +6,7 @@ use crate::raft::Position;
 use crate::trace::Event;
 use crate::view::{Share, Tally};
 
-/// `0.4 ms`, `35 ms`, `1.25 s`
+/// Formats a duration: `0.4 ms`, `35 ms`, `1.25 s`.
 pub fn took(span: Span) -> String {
     match span.0 {
         0 => "0 ms".to_owned(),
@@ -19,17 +19,17 @@ pub fn took(span: Span) -> String {
     }
 }
 
-/// `1.234 s`
+/// Formats a point in time: `1.234 s`.
 pub fn moment(time: Time) -> String {
     format!("{}.{:03} s", time.0 / 1_000_000, time.0 / 1000 % 1000)
 }
 
-/// `35 ms ago`
+/// Formats the age of an event: `35 ms ago`.
 pub fn ago(event: &Event, now: Time) -> String {
     format!("{} ago", took(now.since(event.at)))
 }
 
-/// `0.5 %`, `30 %`
+/// Formats a rate: `0.5 %`, `30 %`.
 pub fn percent(rate: Ppm) -> String {
     random::percent(rate).replace('%', " %")
 }
@@ -59,7 +59,7 @@ pub fn have(number: usize) -> &'static str {
     if number == 1 { "has" } else { "have" }
 }
 
-/// The end of a log: `height 4 of term 2`, `nothing`.
+/// Formats the end of a log: `index 4 of term 2`, or `genesis`.
 pub fn end(place: Position) -> String {
     match place {
         Position { index: Index::ZERO, .. } => "genesis".to_owned(),
@@ -67,12 +67,12 @@ pub fn end(place: Position) -> String {
     }
 }
 
-/// `S2, the leader of term 3`
+/// Names a leader: `S2, the leader of term 3`.
 pub fn leader_of(server: ServerId, term: Term) -> String {
     format!("{server}, the leader of term {term}")
 }
 
-/// These servers as a share of the voters: `2 of 5 voters, and 3 are needed.`
+/// Formats servers as a share of the voters: `2 of 5 voters, and 3 are needed.`
 pub fn shares(members: &Membership, servers: &Set<ServerId>) -> String {
     let shares = Tally::of(members, |id| servers.contains(&id)).shares();
     let share = |it: Share| (it.counted, format!("{} {} needed", it.needed, are(it.needed)));

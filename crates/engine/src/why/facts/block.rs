@@ -1,4 +1,4 @@
-//! Facts about a block: who holds it, how it was committed, and how a server lost it.
+//! Facts about a block (which servers hold it, how it was committed or lost) and their wording.
 
 use crate::base::{Endpoint, Index, ServerId, Term, Time};
 use crate::chain::Block;
@@ -9,23 +9,24 @@ use crate::why::words::{count, have, list, moment, shares};
 
 #[derive(Debug)]
 pub enum BlockFact<'a> {
-    /// Of the voters, exactly the counted ones have the block on disk.
+    /// The counted voters, and no others, have the block on disk.
     OnDisks {
         block: &'a Block,
         holders: Tally,
     },
-    /// No server that is up knows the block as committed. If that is not certain, one that is down or
-    /// has compacted it may. A predicate: `is not committed`.
+    /// No server that is up knows the block to be committed. Unless `is_certain`, a server that is
+    /// down or has compacted the block might. Worded as a predicate: `is not committed`.
     Uncommitted {
         block: &'a Block,
         is_certain: bool,
     },
-    /// The block is committed: by this leader in this event, if the trace shows it.
+    /// The block is committed. `by` names the leader and the commit event, if the trace shows them.
     Committed {
         block: &'a Block,
         by: Option<(ServerId, &'a Event, CommitBasis)>,
     },
-    /// A leader's commit index first reached the block in `rose`, and went to `commit`.
+    /// A leader's commit index first covered the block in the event `commit_event`, and advanced to
+    /// `commit`.
     Decided {
         block: &'a Block,
         leader: ServerId,
@@ -45,18 +46,18 @@ pub enum BlockFact<'a> {
         by: &'a Event,
         disks: Vec<(ServerId, &'a Event)>,
     },
-    /// The block was never committed, and reached no other disks than these.
+    /// The block was never committed, and reached only these disks.
     NeverCommitted {
         block: &'a Block,
         disks: Vec<(ServerId, &'a Event)>,
     },
-    /// A server's snapshot of height `base` covers this height.
+    /// A server's snapshot at index `base` covers this index.
     Compacted {
         server: ServerId,
         height: Index,
         base: Index,
     },
-    /// The disk of a server that is down has no block at a height, or one that cannot be read.
+    /// The disk of a server that is down has no readable block at this index.
     NotOnDisk {
         server: ServerId,
         height: Index,
@@ -75,20 +76,20 @@ pub enum BlockFact<'a> {
         saved: &'a Event,
         acknowledged: Option<&'a Event>,
     },
-    /// Between two events, a server acknowledged a block that it had not saved, or did not.
+    /// A server held the block unsaved between two events, and may have acknowledged it meanwhile.
     Unsaved {
         server: ServerId,
         block: &'a Block,
         between: [&'a Event; 2],
         acknowledged: Option<&'a Event>,
     },
-    /// A server had the block, and has it no longer.
+    /// A server no longer has a block that it once had.
     Lost {
         server: ServerId,
         block: &'a Block,
         how: BlockLoss<'a>,
     },
-    /// A leader's append made a server truncate its log from this height on.
+    /// A leader's append made a server truncate its log from this index on.
     Overwritten {
         truncated: &'a Event,
         leader: ServerId,
@@ -108,7 +109,7 @@ pub enum CommitBasis {
     Unspecified,
 }
 
-/// The last member of a majority.
+/// The acknowledgement or disk write that completed a majority.
 #[derive(Clone, Copy, Debug)]
 pub enum Decider<'a> {
     Acknowledgement { arrival: &'a Event, from: Endpoint, message: MessageId },
@@ -116,20 +117,20 @@ pub enum Decider<'a> {
     Unknown,
 }
 
-/// The way in which a block left a server.
+/// The way in which a server lost a block.
 #[derive(Clone, Copy, Debug)]
 pub enum BlockLoss<'a> {
     Truncated(&'a Event),
-    /// A snapshot took its place: one that this leader sent, or else the server's own.
+    /// A snapshot replaced the block: one sent by the leader `from`, or else the server's own.
     Snapshot {
         event: &'a Event,
         from: Option<ServerId>,
     },
     /// The server went down before its disk had the block.
     Unsynced(&'a Event),
-    /// An edit removed its key from the disk.
+    /// A disk edit removed the block's key.
     Removed(&'a Event),
-    /// An edit put something else under its key.
+    /// A disk edit overwrote the block.
     Edited(&'a Event),
     /// A repair discarded it.
     Repaired(&'a Event),
@@ -259,7 +260,7 @@ impl BlockFact<'_> {
 }
 
 impl<'a> BlockLoss<'a> {
-    /// The event that shows the loss.
+    /// Returns the event that shows the loss.
     pub fn event(self) -> Option<&'a Event> {
         match self {
             Self::Truncated(event)

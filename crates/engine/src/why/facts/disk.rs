@@ -1,4 +1,4 @@
-//! Facts about damaged disks.
+//! Facts about slow, damaged and repaired disks, and their wording.
 
 use crate::base::{Index, ServerId, Span, Time};
 use crate::raft::Position;
@@ -11,11 +11,11 @@ use crate::why::words::{end, list, moment, took};
 
 #[derive(Debug)]
 pub enum DiskFact<'a> {
-    /// A server that is up abstains until its log ends at `lost_end`.
+    /// A server that is up abstains from elections until its log reaches `lost_end` again.
     Abstains {
         server: ServerId,
         lost_end: Position,
-        /// Whether it votes for a log that ends there or later.
+        /// Whether it still votes for a log that ends at `lost_end` or later.
         votes: bool,
     },
     /// A sync of a server's disk takes longer than the cluster's setting.
@@ -24,7 +24,7 @@ pub enum DiskFact<'a> {
         sync: Span,
         usual: Span,
     },
-    /// A server that is up holds another chain than the one that it saved.
+    /// A server that is up has recovered a different chain from the one that it saved.
     ForeignChain {
         server: ServerId,
     },
@@ -37,7 +37,7 @@ pub enum DiskFact<'a> {
     LacksBlocks {
         server: ServerId,
     },
-    /// Somebody wrote to a server's disk, other than by a repair.
+    /// The user edited a server's disk. Writes by a repair do not count.
     Edited {
         server: ServerId,
         edit: &'a Stamped,
@@ -47,11 +47,12 @@ pub enum DiskFact<'a> {
         server: ServerId,
         stage: RepairStage,
     },
-    /// The voters that could vote, which are counted, are too few to elect a leader. A clause.
+    /// The voters that can still vote (the counted ones) are too few to elect a leader. Worded as a
+    /// clause.
     Closed {
         sound: Tally,
     },
-    /// Nobody can be elected only because these voters abstain. A clause.
+    /// Only the abstention of these voters prevents an election. Worded as a clause.
     BlockedByAbstainers {
         servers: Vec<ServerId>,
     },

@@ -1,4 +1,4 @@
-//! Facts about elections, votes and the end of a leadership.
+//! Facts about elections, votes and the loss of leadership, and their wording.
 
 use crate::base::{Endpoint, ServerId, Span, Term, Time};
 use crate::raft::RequestVote;
@@ -10,26 +10,28 @@ use crate::why::words::{end, list, moment, shares, took};
 
 #[derive(Debug)]
 pub enum ElectionFact<'a> {
-    /// A server won a term with the votes that it had received, if the trace has them all.
+    /// A server won an election. `votes` are those it had received, if the trace has them all.
     Won {
         leader: ServerId,
         term: Term,
         won: &'a Event,
         votes: Option<Vec<(ServerId, &'a Event)>>,
-        /// The other servers that had voted for it by then.
+        /// Servers that had voted for it, but whose replies had not arrived yet.
         uncounted: Vec<(ServerId, &'a Event)>,
     },
     /// A server led a term between two events.
     Led { leader: ServerId, term: Term, won: &'a Event, ended: &'a Event, how: LeaderLoss<'a> },
-    /// No server has begun to campaign since the last leadership ended, or else ever. A clause.
+    /// No server has started an election since the last leadership ended, or at all if `since` is
+    /// `None`. Worded as a clause.
     NoTimeoutYet { since: Option<&'a Event> },
-    /// A server is a candidate. `timeout` is the timer that began its campaign, if one did.
+    /// A server is a candidate. `timeout` is the election timeout that started its campaign, if
+    /// any.
     Candidate { server: ServerId, term: Term, timeout: Option<&'a Event> },
-    /// A server began to campaign in `began`, because of `cause`.
+    /// A server started an election in the event `began`, because of `cause`.
     Campaigned { began: &'a Event, cause: &'a Event, trigger: Trigger },
     /// The votes or pre-votes that a server has counted.
     Counted { candidate: ServerId, term: Term, pre_vote: bool, granted: Tally },
-    /// The trace holds no vote request. It is certain that there was none unless events are forgotten.
+    /// The trace holds no vote request. That proves there was none unless events were discarded.
     NotAsked { voter: ServerId, candidate: ServerId, is_certain: bool },
     /// The outcome of the vote request that was sent in `sent`.
     Ballot {
@@ -47,7 +49,7 @@ pub enum ElectionFact<'a> {
         arrival: &'a Event,
         /// The event of the vote, or of the reply to a pre-vote.
         shown_by: Option<&'a Event>,
-        /// False if the voter is made to lie, so that its answer says nothing of its checks.
+        /// False if the voter is Byzantine, so that its reply reveals nothing about its checks.
         is_honest: bool,
         compares_logs: bool,
     },
@@ -63,7 +65,7 @@ pub enum ElectionFact<'a> {
     },
     /// The trace shows no reply to the request that arrived in `arrival`.
     Unanswered { voter: ServerId, arrival: &'a Event, why: NoReply<'a> },
-    /// A leadership transfer left no leader. A clause if `is_brief`.
+    /// A leadership transfer left the cluster without a leader. Worded as a clause if `is_brief`.
     HandoverFailed {
         leader: ServerId,
         to: ServerId,
@@ -77,15 +79,15 @@ pub enum ElectionFact<'a> {
 pub enum BallotState {
     Granted,
     Refused,
-    /// The request or its answer is in flight, or waits for a disk.
+    /// The request or its reply is in flight, or waiting for a disk.
     UnderWay,
-    /// This request has failed for good.
+    /// The request or its reply was lost, so this vote will never arrive.
     Lost,
     /// The request arrived, and the trace cannot tell which reply belongs to it.
     Unknown,
 }
 
-/// The end of a leadership.
+/// The reason why a leader stopped leading.
 #[derive(Clone, Copy, Debug)]
 pub enum LeaderLoss<'a> {
     Crashed,
@@ -95,7 +97,7 @@ pub enum LeaderLoss<'a> {
     NoQuorum,
 }
 
-/// The start of a campaign.
+/// The trigger of an election.
 #[derive(Clone, Copy, Debug)]
 pub enum Trigger {
     Timeout,
@@ -115,7 +117,7 @@ pub enum NoReply<'a> {
 pub enum HandoverOutcome {
     /// The successor became a candidate, and is down or paused.
     StoppedRunning,
-    /// The request to take over never reached the successor.
+    /// The TimeoutNow message never reached the successor.
     Unreachable,
     /// The leader gave up before the successor became a candidate.
     TimedOut,

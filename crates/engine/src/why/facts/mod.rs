@@ -1,11 +1,12 @@
-//! Typed facts, and the sentences that are derived from them.
+//! Typed facts, and the sentences derived from them.
 //!
-//! The other modules of `why` search the world and the trace. They put what they find into a fact, with
-//! the events that show it, and [`ExplainContext::state`](super::scene::ExplainContext::state) words it. The wording sees
-//! nothing but the fact and the time, so a sentence cannot claim more than its fact does. Where the
-//! evidence is missing, the fact has a case for that, and its sentence says that it cannot tell.
+//! The other modules of `why` search the world and the trace, and record each finding as a fact
+//! with the events that prove it. [`ExplainContext::describe`](super::ExplainContext::describe)
+//! turns a fact into a sentence. The wording code sees only the fact and the current time, so a
+//! sentence cannot claim more than its fact does. Where evidence is missing, the fact has a variant
+//! for that, whose sentence says that the trace cannot tell.
 //!
-//! The tests in `truth` compare every stated fact with a recording of the whole run.
+//! The tests in `ground_truth` compare every stated fact with a recording of the whole run.
 
 #![cfg_attr(
     not(test),

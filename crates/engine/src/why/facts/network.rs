@@ -1,4 +1,4 @@
-//! Facts about links and messages.
+//! Facts about links and undelivered messages, and their wording.
 
 use crate::base::random::Ppm;
 use crate::base::{ServerId, Span, Time};
@@ -12,7 +12,7 @@ use crate::why::words::{list, moment, percent, shares, took};
 
 #[derive(Debug)]
 pub enum NetworkFact<'a> {
-    /// Nothing passes from one server to another, and perhaps nothing passes back.
+    /// The link from one server to another is broken, possibly in both directions.
     Severed {
         from: ServerId,
         to: ServerId,
@@ -20,9 +20,9 @@ pub enum NetworkFact<'a> {
         reason: DropReason,
         since: Option<LinkChange<'a>>,
     },
-    /// A link is slower or loses more than the network, in either direction.
+    /// A link has more delay or loss than the network's setting, in either direction.
     Slow { one: ServerId, other: ServerId, round_trip_max: Span, loss: Ppm },
-    /// A server exchanges messages with exactly the counted voters.
+    /// A server can exchange messages with the counted voters and no others.
     Reaches { server: ServerId, voters: Tally },
     /// No copy of a message has arrived.
     Undelivered {
@@ -36,7 +36,7 @@ pub enum NetworkFact<'a> {
 /// The name of a message in a sentence.
 #[derive(Debug)]
 pub enum Label {
-    /// The whole name: `S1's vote request to S2`.
+    /// The complete name: `S1's vote request to S2`.
     Whole(String),
     /// The text before the receiver, so that sentences about several receivers can be merged.
     BeforeReceiver(String),
@@ -58,12 +58,12 @@ pub enum Whereabouts<'a> {
 
 #[derive(Debug)]
 pub enum DropCause<'a> {
-    /// The link is still broken by the same fault.
+    /// The same fault still breaks the link.
     Severed {
         reason: DropReason,
         began: Option<LinkChange<'a>>,
     },
-    /// That fault has ended, but another one breaks the link now.
+    /// The fault that dropped the message has ended, but another one breaks the link now.
     SeveredAgain {
         began: Option<LinkChange<'a>>,
         ended: LinkChange<'a>,
@@ -83,7 +83,7 @@ pub enum DropCause<'a> {
         rate: Ppm,
         until: LinkChange<'a>,
     },
-    /// Random loss at a rate that the trace has forgotten.
+    /// Random loss at a rate that the trace no longer records.
     UnknownLoss,
     ReceiverDown {
         since: Option<&'a Event>,

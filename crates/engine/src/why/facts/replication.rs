@@ -1,4 +1,4 @@
-//! Facts about a block's way from a leader to a voter.
+//! Facts about the replication of a block from a leader to a voter, and their wording.
 
 use crate::base::{Index, ServerId, Span, Term, Time};
 use crate::chain::Block;
@@ -8,8 +8,8 @@ use crate::why::words::{count, moment, took};
 
 #[derive(Debug)]
 pub enum ReplicationFact<'a> {
-    /// A server's log has the block and its disk does not. A leader appended it in `since`; at a
-    /// follower, it arrived then.
+    /// A block is in a server's log but not yet on its disk. `since` is the event in which a leader
+    /// appended it or a follower received it.
     Syncing {
         server: ServerId,
         block: &'a Block,
@@ -17,13 +17,15 @@ pub enum ReplicationFact<'a> {
         since: Option<&'a Event>,
         sync: Span,
     },
-    /// A voter's disk has the block, and the leader does not count it.
+    /// A voter has the block on disk, but the leader has not received the acknowledgement.
     Uncounted { leader: ServerId, voter: ServerId, block: &'a Block },
-    /// A leader is not sending the block to a voter. If `never_sent`, it has not done so in its term.
+    /// A leader is not sending the block to a voter. `never_sent` refers to the leader's current
+    /// term.
     Withheld { leader: ServerId, voter: ServerId, block: &'a Block, never_sent: bool, hold: Hold },
-    /// An append with the block arrived, and the voter does not have the block.
+    /// An append with the block arrived, but the voter does not have the block.
     Rejected { voter: ServerId, block: &'a Block, arrival: &'a Event, rejection: Rejection },
-    /// A server refused a block or a snapshot that did not verify, at least so many times in a row.
+    /// A server refused a block or snapshot that failed verification, at least `times` times in a
+    /// row.
     Refused {
         server: ServerId,
         refused: &'a Event,
@@ -32,7 +34,7 @@ pub enum ReplicationFact<'a> {
         why: &'a str,
         times: usize,
     },
-    /// An attacker altered the message that was refused in `refused`.
+    /// The message that was refused in `refused` had been tampered with.
     Altered { refused: &'a Event, altered: &'a Event },
     /// A follower installed these snapshots, newest first, and needs another.
     Reinstalled { leader: ServerId, follower: ServerId, installs: Vec<&'a Event> },
@@ -42,18 +44,18 @@ pub enum ReplicationFact<'a> {
 #[derive(Clone, Copy, Debug)]
 pub enum Hold {
     OwnDisk,
-    /// The voter has the snapshot of this height, and the leader does not know it.
+    /// The voter has installed the snapshot at this index, but the leader does not know that yet.
     Snapshot(Index),
     Probing,
-    /// So many earlier appends are unanswered.
+    /// This many earlier appends are unacknowledged.
     Window(usize),
-    /// It has sent the block, and waits for the answer.
+    /// The leader has sent the block and is waiting for the acknowledgement.
     Sent,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub enum Rejection {
-    /// The voter's log differs before the block. The leader goes on from this index.
+    /// The voter's log differs before the block. The leader retries from index `next`.
     LogMismatch {
         leader: ServerId,
         next: Index,

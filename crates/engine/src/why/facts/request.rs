@@ -1,4 +1,4 @@
-//! Facts about a client's request.
+//! Facts about a client's request, and their wording.
 
 use crate::bank::RequestId;
 use crate::base::{Endpoint, Index, ServerId, Time};
@@ -9,28 +9,30 @@ use crate::why::words::{ago, moment, took};
 
 #[derive(Debug)]
 pub enum RequestFact<'a> {
-    /// The attempt that was sent in `sent` had brought no answer when the client sent `retry`. A clause.
+    /// The attempt sent in `sent` was still unanswered when the client sent `retry`. Worded as a
+    /// clause.
     AttemptFailed { id: RequestId, sent: &'a Event, retry: &'a Event, why: AttemptFailure<'a> },
-    /// The reply that the client accepted left this server in `sent`.
+    /// This server sent the reply that the client accepted, in the event `sent`.
     Answered { id: RequestId, server: Endpoint, sent: &'a Event },
-    /// The client heard that a server was busy.
+    /// The client received a "busy" reply from a server.
     Busy { id: RequestId, server: ServerId, heard: &'a Event },
     /// A server has the request in its queue, since this event.
     Queued { id: RequestId, server: ServerId, is_leader: bool, since: Option<&'a Event> },
-    /// A server that the request went to is paused or reaches no majority.
+    /// A server that the request was sent to is paused or cannot reach a majority.
     Stuck { id: RequestId, server: ServerId, has_it: bool, is_paused: bool },
-    /// The request is decided, in a block if it is a transfer, and the client lacks the reply that left
-    /// in `sent`. If that is lost, so are all others. A clause.
+    /// The request is decided (in a block, if it is a transfer), but the reply sent in `sent` has
+    /// not reached the client. If `is_lost`, all other replies were lost too. Worded as a clause.
     ReplyMissing { id: RequestId, height: Option<Index>, sent: &'a Event, is_lost: bool },
-    /// The transfer is committed, and the trace holds no reply. If it is certain, none was sent. A clause.
+    /// The transfer is committed, but the trace holds no reply. If `is_certain`, none was sent.
+    /// Worded as a clause.
     NoReply { id: RequestId, height: Index, is_certain: bool },
-    /// No message has the request, and no server that is up. A clause.
+    /// The request is neither in flight nor at a server that is up. Worded as a clause.
     Nowhere { id: RequestId, is_any_server_down: bool },
-    /// A server received or queued the request in `got`, and does not have it.
+    /// A server received or queued the request in the event `got`, but no longer has it.
     Forgotten { id: RequestId, server: ServerId, got: &'a Event, holding: Holding<'a> },
 }
 
-/// The reason why an attempt had brought no answer. Each cause came before the retry.
+/// The reason why an attempt went unanswered. Every cause precedes the client's retry.
 #[derive(Clone, Copy, Debug)]
 pub enum AttemptFailure<'a> {
     /// The request, or a relay of it, was dropped on its way to a server.
@@ -39,20 +41,20 @@ pub enum AttemptFailure<'a> {
         to: ServerId,
         reason: DropReason,
     },
-    /// The request, or a relay of it, had left in this event and had not been received.
+    /// The request, or a relay of it, was sent in this event and had not arrived yet.
     Undelivered {
         sent: &'a Event,
         to: ServerId,
     },
-    /// A reply left in this event, and was dropped.
+    /// A reply was sent in this event and then dropped.
     ReplyLost(&'a Event),
-    /// A reply left in this event, and had not arrived.
+    /// A reply was sent in this event and had not arrived yet.
     ReplyLate(&'a Event),
-    /// This server's reply was that it is busy.
+    /// This server replied that it was busy.
     Busy(Endpoint, &'a Event),
-    /// The server that had received it went down before anybody answered.
+    /// The server that received the request went down before any reply was sent.
     WentDown(ServerId, &'a Event),
-    /// The server that had received it reached no majority at the event `at`.
+    /// The server that received the request could not reach a majority at the event `at`.
     CutOff {
         server: ServerId,
         at: &'a Event,
@@ -67,10 +69,10 @@ pub enum AttemptFailure<'a> {
     Unknown,
 }
 
-/// The end of a request's stay at a server.
+/// The way in which a server lost a request.
 #[derive(Clone, Copy, Debug)]
 pub enum Holding<'a> {
-    /// It was in the queue when the server went down.
+    /// The request was in the queue when the server went down.
     UntilDown(&'a Event),
     /// The server knew no leader, and its queue was full.
     NoRoom,

@@ -1,4 +1,4 @@
-//! Facts about one server: whether it runs, whom it hears, and whether it is a member.
+//! Facts about one server (up or down, contact with its leader, membership), and their wording.
 
 use crate::action::Action;
 use crate::base::{Membership, ServerId, Span, Term, Time};
@@ -9,33 +9,34 @@ use crate::why::words::{ago, leader_of, moment, took};
 
 #[derive(Debug)]
 pub enum ServerFact<'a> {
-    /// A server has been down since this event, in which it may also have failed to start.
+    /// A server has been down since the event `ended`, which may be a failure to start.
     Down { server: ServerId, down: &'a Down, ended: Option<&'a Event> },
     /// A server went down or failed to start in this event, because of `culprit`.
     WentDown { ended: &'a Event, culprit: Culprit<'a> },
     /// A server has been paused since this time and event.
     Paused { server: ServerId, since: Option<(Time, Option<EventId>)> },
-    /// A server takes another for the leader of its term.
+    /// A server regards `leader` as the leader of its term.
     Follows { server: ServerId, seat: Seat, leader: ServerId, term: Term, contact: Contact<'a> },
-    /// The newest append or snapshot of a leader that reached a server, and its time to the timeout.
+    /// The latest append or snapshot that a server received from a leader, and the time left until
+    /// its election timeout.
     LastHeard { server: ServerId, leader: ServerId, heard: &'a Event, timeout_in: Option<Span> },
     /// The leader that a server followed last.
     Followed { server: ServerId, leader: ServerId, term: Term, began: &'a Event },
     /// A server does not lead this term any more.
     NoLongerLeads { leader: ServerId, term: Term },
-    /// A server has been in its term since this event, which `cause` led to.
+    /// A server has been in its current term since `event`, which resulted from `cause`.
     InTermSince { server: ServerId, event: &'a Event, cause: Option<&'a Event> },
-    /// A committed change removed a server. Its block was mined in `mined`.
+    /// A committed membership change removed a server. The change's block was mined in `mined`.
     Removed {
         server: ServerId,
         members: &'a Membership,
         mined: Option<&'a Event>,
-        /// True if no server in the leader's role sends to it.
+        /// Whether every leader has stopped replicating to the server.
         is_abandoned: bool,
     },
 }
 
-/// A server's place in its own membership.
+/// A server's status according to its own view of the membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Seat {
     Voter,
@@ -46,15 +47,15 @@ pub enum Seat {
 /// The state of the connection from a leader to its follower.
 #[derive(Clone, Copy, Debug)]
 pub enum Contact<'a> {
-    /// A message arrived within an election timeout, and nothing keeps the next from arriving.
+    /// A message arrived within an election timeout, and nothing blocks the next one.
     Hears(&'a Event),
-    /// This message was the last. It is older than that, or something keeps the next from arriving.
+    /// The last message is older than an election timeout, or something blocks the next one.
     Silent(&'a Event),
-    /// The trace has forgotten the last message.
+    /// The last message is no longer in the trace.
     Unknown,
 }
 
-/// The origin of a crash or a stop, with the event of its action.
+/// The origin of a crash or stop, with the event of the action that caused it.
 #[derive(Clone, Copy, Debug)]
 pub enum Culprit<'a> {
     Somebody(&'a Event),
@@ -74,7 +75,7 @@ impl Seat {
         }
     }
 
-    /// Names a follower with this seat.
+    /// Returns the noun phrase for a follower with this status.
     pub fn noun(self) -> &'static str {
         match self {
             Self::Voter => "a follower",
@@ -164,7 +165,7 @@ impl ServerFact<'_> {
 }
 
 impl<'a> Contact<'a> {
-    /// The arrival of the leader's last message.
+    /// Returns the arrival of the leader's last message.
     pub fn message(self) -> Option<&'a Event> {
         match self {
             Self::Hears(heard) | Self::Silent(heard) => Some(heard),

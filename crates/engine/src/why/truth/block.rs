@@ -1,4 +1,4 @@
-//! Checks of the facts about a block.
+//! Checks each [`BlockFact`] against the recorded run.
 
 use super::recording::{action, arrived, reported, sent};
 use super::{Checked, Truth};
@@ -163,7 +163,7 @@ impl Truth<'_> {
         self.past.events.iter().rev().any(applies)
     }
 
-    /// True if a server led, and its commit index passed a block of its log in this event.
+    /// Whether a server was leader and its commit index passed a block of its log in this event.
     fn commits(&self, leader: ServerId, block: &Block, rose: &Event) -> bool {
         let (before, after) = (self.past.before(leader, rose), self.past.after(leader, rose));
         let passed =
@@ -171,7 +171,7 @@ impl Truth<'_> {
         before.leads(before.term) && before.logs(block) && passed
     }
 
-    /// True if a server tells the leader of its present term in this event that it has a block of its log.
+    /// Whether a server acknowledges a block of its log to its current leader in this event.
     fn acknowledges(&self, id: ServerId, block: &Block, event: &Event) -> bool {
         let Some((from, _, Message::AppendEntriesReply(reply))) = sent(event) else { return false };
         let state = self.past.after(id, event);

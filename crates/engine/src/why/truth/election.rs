@@ -1,4 +1,4 @@
-//! Checks of the facts about elections, votes and the end of a leadership.
+//! Checks each [`ElectionFact`] against the recorded run.
 
 use super::recording::{action, arrived, is_majority, reported, sent};
 use super::{Checked, Truth};
@@ -188,14 +188,16 @@ impl Truth<'_> {
         }
     }
 
-    /// True if the sender or the receiver of a message was made to lie, so that replies may be missing.
+    /// Whether the sender or receiver of a message was ever Byzantine, so that replies may be
+    /// missing.
     fn is_lie_between(&self, arrival: &Event) -> bool {
         arrived(arrival).is_some_and(|(from, to, _)| {
             self.past.liars.contains(&from) || self.past.liars.contains(&to)
         })
     }
 
-    /// The reply to a vote request. A server answers every request of a candidate in order, until it goes down.
+    /// Returns the reply to a vote request. Until it goes down, a server answers all of a
+    /// candidate's requests in order.
     fn vote_reply(&self, arrival: &Event) -> Option<(&Event, bool)> {
         let (candidate, voter, _) = arrived(arrival)?;
         let is_start =

@@ -1,8 +1,10 @@
-//! Checks every stated fact against a [`Recording`] of the whole run, at random moments of swarm runs.
+//! Tests that every fact stated by `why` is true, by asking questions at random moments of swarm
+//! (randomized fault) runs and comparing the facts with a [`Recording`].
 //!
-//! The recording holds each server's real state after every turn, which `why` never sees, and the checks
-//! use none of `why`'s searches. Half of the questions are asked of a trace that has forgotten all but
-//! its newest events. `WHY_SEEDS=100..2000` checks other seeds, and `--nocapture` prints the counts.
+//! The recording holds each server's real state after every simulation turn, which `why` never
+//! sees, and the checks share no code with `why`'s searches. Half of the questions use a trace that
+//! has discarded all but its latest events. `WHY_SEEDS=100..2000` checks other seeds, and
+//! `--nocapture` prints the counts.
 
 mod block;
 mod election;
@@ -29,18 +31,18 @@ use std::ops::Range;
 
 const SEEDS: Range<u64> = 0..112;
 
-/// The expected number of evenly spread moments in a run. Up to as many follow right after its faults,
-/// and one follows each step of a repair.
+/// The expected number of evenly spread question times in a run. Up to as many again follow right
+/// after faults, and one follows each step of a repair.
 const MOMENTS: u32 = 25;
 
-/// The kind of a fact, and whether the fact is true.
+/// The result of a check: the fact's kind, and whether the fact is true.
 type Checked = (&'static str, bool);
 
-/// The recording, and the world at the moment of a question.
+/// The ground truth for a question: the recording, and the world at that moment.
 struct Truth<'a> {
     past: &'a Recording,
     world: &'a World,
-    /// The trace that the question is asked of.
+    /// The trace, possibly truncated, from which the question is answered.
     trace: &'a Trace,
 }
 
@@ -68,7 +70,7 @@ fn every_stated_fact_is_true() {
         errors.iter().map(|(kind, (count, first))| format!("{count} × {kind}: {first}")).collect();
     assert!(errors.is_empty(), "false facts:\n{}", errors.join("\n\n"));
     assert!(moments >= 2_000, "only {moments} moments");
-    // Kinds that occur only in a few runs of a hundred are not listed. They are checked all the same.
+    // `KINDS` omits the kinds that occur in only a few runs per hundred. They are still checked.
     let kinds = [
         network::KINDS,
         server::KINDS,
@@ -82,8 +84,8 @@ fn every_stated_fact_is_true() {
     assert!(missing.is_empty(), "never stated: {missing:?}");
 }
 
-/// The rules of a seed's run. The swarm itself damages disks in a quarter of the runs with usual rules,
-/// and lets servers lie in half of the signed ones.
+/// Chooses the rules for a seed. The swarm itself damages disks in a quarter of the runs with
+/// default rules, and makes servers lie in half of the runs with signatures.
 fn rules(seed: u64) -> Rules {
     match seed % 16 {
         3 | 11 => Rules::ALL_ON.with(Rule::Signatures),
@@ -122,7 +124,7 @@ fn check_run(seed: u64, report: &RefCell<Report>) {
     }
 }
 
-/// True for the events after which rare states last only briefly.
+/// Whether an event starts a rare, short-lived state that is worth asking about at once.
 fn is_fault(event: &Event) -> bool {
     matches!(
         event.what,
@@ -198,7 +200,7 @@ fn questions(truth: &Truth<'_>, rng: &mut Rng) -> Vec<Question> {
 }
 
 impl Truth<'_> {
-    /// True if the trace has an excuse for not being able to tell.
+    /// Whether the trace has discarded events, which justifies a "cannot tell".
     fn has_forgotten(&self) -> bool {
         self.trace.forgotten() > 0
     }

@@ -1,4 +1,4 @@
-//! Checks of the facts about links and messages.
+//! Checks each [`NetworkFact`] against the recorded run.
 
 use super::recording::action;
 use super::{Checked, Truth};
@@ -181,7 +181,8 @@ impl Truth<'_> {
         }
     }
 
-    /// True if a change happened as it says, and the links had a property from then until an event.
+    /// Whether a change really happened, and `holds` was true of the links from then to the event
+    /// `until`.
     fn holds_since(
         &self,
         change: LinkChange<'_>,

@@ -1,4 +1,5 @@
-//! A whole run: every event, and the real state of each server and link after every turn.
+//! The ground truth of a run: every event, and the real state of each server and link after every
+//! simulation turn.
 
 use crate::bank::RequestId;
 use crate::base::{Endpoint, Hash, Index, Map, Membership, MessageId, ServerId, Set, Term};
@@ -13,7 +14,7 @@ use std::rc::Rc;
 
 pub struct Recording {
     pub events: Vec<Event>,
-    /// The turn of each event.
+    /// The simulation turn in which each event happened.
     turns: Vec<u64>,
     /// Each server's states, with the turn that led to each.
     states: Map<ServerId, Vec<(u64, State)>>,
@@ -21,19 +22,19 @@ pub struct Recording {
     channels: Vec<(EventId, Channel)>,
     /// The event in which the original of each message was sent.
     originals: Map<MessageId, EventId>,
-    /// The events of all copies of a message, by the event in which it was sent.
+    /// The events of all copies of a message, keyed by the event that sent the original.
     copies: Map<EventId, Vec<EventId>>,
     /// The first turn in which any server's commit index covered a block, and that server.
     pub commits: Map<Hash, (u64, ServerId)>,
-    /// The memberships that were ever committed, by the height of their block.
+    /// The memberships that were ever committed, keyed by the index of their block.
     pub memberships: Map<Index, Membership>,
     /// The first turn after which a block was on a server's disk.
     pub first_saved: Map<(Hash, ServerId), u64>,
-    /// The servers that were ever made to lie.
+    /// The servers that were ever Byzantine.
     pub liars: Set<ServerId>,
 }
 
-/// A server and its machine. The fields of the process are empty while it is down.
+/// A server's memory and disk. The in-memory fields have default values while it is down.
 #[derive(Default)]
 pub struct State {
     /// `None` while it is down.
@@ -104,7 +105,7 @@ impl State {
         self.disk.get(format!("block/{height}").as_str()).map(|text| &**text)
     }
 
-    /// The height of the snapshot on its disk.
+    /// Returns the index of the snapshot on the server's disk.
     pub fn stored_base(&self) -> Option<Index> {
         let snapshot: serde_json::Value = serde_json::from_str(self.disk.get("snapshot")?).ok()?;
         snapshot["value"]["block"]["height"].as_u64().map(Index)
@@ -224,12 +225,12 @@ impl Recording {
         self.turns[event.id.0 as usize - 1]
     }
 
-    /// The events after this one.
+    /// Returns the events after this one.
     pub fn since(&self, event: &Event) -> &[Event] {
         &self.events[event.id.0 as usize..]
     }
 
-    /// The events strictly between two.
+    /// Returns the events strictly between two.
     pub fn between(&self, first: &Event, last: &Event) -> &[Event] {
         self.events.get(first.id.0 as usize..last.id.0 as usize - 1).unwrap_or_default()
     }
@@ -238,12 +239,12 @@ impl Recording {
         self.at_turn(id, u64::MAX)
     }
 
-    /// A server's state before the turn of an event.
+    /// Returns a server's state before the turn of an event.
     pub fn before(&self, id: ServerId, event: &Event) -> &State {
         self.at_turn(id, self.turn(event) - 1)
     }
 
-    /// A server's state after the turn of an event.
+    /// Returns a server's state after the turn of an event.
     pub fn after(&self, id: ServerId, event: &Event) -> &State {
         self.at_turn(id, self.turn(event))
     }
@@ -259,7 +260,8 @@ impl Recording {
         &states[states.partition_point(|(since, _)| *since <= turn) - 1].1
     }
 
-    /// A server's states from the turn of an event on, and before the turn of another if one is given.
+    /// Iterates over a server's states from the turn of `from` up to, but excluding, that of
+    /// `until`.
     pub fn states(
         &self,
         id: ServerId,
@@ -275,27 +277,27 @@ impl Recording {
             .map(|(_, state)| state)
     }
 
-    /// The links just after an event.
+    /// Returns the state of the links just after an event.
     pub fn channel_at(&self, event: EventId) -> &Channel {
         &self.channels[self.channels.partition_point(|(since, _)| *since <= event) - 1].1
     }
 
-    /// The states of the links from an event on, each with the action that led to it.
+    /// Returns the states of the links from an event on, each with the action that led to it.
     pub fn channels_from(&self, event: EventId) -> &[(EventId, Channel)] {
         &self.channels[self.channels.partition_point(|(since, _)| *since <= event) - 1..]
     }
 
-    /// The event in which the original of a message's event was sent.
+    /// Returns the event that sent the original of the message in `event`.
     pub fn original(&self, event: &Event) -> EventId {
         self.originals[&event.what.passage().expect("the event is about a message").message]
     }
 
-    /// The events of all copies of the message that an event is about.
+    /// Iterates over the events of all copies of the message in `event`.
     pub fn copies(&self, event: &Event) -> impl Iterator<Item = &Event> {
         self.copies[&self.original(event)].iter().map(|id| self.event(*id))
     }
 
-    /// The first arrival of any copy of a message.
+    /// Returns the first arrival of any copy of a message.
     pub fn arrival(&self, sent: &Event) -> Option<&Event> {
         self.copies(sent).find(|event| matches!(event.what, EventKind::Arrived(_)))
     }
@@ -312,7 +314,7 @@ impl Recording {
     }
 }
 
-/// The sender, receiver and content of a message between servers.
+/// Returns the sender, receiver and content of a Raft message.
 pub fn raft(passage: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)> {
     match (passage.from, passage.to, &*passage.packet) {
         (Endpoint::Server(from), Endpoint::Server(to), Packet::Raft(message, _)) => {
@@ -330,7 +332,7 @@ pub fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
     if let EventKind::Arrived(passage) = &event.what { raft(passage) } else { None }
 }
 
-/// The fact that this server reported in an event.
+/// Returns the fact that this server reported in an event, if any.
 pub fn reported(event: &Event, id: ServerId) -> Option<&Fact> {
     match &event.what {
         EventKind::Server(server, fact) if *server == id => Some(fact),

@@ -1,4 +1,4 @@
-//! Checks of the facts about a block's way from a leader to a voter.
+//! Checks each [`ReplicationFact`] against the recorded run.
 
 use super::recording::{arrived, reported, sent};
 use super::{Checked, Truth};

@@ -1,4 +1,4 @@
-//! Checks of the facts about a client's request.
+//! Checks each [`RequestFact`] against the recorded run.
 
 use super::network::is_broken;
 use super::recording::is_majority;
@@ -246,7 +246,7 @@ fn request_in(packet: &Packet) -> Option<RequestId> {
     }
 }
 
-/// The verdict of the reply to a request that was sent in this event.
+/// Returns the verdict, if this event sends a reply to the request.
 fn verdict(event: &Event, id: RequestId) -> Option<Verdict> {
     let EventKind::Sent(Envelope { packet, .. }) = &event.what else { return None };
     match &**packet {

@@ -1,4 +1,4 @@
-//! Checks of the facts about one server and its disk.
+//! Checks each [`ServerFact`] and [`DiskFact`] against the recorded run.
 
 use super::recording::{action, arrived, is_majority, reported};
 use super::{Checked, Truth};
@@ -233,7 +233,8 @@ impl Truth<'_> {
         }
     }
 
-    /// Asks a copy of a server for its vote in a later term, for a log that ends at `last_log`.
+    /// Whether a copy of the server grants its vote, in a later term, to a log that ends at
+    /// `last_log`.
     fn gets_vote(&self, id: ServerId, last_log: Position) -> bool {
         let mut raft = self.world.server(id).expect("it is up").raft().clone();
         let candidate = ServerId::new(id.number() % 9 + 1).expect("it is from 1 to 9");
