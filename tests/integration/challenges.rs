@@ -1,17 +1,17 @@
-//! Looks for solutions of the challenges that take fewer deeds than the one in the file.
+//! Checks that each challenge's reference solution is minimal.
 //!
-//! The page tells who succeeds with how few deeds it can be done. That is the length of the solution in
-//! the challenge's file, and these tests keep it short: none of its deeds can be left out, and a search
-//! finds none that is shorter. What it finds belongs into the file.
+//! The page tells a successful reader how few actions suffice, and takes that number from the
+//! solution in the challenge's file. These tests check that no action of it can be omitted, and
+//! search for a shorter one. If they find one, put it into the file.
 //!
-//! The search tries every deed that has a button on the page, at each moment at which a player would
-//! notice something: at once, whenever a server's role, term or log changes or a client has an answer
-//! ([`Beat`]), and after [`TICK`] if nothing does. After the last deed it waits for [`PATIENCE`]. So what it
-//! proves is that no shorter solution acts at such moments. One that needs a moment in between, or more
-//! patience, is not found.
+//! The search tries every action that has a button on the page, at each moment when a player would
+//! notice something: immediately, whenever the [`VisibleState`] changes, and after [`TICK`] if it
+//! does not. After the last action it waits for [`FINAL_WAIT`]. It therefore misses solutions that
+//! must act between such moments, or that take longer.
 //!
-//! Here it looks for single deeds. `DEEDS=2 cargo test --release --test integration challenges` looks for two as well,
-//! `MOMENTS=1` only for deeds that are all done at once, and `CHALLENGE=two_cables` at one challenge alone.
+//! By default it searches for single actions. `DEEDS=2 cargo test --release --test integration
+//! challenges` also searches for pairs, `MOMENTS=1` only for simultaneous actions, and
+//! `CHALLENGE=two_cables` in one challenge.
 
 use raftbank::base::{ServerId, Span};
 use raftbank::raft::Role;
@@ -23,16 +23,16 @@ use raftbank::sim::{Action, Simulation, World};
 use std::fs;
 use std::path::Path;
 
-/// At how many moments after a deed the search tries the next one.
+/// The number of moments after an action at which the search tries the next one.
 const MOMENTS: usize = 8;
 
-/// How long it waits for the next moment while nothing changes.
+/// The time between moments while nothing visible changes.
 const TICK: Span = Span::ms(300);
 
-/// How long a solution waits for what a deed that is left out would have brought about.
+/// The time limit for a solution's waits once one of its actions is omitted.
 const SHORT_WAIT: Span = Span::ms(700);
 
-/// How long the search waits after the last deed.
+/// The time that the search waits after the last action.
 const PATIENCE: Span = Span::secs(6);
 
 fn scenario(entry: &Entry) -> Scenario {
@@ -69,7 +69,7 @@ fn no_deed_of_a_solution_can_be_left_out() {
             for (at, (line, statement)) in statements.iter().enumerate() {
                 let statement = match statement {
                     _ if at == left_out => continue,
-                    // What the solution waits for may not come about now.
+                    // The awaited condition may never come true now.
                     Statement::RunUntil { condition, within } if at > solution => {
                         let (condition, within) = (condition.clone(), SHORT_WAIT.min(*within));
                         &Statement::RunUntil { condition, within }
@@ -88,7 +88,7 @@ fn no_deed_of_a_solution_can_be_left_out() {
     });
 }
 
-/// Somebody who does what the hint says, where the written solution goes another way.
+/// Covers the hints that suggest something other than the reference solution.
 #[test]
 fn following_a_hint_reaches_the_goal() {
     for (name, actions) in [
@@ -109,7 +109,7 @@ fn following_a_hint_reaches_the_goal() {
     }
 }
 
-/// The reader may have used any server, so the praise names only those that the goal names.
+/// The reader may have used any server, so the success message may name only those in the goal.
 #[test]
 fn success_does_not_describe_one_solution() {
     each(|entry| {
@@ -137,7 +137,7 @@ fn no_shorter_solution_is_found() {
         let simulation = replay.into_simulation();
         let attempt = Attempt::begin(challenge.goal, simulation.world());
         let begun = Trial { simulation, past: challenge.past, attempt };
-        // Without any deed, the goal stays out of reach for all the time that there is.
+        // Doing nothing must not reach the goal within the time limit.
         if begun.clone().succeeds_within(begun.attempt.goal().within) {
             return Err("nothing has to be done".to_owned());
         }
@@ -147,7 +147,7 @@ fn no_shorter_solution_is_found() {
     });
 }
 
-/// A world in which somebody tries to reach the goal.
+/// A node of the search: a simulation and the attempt at its goal.
 #[derive(Clone)]
 struct Trial {
     simulation: Simulation,
@@ -156,8 +156,8 @@ struct Trial {
 }
 
 impl Trial {
-    /// Deeds that reach the goal, with the moments at which they are done. What is done at the same moment
-    /// as the deed before is tried in one order only.
+    /// Searches for this many actions that reach the goal, and returns them with their times.
+    /// Simultaneous actions are tried in only one order.
     fn search(&self, deeds: usize, moments: usize, before: &str) -> Option<Vec<String>> {
         let mut trial = self.clone();
         for moment in 0..moments {
@@ -185,7 +185,7 @@ impl Trial {
         None
     }
 
-    /// Lets time pass until a player would notice something, or for a while.
+    /// Advances until the visible state changes, or for one [`TICK`].
     fn go_to_next_moment(&mut self) {
         let before = Beat::of(self.simulation.world());
         let until = self.simulation.world().now() + TICK;
@@ -199,7 +199,7 @@ impl Trial {
         self.look();
     }
 
-    /// Lets time pass; true once the goal is reached.
+    /// Advances by at most `span`, and returns whether the goal was reached.
     fn succeeds_within(&mut self, span: Span) -> bool {
         let limit = self.simulation.world().now() + span;
         while *self.attempt.outcome() == Outcome::Open && self.simulation.step_by(limit) {
@@ -218,8 +218,8 @@ impl Trial {
     }
 }
 
-/// What a player notices: each server's role, term, last block and last final block, and how many answers
-/// each client waits for.
+/// The state that a player can see: each server's role, term, last index and commit index, and each
+/// client's number of pending requests.
 #[derive(PartialEq)]
 struct Beat(Vec<Option<(Role, u64, u64, u64)>>, Vec<usize>);
 
@@ -233,7 +233,8 @@ impl Beat {
     }
 }
 
-/// What the page has a button for, without what would change nothing.
+/// Lists the actions that the page has buttons for, omitting link changes that would have no
+/// effect.
 fn possible(world: &World) -> Vec<Action> {
     let cuts: Vec<String> =
         world.channel().cuts().map(|(from, to)| format!("{from} -> {to}")).collect();
@@ -254,7 +255,7 @@ fn possible(world: &World) -> Vec<Action> {
             texts.push(format!("link {link} delay=150ms-150ms"));
         }
     }
-    // Each way to cut the network in two; S1 stands in the first part.
+    // Every partition into two groups, with S1 in the first.
     for part in 1..1_usize << (servers.len() - 1) {
         let is_there = |place: usize| place > 0 && part >> (place - 1) & 1 == 1;
         let side = |there: bool| {

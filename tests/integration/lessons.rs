@@ -1,4 +1,5 @@
-//! Plays every lesson, challenge and the tour as somebody reads them, and checks what they say.
+//! Plays the tour and every lesson and challenge, and checks their expectations, structure and
+//! length.
 
 mod truth;
 
@@ -9,14 +10,14 @@ use raftbank::sim::run::link;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The most words of a sentence, and of a caption, which is read from ten metres.
+/// The word limits for a sentence, and for a caption, which must be legible on a projector.
 const SENTENCE_WORDS: usize = 20;
 const CAPTION_WORDS: usize = 9;
 
-/// Room for the page's own address in a link.
+/// The space reserved for the page's own address in a link.
 const ADDRESS: usize = 200;
 
-/// Where the library's files are.
+/// Returns the folder of the library's files.
 fn library() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/scenario/library")
 }
@@ -26,7 +27,7 @@ fn scenario(entry: &Entry) -> Scenario {
     Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", entry.name))
 }
 
-/// Checks each entry, and names all that fail.
+/// Runs a check on every library entry, and reports all failures together.
 fn each(check: impl Fn(&'static Entry, &Scenario) -> Result<(), String>) {
     let failures: Vec<String> = LIBRARY
         .iter()
@@ -42,8 +43,9 @@ fn told(scenario: &Scenario) -> Result<PreparedLesson, String> {
     prepare_lesson(scenario).map_err(|error| error.to_string())
 }
 
-/// What a sentence claims stands below it as `expect`, and playing it checks that: also that each
-/// wait ends, that one answer is right, and that a solution reaches its goal.
+/// Each sentence's claim follows it as an `expect`, which playing the lesson checks. Playing also
+/// checks that each wait ends, that exactly one answer is right, and that a solution reaches its
+/// goal.
 #[test]
 fn every_lesson_is_true_and_complete() {
     each(|entry, scenario| {
@@ -86,7 +88,7 @@ fn no_sentence_is_long() {
         let mut said = vec![(entry.summary, SENTENCE_WORDS)];
         for (_, statement) in scenario.statements() {
             match statement {
-                // What stands large above the picture is short as a whole.
+                // Text shown in large type above the diagram is limited as a whole.
                 Statement::Step(words) | Statement::Know(words) => {
                     said.push((words, SENTENCE_WORDS));
                 }
@@ -105,7 +107,7 @@ fn no_sentence_is_long() {
     });
 }
 
-/// Seeds, steps and all: the run is an ordinary one, and has its text.
+/// A lesson's run, even after a seed search, is an ordinary run that can be exported.
 #[test]
 fn the_text_of_every_run_plays_to_the_same_run() {
     each(|entry, scenario| {

@@ -1,11 +1,11 @@
-//! Plays, for each rule of the engine, a scenario that needs it.
+//! Shows that each of the engine's rules is necessary, with a scenario that fails without it.
 //!
-//! Each is a file in `tests/data/rules`, named after the rule that it switches off, and is played twice.
-//! As it stands, the promise that the rule defends must be broken just as the file says; for a rule that
-//! defends progress, what the clients ask must be left unanswered. Then the very same deeds are
-//! done with the rule on, at the same moments, and nothing may be broken or left unanswered.
+//! Each scenario is a file in `tests/data/rules`, named after the rule that it switches off, and is
+//! played twice. With the rule off, the invariant that the rule protects must be violated as the
+//! file says; for a liveness rule, requests must stay unanswered. Then the same actions are
+//! repeated with the rule on, and nothing may be violated or left unanswered.
 //!
-//! `UPDATE=1 cargo test --test integration rules` writes what came of a scenario into its file.
+//! `UPDATE=1 cargo test --test integration rules` rewrites the transcripts in the files.
 
 use raftbank::base::{Rule, Rules};
 use raftbank::check::RuleEffect;
@@ -13,7 +13,7 @@ use raftbank::scenario::{Condition, Player, Scenario, Statement, play_exactly};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// How long the clients may wait for their answers after the deeds of a scenario.
+/// The wait for pending requests after a scenario's last action.
 const PATIENCE: &str = "run until all answered within 60s";
 
 #[test]
@@ -42,7 +42,7 @@ fn prove(rule: Rule) -> Result<(), String> {
     with(rule, &scenario)
 }
 
-/// With the rule off: all goes as the file says.
+/// Checks that the scenario, with the rule off, matches its file.
 fn without(rule: Rule, scenario: &Scenario, text: &str) -> Result<(), String> {
     let (outputs, simulation) =
         play_exactly(scenario).map_err(|error| format!("{rule}: {error}"))?;
@@ -70,10 +70,10 @@ fn expects_broken(scenario: &Scenario) -> bool {
     scenario.statements().any(|(_, it)| matches!(it, Statement::Expect(Condition::Broken(_))))
 }
 
-/// With the rule on: the same deeds break nothing, and all is answered in the end.
+/// Checks that with the rule on, the same actions violate nothing and every request is answered.
 ///
-/// What the file waits for and expects need not come about now. Waiting for it then takes as long
-/// as it may take. Where a rule defends progress, some expectation of a standstill must not.
+/// The file's waits and expectations may fail now; a failed wait simply takes its full time. For a
+/// liveness rule, at least one expectation of a stall must fail.
 fn with(rule: Rule, scenario: &Scenario) -> Result<(), String> {
     let mut player: Option<Player> = None;
     let mut unmet = 0;

@@ -1,8 +1,8 @@
-//! Plays every scenario in `tests/data/scenarios`, in the library's archive and in
-//! `tests/data/why`, and compares what came of it with what its file says.
+//! Plays every scenario in `tests/data/scenarios`, `tests/data/why` and the library's archive, and
+//! compares its transcript with the one in the file.
 //!
-//! `UPDATE=1 cargo test --test integration scenarios` writes what came of it into the files instead. Accept
-//! only a change that you can explain.
+//! `UPDATE=1 cargo test --test integration scenarios` rewrites the transcripts instead. Accept only
+//! a change that you can explain.
 
 use raftbank::scenario::{Scenario, ScenarioError, play_exactly};
 use std::fmt::Write;
@@ -19,8 +19,9 @@ fn every_scenario_goes_as_its_file_says() {
     assert!(failures.is_empty(), "{} failed:\n\n{}", failures.len(), failures.join("\n\n"));
 }
 
-/// Balance checks that a server can never answer must not take its room for ever, nor may a client
-/// go on trusting a server that does not serve it. It takes more of them than fit into a file.
+/// Balance checks that a server can never answer must not fill its queue for ever, and a client
+/// must not keep using a server that does not serve it. This takes too many requests for a scenario
+/// file.
 #[test]
 fn a_server_that_cannot_confirm_balances_starves_nobody() {
     const REMOVED: &str = "members S2-S3-S4\nrun until members S2-S3-S4";
@@ -49,7 +50,7 @@ fn a_server_that_cannot_confirm_balances_starves_nobody() {
     }
 }
 
-/// Plays one file. The error says what is wrong, with its place in the file.
+/// Plays one file. The error names the file and the position of the failure.
 fn played(file: &Path, update: bool) -> Result<(), String> {
     let name = file.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap_or(file).display();
     let text = fs::read_to_string(file).map_err(|error| format!("{name}: {error}"))?;
@@ -70,7 +71,7 @@ fn played(file: &Path, update: bool) -> Result<(), String> {
     ))
 }
 
-/// The lines that differ, between those at the beginning and the end that do not.
+/// Returns a minimal diff: the lines between the common prefix and the common suffix.
 fn difference(expected: &str, actual: &str) -> String {
     let (expected, actual): (Vec<_>, Vec<_>) =
         (expected.lines().collect(), actual.lines().collect());

@@ -1,7 +1,7 @@
-//! What 'Why?' answers, held against the world: everything is asked about everything, at random
-//! moments of random runs, and what an answer claims must be so.
+//! Checks the answers of "Why?" against the world: asks every question at random moments of random
+//! runs, and verifies each answer's claim, evidence and remedies.
 //!
-//! Whole answers are in `tests/data/why`, and played with the scenarios.
+//! The full text of sample answers is in `tests/data/why`, which `scenarios.rs` plays.
 
 use raftbank::bank::RequestId;
 use raftbank::base::random::stream;
@@ -16,10 +16,10 @@ use raftbank::trace::{DiskRecord, Event, EventId, EventKind, Trace};
 use raftbank::why::{Answer, Claim, Question, Reason, Remedy, answer};
 use rand::RngExt;
 
-/// How many runs are looked at.
+/// The number of random runs.
 const RUNS: u64 = 60;
 
-/// At how many moments of each, about.
+/// The approximate number of moments per run at which questions are asked.
 const MOMENTS: u64 = 20;
 
 #[test]
@@ -28,7 +28,7 @@ fn what_is_answered_is_so() {
     for seed in 0..RUNS {
         given.extend(look_into(seed, Rules::ALL_ON));
     }
-    // So many runs give every kind of answer.
+    // This many runs produce every kind of claim.
     let kinds = [
         "nothing",
         "no_leader",
@@ -49,7 +49,7 @@ fn what_is_answered_is_so() {
     assert_eq!(given, kinds.map(str::to_owned).into());
 }
 
-/// Without a rule promises break, but whoever asks is still answered.
+/// With a rule off, invariants may be violated, but every question must still get an answer.
 #[test]
 fn whatever_breaks_there_is_an_answer() {
     for (seed, rule) in Rule::ALL.into_iter().enumerate() {
@@ -57,7 +57,7 @@ fn whatever_breaks_there_is_an_answer() {
     }
 }
 
-/// Asks at random moments of one run. Returns the kinds of answers that were given.
+/// Checks the answers at random moments of one run. Returns the kinds of claims that occurred.
 fn look_into(seed: u64, rules: Rules) -> Set<String> {
     let mut given = Set::new();
     let run = swarm::sample(seed, rules);
@@ -91,7 +91,7 @@ fn look_into(seed: u64, rules: Rules) -> Set<String> {
     }
 }
 
-/// Everything that can be asked, about what is there and a little beyond.
+/// Lists questions about every server, vote, recent block and request, and some that do not exist.
 fn questions(world: &World) -> Vec<Question> {
     let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
     let mut questions = vec![Question::NoLeader];
@@ -118,7 +118,7 @@ fn questions(world: &World) -> Vec<Question> {
     questions
 }
 
-/// What an answer says that is not so.
+/// Returns the first defect of an answer, if it has one.
 fn wrong(simulation: &Simulation, answer: &Answer, ruled: bool) -> Option<String> {
     untrue(simulation, &answer.claim)
         .filter(|_| ruled)
@@ -127,7 +127,7 @@ fn wrong(simulation: &Simulation, answer: &Answer, ruled: bool) -> Option<String
         .or_else(|| (!answer.headline.ends_with('.')).then(|| "no sentence".to_owned()))
 }
 
-/// A fault of the network that an answer tells as present, although there is none of its kind.
+/// Finds a network fault that an answer describes as current although none of its kind exists.
 fn blames_what_is_over(world: &World, text: &str) -> Option<String> {
     let channel = world.channel();
     let (is_divided, has_cuts) = (channel.groups().is_some(), channel.cuts().next().is_some());
@@ -221,7 +221,7 @@ fn knows_committed(world: &World, height: Index, hash: Hash) -> bool {
     })
 }
 
-/// Counted again, from the texts on the disks: the voters that hold a block.
+/// Finds the voters that hold a block, independently of `why`, by reading their disks.
 fn holders(world: &World, height: Index, hash: Hash) -> Set<ServerId> {
     let latest = world.leaders().map(|server| server.raft().term()).max();
     let servers = || world.nodes().filter_map(|(_, node)| node.server());
@@ -244,14 +244,14 @@ fn holders(world: &World, height: Index, hash: Hash) -> Set<ServerId> {
     nodes.map(|(id, _)| id).collect()
 }
 
-/// True if a request waits, false if it is answered.
+/// Whether a request is pending; `None` if it is unknown.
 fn status(world: &World, id: RequestId) -> Option<bool> {
     let requests = world.client(id.client)?.requests();
     let state = requests.iter().find(|state| state.request.id == id)?;
     Some(state.status == Status::Pending)
 }
 
-/// A reason that rests on an event which the trace does not have, or that says nothing.
+/// Finds a reason that cites an event missing from the trace, or that is not a sentence.
 fn baseless(trace: &Trace, reason: &Reason) -> Option<String> {
     let unknown = reason.moments.iter().find(|moment| trace.get(**moment).is_none());
     let wrong = match unknown {
@@ -262,7 +262,7 @@ fn baseless(trace: &Trace, reason: &Reason) -> Option<String> {
     wrong.or_else(|| reason.because.iter().find_map(|reason| baseless(trace, reason)))
 }
 
-/// A remedy that cannot be carried out, or does not help.
+/// Returns why a remedy cannot be applied or does not help, if so.
 fn useless(world: &World, remedy: &Remedy) -> Option<String> {
     let mut after = world.clone();
     for action in &remedy.actions {
@@ -282,7 +282,7 @@ fn useless(world: &World, remedy: &Remedy) -> Option<String> {
     (!helps).then(|| "it does not help".to_owned())
 }
 
-/// A page that is open for a day forgets how its blocks came about, and says so.
+/// In a long session the trace discards old events, and answers must say so.
 #[test]
 fn what_the_trace_has_forgotten_is_said() {
     let text = include_str!("../data/why/lost_reply.txt");

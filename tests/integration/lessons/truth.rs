@@ -1,4 +1,5 @@
-//! What `expect` cannot check: that a lesson's words fit its run, and that it teaches the paper's Raft.
+//! Checks what `expect` lines cannot: that a lesson's text matches its run, and that it teaches
+//! Raft as the paper describes it.
 
 use super::{each, scenario, told};
 use raftbank::base::{Endpoint, Rule, Rules};
@@ -7,7 +8,7 @@ use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
 use raftbank::scenario::{Playback, Scenario, Statement, View, prose};
 use raftbank::sim::{Action, Simulation};
 
-/// Everything that the reader can be told.
+/// Returns all of a scenario's text for the reader.
 fn sentences(scenario: &Scenario) -> Vec<&str> {
     use Statement::{Answer, Because, Caption, Goal, Hint, Know, Predict, Step, Success, Title};
     let said = scenario.statements().filter_map(|(_, statement)| match statement {
@@ -35,12 +36,12 @@ fn broken(playback: &Playback) -> Vec<Property> {
     replayed(playback).checkers().violations().map(|it| it.property).collect()
 }
 
-/// The rules that are off, apart from the two extensions that the paper's Raft lacks.
+/// Returns the rules that are off, apart from the two extensions that the paper's Raft lacks.
 fn lacking(rules: Rules) -> Vec<Rule> {
     rules.off().filter(|rule| ![Rule::PreVote, Rule::CheckQuorum].contains(rule)).collect()
 }
 
-/// The rule that a lesson of the chapter on rules is named after.
+/// Returns the rule that a lesson in the rules chapter is named after.
 fn rule_of(entry: &Entry) -> Option<Rule> {
     let rule = entry.name.replace('_', "-").parse().ok();
     rule.filter(|_| entry.chapter == Chapter::Rules)
@@ -104,7 +105,7 @@ fn a_rule_is_said_to_be_on_only_while_it_is() {
 #[test]
 fn a_lesson_names_each_extension_that_it_uses() {
     each(|entry, scenario| {
-        // A challenge is played in the bank of the page, with all that it has.
+        // Challenges use the page's default cluster, with all of its extensions.
         if entry.chapter == Chapter::Challenges {
             return Ok(());
         }
@@ -116,7 +117,7 @@ fn a_lesson_names_each_extension_that_it_uses() {
             let hands_over = events.any(|it| it.to_string().contains("hands its leadership over"));
             let uses = [
                 ("pre-vote", rules.is_on(Rule::PreVote)),
-                // The lesson on pre-vote switches off nothing else, and no leader is left alone in it.
+                // The pre-vote lesson keeps check-quorum on, but never isolates a leader.
                 ("check-quorum", rules.is_on(Rule::CheckQuorum) && entry.name != "pre_vote"),
                 ("signature", rules.is_on(Rule::Signatures)),
                 ("leadership transfer", hands_over),
@@ -173,7 +174,7 @@ fn whoever_a_sentence_names_is_in_the_spotlight() {
     });
 }
 
-/// The reader does not see what happens between two steps, so one of them must say it.
+/// The reader does not see what happens between two steps, so the second must mention it.
 #[test]
 fn crashes_restarts_and_payments_between_steps_are_announced() {
     each(|_, scenario| {

@@ -1,4 +1,6 @@
-//! Conditions that a scenario can wait for or expect.
+//! The conditions that a scenario can wait for or assert, with their parser and text form.
+//!
+//! They are evaluated in [`evaluate`](super::evaluate).
 
 use super::ScenarioError;
 use crate::action::cursor::Cursor;
@@ -9,99 +11,99 @@ use crate::base::{AccountId, ClientId, Index, Membership, ServerId, Term};
 use crate::check::Property;
 use std::fmt;
 
-/// A statement about a world that is true or false at each moment.
+/// A predicate on a world and its [`Past`](super::Past).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
-    /// `not …`: the opposite.
+    /// `not …`: negation.
     Not(Box<Condition>),
-    /// `… and …`: all of these at once.
+    /// `… and …`: conjunction.
     All(Vec<Condition>),
-    /// `… or …`: any of these. `and` binds closer.
+    /// `… or …`: disjunction. `and` binds more tightly.
     Any(Vec<Condition>),
-    /// `a leader`: a server that is up leads, and no other is in a later term.
+    /// `a leader`: a server that is up is leader, and no other is in a later term.
     Leader,
     /// `no leader`: the opposite of `a leader`.
     NoLeader,
-    /// `all answered`: no client waits for an answer.
+    /// `all answered`: no client has a pending request.
     AllAnswered,
     /// `all agree`: all members that are up have the same log and know that all of it is committed.
     AllAgree,
     /// `quiet`: all clients are answered and all servers agree.
     Quiet,
-    /// `members S1-S2-S3 learners S4`: the cluster has these members, and the block that made them
-    /// members is committed.
+    /// `members S1-S2-S3 learners S4`: this is the cluster's membership, and it is committed.
     Members(Membership),
     /// `total 20`: the sum of all accounts.
     Total(u64),
-    /// `Alice 6`: the balance of an account by the longest committed chain.
+    /// `Alice 6`: the balance of an account according to the longest committed chain.
     Balance(AccountId, u64),
-    /// `Alice answered`: the client waits for no answer.
+    /// `Alice answered`: the client has no pending request.
     Answered(ClientId),
     /// `Alice retries`: the client has resent a request that is still unanswered.
     Retries(ClientId),
-    /// `Alice #1 committed`: the fate of one request.
+    /// `Alice #1 committed`: the status of one request.
     Request(RequestId, Fate),
-    /// `broken "Election Safety"`: a judge has found this promise broken. This can only occur in
-    /// runs with a rule switched off.
+    /// `broken "Election Safety"`: a checker has found this invariant violated. That requires a
+    /// rule that is switched off, or a lying server.
     Broken(Property),
     /// `S1 leads`: the state of one server.
     Server(ServerId, ServerState),
 }
 
-/// What became of a request.
+/// The status of a request, as a condition tests it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// `pending`: it waits for its answer.
+    /// `pending`: unanswered.
     Pending,
-    /// `retries`: it waits, and was sent more than once.
+    /// `retries`: unanswered, and sent more than once.
     Retries,
-    /// `answered`, whatever the answer.
+    /// `answered`: answered in any way.
     Answered,
-    /// `committed`, in a block.
+    /// `committed`: committed in a block.
     Committed,
-    /// `refused`, for whatever reason.
+    /// `refused`: refused for any reason.
     Refused,
-    /// `balance 6`: it was answered with this balance.
+    /// `balance 6`: answered with this balance.
     Balance(u64),
 }
 
-/// The state of a server. Of a server that is down, only the length of its last chain is known.
+/// A condition on one server. While the server is down, only `Down`, `Mined`, `Dropped` and
+/// `Convicted` can hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerState {
     /// `up`.
     Up,
-    /// `down`, crashed or stopped.
+    /// `down`: crashed or stopped.
     Down,
-    /// `leads`: it believes that it leads.
+    /// `leads`: the server believes that it is leader.
     Leads,
-    /// `campaigns`: it asks for votes or pre-votes.
+    /// `campaigns`: the server is requesting votes or pre-votes.
     Campaigns,
     /// `follows S2`.
     Follows(ServerId),
-    /// `term 3`: this is its term.
+    /// `term 3`: the server is in this term.
     Term(Term),
-    /// `voted S2`: it voted for this server in its term.
+    /// `voted S2`: the server voted for S2 in its current term.
     Voted(ServerId),
-    /// `commits 3`: its commit height is this or higher.
+    /// `commits 3`: the commit index is at least this.
     Commits(Index),
-    /// `has 2`: its log reaches this height.
+    /// `has 2`: the log reaches this index.
     Has(Index),
-    /// `log 2`: its log ends at this height.
+    /// `log 2`: the log ends at this index.
     Log(Index),
-    /// `mined 2`: it has mined a block of this height in this run.
+    /// `mined 2`: the server has mined a block at this index in this run.
     Mined(Index),
-    /// `dropped 2`: it has dropped a block of this height in favour of another leader's.
+    /// `dropped 2`: the server has discarded a block at this index in favour of another leader's.
     Dropped(Index),
-    /// `mining`: it is searching for a nonce.
+    /// `mining`: the server is searching for a nonce.
     Mining,
-    /// `convicted`: its signatures prove that it has lied.
+    /// `convicted`: the server's signatures prove that it has lied.
     Convicted,
 }
 
-/// How many `not`s may be nested. Evaluating, printing and dropping a condition all recurse.
+/// The maximum nesting of `not`. Evaluating, printing and dropping a condition all recurse.
 const MAX_NESTING: usize = 100;
 
-/// How many conditions `and` may join, and `or` too.
+/// The maximum number of conditions in one `and` or `or`.
 const MAX_JOINED: usize = 100;
 
 const A_CONDITION: &str = "a condition: 'S1 leads', 'a leader', 'no leader', 'Alice answered', \
@@ -113,12 +115,12 @@ const A_CLIENT_FACT: &str = "a balance, 'answered', 'retries', or a request such
 const A_FATE: &str = "what became of the request: pending, retries, answered, committed, refused \
                       or balance 6";
 
-/// Reads a condition from a line.
+/// Parses a condition.
 pub(super) fn condition(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
     several(cursor, "or", Condition::Any, |cursor| several(cursor, "and", Condition::All, negated))
 }
 
-/// Reads one condition, or several with this word between them.
+/// Parses one or more conditions separated by `word`.
 fn several(
     cursor: &mut Cursor<'_>,
     word: &str,

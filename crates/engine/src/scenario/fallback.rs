@@ -1,8 +1,8 @@
-//! Retries a failing scenario on the engines of earlier releases.
+//! Retries a failing scenario on earlier engine revisions.
 //!
-//! A text that depends on lucky timing plays only on its own engine, and old texts do not name theirs.
-//! An older engine's result is used only if the scenario passes there. Otherwise the failure on the
-//! current engine is reported.
+//! A scenario that depends on exact timing passes only on the revision that it was written for, and
+//! old scenarios do not name theirs. The result on an older revision is used only if the scenario
+//! passes there. Otherwise the failure on the current revision is reported.
 
 use super::{Condition, Scenario, ScenarioError, ServerState, Statement};
 use crate::action::ActionKind;
@@ -10,8 +10,8 @@ use crate::base::{Change, Revision, Rules};
 use crate::sim::Simulation;
 
 impl Scenario {
-    /// The same scenario on the previous engine, if it may have been written for that one: it names no
-    /// revision, and uses only the statements that existed then.
+    /// Returns the same scenario on the previous engine revision, if it may have been written for
+    /// that one: it names no revision, and uses only statements that existed then.
     pub(super) fn for_older_engine(&self, failure: Option<&ScenarioError>) -> Option<Self> {
         let mut lines = self.blocks.iter().flat_map(|block| &block.source);
         if lines.any(|line| line.trim_start().starts_with("cluster") && line.contains("revision="))
@@ -28,7 +28,7 @@ impl Scenario {
         }
         let mut older = self.clone();
         for (line, statement) in older.blocks.iter_mut().flat_map(|block| &mut block.statements) {
-            // The oldest engine refused fewer actions, so it is not tried for a refused one.
+            // The oldest revision refused fewer actions, so a refused action is not retried on it.
             let was_refused = matches!(statement, Statement::Act(_))
                 && failure.is_some_and(|failure| failure.line == *line);
             if first_revision(statement) > revision || (is_oldest && was_refused) {
@@ -45,7 +45,7 @@ impl Scenario {
         Some(older)
     }
 
-    /// True if a run that played to its end has violated no invariant, or the text says that it does.
+    /// Whether a completed run violated no invariant, or the scenario expects a violation.
     pub(super) fn accepts(&self, run: &Simulation) -> bool {
         let mut transcript = self.blocks.iter().flat_map(|block| block.expected.iter().flatten());
         run.checkers().is_clean()
@@ -54,7 +54,7 @@ impl Scenario {
     }
 }
 
-/// The first engine whose scenarios could hold this statement.
+/// Returns the first engine revision that supported a statement.
 fn first_revision(statement: &Statement) -> Revision {
     use Statement::{Act, Because, Caption, Hint, Know, Later, Spotlight, Success};
     match statement {

@@ -1,4 +1,4 @@
-//! Goals: what a reader is asked to achieve, and how an attempt is graded.
+//! Challenge goals: what a reader must achieve, and how an attempt is graded.
 //!
 //! ```text
 //! goal "Make S1 lose its leadership." reach not S1 leads within 10s
@@ -9,7 +9,8 @@
 //! run until not S1 leads
 //! ```
 //!
-//! An [`Attempt`] only reads the world and its actions, whoever plays.
+//! An [`Attempt`] only observes the world and its actions, so it grades a reader and a scripted
+//! solution alike.
 
 use super::condition::{Condition, condition};
 use super::statement::time;
@@ -21,21 +22,21 @@ use crate::base::{Span, Time};
 use crate::sim::{Action, ActionKind, Stamped, World};
 use std::fmt;
 
-/// What the reader must achieve.
+/// The task of a challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
     /// The task in a sentence.
     pub sentence: String,
-    /// What must become so.
+    /// The condition to reach.
     pub reach: Condition,
-    /// How long the condition must hold without a break.
+    /// The time for which the condition must hold without interruption.
     pub lasting: Span,
     /// The time limit.
     pub within: Span,
     pub forbidden: Vec<Forbidden>,
-    /// Helps who asks.
+    /// A hint, shown on request.
     pub hint: Option<String>,
-    /// Why the solution works.
+    /// An explanation, shown once the goal is reached.
     pub success: Option<String>,
 }
 
@@ -43,13 +44,13 @@ pub struct Goal {
 /// few times.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forbidden {
-    /// The words with which the action begins.
+    /// The first words of the action's text.
     pub words: String,
-    /// How often it is allowed.
+    /// The number of times that the action is allowed.
     pub at_most: usize,
 }
 
-/// Reads what follows the sentence of a `goal`.
+/// Parses the rest of a `goal` statement, after its sentence.
 pub(super) fn goal(sentence: String, cursor: &mut Cursor<'_>) -> Result<Goal, ScenarioError> {
     cursor.require("reach")?;
     let reach = condition(cursor)?;
@@ -64,7 +65,7 @@ pub(super) fn goal(sentence: String, cursor: &mut Cursor<'_>) -> Result<Goal, Sc
     Ok(Goal { sentence, reach, lasting, within, forbidden, hint, success })
 }
 
-/// Reads what follows the word `forbid`.
+/// Parses the rest of a `forbid` statement.
 pub(super) fn forbidden(cursor: &mut Cursor<'_>) -> Result<Forbidden, ScenarioError> {
     let mut at_most = 0;
     if cursor.take("more") {
@@ -75,7 +76,7 @@ pub(super) fn forbidden(cursor: &mut Cursor<'_>) -> Result<Forbidden, ScenarioEr
         cursor.word(expected)?;
     }
     let expected = "an action, or the words that it begins with, such as 'crash S1' or 'cut'";
-    // A word with which no action begins is refused at its first letter.
+    // The action parser fails in column 1 exactly if no action begins with the word.
     let known = |word: &str| parse_action(word).err().is_none_or(|error| error.column > 1);
     if !cursor.peek().is_some_and(|word| known(word.text)) {
         return Err(cursor.unexpected(expected));
@@ -88,8 +89,8 @@ pub(super) fn forbidden(cursor: &mut Cursor<'_>) -> Result<Forbidden, ScenarioEr
 }
 
 impl Goal {
-    /// False for what no reader may do: lies, and chaos where it could do something forbidden in the
-    /// reader's place.
+    /// Whether a reader may ever take this action. Making a server lie is never allowed, and chaos
+    /// mode is not if it could take a forbidden action on the reader's behalf.
     pub fn is_fair(&self, action: &Action) -> bool {
         match action.kind() {
             ActionKind::Lie { .. } => false,
@@ -100,7 +101,7 @@ impl Goal {
 }
 
 impl Forbidden {
-    /// True for an action whose text begins with the words.
+    /// Whether the action's text begins with the forbidden words.
     pub fn covers(&self, action: &Action) -> bool {
         let text = action.to_string();
         let rest = text.strip_prefix(&self.words);
@@ -108,7 +109,7 @@ impl Forbidden {
     }
 }
 
-/// As in a scenario, without the word `forbid`.
+/// Writes the scenario syntax, without the keyword `forbid`.
 impl fmt::Display for Forbidden {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.at_most {
@@ -124,7 +125,7 @@ pub enum Outcome {
     Open,
     /// The goal was reached at this time.
     Met(Time),
-    /// The attempt failed. A sentence says why.
+    /// The attempt failed, for the reason in this sentence.
     Failed(String),
 }
 
@@ -133,17 +134,17 @@ pub enum Outcome {
 pub struct Attempt {
     goal: Goal,
     began: Time,
-    /// How many of the world's actions have been checked.
+    /// The number of the world's actions that have been checked.
     seen: usize,
-    /// How often each forbidden action was taken.
+    /// The number of uses of each restricted action.
     used: Vec<usize>,
-    /// Since when the condition has held without a break.
+    /// The time since which the condition has held without interruption.
     since: Option<Time>,
     outcome: Outcome,
 }
 
 impl Attempt {
-    /// Begins now.
+    /// Starts an attempt at the world's current moment.
     pub fn begin(goal: Goal, world: &World) -> Self {
         let (at, steps, actions) = (world.now(), world.steps(), world.actions().len());
         Self::begin_at(goal, Moment { at, steps, actions })
@@ -164,7 +165,7 @@ impl Attempt {
             return;
         }
         let (now, ends) = (world.now(), self.began + self.goal.within);
-        // Up to this moment the condition held without a break, whatever is true from now on.
+        // The condition held without interruption until now, whatever this step changed.
         let lasted = self.since.map(|since| since + self.goal.lasting).filter(|due| *due <= now);
         if let Some(due) = lasted.filter(|due| *due <= ends) {
             self.outcome = Outcome::Met(due);
@@ -184,13 +185,13 @@ impl Attempt {
         }
     }
 
-    /// Names the first new action that is forbidden, or that was taken too often.
+    /// Checks the actions since the last call, and describes the first that is not allowed.
     fn transgression(&mut self, world: &World) -> Option<String> {
         let seen = std::mem::replace(&mut self.seen, world.actions().len());
         self.count(world.actions().get(seen..).unwrap_or_default())
     }
 
-    /// Counts actions against what is forbidden, and names the first that is not allowed.
+    /// Counts actions against the goal's restrictions, and describes the first that is not allowed.
     pub(super) fn count(&mut self, actions: &[Stamped]) -> Option<String> {
         for stamped in actions {
             for (forbidden, used) in self.goal.forbidden.iter().zip(&mut self.used) {
@@ -209,7 +210,7 @@ impl Attempt {
         None
     }
 
-    /// How it stands.
+    /// Returns the current state of the attempt.
     pub fn outcome(&self) -> &Outcome {
         &self.outcome
     }
@@ -218,7 +219,7 @@ impl Attempt {
         &self.goal
     }
 
-    /// What stands in the way of the goal now, in a sentence.
+    /// Returns a sentence on why the goal has not been reached yet.
     pub fn obstacle(&self, world: &World, past: &Past) -> String {
         match self.goal.reach.holds(world, past) {
             true => format!("So far, so good. It has to last for {}.", self.goal.lasting),
@@ -226,12 +227,12 @@ impl Attempt {
         }
     }
 
-    /// Whether this may be done now. The page switches off what may not.
+    /// Whether an action is allowed now. The page disables the controls of those that are not.
     pub fn allows(&self, action: &Action) -> bool {
         self.allows_all(std::slice::from_ref(action))
     }
 
-    /// Whether all of these may be done, one after the other.
+    /// Whether all of these actions are allowed, one after the other.
     pub fn allows_all(&self, actions: &[Action]) -> bool {
         self.used().all(|(forbidden, used)| {
             let more = actions.iter().filter(|action| forbidden.covers(action)).count();
@@ -239,17 +240,17 @@ impl Attempt {
         })
     }
 
-    /// The forbidden actions, each with how often it was taken.
+    /// Iterates over the restrictions, each with the number of matching actions so far.
     pub fn used(&self) -> impl Iterator<Item = (&Forbidden, usize)> {
         self.goal.forbidden.iter().zip(self.used.iter().copied())
     }
 
-    /// The time that is left.
+    /// Returns the time left.
     pub fn left(&self, now: Time) -> Span {
         (self.began + self.goal.within).since(now)
     }
 
-    /// How long the condition has held without a break; `None` if it does not hold.
+    /// Returns how long the condition has held without interruption; `None` if it does not hold.
     pub fn held(&self, now: Time) -> Option<Span> {
         self.since.map(|since| now.since(since))
     }

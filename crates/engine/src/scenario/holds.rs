@@ -1,4 +1,4 @@
-//! Evaluates conditions, and explains what is true instead.
+//! Evaluates a [`Condition`] against a world, and describes the actual state for error messages.
 
 use super::Past;
 use super::condition::{Condition, Fate, ServerState};
@@ -10,7 +10,7 @@ use crate::server::Server;
 use crate::sim::World;
 
 impl Condition {
-    /// Whether it is true of a world now, given its past.
+    /// Whether the condition is true of a world now.
     pub fn holds(&self, world: &World, past: &Past) -> bool {
         match self {
             Self::Not(condition) => !condition.holds(world, past),
@@ -47,7 +47,7 @@ impl Condition {
         }
     }
 
-    /// For a message: what is true instead. May be empty.
+    /// Describes the actual state, as a suffix for an error message: `; S1 is down`. May be empty.
     pub fn instead(&self, world: &World) -> String {
         match self {
             Self::Not(condition) => condition.instead(world),
@@ -86,7 +86,7 @@ impl Condition {
         }
     }
 
-    /// The server or client that the condition names but the world does not have.
+    /// Returns the name of a server or client that the condition mentions but the world lacks.
     pub fn stranger(&self, world: &World) -> Option<String> {
         let no_server = |id: &ServerId| world.node(*id).is_none().then(|| id.to_string());
         let no_client = |id: ClientId| world.client(id).is_none().then(|| id.to_string());
@@ -171,7 +171,7 @@ fn latest_term_has_leader(world: &World) -> bool {
 
 fn all_agree(world: &World) -> bool {
     let Some(first) = farthest(world) else { return false };
-    // Servers that are not members need not know anything.
+    // Non-members need not agree.
     let members = world
         .nodes()
         .filter(|(id, _)| first.raft().membership().contains(*id))
@@ -182,12 +182,12 @@ fn all_agree(world: &World) -> bool {
     members.into_iter().all(same)
 }
 
-/// The server that has applied the most blocks.
+/// Returns the server that has applied the most blocks.
 pub(super) fn farthest(world: &World) -> Option<&Server> {
     world.nodes().filter_map(|(_, node)| node.server()).max_by_key(|server| server.applied())
 }
 
-/// `Alice 6, Bob 4, total 10`
+/// Formats a server's committed balances: `Alice 6, Bob 4, total 10`.
 pub(super) fn balances(server: &Server) -> String {
     let balances = server.committed_ledger().balances();
     let each: Vec<String> =

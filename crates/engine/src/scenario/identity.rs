@@ -1,13 +1,14 @@
-//! Tells whether a challenge that came as text is the one that it claims to be.
+//! Checks whether a challenge received as text (in a link or file) is really the course's challenge
+//! of the same name, or has been altered.
 
 use super::library::{Chapter, Entry};
 use super::{Scenario, Statement};
 use crate::base::Hash;
 
-/// How many hexadecimal digits a fingerprint has.
+/// The number of hexadecimal digits in a fingerprint.
 const FINGERPRINT_DIGITS: usize = 16;
 
-/// What makes one challenge another task than a second.
+/// The part in which two challenges set different tasks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Difference {
@@ -22,21 +23,23 @@ pub enum Difference {
 }
 
 impl Scenario {
-    /// The challenge of the course that has this scenario's title or claim.
+    /// Returns the course's challenge that has this scenario's title or claim, or had it in an
+    /// earlier release.
     pub fn namesake(&self) -> Option<&'static Entry> {
         let title = self.title().unwrap_or_default().trim();
         let fits = |it: &&Entry| it.title.eq_ignore_ascii_case(title) || it.summary == self.claim;
         Chapter::Challenges.lessons().find(fits)
     }
 
-    /// How its task differs from the original's. Wording and the solution make no difference.
+    /// Returns the first part in which the task differs from the original's. Wording and the
+    /// solution are ignored.
     pub fn difference_from(&self, original: &Self) -> Option<Difference> {
         use Difference::{Forbidden, Goal, Settings, Start};
         let differs = |part: &Difference| self.task(*part) != original.task(*part);
         [Settings, Start, Goal, Forbidden].into_iter().find(differs)
     }
 
-    /// The statements that determine one part of the task.
+    /// Returns the statements that determine one part of the task.
     fn task(&self, part: Difference) -> Vec<Statement> {
         use Statement::*;
         let statements = self.statements().map(|(_, it)| it).take_while(|it| **it != Solution);
@@ -55,8 +58,8 @@ impl Scenario {
         of_part.collect()
     }
 
-    /// A digest of its text, by which an author recognises their own challenge. Indentation and
-    /// blank lines do not count.
+    /// Returns a digest of the text, by which authors recognise their own challenge. Indentation
+    /// and blank lines are ignored.
     pub fn fingerprint(&self) -> String {
         let lines = self.blocks.iter().flat_map(|block| &block.source).map(|line| line.trim());
         let text = lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n");

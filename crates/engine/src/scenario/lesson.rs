@@ -1,4 +1,5 @@
-//! Collects the steps, questions and goal of a story while it is played.
+//! Builds a [`Playback`] while a scenario executes: collects the lesson's steps, evaluates their
+//! questions, and grades the challenge's solution.
 
 use super::condition::Condition;
 use super::goal::{Attempt, Goal, Outcome};
@@ -9,7 +10,7 @@ use crate::sim::Simulation;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lesson {
-    /// The moment at which the cluster was ready.
+    /// The moment at which the cluster finished setting up.
     opened: Option<Moment>,
     steps: Vec<Step>,
     /// The question of the current step.
@@ -20,7 +21,7 @@ pub(super) struct Lesson {
     attempt: Option<Attempt>,
 }
 
-/// A question that is answered when its step ends.
+/// A question whose right answer is determined when its step ends.
 #[derive(Clone, Debug)]
 struct Asked {
     line: usize,
@@ -28,32 +29,32 @@ struct Asked {
     answers: Vec<(Answer, Condition)>,
 }
 
-/// How far the current step is.
+/// The progress of the current step.
 #[derive(Clone, Debug, Default)]
 enum Stage {
-    /// There is none.
+    /// No step is in progress.
     #[default]
     None,
-    /// It has begun. True once time has passed in it.
+    /// The step has begun. The flag says whether time has passed in it.
     Open(bool),
-    /// It has ended here, unless more time passes before the next step.
+    /// The step ends here, unless more time passes before the next step.
     Resting(Ending),
-    /// It has ended here.
+    /// The step has ended here.
     Ended(Ending),
 }
 
-/// How things stood when a step ended.
+/// The state at the end of a step.
 #[derive(Clone, Debug)]
 struct Ending {
     at: Moment,
-    /// The answers that are right.
+    /// The indexes of the answers whose conditions hold.
     right: Vec<usize>,
-    /// What is true instead, for a message.
+    /// A description of the actual state, for an error message.
     instead: String,
 }
 
 impl Lesson {
-    /// Begins the story, once the cluster is ready.
+    /// Starts the lesson, once the cluster is set up.
     pub(super) fn open(&mut self, simulation: &Simulation) {
         *self = Self { opened: Some(Moment::of(simulation)), ..Self::default() };
     }
@@ -106,17 +107,18 @@ impl Lesson {
         self.know = Some(sentence.to_owned());
     }
 
-    /// Time is about to pass.
+    /// Notes that time is about to pass.
     pub(super) fn go_on(&mut self) {
         if matches!(self.stage, Stage::Open(_) | Stage::Resting(_)) {
             self.stage = Stage::Open(true);
         }
     }
 
-    /// Something is about to be done. After a step's last wait, that belongs to the next step.
+    /// Notes that an action is about to be taken. After a step's last wait, actions belong to the
+    /// next step.
     pub(super) fn rest(&mut self, simulation: &Simulation, past: &Past) {
         let Stage::Open(has_passed) = self.stage else { return };
-        // A question about deeds alone is answered after them.
+        // In a step with actions but no wait, the question is evaluated after the actions.
         if has_passed || self.asked.is_none() {
             self.stage = Stage::Resting(self.ending(simulation, past));
         }
@@ -140,8 +142,8 @@ impl Lesson {
         Ending { at: Moment::of(simulation), right, instead }
     }
 
-    /// Closes the current step, where the next begins. Exactly one answer to its question must be
-    /// right; an error names the question's line.
+    /// Closes the current step where the next one begins. Fails, with the question's line, unless
+    /// exactly one answer is right.
     pub(super) fn close_step(
         &mut self,
         simulation: &Simulation,
@@ -167,13 +169,13 @@ impl Lesson {
         self.challenge = Some((line, challenge));
     }
 
-    /// The goal, to add what stands below it.
+    /// Returns the goal, so that the statements below it can add to it.
     pub(super) fn goal_mut(&mut self) -> &mut Goal {
         let (_, challenge) = self.challenge.as_mut().expect("this stands below a goal");
         &mut challenge.goal
     }
 
-    /// Begins to grade the solution.
+    /// Starts grading the solution.
     pub(super) fn begin_attempt(&mut self, simulation: &Simulation) -> Result<(), String> {
         let (_, challenge) = self.challenge.as_ref().expect("a solution stands below a goal");
         let Challenge { goal, past, .. } = challenge;
@@ -191,7 +193,7 @@ impl Lesson {
         }
     }
 
-    /// Checks that the solution reaches the goal; an error names the goal's line.
+    /// Checks that the solution reached the goal. An error has the goal's line.
     pub(super) fn grade(&self) -> Result<(), (usize, String)> {
         let (Some(attempt), Some((line, _))) = (&self.attempt, &self.challenge) else {
             return Ok(());
@@ -211,7 +213,7 @@ impl Lesson {
             Challenge { deeds, ..challenge }
         });
         let mut steps = self.steps;
-        // What was done before a challenge is no lesson.
+        // A scenario without steps is shown as one step, unless it only sets up a challenge.
         if steps.is_empty() && challenge.is_none() {
             let from = self.opened.expect("the world was set up");
             let sentence = scenario.claim.clone();
@@ -230,7 +232,7 @@ impl Lesson {
     }
 }
 
-/// Says that not just one answer is right.
+/// Builds the error for a question that has no right answer, or several.
 fn not_one(answers: &[(Answer, Condition)], ending: &Ending) -> String {
     let right: Vec<&str> =
         ending.right.iter().map(|place| answers[*place].0.text.as_str()).collect();

@@ -1,15 +1,15 @@
-//! Scenarios: runs as text. `docs/scenarios.md` describes the language.
+//! Scenarios: simulation runs written as text. `docs/scenarios.md` describes the language.
 //!
-//! The tests, the [`library`], the page's editor and the command line share it. A [`Scenario`] is a
-//! claim and some blocks of statements.
+//! The tests, the lesson [`library`], the page's editor and the command line all use it. A
+//! [`Scenario`] is a one-line claim followed by blocks of statements.
 //!
-//! - [`play`] plays one in a [`Simulation`](crate::sim::Simulation) and returns a transcript.
+//! - [`play`] executes one in a [`Simulation`](crate::sim::Simulation) and returns a transcript.
 //! - [`prepare_lesson`] divides a lesson into the runs and steps that the page shows.
-//! - An [`Attempt`] grades a challenge, and says which actions it allows.
-//! - A [`Grading`] replays somebody's [`Submission`] and grades it again.
+//! - An [`Attempt`] tracks a reader's progress on a challenge, and says which actions are allowed.
+//! - A [`Grading`] replays a reader's [`Submission`] and grades it again.
 //! - [`to_text`] writes any run as a scenario.
 //!
-//! Every failure is a [`ScenarioError`] with its line and column. Nothing here reads a file.
+//! Every failure is a [`ScenarioError`] with a line and column. Nothing here reads a file.
 
 mod condition;
 mod fallback;
@@ -61,7 +61,6 @@ pub use submission::{Grade, Grading, Submission, SubmissionError};
 pub use text::to_text;
 pub use view::View;
 
-// The names of release bef1916.
 pub use playback::{Playback as Told, prepare as tell, prepare_within as tell_within};
 pub use preparation::Preparation as Telling;
 

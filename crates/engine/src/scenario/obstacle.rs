@@ -1,4 +1,4 @@
-//! Says in a sentence why a goal has not been reached.
+//! Tells the reader of a challenge, in a sentence, why its goal has not been reached yet.
 
 use super::Past;
 use super::condition::{Condition, ServerState};
@@ -10,7 +10,7 @@ use crate::server::Server;
 use crate::sim::World;
 
 impl Condition {
-    /// What stands in the way of a condition that does not hold.
+    /// Explains why the condition, which must be false, does not hold.
     pub(super) fn obstacle(&self, world: &World, past: &Past) -> String {
         let holds = |it: &&Self| it.holds(world, past);
         match self {
@@ -23,7 +23,7 @@ impl Condition {
                     Self::All(all) => all.iter().filter(holds).count(),
                     _ => 0,
                 };
-                // Of several that are equally near, the first is named.
+                // Among equally close alternatives, the first is chosen.
                 let nearest = any.iter().rev().max_by_key(near);
                 nearest.map_or_else(String::new, |it| it.obstacle(world, past))
             }
@@ -64,7 +64,7 @@ fn has_connected_majority(world: &World) -> bool {
     view.up().any(|server| view.reach(server.id).is_some_and(|reach| reach.is_quorum()))
 }
 
-/// Why a server that is up has not dropped the block in question.
+/// Explains why a server has not dropped the block that the goal names.
 fn not_dropped(world: &World, past: &Past, id: ServerId) -> String {
     let Some(server) = world.server(id) else { return format!("{id} is down.") };
     let (last, commit) = (server.raft().last_index(), server.raft().commit());
@@ -112,7 +112,7 @@ fn unbroken(property: Property) -> String {
     }
 }
 
-/// What keeps a request from being answered.
+/// Explains why a request is still pending.
 fn cause_of_wait(world: &World) -> String {
     let view = world.view();
     match view.leader().map(|leader| leader.id) {

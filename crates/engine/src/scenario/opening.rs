@@ -1,4 +1,5 @@
-//! How a scenario begins: `cluster servers=3 leader=S1 Alice=10 Bob=0`.
+//! Parses the `cluster` statement that opens a scenario: `cluster servers=3 leader=S1 Alice=10
+//! Bob=0`.
 
 use super::ScenarioError;
 use crate::action::cursor::Cursor;
@@ -11,9 +12,9 @@ use crate::sim::Config;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Opening {
     pub config: Config,
-    /// The number that determines all random draws.
+    /// The seed for all randomness in the run.
     pub seed: u64,
-    /// The server that is elected before the scenario goes on.
+    /// The server to elect before the next statement.
     pub leader: Option<ServerId>,
 }
 
@@ -22,19 +23,21 @@ const SETTINGS: &str = "servers=, clients=, seed=, leader=, an account's opening
                         delay=, loss=, duplication=, corruption=, election=, heartbeat=, \
                         timeout=, sync=, quota=, spares=, compact=, revision=, identity=, off= or on=";
 
-/// The settings that a run's text always names, and that nobody writes all by hand.
+/// The settings that an exported run always lists. Together they identify an export, since nobody
+/// writes all of them by hand.
 const EXPORTED: &str = "servers spares clients seed balance difficulty attempts block mempool compact \
                         election heartbeat timeout sync";
 const A_NUMBER: &str = "a whole number";
 
-/// Reads what follows the word `cluster`. Settings that are not named stay as in
-/// [`Config::default`], or as in [`Config::original`] after the word `original`. Unless the number
-/// of clients is given, there are enough for every account that is named.
+/// Parses the rest of a `cluster` statement. Omitted settings are those of [`Config::default`], or
+/// of [`Config::original`] after the word `original`. Without `clients=`, there are just enough
+/// clients for the accounts that are named.
 ///
-/// `history=Alice,Bob,4;Bob,Carol,2` stands for the lines of a history; `off=pre-vote,check-quorum`
-/// switches rules off, and `on=signatures` switches on what is off by default. `revision=` and
-/// `identity=` give the engine's revision and the bank's identity, as in a run file. Without the
-/// first, a text that was exported from a run has the revision that such a run file would have.
+/// `history=Alice,Bob,4;Bob,Carol,2` encodes the lines of a payment history.
+/// `off=pre-vote,check-quorum` switches rules off, and `on=signatures` switches on a rule that is
+/// off by default. `revision=` and `identity=` give the engine revision and the bank's identity, as
+/// in a run file. An exported run without `revision=` gets the same revision as a run file without
+/// one.
 pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError> {
     let start = cursor.at();
     let mut opening = Opening { config: Config::default(), seed: 1, leader: None };

@@ -1,50 +1,51 @@
-//! Checks the order of statements. Each line has been read by itself before.
+//! Validates the order of a scenario's statements with a state machine, after each line has been
+//! parsed on its own.
 
 use super::ScenarioError;
 use super::statement::Statement;
 use crate::base::shared_sort;
 
-/// The most answers to one question.
+/// The maximum number of answers to a question.
 const MAX_ANSWERS: usize = 6;
 
-/// The most `cluster` lines in a lesson.
+/// The maximum number of `cluster` lines in a lesson.
 const MAX_RUNS: usize = 8;
 
-/// The part of a scenario to which a line belongs.
+/// The state of the order check: the part of the scenario that the last line belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
-    /// Nothing yet, or the title.
+    /// Before the first `cluster`, where only the title may appear.
     Head,
-    /// The cluster was just set up.
+    /// Directly after a `cluster`.
     Opened,
     /// Actions and waits before the first step.
     Before,
-    /// A step was just begun. What is lit, its caption and what must be true of it follow.
+    /// Directly after a `step`, where its spotlight, caption and expectations appear.
     Begun,
-    /// A question.
+    /// Inside a question.
     Asked(Asked),
     /// Actions and waits in a step.
     Deeds,
-    /// The same, after the step has ended.
+    /// Actions and waits after `later`.
     Later,
-    /// The lesson is over.
+    /// After `know`, which ends the lesson.
     Told,
-    /// A goal, on this line, and what it forbids.
+    /// After the `goal` on this line, where its hints and restrictions appear.
     Set(usize),
-    /// The solution of the goal.
+    /// After `solution`.
     Solved,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Asked {
     line: usize,
-    /// How many answers it has so far.
+    /// The number of answers so far.
     answers: usize,
-    /// True if the last of them has its reason.
+    /// Whether the last answer already has its `because`.
     is_explained: bool,
 }
 
-/// Refuses statements in the wrong place. `shows` has the numbers of the `show` lines, in order.
+/// Rejects misplaced statements. `shows` holds the numbers of the `show` lines, in order.
 pub(super) fn check(
     statements: &[(usize, &Statement)],
     shows: &[usize],

@@ -1,4 +1,4 @@
-//! What has happened since a run began, as far as conditions need it.
+//! Accumulates the history that conditions such as `S1 mined 2` need, and the world does not keep.
 
 use crate::base::{Index, Map, ServerId, Set};
 use crate::check::{Accountability, Property};
@@ -6,25 +6,25 @@ use crate::server::Fact;
 use crate::sim::Simulation;
 use crate::trace::{Event, EventId, EventKind};
 
-/// Facts about the past for conditions: the world does not remember them.
+/// The facts about a run's past that conditions can test.
 #[derive(Clone, Debug, Default)]
 pub struct Past {
-    /// Which servers have mined at which heights.
+    /// The blocks that were mined, by server and index.
     pub mined: Set<(ServerId, Index)>,
-    /// Which servers have dropped blocks at which heights.
+    /// The blocks that were dropped, by server and index.
     pub dropped: Set<(ServerId, Index)>,
-    /// Promises that were broken.
+    /// The invariants that were violated.
     pub broken: Set<Property>,
     /// Servers whose signatures prove that they lied.
     pub convicted: Set<ServerId>,
-    /// Where each server's log ends.
+    /// The last index of each server's log.
     ends: Map<ServerId, Index>,
-    /// The last event that was taken in.
+    /// The last event that was processed.
     last_event: EventId,
 }
 
 impl Past {
-    /// Takes in the events since the last call. Call this before the trace forgets them.
+    /// Processes the events since the last call. Call this before the trace discards them.
     pub fn look(&mut self, simulation: &Simulation) {
         simulation.trace().after(self.last_event).for_each(|event| self.observe(event));
         self.last_event = simulation.trace().last_id();

@@ -1,5 +1,5 @@
-//! Statements that take time, carried out in portions so that the page stays alive meanwhile. The
-//! size of the portions does not change what happens.
+//! Executes the statements that take simulated time (`run`, `seek`, `leader=`) in slices, so that
+//! the page stays responsive. The slice size does not affect the result.
 
 use super::condition::Condition;
 use super::opening::Opening;
@@ -10,21 +10,21 @@ use crate::base::{Index, Rule, ServerId, Span, Time};
 use crate::server::Server;
 use crate::sim::{Action, Simulation};
 
-/// How many steps setting up a world counts as.
+/// The cost of setting up a world, counted in simulation steps.
 const STEPS_TO_SET_UP: u64 = 100;
 
-/// What is left of a statement that takes time.
+/// The unfinished part of a statement that takes time.
 #[derive(Clone, Debug)]
 pub(super) enum PendingStep {
-    /// Runs up to a limit, or until a condition holds, which it then must.
+    /// Runs until `limit`. With a condition, stops as soon as it holds, and fails if it never does.
     Run { limit: Time, until: Option<(Condition, Span)> },
-    /// Makes exactly this many steps, some of which are already made, and then moves the clock to
-    /// the limit.
+    /// Makes exactly `steps` steps, of which `made` are done, and then advances the clock to
+    /// `limit`.
     RunSteps { limit: Time, span: Span, steps: u64, made: u64 },
-    /// Makes a server's election timer run out, as chance might, until it leads and all have its
+    /// Forces a server's election timeout until it is leader and every member has committed its
     /// opening block (if that rule is on).
     Elect { leader: ServerId, begun: Time, limit: Option<Time> },
-    /// Starts again with the first seed for which a condition comes true.
+    /// Restarts the run with the first seed for which a condition comes true.
     Seek(Box<Search>),
 }
 
@@ -37,11 +37,11 @@ pub(super) struct Search {
     trial: Option<Trial>,
 }
 
-/// A seed that is being tried.
+/// A run with one candidate seed.
 #[derive(Clone, Debug)]
 struct Trial {
     player: Player,
-    /// The player when its cluster was ready, and when the trial ends.
+    /// A copy of the player from when its cluster was set up, and the trial's deadline.
     ready: Option<(Player, Time)>,
 }
 
@@ -56,15 +56,14 @@ impl PendingStep {
 }
 
 impl Player {
-    /// Carries out all that is left of the current statement.
+    /// Executes the rest of the current statement.
     pub(super) fn finish_pending(&mut self) -> Result<(), String> {
         let done = self.go_on(&mut u64::MAX.clone())?;
         assert!(done, "nothing takes more steps than there are numbers");
         Ok(())
     }
 
-    /// Goes on with the current statement until it is done or no steps are left; true once it is
-    /// done.
+    /// Continues the current statement within a budget of steps. Returns whether it is done.
     pub(super) fn go_on(&mut self, steps: &mut u64) -> Result<bool, String> {
         self.pending = match self.pending.take() {
             None => None,
@@ -80,7 +79,7 @@ impl Player {
         Ok(self.pending.is_none())
     }
 
-    /// How much time the current statement may still take.
+    /// Returns the simulated time that the current statement may still take.
     pub(super) fn time_left(&self) -> Span {
         match &self.pending {
             Some(PendingStep::Run { limit, .. } | PendingStep::RunSteps { limit, .. }) => {
@@ -171,7 +170,8 @@ impl Player {
         server.is_some_and(|server| server.raft().leader() == Some(leader))
     }
 
-    /// True if a server leads and all have its opening block (if that rule is on).
+    /// Whether a server is leader and every member has committed its opening block (if that rule is
+    /// on).
     fn is_ready(&self, leader: ServerId) -> bool {
         let world = self.simulation.world();
         let opens = world.config().rules.is_on(Rule::OpeningBlock);
@@ -216,7 +216,7 @@ impl Player {
         }
     }
 
-    /// Goes on with a trial. Returns whether the condition came true, once that is known.
+    /// Continues a trial. Returns whether the condition came true, or `None` if the steps ran out.
     fn attempt(
         &self,
         trial: &mut Trial,
@@ -235,7 +235,8 @@ impl Player {
         player.pass(end, |player| player.holds(&seek.condition), steps)
     }
 
-    /// Runs until `done`, or up to a limit. Returns whether it was done, once that is known.
+    /// Runs until `done` holds or `limit` is reached. Returns whether `done` held, or `None` if the
+    /// steps ran out.
     fn pass(
         &mut self,
         limit: Time,

@@ -1,11 +1,12 @@
-//! A scenario that was played, ready to be shown: its run, and where the story's steps lie in it.
+//! The result of playing a scenario for display: its run, and the position of each lesson step in
+//! it.
 
 use super::goal::Goal;
 use super::{Past, Preparation, Scenario, ScenarioError};
 use crate::base::{Endpoint, Time};
 use crate::sim::{Run, Simulation};
 
-/// A moment of a run.
+/// A position in a run: the time, and the numbers of simulation steps and actions so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moment {
     pub at: Time,
@@ -14,38 +15,38 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// Now.
+    /// Returns the simulation's current position.
     pub fn of(simulation: &Simulation) -> Self {
         let world = simulation.world();
         Self { at: world.now(), steps: world.steps(), actions: world.actions().len() }
     }
 
-    /// The run up to this moment.
+    /// Returns the prefix of a run up to this moment.
     pub fn part_of(&self, run: &Run) -> Run {
         let actions = run.actions[..self.actions].to_vec();
         Run { actions, until: self.at, steps: self.steps, ..run.clone() }
     }
 }
 
-/// A step of a story: a sentence, and some time that the reader watches.
+/// A step of a lesson: a sentence, and a stretch of the run that the reader watches.
 ///
-/// At `from` everything is as the sentence says. Time passes until `stop`, where the question is
-/// answered. What happens between `stop` and `to` only prepares the next step.
+/// The sentence describes the state at `from`. The reader watches until `stop`, where the question
+/// is evaluated. The part between `stop` and `to` only prepares the next step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The sentence that the reader sees with it. It may have a term of art: see [`super::prose`].
+    /// The step's text. It may mark a technical term: see [`super::prose`].
     pub sentence: String,
-    /// The same in a few words, for a projector.
+    /// A short version of the sentence, for projector mode.
     pub caption: Option<String>,
-    /// What the sentence speaks of.
+    /// The servers and clients to highlight.
     pub spotlight: Vec<Endpoint>,
     /// The question that the reader answers before the step is shown.
     pub question: Option<Question>,
-    /// Where it begins.
+    /// The start of the step.
     pub from: Moment,
-    /// Where it ends for the reader.
+    /// The end of the part that the reader watches.
     pub stop: Moment,
-    /// Where the next step begins.
+    /// The start of the next step.
     pub to: Moment,
 }
 
@@ -58,11 +59,11 @@ pub struct Question {
     pub right: usize,
 }
 
-/// What can be answered.
+/// One option of a multiple-choice question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     pub text: String,
-    /// Why it is right or wrong, for who has chosen it.
+    /// The explanation shown to a reader who chooses this option.
     pub because: Option<String>,
 }
 
@@ -70,40 +71,40 @@ pub struct Answer {
 #[derive(Clone, Debug)]
 pub struct Challenge {
     pub goal: Goal,
-    /// When it is set.
+    /// The moment at which the challenge starts.
     pub from: Moment,
-    /// What had happened by then.
+    /// The run's history up to that moment.
     pub past: Past,
-    /// How many deeds the solution takes.
+    /// The number of actions in the reference solution.
     pub deeds: usize,
 }
 
-/// A scenario, played.
+/// A played scenario, ready to be shown.
 #[derive(Clone, Debug)]
 pub struct Playback {
     /// The title, or the claim if it has no title.
     pub title: String,
-    /// What it shows.
+    /// The scenario's first line.
     pub claim: String,
     /// The run, including the solution of the goal.
     pub run: Run,
-    /// Where the run ends.
+    /// The end of the run.
     pub end: Moment,
     /// The steps. A scenario without any is shown as one.
     pub steps: Vec<Step>,
-    /// What the reader can say afterwards.
+    /// The lesson's conclusion, from its `know` statement.
     pub know: Option<String>,
-    /// The task after the steps.
+    /// The challenge that follows the steps.
     pub challenge: Option<Challenge>,
 }
 
-/// Plays a whole scenario so that it can be shown. Of a lesson with several runs, this checks all and
+/// Plays a whole scenario for display. For a lesson with several runs, this checks all of them and
 /// returns the first; [`prepare_lesson`](super::prepare_lesson) returns all.
 pub fn prepare(scenario: &Scenario) -> Result<Playback, ScenarioError> {
     prepare_within(scenario, u64::MAX)
 }
 
-/// Like [`prepare`], but never on an older engine than the scenario says.
+/// Like [`prepare`], but never falls back to an older engine revision.
 pub fn prepare_exactly(scenario: &Scenario) -> Result<Playback, ScenarioError> {
     let mut preparation = Preparation::new(scenario.clone(), u64::MAX).exactly();
     while !preparation.advance(u64::MAX)? {}

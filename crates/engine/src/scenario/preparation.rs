@@ -1,4 +1,4 @@
-//! Plays a scenario in portions, so that the page stays alive until it can be shown.
+//! Plays a scenario in slices, so that the page stays responsive while a lesson loads.
 
 use super::runner::{Player, at};
 use super::statement::Statement;
@@ -6,7 +6,7 @@ use super::{Playback, PreparedLesson, Scenario, ScenarioError};
 use crate::base::Span;
 use std::collections::VecDeque;
 
-/// A scenario on its way to a [`Playback`].
+/// A scenario that is being played incrementally to produce a [`Playback`].
 #[derive(Clone, Debug)]
 pub struct Preparation {
     scenario: Scenario,
@@ -15,22 +15,22 @@ pub struct Preparation {
     player: Option<Player>,
     /// The remaining statements, each with its line.
     to_come: VecDeque<(usize, Statement)>,
-    /// The line of the statement that is being carried out.
+    /// The line of the statement being executed.
     line: usize,
-    /// The limit of steps, until the player knows it.
+    /// The step limit that has yet to be handed to the player.
     limit: Option<u64>,
-    /// The longest time that all statements can take, and those that were begun.
+    /// The maximum duration of all statements, and (`started_time`) of those started so far.
     whole: Span,
     gone: Span,
     max_steps: u64,
-    /// How far the first attempt came. Progress never goes back.
+    /// The progress reached by earlier attempts, so that reported progress never decreases.
     min_progress: f64,
-    /// How the first attempt ended, while the scenario is tried on older engines.
+    /// The failure of the first attempt, kept while older engine revisions are tried.
     first_failure: Option<Box<Failure>>,
     may_fall_back: bool,
 }
 
-/// An attempt that failed, with its players.
+/// A failed attempt, with its players.
 #[derive(Clone, Debug)]
 struct Failure {
     error: ScenarioError,
@@ -39,7 +39,7 @@ struct Failure {
 }
 
 impl Preparation {
-    /// Plays a scenario in at most this many steps.
+    /// Prepares to play a scenario in at most this many simulation steps.
     pub fn new(scenario: Scenario, steps: u64) -> Self {
         let to_come: VecDeque<(usize, Statement)> =
             scenario.statements().map(|(line, it)| (line, it.clone())).collect();
@@ -59,10 +59,10 @@ impl Preparation {
         }
     }
 
-    /// Advances by about this many steps; true once everything is played. The result does not
-    /// depend on the size of the portions.
+    /// Advances by about this many steps, and returns whether the scenario has finished. The result
+    /// does not depend on the slice size.
     ///
-    /// Like [`play`](super::play), it tries a text that fails on older engines too.
+    /// Like [`play`](super::play), this retries a failing scenario on older engine revisions.
     pub fn advance(&mut self, steps: u64) -> Result<bool, ScenarioError> {
         let failure = match self.advance_attempt(steps) {
             Ok(true) if self.first_failure.is_some() && !self.is_accepted() => None,
@@ -87,7 +87,7 @@ impl Preparation {
         self.advance(steps)
     }
 
-    /// Never tries an older engine than the scenario says.
+    /// Disables the fallback to older engine revisions.
     pub(super) fn exactly(self) -> Self {
         Self { may_fall_back: false, ..self }
     }
@@ -96,7 +96,8 @@ impl Preparation {
         self.finished.iter().chain(&self.player).all(|it| self.scenario.accepts(it.simulation()))
     }
 
-    /// What to tell the user if the scenario plays only on an older engine. Call this at the end.
+    /// Returns a notice for the user if the scenario passes only on an older engine revision. Call
+    /// this at the end.
     pub fn engine_note(&self) -> Option<String> {
         let line = self.first_failure.as_ref()?.error.line;
         let revision = self.scenario.opening().config.rules.revision;
@@ -105,7 +106,7 @@ impl Preparation {
         ))
     }
 
-    /// The player as far as it has come, with its transcript. Nothing if no cluster was set up.
+    /// Returns the current player, with its transcript so far; `None` if no cluster was set up.
     pub fn into_player(self) -> Option<Player> {
         self.player
     }
@@ -140,7 +141,7 @@ impl Preparation {
         Ok(true)
     }
 
-    /// An estimate of how much has been played, from 0 to 1.
+    /// Estimates the fraction that has been played, from 0 to 1.
     pub fn progress(&self) -> f64 {
         let gone = self.gone - self.player.as_ref().map_or(Span::ZERO, Player::time_left);
         (gone.as_ms() / self.whole.as_ms().max(1.0)).max(self.min_progress)
@@ -151,13 +152,13 @@ impl Preparation {
         self.into_playback()
     }
 
-    /// The first run, once everything is played.
+    /// Returns the first run. Call this after the scenario has finished.
     pub fn into_playback(self) -> Playback {
         let first = self.finished.into_iter().chain(self.player).next();
         first.expect("a scenario that was read sets up a cluster").into_playback(&self.scenario)
     }
 
-    /// All runs, once everything is played.
+    /// Returns all runs. Call this after the scenario has finished.
     pub fn into_lesson(self) -> PreparedLesson {
         let players = self.finished.into_iter().chain(self.player);
         let runs = players.map(|player| player.into_playback(&self.scenario)).collect();
@@ -165,7 +166,7 @@ impl Preparation {
     }
 }
 
-/// The longest time that a statement can take.
+/// Returns the maximum simulated time that a statement can take.
 fn longest(statement: &Statement) -> Span {
     match statement {
         Statement::Run(span) | Statement::RunSteps { span, .. } => *span,

@@ -1,13 +1,14 @@
-//! A whole lesson, played: one [`Playback`] for each `cluster` line, and the view of each step.
+//! A fully played lesson: one [`Playback`] for each `cluster` line, and the view that each step
+//! opens.
 
 use super::{Challenge, Playback, Preparation, Scenario, ScenarioError, Step, View};
 
 /// A lesson with all its runs. Its steps are numbered across them, from 0.
 #[derive(Clone, Debug)]
 pub struct PreparedLesson {
-    /// At least one.
+    /// Never empty.
     runs: Vec<Playback>,
-    /// What each `step` shows.
+    /// The view that each step opens, if any.
     views: Vec<Option<View>>,
 }
 
@@ -17,13 +18,13 @@ pub struct PreparedLesson {
 pub struct LessonStep<'a> {
     pub step: &'a Step,
     pub playback: &'a Playback,
-    /// The index of its run in [`PreparedLesson::runs`].
+    /// The index of the step's run in [`PreparedLesson::runs`].
     pub run: usize,
-    /// The view that is open while it is read.
+    /// The view that is open during the step.
     pub view: Option<View>,
 }
 
-/// Plays every run of a scenario so that it can be shown.
+/// Plays every run of a scenario for display.
 pub fn prepare_lesson(scenario: &Scenario) -> Result<PreparedLesson, ScenarioError> {
     let mut preparation = Preparation::new(scenario.clone(), u64::MAX);
     while !preparation.advance(u64::MAX)? {}
@@ -36,17 +37,17 @@ impl PreparedLesson {
         Self { runs, views }
     }
 
-    /// The runs, in the order of their `cluster` lines.
+    /// Returns the runs in the order of their `cluster` lines.
     pub fn runs(&self) -> &[Playback] {
         &self.runs
     }
 
-    /// The run that ends the lesson. It has the conclusion or the challenge.
+    /// Returns the last run, which has the lesson's conclusion or challenge.
     pub fn last_run(&self) -> &Playback {
         self.runs.last().expect("there is a run")
     }
 
-    /// The steps of all runs.
+    /// Iterates over the steps of all runs.
     pub fn steps(&self) -> impl Iterator<Item = LessonStep<'_>> {
         let runs = self.runs.iter().enumerate();
         let steps = runs.flat_map(|(run, it)| it.steps.iter().map(move |step| (run, it, step)));
@@ -58,12 +59,13 @@ impl PreparedLesson {
         })
     }
 
-    /// The number of steps in all runs.
+    /// Returns the number of steps in all runs.
     pub fn step_count(&self) -> usize {
         self.runs.iter().map(|run| run.steps.len()).sum()
     }
 
-    /// The title. Without one, the claim serves only if nothing is asked: it would give the answer away.
+    /// Returns the title. The claim substitutes for a missing title only if the lesson has no
+    /// question or challenge, since it would give the answer away.
     pub fn title(&self) -> &str {
         let Playback { title, claim, challenge, .. } = self.last_run();
         if title != claim {
@@ -77,17 +79,17 @@ impl PreparedLesson {
         }
     }
 
-    /// The scenario's first line.
+    /// Returns the scenario's first line.
     pub fn claim(&self) -> &str {
         &self.last_run().claim
     }
 
-    /// What the reader can say afterwards.
+    /// Returns the lesson's conclusion.
     pub fn know(&self) -> Option<&str> {
         self.last_run().know.as_deref()
     }
 
-    /// The task after the steps.
+    /// Returns the challenge that follows the steps.
     pub fn challenge(&self) -> Option<&Challenge> {
         self.last_run().challenge.as_ref()
     }

@@ -1,6 +1,7 @@
-//! Sentences that introduce a term of art: `Raft calls a final block *committed*.`
+//! Markup in lesson text: asterisks mark a technical term where it is introduced, as in `S1 sends a
+//! *heartbeat*.`
 
-/// The parts of a sentence; true for a term, which stands between asterisks.
+/// Splits a sentence into parts, each with a flag that is true for a marked term.
 pub fn parts(sentence: &str) -> impl Iterator<Item = (&str, bool)> {
     let (mut parts, mut rest) = (Vec::new(), sentence);
     while let Some((open, close)) = find_term(rest) {
@@ -11,7 +12,8 @@ pub fn parts(sentence: &str) -> impl Iterator<Item = (&str, bool)> {
     parts.into_iter().filter(|(part, _)| !part.is_empty())
 }
 
-/// The first two asterisks that enclose whole words. Any other asterisk is text, as in `2*3*4`.
+/// Finds the first pair of asterisks that encloses whole words. Any other asterisk is literal, as
+/// in `2*3*4`.
 fn find_term(text: &str) -> Option<(usize, usize)> {
     let marks = || text.match_indices('*').map(|(at, _)| at);
     marks().zip(marks().skip(1)).find(|&(open, close)| {
@@ -23,7 +25,7 @@ fn find_term(text: &str) -> Option<(usize, usize)> {
     })
 }
 
-/// A sentence without its marks.
+/// Returns a sentence without its markup.
 pub fn plain(sentence: &str) -> String {
     parts(sentence).map(|(part, _)| part).collect()
 }

@@ -1,4 +1,4 @@
-//! Repairs that only a scenario with exact timing reaches.
+//! Tests for disk-repair cases that need a scenario's exact timing.
 
 use super::{Scenario, play_exactly};
 

@@ -1,6 +1,6 @@
-//! Plays a scenario in a simulation, and writes down what came of it.
+//! Executes a scenario's statements in a simulation, and records a transcript.
 //!
-//! A statement that takes time leaves a [`PendingStep`], which can be carried out in portions.
+//! A statement that takes simulated time leaves a [`PendingStep`], which can be executed in slices.
 
 use super::condition::Condition;
 use super::holds::{balances, farthest};
@@ -17,7 +17,7 @@ use crate::sim::{Action, Disks, Simulation};
 use crate::trace::EventId;
 use crate::why;
 
-/// A scenario that is being played.
+/// The interpreter for one run of a scenario.
 #[derive(Clone, Debug)]
 pub struct Player {
     pub(super) opening: Opening,
@@ -27,19 +27,19 @@ pub struct Player {
     pub(super) lesson: Lesson,
     /// The last event that the transcript has seen.
     last_event: EventId,
-    /// What is left of the current statement.
+    /// The unfinished part of the current statement.
     pub(super) pending: Option<PendingStep>,
-    /// How many more steps may be made.
+    /// The remaining budget of simulation steps.
     pub(super) steps_left: u64,
 }
 
-/// Plays a whole scenario. Returns the transcript of each block, and the simulation at the end
-/// of the last run.
+/// Plays a whole scenario. Returns the transcript of each block, and the simulation at the end of
+/// the last run.
 ///
-/// It fails if an action is not possible, a wait takes too long, an expectation is not met, or a
-/// judge finds a violation. The message then ends with the transcript of that block so far.
+/// Fails if an action is impossible, a wait times out, an expectation is not met, or a checker
+/// finds a violation. The error message then ends with that block's transcript so far.
 ///
-/// A text that fails, and that may have been written for an older engine, is tried on that one too.
+/// A failing scenario that may have been written for an older engine revision is retried on it.
 /// That result counts only if the scenario passes there.
 pub fn play(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
     play_exactly(scenario).or_else(|error| play_older(scenario, Some(&error)).ok_or(error))
@@ -57,12 +57,12 @@ fn play_older(
     }
 }
 
-/// Like [`play`], but never on an older engine than the scenario says.
+/// Like [`play`], but never falls back to an older engine revision.
 pub fn play_exactly(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation), ScenarioError> {
     play_runs(scenario).map(|(outputs, last, _)| (outputs, last))
 }
 
-/// The transcripts, the last run, and whether the scenario accepts all its runs.
+/// Returns the transcripts, the last run, and whether every run is free of unexpected violations.
 fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool), ScenarioError> {
     let mut is_accepted = true;
     let mut player: Option<Player> = None;
@@ -95,8 +95,8 @@ fn with_transcript(mut error: ScenarioError, player: Option<&mut Player>) -> Sce
 }
 
 impl Player {
-    /// Carries out one statement of a scenario. The `cluster` statement creates the player; a later
-    /// one finishes it, and replaces it with the player of the next run.
+    /// Executes one statement of a scenario. The first `cluster` statement creates the player; a
+    /// later one finishes it, and replaces it with the player of the next run.
     pub fn carry_out(
         player: &mut Option<Self>,
         line: usize,
@@ -106,7 +106,7 @@ impl Player {
         player.as_mut().map_or(Ok(()), |player| player.finish_pending().map_err(at(line)))
     }
 
-    /// Begins with one statement of a scenario. What takes time is left pending.
+    /// Like [`Self::play_statement`], but leaves pending whatever takes time.
     pub(super) fn begin_statement(
         player: &mut Option<Self>,
         line: usize,
@@ -124,7 +124,7 @@ impl Player {
         }
     }
 
-    /// Sets up the world and elects the leader that the opening names.
+    /// Sets up the world and elects the leader that the `cluster` statement names.
     pub fn begin(opening: &Opening) -> Result<Self, String> {
         let mut player = Self::set_up(opening)?;
         player.finish_pending()?;
@@ -153,18 +153,18 @@ impl Player {
         Ok(player)
     }
 
-    /// Limits the number of steps from now on, whatever the scenario says.
+    /// Limits the number of simulation steps from now on.
     pub fn limit(&mut self, steps: u64) {
         self.steps_left = steps;
     }
 
-    /// Carries out one statement.
+    /// Executes one statement.
     pub fn execute(&mut self, line: usize, statement: &Statement) -> Result<(), ScenarioError> {
         self.start(line, statement)?;
         self.finish_pending().map_err(at(line))
     }
 
-    /// Begins with one statement. What takes time is left pending.
+    /// Starts one statement, and leaves pending whatever takes time.
     fn start(&mut self, line: usize, statement: &Statement) -> Result<(), ScenarioError> {
         assert!(self.pending.is_none(), "one statement is carried out after the other");
         let now = self.simulation.world().now();
@@ -216,7 +216,7 @@ impl Player {
         result.map_err(at(line))
     }
 
-    /// Carries out a statement that does not affect the world.
+    /// Executes a lesson or challenge statement, which does not affect the world.
     fn tell_story(&mut self, line: usize, statement: &Statement) -> Result<(), ScenarioError> {
         let error = |(line, message)| ScenarioError { line, column: 1, message };
         match statement {
@@ -266,7 +266,7 @@ impl Player {
         Ok(())
     }
 
-    /// Ends the story: checks the last question and the solution of the goal.
+    /// Ends the run: evaluates the last question and checks the challenge's solution.
     pub fn finish(&mut self) -> Result<(), ScenarioError> {
         let error = |(line, message)| ScenarioError { line, column: 1, message };
         self.lesson.close_step(&self.simulation, &self.past).map_err(error)?;
@@ -277,7 +277,7 @@ impl Player {
         self.lesson.into_playback(scenario, &self.simulation)
     }
 
-    /// The transcript since this was last asked.
+    /// Returns the transcript lines since the last call.
     pub fn take_output(&mut self) -> Vec<String> {
         self.transcript.take()
     }
@@ -337,8 +337,8 @@ impl Player {
         condition.holds(self.simulation.world(), &self.past)
     }
 
-    /// Takes in the new events. A broken promise is an error, unless a rule is off or a server lies:
-    /// then it belongs to the transcript.
+    /// Processes new events. A violated invariant is an error, unless a rule is off or a server
+    /// lies, in which case it goes into the transcript.
     pub(super) fn observe_events(&mut self) -> Result<(), String> {
         self.steps_left = self.steps_left.checked_sub(1).ok_or_else(|| {
             "it takes more steps than the page plays at once; `raftbank run` plays it".to_owned()
@@ -367,8 +367,9 @@ impl Player {
         Ok(())
     }
 
-    /// The balances, and how many properties were checked and held. The number of events is left
-    /// out, because it changes with every message that the engine saves.
+    /// Returns the transcript line for `check`: the balances, and how many invariants were checked
+    /// and held. It omits the number of events, which would change with every optimization of the
+    /// engine.
     fn check(&self) -> String {
         let verdicts = self.simulation.checkers().verdicts();
         let held = verdicts.filter(|ruling| ruling.checked > 0 && ruling.violations == 0).count();
@@ -383,7 +384,6 @@ impl Player {
     }
 }
 
-/// Adds the line to an error message.
 pub(super) fn at(line: usize) -> impl Fn(String) -> ScenarioError {
     move |message| ScenarioError { line, column: 1, message }
 }

@@ -1,4 +1,4 @@
-//! Reads scenarios: a claim, then blocks of statements, each with its transcript.
+//! Parses a scenario file: a claim, then blocks of statements, each with its expected transcript.
 //!
 //! ```text
 //! # A claim: one sentence that the scenario shows.
@@ -14,9 +14,9 @@
 //! …
 //! ```
 //!
-//! A line `---` ends a block's statements; their transcript stands below it, up to a blank line.
-//! Blank lines and lines that begin with `#` are for the reader. The last block may have no
-//! transcript, and then nothing is expected of it.
+//! A line `---` ends a block's statements. Their transcript follows it, up to a blank line. Among
+//! the statements, blank lines and `#` comments are ignored. The last block may omit its
+//! transcript.
 
 use super::opening::Opening;
 use super::statement::{Statement, statement};
@@ -29,28 +29,28 @@ const DIVIDER: &str = "---";
 
 const MAX_LINES: usize = 10_000;
 
-/// A scenario, read.
+/// A parsed scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// What it shows: its first line.
+    /// The first line: a sentence that the scenario demonstrates.
     pub claim: String,
-    /// Its blocks, at least one.
+    /// The blocks; never empty.
     pub blocks: Vec<Block>,
 }
 
-/// Some statements and their transcript.
+/// A group of statements and their expected transcript.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
     /// The lines as they were written, including comments.
     pub source: Vec<String>,
     /// The statements, each with its line.
     pub statements: Vec<(usize, Statement)>,
-    /// The transcript that the text gives, if it gives one.
+    /// The transcript below `---`, if there is one.
     pub expected: Option<Vec<String>>,
 }
 
 impl Scenario {
-    /// Reads a scenario.
+    /// Parses a scenario and validates the order of its statements.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
         let error = |line, message: String| ScenarioError { line, column: 1, message };
         if text.len() > input::MAX_BYTES {
@@ -79,13 +79,13 @@ impl Scenario {
         Ok(Self { claim: claim.to_owned(), blocks })
     }
 
-    /// Its statements, each with the number of its line.
+    /// Iterates over the statements, each with its line number.
     pub fn statements(&self) -> impl Iterator<Item = (usize, &Statement)> {
         let statements = self.blocks.iter().flat_map(|block| &block.statements);
         statements.map(|(line, statement)| (*line, statement))
     }
 
-    /// The view that each `step` opens, in the order of the steps.
+    /// Returns the view that each `step` opens, in order.
     pub(super) fn views(&self) -> Vec<Option<View>> {
         let mut views = Vec::new();
         for line in self.blocks.iter().flat_map(|block| &block.source) {
@@ -101,7 +101,7 @@ impl Scenario {
         views
     }
 
-    /// The settings of its first cluster.
+    /// Returns the settings of the first cluster.
     pub fn opening(&self) -> &Opening {
         let opening = self.statements().find_map(|(_, statement)| match statement {
             Statement::Cluster(opening) => Some(&**opening),
@@ -110,7 +110,7 @@ impl Scenario {
         opening.expect("a scenario that was read sets up a cluster")
     }
 
-    /// Its name, if it has one.
+    /// Returns the title, if there is one.
     pub fn title(&self) -> Option<&str> {
         self.statements().find_map(|(_, statement)| match statement {
             Statement::Title(title) => Some(title.as_str()),
@@ -118,7 +118,7 @@ impl Scenario {
         })
     }
 
-    /// The scenario as text, with these transcripts.
+    /// Formats the scenario as text, with these transcripts.
     pub fn print(&self, outputs: &[Vec<String>]) -> String {
         assert_eq!(outputs.len(), self.blocks.len(), "each block has its output");
         let mut text = String::new();
@@ -134,7 +134,7 @@ impl Scenario {
     }
 }
 
-/// The blocks, and the numbers of the `show` lines.
+/// Parses the blocks, and collects the numbers of the `show` lines.
 fn blocks(text: &str) -> Result<(Vec<Block>, Vec<usize>), ScenarioError> {
     let (mut blocks, mut shows) = (Vec::new(), Vec::new());
     let mut lines = text.lines().enumerate().map(|(position, line)| (position + 1, line));

@@ -1,5 +1,5 @@
-//! `seek seed 1-500 where S1 voted S1 and S3 voted S3 within 2s`: finds a seed with which something
-//! happens by chance.
+//! The `seek` statement, which searches for a seed that makes something happen by chance: `seek
+//! seed 1-500 where S1 voted S1 and S3 voted S3 within 2s`.
 
 use super::ScenarioError;
 use super::condition::{Condition, condition};
@@ -10,22 +10,22 @@ use crate::base::Span;
 
 const MAX_SEEDS: u64 = 1_000;
 
-/// The longest time limit.
+/// The maximum time limit for each seed.
 const LONGEST_TRY: Span = Span::secs(60);
 
-/// A search for a seed. The run starts again with the first seed that fits, and from then on it is
-/// an ordinary run with that seed.
+/// A search for a seed. The run restarts with the first seed that meets the condition, and is an
+/// ordinary run from then on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seek {
     pub first: u64,
     pub last: u64,
-    /// What must happen, without any action after the cluster is set up.
+    /// The condition that must come true, without any action after the cluster is set up.
     pub condition: Condition,
     /// The time limit for each seed.
     pub within: Span,
 }
 
-/// Reads what follows the word `seek`.
+/// Parses the rest of a `seek` statement.
 pub(super) fn seek(cursor: &mut Cursor<'_>) -> Result<Seek, ScenarioError> {
     cursor.require("seed")?;
     let (at, expected) = (cursor.at(), "a range of seeds such as 1-500");

@@ -1,4 +1,4 @@
-//! One line of a scenario.
+//! The statements of the scenario language, one per line, and their parser.
 
 use super::ScenarioError;
 use super::condition::{Condition, condition};
@@ -13,7 +13,7 @@ use crate::base::{Endpoint, ServerId, Span};
 use crate::sim::Action;
 use crate::why::Question;
 
-/// How long `run until` waits by default.
+/// The default time limit of `run until`.
 pub const PATIENCE: Span = Span::secs(60);
 
 /// The longest time that one statement may run.
@@ -25,20 +25,20 @@ const STATEMENTS: &str = "'title', 'cluster', 'seek', 'step', 'spotlight', 'capt
                           'hint', 'success', 'solution', 'run', 'expect', 'check', 'why', \
                           'change'";
 
-/// What a line says.
+/// One parsed line of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
-    /// `title "…"`: a name for lists.
+    /// `title "…"`: the name shown in lists.
     Title(String),
-    /// `cluster …`: sets everything up. After a step, it begins another run of the lesson.
+    /// `cluster …`: sets up the cluster. After a step, it starts another run of the lesson.
     Cluster(Box<Opening>),
-    /// `seek seed …`: begins with the first seed with which something happens by itself.
+    /// `seek seed …`: restarts with the first seed for which a condition comes true by itself.
     Seek(Seek),
-    /// `step "…"`: begins a step of the story, with a sentence for the reader.
+    /// `step "…"`: starts a lesson step, with a sentence for the reader.
     Step(String),
-    /// `spotlight S2 Alice`: what the step's sentence speaks of.
+    /// `spotlight S2 Alice`: the servers and clients to highlight in this step.
     Spotlight(Vec<Endpoint>),
-    /// `caption "…"`: the step in a few words, for a projector.
+    /// `caption "…"`: a short version of the step's sentence, for projector mode.
     Caption(String),
     /// `predict "…"`: asks the reader what will be true at the end of the step.
     Predict(String),
@@ -46,47 +46,48 @@ pub enum Statement {
     Answer { text: String, condition: Condition },
     /// `because "…"`: why the answer above it is right or wrong.
     Because(String),
-    /// `later`: ends the step. What follows prepares the next one, and nobody has to watch it.
+    /// `later`: ends the step. The following statements only prepare the next one, and are skipped
+    /// in playback.
     Later,
-    /// `know "…"`: what the reader can say at the end of the lesson.
+    /// `know "…"`: the lesson's conclusion.
     Know(String),
     /// `goal "…" reach … within …`: sets the reader a task.
     Goal(Box<Goal>),
     /// `forbid …`: forbids the reader an action, or limits it.
     Forbid(Forbidden),
-    /// `hint "…"`: helps with the goal, for who asks.
+    /// `hint "…"`: a hint for the goal, shown on request.
     Hint(String),
     /// `success "…"`: why the solution works.
     Success(String),
-    /// `solution`: the rest of the scenario reaches the goal.
+    /// `solution`: the remaining statements must reach the goal.
     Solution,
-    /// Does something to the world.
+    /// Applies an action to the world.
     Act(Action),
     /// `change S1 block/2 'from' to 'into'`: replaces a part of a value on the disk of a server
     /// that is down.
     Change {
-        /// Whose disk.
+        /// The server whose disk is edited.
         server: ServerId,
         key: String,
         from: String,
         into: String,
     },
-    /// `run 2s`: lets time pass.
+    /// `run 2s`: advances simulated time.
     Run(Span),
-    /// `run 2s in 40 steps`: makes exactly this many steps. That distinguishes between things that
-    /// happen at the same time.
+    /// `run 2s in 40 steps`: makes exactly this many simulation steps, which orders the next action
+    /// among simultaneous events.
     RunSteps { span: Span, steps: u64 },
-    /// `run until … within …`: lets time pass until a condition holds.
+    /// `run until … within …`: advances time until a condition holds.
     RunUntil { condition: Condition, within: Span },
     /// `expect …`: a condition must hold now.
     Expect(Condition),
-    /// `check`: writes the balances and the judges' verdict into the transcript.
+    /// `check`: writes the balances and the checkers' result into the transcript.
     Check,
     /// `why Alice #1`: writes an explanation into the transcript.
     Why(Question),
 }
 
-/// Reads a line that is neither blank nor a comment.
+/// Parses a line that is neither blank nor a comment.
 pub(super) fn statement(line: usize, text: &str) -> Result<Statement, ScenarioError> {
     let mut cursor = Cursor::new(line, text);
     let statement = take(&mut cursor)?;
@@ -161,7 +162,7 @@ fn run(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
     Ok(Statement::RunUntil { condition, within })
 }
 
-/// Reads a time that is not too long.
+/// Parses a duration of at most [`LONGEST_RUN`].
 pub(super) fn time(cursor: &mut Cursor<'_>, expected: &str) -> Result<Span, ScenarioError> {
     let (at, time) = (cursor.at(), cursor.peek().and_then(|word| span(word.text)));
     let time = time.ok_or_else(|| cursor.unexpected(expected))?;

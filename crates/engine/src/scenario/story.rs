@@ -1,4 +1,4 @@
-//! Reads the statements for the reader: steps, questions, tasks.
+//! Parses the statements of lessons and challenges: steps, questions, goals and their texts.
 
 use super::ScenarioError;
 use super::condition::condition;
@@ -8,7 +8,7 @@ use super::statement::Statement;
 use crate::action::cursor::Cursor;
 use crate::base::Endpoint;
 
-/// Reads such a statement; nothing if the line says something else.
+/// Parses a lesson statement; `None` if the line is another kind of statement.
 pub(super) fn story(cursor: &mut Cursor<'_>) -> Result<Option<Statement>, ScenarioError> {
     let word = cursor.peek().map(|word| word.text).unwrap_or_default();
     let with_words = |cursor: &mut Cursor<'_>, what: &str| {
@@ -53,7 +53,7 @@ fn without_words(cursor: &mut Cursor<'_>) -> Result<Option<Statement>, ScenarioE
     }))
 }
 
-/// Reads words in quotes.
+/// Parses non-empty quoted text.
 fn words(cursor: &mut Cursor<'_>, what: &str) -> Result<String, ScenarioError> {
     let at = cursor.at();
     let words = cursor.quoted(&format!("{what}, in quotes"))?;

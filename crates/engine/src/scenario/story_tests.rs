@@ -1,4 +1,4 @@
-//! Tests for stories, questions, goals and seeds, and for every mistake that can be made in them.
+//! Tests for lesson steps, questions, goals and seed searches, and for their error messages.
 
 use super::library::LIBRARY;
 use super::*;
@@ -160,7 +160,7 @@ fn a_story_has_its_steps_and_right_answers() {
     assert_eq!(two.to, playback.end);
     assert_eq!(two.question.as_ref().expect("it asks").right, 1);
 
-    // A moment's part of the run replays to the world of that moment.
+    // Replaying the run up to a moment reproduces that moment.
     let replay = one.to.part_of(&playback.run).replay().unwrap();
     let world = replayed(replay);
     assert_eq!(Moment::of(&world), one.to);
@@ -346,7 +346,7 @@ fn the_steps_of_a_scenario_can_be_limited() {
     assert!(error.contains("more steps"), "{error}");
 }
 
-/// A scenario, prepared in portions of so many steps.
+/// Prepares a scenario in slices of this many steps.
 fn prepared_in(portion: u64, scenario: &Scenario, limit: u64) -> Result<Playback, ScenarioError> {
     let mut preparation = Preparation::new(scenario.clone(), limit);
     let mut before = 0.0;

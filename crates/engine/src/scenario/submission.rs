@@ -1,11 +1,11 @@
-//! A reader's solution of a challenge, as it travels in a link, and its grading.
+//! A reader's solution to a challenge, as shared in a link, and its grading.
 //!
-//! A [`Submission`] holds nothing but the reader's actions with their times. The cluster, the goal
-//! and the verdict come from the challenge, so a link can claim none of them.
+//! A [`Submission`] holds only the reader's actions and their times. The cluster, the goal and the
+//! verdict come from the challenge, so a link cannot forge them.
 //!
 //! # Caveats
 //!
-//! - A grade does not say who found the solution: anybody can pass a link on.
+//! - A grade does not prove who found the solution: anybody can forward a link.
 //! - The actions fit one exact run. If the challenge's set-up changes, they no longer replay.
 
 use super::{Attempt, Moment, Outcome, Past, Playback};
@@ -15,13 +15,13 @@ use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 1;
 
-/// The most actions in a submission.
+/// The maximum number of actions in a submission.
 const MAX_ACTIONS: usize = 5_000;
 
-/// The most steps that grading takes: some seconds' work.
+/// The step limit for grading, which amounts to a few seconds of work.
 const MAX_STEPS: u64 = 2_000_000;
 
-/// What a reader did in a challenge.
+/// The actions that a reader took in a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Submission {
@@ -29,7 +29,7 @@ pub struct Submission {
     actions: Vec<Stamped>,
 }
 
-/// Why a submission cannot be graded.
+/// The reason why a submission cannot be graded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SubmissionError {
@@ -50,7 +50,7 @@ pub enum SubmissionError {
 }
 
 impl Submission {
-    /// The actions that were taken after the challenge was set.
+    /// Creates a submission from the actions taken since the challenge started.
     pub fn new(actions: Vec<Stamped>) -> Self {
         Self { version: VERSION, actions }
     }
@@ -81,34 +81,34 @@ impl Submission {
     }
 }
 
-/// A submission, graded.
+/// The result of grading a submission.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Grade {
-    /// When the goal was reached, or a sentence on why it was not.
+    /// The time at which the goal was reached, or a sentence on why it was not.
     pub result: Result<Time, String>,
-    /// The challenge with the submission as its solution, up to where that was decided.
+    /// The challenge with the submission as its solution, up to the moment that decided the grade.
     pub playback: Playback,
 }
 
-/// Replays a submission under its challenge's rules, in portions.
+/// Replays a submission under its challenge's rules, in slices.
 #[derive(Clone, Debug)]
 pub struct Grading {
     playback: Playback,
     from: Moment,
     deadline: Time,
-    /// Goes up to the last action.
+    /// Replays the run up to the submission's last action.
     replay: Replay,
-    /// Goes on from there.
+    /// Continues the run after the last action.
     rest: Option<Simulation>,
     attempt: Attempt,
     past: Past,
-    /// The first action that the challenge does not allow, in a sentence.
+    /// A sentence about the first action that the challenge does not allow.
     violation: Option<String>,
 }
 
 impl Grading {
-    /// `playback` is the run that ends with the challenge.
+    /// Starts grading. `playback` is the run that ends with the challenge.
     pub fn new(playback: &Playback, submission: &Submission) -> Result<Self, SubmissionError> {
         let challenge = playback.challenge.as_ref().ok_or(SubmissionError::NoChallenge)?;
         let (from, actions) = (challenge.from, submission.actions());
@@ -158,7 +158,7 @@ impl Grading {
         Ok(None)
     }
 
-    /// An estimate of how much has been graded, from 0 to 1.
+    /// Estimates the fraction that has been graded, from 0 to 1.
     pub fn progress(&self) -> f64 {
         (self.simulation().world().now().0 as f64 / self.deadline.0.max(1) as f64).min(1.0)
     }

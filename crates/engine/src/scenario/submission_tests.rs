@@ -1,4 +1,4 @@
-//! Tests for grading solutions again, honest and altered.
+//! Tests for grading submitted solutions, both honest and altered.
 
 use super::*;
 use crate::scenario::library::{self, Chapter};
@@ -23,7 +23,7 @@ fn grade(playback: &Playback, submission: &Submission) -> Result<Grade, Submissi
     }
 }
 
-/// These actions, all taken as soon as the challenge is set.
+/// Builds a submission that takes all these actions as soon as the challenge starts.
 fn at_once(playback: &Playback, actions: &[&str]) -> Submission {
     let from = playback.challenge.as_ref().unwrap().from;
     let stamp = |text: &&str| Stamped {

@@ -1,15 +1,15 @@
-//! Tests for whole scenarios, and for every way in which one can be wrong.
+//! Tests for parsing and playing scenarios, and for their error messages.
 
 use super::*;
 use expect_test::{Expect, expect};
 
-/// The error of a scenario whose second line is this one.
+/// Returns the parse error of a scenario whose second line is this one.
 fn error_of_line(line: &str) -> String {
     let text = format!("# A claim.\n{line}\n");
     Scenario::parse(&text).expect_err(line).to_string()
 }
 
-/// The error of a scenario that can be read, but fails when it is played.
+/// Returns the error of a scenario that parses, but fails when it is played.
 fn error_of_play(lines: &str) -> String {
     let text = format!("# A claim.\ncluster servers=3 clients=2 leader=S1\n{lines}\n");
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{lines}: {error}"));
@@ -265,7 +265,7 @@ fn a_failed_scenario_says_where_and_what_is_true_instead() {
     assert!(error.starts_with(start), "{error}");
 }
 
-/// The engine's promises depend on a majority of the disks. Here those are emptied by hand.
+/// The invariants assume that disks keep their data. Here one disk is wiped by hand.
 #[test]
 fn a_broken_promise_ends_the_scenario() {
     let lines = "Alice: transfer Bob 4\nrun until quiet\ncrash S2\n\

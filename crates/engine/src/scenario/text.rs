@@ -1,22 +1,22 @@
-//! Writes a run as a scenario that plays to the same run.
+//! Exports a run as scenario text that reproduces it exactly.
 
 use super::statement::LONGEST_RUN;
 use crate::base::{Rule, Time};
 use crate::sim::run::OPEN_END;
 use crate::sim::{Config, Run, RunError, Simulation};
 
-/// A warning about what the text leaves out.
+/// The warning for a run that started from non-empty disks.
 const DISKS: &str = "# The disks held something when this run began, and a text cannot hold that. \
                      What follows is done to an empty bank;\n# export the run as a file to keep it \
                      all.\n";
 
-/// The text of a run: its settings, then each action at its time.
+/// Writes a run as a scenario: its settings, then each action at its time.
 ///
-/// It plays to exactly the same events: where the time alone would leave the order open, it says
-/// `run 2s in 40 steps`. It cannot contain what the disks held before the run; if they held
-/// anything, the text says so.
+/// The scenario produces exactly the same events. Where the time alone would leave their order
+/// open, it says `run 2s in 40 steps`. It cannot hold the disks' initial contents; if there were
+/// any, a comment says so.
 ///
-/// This replays the run, and fails if that is not possible.
+/// This replays the run, and fails if the replay does.
 pub fn to_text(run: &Run, claim: &str) -> Result<String, RunError> {
     let claim = claim.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut text = format!("# {claim}\n");
@@ -39,7 +39,7 @@ pub fn to_text(run: &Run, claim: &str) -> Result<String, RunError> {
     Ok(text + "check\n")
 }
 
-/// The end of a run of which only the steps are known.
+/// Finds the end time of a run for which only the number of steps is known.
 fn end(simulation: &Simulation, steps: u64) -> Result<Time, RunError> {
     let mut simulation = simulation.clone();
     while simulation.world().steps() < steps {
@@ -50,7 +50,7 @@ fn end(simulation: &Simulation, steps: u64) -> Result<Time, RunError> {
     Ok(simulation.world().now())
 }
 
-/// Runs to a time and a number of steps, and writes the statement for that.
+/// Advances the simulation to a time and step count, and writes the matching `run` statement.
 fn pass(
     simulation: &mut Simulation,
     at: Time,
@@ -85,7 +85,7 @@ fn pass(
     Ok(())
 }
 
-/// The `cluster` statement, with every setting.
+/// Formats the `cluster` statement, with every setting.
 fn opening(config: &Config, seed: u64) -> String {
     let Config {
         servers,

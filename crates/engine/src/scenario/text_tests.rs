@@ -1,4 +1,4 @@
-//! The text of a run plays to the same run.
+//! Tests that an exported scenario reproduces its run.
 
 use super::*;
 use crate::base::{AccountId, Rules, Span};
@@ -9,7 +9,7 @@ use crate::sim::swarm;
 use crate::sim::{Disks, Stamped};
 use crate::trace::{EventId, RunDigest};
 
-/// Plays a text to its end, whatever the judges find.
+/// Plays a scenario to its end and returns the simulation.
 fn played(text: &str) -> Simulation {
     let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let mut player = None;
@@ -20,7 +20,8 @@ fn played(text: &str) -> Simulation {
     player.expect("it sets up a cluster").into_simulation()
 }
 
-/// Every setting differs from its default, so that none can be forgotten.
+/// Returns a configuration in which every setting differs from its default, so that the export
+/// cannot omit one unnoticed.
 fn unusual() -> Config {
     Config {
         servers: 7,

@@ -1,8 +1,8 @@
-//! A run in short lines, one for each event that matters to its story.
+//! Summarizes a run as short lines of text, one for each significant event.
 //!
-//! It has requests and their answers, elections, blocks that are mined, committed, dropped or
-//! refused, and servers that go down and come back. It leaves out messages, votes and writes, so
-//! that a change of the engine that does not change the story does not change the transcript.
+//! The transcript covers requests and answers, elections, blocks that are mined, committed, dropped
+//! or refused, and crashes and restarts. It omits messages, votes and disk writes, so that it stays
+//! the same when an engine change affects only such details.
 
 use crate::audit::{Lie, Pair};
 use crate::bank::{Operation, Outcome, RequestId};
@@ -14,45 +14,46 @@ use crate::server::Fact;
 use crate::trace::{Envelope, Event, EventKind};
 use std::fmt;
 
-/// The lines since they were last taken, and what must be remembered to go on.
+/// The lines that have not been taken yet, and the state needed to write later ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Transcript {
     lines: Vec<Line>,
-    /// Where each server's log ends.
+    /// The last index of each server's log.
     ends: Map<ServerId, Index>,
-    /// Who led or stood for election last.
+    /// The servers whose last role was leader or candidate.
     candidates: Set<ServerId>,
-    /// Servers that led, stood for election or were down: whom they follow next is worth a line.
+    /// Former leaders, former candidates and restarted servers. The next leader that they follow
+    /// gets a line.
     unsettled: Set<ServerId>,
-    /// The height of the last block that has a line for its commit.
+    /// The index of the last block whose commit was reported.
     committed: Index,
-    /// Broken promises that have a line.
+    /// The violated invariants that were reported.
     broken: Set<Property>,
-    /// Proved lies that have a line.
+    /// The proved lies that were reported.
     proved: Set<(ServerId, Pair)>,
-    /// Refusals that have a line: who refused what height from whom. The leader sends such a block
-    /// again and again.
+    /// The refusals that were reported, as (refuser, sender, index). The leader keeps resending
+    /// such a block.
     refused: Set<(ServerId, ServerId, Index)>,
-    /// The last membership that has a line.
+    /// The last membership that was reported.
     membership: Option<Membership>,
 }
 
 #[derive(Clone, Debug)]
 enum Line {
     Text(String),
-    /// A server stood for election, perhaps again and again.
+    /// A server started one or more elections.
     Stood {
         server: ServerId,
         first: Term,
         last: Term,
         times: u64,
     },
-    /// A client sent a request again, perhaps more than once.
+    /// A client resent a request one or more times.
     Again {
         id: RequestId,
         to: Vec<ServerId>,
     },
-    /// A server mined a block, and perhaps it was committed.
+    /// A server mined a block, which may have been committed since.
     Mined {
         server: ServerId,
         block: Block,
@@ -61,7 +62,7 @@ enum Line {
 }
 
 impl Transcript {
-    /// Takes in the next event.
+    /// Processes the next event.
     pub(super) fn observe(&mut self, event: &Event) {
         match &event.what {
             EventKind::Client(_, event) => self.observe_client(event),
@@ -105,24 +106,24 @@ impl Transcript {
         }
     }
 
-    /// The lines since this was last called.
+    /// Returns the lines since the last call.
     pub(super) fn take(&mut self) -> Vec<String> {
         std::mem::take(&mut self.lines).iter().map(ToString::to_string).collect()
     }
 
-    /// Adds a line that is not an event's.
+    /// Adds a line of text.
     pub(super) fn add(&mut self, line: String) {
         self.lines.push(Line::Text(line));
     }
 
-    /// Adds a line for a broken promise, the first time.
+    /// Reports a violated invariant, unless it was reported before.
     pub(super) fn broken(&mut self, violation: &Violation) {
         if self.broken.insert(violation.property) {
             self.add(format!("BROKEN: {}: {}", violation.property, violation.what));
         }
     }
 
-    /// Adds a line for a proved lie, the first time.
+    /// Reports a proved lie, unless it was reported before.
     pub(super) fn proved(&mut self, lie: &Lie) {
         if self.proved.insert((lie.liar, lie.pair)) {
             self.add(format!("PROVED: {lie}"));
@@ -210,8 +211,8 @@ impl Transcript {
         }
     }
 
-    /// Candidacies of one server share a line, and so do the resends of one request, until another
-    /// line comes between.
+    /// Reports the start of an election. Consecutive elections of one server share a line, as do
+    /// the retries of one request.
     fn stood(&mut self, server: ServerId, term: Term) {
         self.candidates.insert(server);
         for line in self.repetitions() {
@@ -238,13 +239,13 @@ impl Transcript {
         self.lines.push(Line::Again { id: request, to: vec![target] });
     }
 
-    /// The last lines, as far as they can stand for repetitions.
+    /// Iterates backwards over the trailing lines that a repetition can be merged into.
     fn repetitions(&mut self) -> impl Iterator<Item = &mut Line> {
         let repeats = |line: &&mut Line| matches!(line, Line::Stood { .. } | Line::Again { .. });
         self.lines.iter_mut().rev().take_while(repeats)
     }
 
-    /// That a leader stood before goes without saying.
+    /// Reports a new leader. This replaces the line for its election, if it won at the first try.
     fn leads(&mut self, server: ServerId, term: Term) {
         self.candidates.insert(server);
         self.unsettled.remove(&server);
@@ -281,7 +282,7 @@ impl Transcript {
         self.ends.insert(server, from.previous().unwrap_or_default());
     }
 
-    /// Only the first server that applies a block is named.
+    /// Reports a commit, for the first server that applies the block.
     fn commits(&mut self, server: ServerId, applied: &Block) {
         if applied.height() <= self.committed {
             return;
@@ -325,7 +326,8 @@ impl fmt::Display for Line {
     }
 }
 
-/// `block 2 [Alice→Bob 4; Bob→Carol 9 refused]`; a term's opening block is empty.
+/// Formats a block as `block 2 [Alice→Bob 4; Bob→Carol 9 refused]`. A term's opening block is
+/// empty.
 struct Content<'a>(&'a Block);
 
 impl fmt::Display for Content<'_> {

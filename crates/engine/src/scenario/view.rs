@@ -1,6 +1,7 @@
-//! `show ledger`, `show chain`: opens a view of the workspace while a step is read.
+//! The `show ledger` and `show chain` lines, which open a view of the workspace during a lesson
+//! step.
 //!
-//! Such a line changes nothing in the run and is not a [`Statement`](super::Statement). It stays in
+//! Such a line does not affect the run and is not a [`Statement`](super::Statement). It stays in
 //! its block's source, where `Scenario::views` finds it.
 
 use super::ScenarioError;

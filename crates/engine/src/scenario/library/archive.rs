@@ -1,27 +1,28 @@
-//! Scenarios of the first library. The course does not list them, but their names still play.
+//! The lessons of the first release. The course no longer lists them, but they can still be played
+//! by name, so their titles and sentences stay as released.
 
 use super::registry::lessons;
 use super::{Chapter, Entry};
 
-/// The groups of the first library. The course is divided by [`Chapter`].
+/// The lesson groups of the first release. The current course uses [`Chapter`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
-    /// The bank while all is well.
+    /// Normal operation.
     Basics,
-    /// Servers and disks that fail.
+    /// Server and disk failures.
     Failures,
-    /// Networks that fail.
+    /// Network failures.
     Partitions,
-    /// The cluster while it is looked after.
+    /// Maintenance of a cluster.
     Operations,
-    /// What each rule is for: it is switched off.
+    /// Runs with one rule switched off.
     RulesOff,
     /// Tasks for the reader.
     Challenges,
 }
 
 impl Group {
-    /// All of them, in the order of reading.
+    /// All groups, in reading order.
     pub const ALL: [Self; 6] = [
         Self::Basics,
         Self::Failures,
@@ -31,7 +32,7 @@ impl Group {
         Self::Challenges,
     ];
 
-    /// Its name.
+    /// Returns the group's display name.
     pub fn name(self) -> &'static str {
         match self {
             Self::Basics => "Basics",

@@ -1,8 +1,8 @@
-//! The course: lessons in chapters, challenges, and the tour.
+//! The built-in course: the tour, the lessons by chapter, and the challenges.
 //!
-//! Each is a scenario in a file of its own, in its chapter's folder beside this one. The page, the
-//! command line and the tests share them. The page's engine knows only their names: it fetches the
-//! texts once somebody wants one.
+//! Each is a scenario file in its chapter's folder, shared by the page, the command line and the
+//! tests. The WebAssembly build contains only the metadata; the page fetches a text when it is
+//! opened.
 
 mod archive;
 mod registry;
@@ -10,21 +10,21 @@ mod registry;
 pub use archive::Group;
 pub use registry::LIBRARY;
 
-/// The name of the tour, for the first visit.
+/// The name of the introductory tour.
 pub const TOUR: &str = "tour";
 
 /// A lesson, a challenge or the tour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Its name in commands and links.
+    /// The name used in commands and links.
     pub name: &'static str,
     pub chapter: Chapter,
     pub title: &'static str,
-    /// What it shows, in a sentence.
+    /// A one-sentence summary, equal to the scenario's claim.
     pub summary: &'static str,
-    /// Other words by which people look for it.
+    /// Additional search keywords.
     pub words: &'static str,
-    /// Where its file is, in the library's folder.
+    /// The path of the file, relative to the library's folder.
     pub file: &'static str,
     #[cfg(not(target_arch = "wasm32"))]
     text: &'static str,
@@ -32,7 +32,7 @@ pub struct Entry {
 
 #[cfg(not(target_arch = "wasm32"))]
 impl Entry {
-    /// The scenario.
+    /// Returns the scenario's text.
     pub fn text(&self) -> &'static str {
         self.text
     }
@@ -41,14 +41,14 @@ impl Entry {
 /// The chapters of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Chapter {
-    /// For the first visit.
+    /// The introductory tour.
     Tour,
     Idea,
     Elections,
     Agreement,
     Failures,
     Chain,
-    /// What each rule is for: lessons in which it is switched off.
+    /// Lessons that show the purpose of each rule by switching it off.
     Rules,
     /// Tasks for the reader.
     Challenges,
@@ -80,7 +80,7 @@ impl Chapter {
         }
     }
 
-    /// What it is about, in a sentence.
+    /// Returns a one-sentence summary of the chapter.
     pub fn summary(self) -> &'static str {
         match self {
             Self::Tour => "The whole bank in two minutes.",
@@ -94,13 +94,13 @@ impl Chapter {
         }
     }
 
-    /// Its lessons, in reading order.
+    /// Iterates over the chapter's lessons in reading order.
     pub fn lessons(self) -> impl Iterator<Item = &'static Entry> {
         LIBRARY.iter().filter(move |entry| entry.chapter == self)
     }
 }
 
-/// The entry with this name or title, in the course or from an earlier release.
+/// Finds an entry by name or title, including those of earlier releases.
 pub fn find(name: &str) -> Option<&'static Entry> {
     LIBRARY.iter().chain(archive::ARCHIVE).find(|entry| entry.name == name || entry.title == name)
 }

@@ -1,4 +1,4 @@
-//! The lessons in reading order: file, title, summary, and other words by which people look for it.
+//! The table of all lessons in reading order: file name, title, summary and search keywords.
 
 use super::{Chapter, Entry};
 
@@ -19,7 +19,7 @@ macro_rules! lessons {
 
 pub(super) use lessons;
 
-/// All lessons, and the tour before them.
+/// All lessons and challenges, preceded by the tour.
 pub const LIBRARY: &[Entry] = lessons! {
     Tour "":
         "tour": "The two-minute tour",
