@@ -1,10 +1,11 @@
 //! The types that make up an answer: headline, claim, reasons, request path and remedies.
 
-use super::words::{list, took};
+use super::words::took;
 use crate::bank::RequestId;
 use crate::base::{Hash, Index, ServerId, Set, Span, Term};
 use crate::sim::Action;
 use crate::trace::{Event, EventId, Trace};
+use raftbank_text::list;
 use serde::Serialize;
 use std::fmt;
 
@@ -123,12 +124,12 @@ pub struct Reason {
     pub because: Vec<Reason>,
     /// The template for merging this reason with the same one about other servers.
     #[serde(skip)]
-    alike: Option<Alike>,
+    template: Option<MergeTemplate>,
 }
 
 /// A sentence split around its server names. Reasons with equal `before` and `after` are merged.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Alike {
+struct MergeTemplate {
     before: String,
     names: Vec<String>,
     after: String,
@@ -170,6 +171,7 @@ impl Answer {
         self
     }
 
+    // RENAME: with_remedies
     pub(super) fn try_this(mut self, remedies: impl IntoIterator<Item = Remedy>) -> Self {
         self.remedies.extend(remedies);
         self
@@ -177,30 +179,31 @@ impl Answer {
 
     /// Merges similar reasons and removes duplicate remedies, duplicate events and discarded
     /// events.
-    pub(super) fn settle(&mut self, trace: &Trace) {
+    pub(super) fn normalize(&mut self, trace: &Trace) {
         let mut seen = Set::new();
         self.remedies.retain(|remedy| seen.insert(remedy.text.clone()));
-        self.reasons = fold(std::mem::take(&mut self.reasons));
+        self.reasons = merge_similar(std::mem::take(&mut self.reasons));
         let mut missing = false;
         for reason in &mut self.reasons {
-            missing |= reason.settle(trace);
+            missing |= reason.normalize(trace);
         }
         // Omit legs that took no time.
         self.path.retain(|leg| leg.took > Span::ZERO || leg.under_way);
         for leg in &mut self.path {
-            missing |= settle(&mut leg.moments, trace);
+            missing |= normalize(&mut leg.moments, trace);
         }
         if missing && self.forgotten.is_none() {
-            self.forgotten = Some("Some of the moments are no longer in the trace.".to_owned());
+            self.forgotten = Some("Some of the events are no longer in the trace.".to_owned());
         }
     }
 
     /// Notes that `subject` is no longer in the trace, if the trace has discarded any events.
-    pub(super) fn lacking(mut self, what: &str, trace: &Trace) -> Self {
+    // RENAME: note_missing
+    pub(super) fn lacking(mut self, subject: &str, trace: &Trace) -> Self {
         if trace.forgotten() > 0 && self.forgotten.is_none() {
             let kept = trace.iter().len();
             self.forgotten = Some(format!(
-                "{what} is no longer in the trace, which keeps the last {kept} events."
+                "{subject} is no longer in the trace, which keeps the last {kept} events."
             ));
         }
         self
@@ -229,14 +232,14 @@ impl From<Remedy> for String {
 
 impl Reason {
     pub(super) fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), moments: Vec::new(), because: Vec::new(), alike: None }
+        Self { text: text.into(), moments: Vec::new(), because: Vec::new(), template: None }
     }
 
     /// Builds a reason about one server that can be merged with the same reason about others.
     pub(super) fn of(before: String, name: impl fmt::Display, after: String) -> Self {
         let text = format!("{before}{name}{after}");
-        let alike = Some(Alike { before, names: vec![name.to_string()], after });
-        Self { text, moments: Vec::new(), because: Vec::new(), alike }
+        let template = Some(MergeTemplate { before, names: vec![name.to_string()], after });
+        Self { text, moments: Vec::new(), because: Vec::new(), template }
     }
 
     /// Adds event ids as evidence.
@@ -253,7 +256,8 @@ impl Reason {
     /// Appends another sentence, with its evidence.
     pub(super) fn and(self, next: Option<Reason>) -> Self {
         let Some(next) = next else { return self };
-        Self { text: format!("{} {}", self.text, next.text), alike: None, ..self }.at(next.moments)
+        Self { text: format!("{} {}", self.text, next.text), template: None, ..self }
+            .at(next.moments)
     }
 
     /// Whether all of the evidence is older than `effect`, as it must be for a cause.
@@ -267,50 +271,50 @@ impl Reason {
     }
 
     /// Whether the two reasons differ only in the servers that they name.
-    fn is_like(&self, other: &Self) -> bool {
-        match (&self.alike, &other.alike) {
+    fn is_mergeable_with(&self, other: &Self) -> bool {
+        match (&self.template, &other.template) {
             (Some(one), Some(other)) => (&one.before, &one.after) == (&other.before, &other.after),
             _ => false,
         }
     }
 
     /// Merges the same reason for another server into this one.
-    fn take_in(&mut self, other: Self) {
-        let (Some(alike), Some(others)) = (&mut self.alike, other.alike) else { return };
+    fn merge(&mut self, other: Self) {
+        let (Some(template), Some(others)) = (&mut self.template, other.template) else { return };
         for name in others.names {
-            if !alike.names.contains(&name) {
-                alike.names.push(name);
+            if !template.names.contains(&name) {
+                template.names.push(name);
             }
         }
-        self.text = format!("{}{}{}", alike.before, list(&alike.names), alike.after);
+        self.text = format!("{}{}{}", template.before, list(&template.names), template.after);
         self.moments.extend(other.moments);
         self.because.extend(other.because);
     }
 
-    fn settle(&mut self, trace: &Trace) -> bool {
-        let missing = settle(&mut self.moments, trace);
-        self.because.iter_mut().fold(missing, |missing, reason| missing | reason.settle(trace))
+    fn normalize(&mut self, trace: &Trace) -> bool {
+        let missing = normalize(&mut self.moments, trace);
+        self.because.iter_mut().fold(missing, |missing, reason| missing | reason.normalize(trace))
     }
 }
 
 /// Merges the reasons that are the same for several servers.
-fn fold(reasons: Vec<Reason>) -> Vec<Reason> {
-    let mut folded: Vec<Reason> = Vec::new();
+fn merge_similar(reasons: Vec<Reason>) -> Vec<Reason> {
+    let mut merged: Vec<Reason> = Vec::new();
     for reason in reasons {
-        let same = folded.iter_mut().find(|earlier| earlier.is_like(&reason));
+        let same = merged.iter_mut().find(|earlier| earlier.is_mergeable_with(&reason));
         match same {
-            Some(earlier) => earlier.take_in(reason),
-            None => folded.push(reason),
+            Some(earlier) => earlier.merge(reason),
+            None => merged.push(reason),
         }
     }
-    for reason in &mut folded {
-        reason.because = fold(std::mem::take(&mut reason.because));
+    for reason in &mut merged {
+        reason.because = merge_similar(std::mem::take(&mut reason.because));
     }
-    folded
+    merged
 }
 
 /// Sorts event ids and removes duplicates and discarded events. Returns whether any was discarded.
-fn settle(moments: &mut Vec<EventId>, trace: &Trace) -> bool {
+fn normalize(moments: &mut Vec<EventId>, trace: &Trace) -> bool {
     let all: Set<EventId> = moments.drain(..).collect();
     moments.extend(all.iter().filter(|moment| trace.get(**moment).is_some()));
     moments.len() < all.len()

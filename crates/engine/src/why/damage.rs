@@ -14,10 +14,10 @@ use crate::view::Tally;
 
 /// Returns the voters that could still vote, if disk damage leaves too few for any election, even
 /// after all healing and repairs.
-fn closure(scene: &ExplainContext<'_>) -> Option<Tally> {
-    let members = scene.members();
+fn too_few_sound_voters(context: &ExplainContext<'_>) -> Option<Tally> {
+    let members = context.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
-    let logs: Map<ServerId, Log> = voters.map(|id| (id, Log::of(scene, id))).collect();
+    let logs: Map<ServerId, Log> = voters.map(|id| (id, Log::of(context, id))).collect();
     let best = logs.values().filter_map(Log::sound_end).max();
     let sound = Tally::of(&members, |id| match logs[&id] {
         Log::Sound(_) => true,
@@ -39,22 +39,22 @@ enum Log {
 }
 
 impl Log {
-    fn of(scene: &ExplainContext<'_>, id: ServerId) -> Self {
+    fn of(context: &ExplainContext<'_>, id: ServerId) -> Self {
         let started = |server: &Server| match server.raft().is_abstaining() {
             true => server.raft().vote_threshold().map_or(Self::Useless, Self::Short),
             false => Self::Sound(server.raft().log().last()),
         };
-        let Some(node) = scene.world.node(id) else { return Self::Useless };
-        let recovered = || scene.world.recover(id).ok().as_ref().map(started);
+        let Some(node) = context.world.node(id) else { return Self::Useless };
+        let recovered = || context.world.recover(id).ok().as_ref().map(started);
         node.server().map(started).or_else(recovered).unwrap_or_else(|| {
-            match Damage::of(scene.world.setup(), node.disk().image()) {
+            match Damage::of(context.world.setup(), node.disk().image()) {
                 Damage::Salvageable { needs_leader_of: None, refill_to: Some(end), .. }
-                    if scene.world.config().rules.has(Change::RecordLogEnd) =>
+                    if context.world.config().rules.has(Change::RecordLogEnd) =>
                 {
                     Self::Sound(end)
                 }
                 Damage::Salvageable { refill_to: Some(end), .. }
-                    if scene.world.config().rules.has(Change::SafeRepair) =>
+                    if context.world.config().rules.has(Change::SafeRepair) =>
                 {
                     Self::Short(end)
                 }
@@ -70,21 +70,21 @@ impl Log {
 }
 
 /// Describes a disk that is slower than the cluster's setting.
-pub fn slow_disk(scene: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
-    let (sync, usual) = (scene.world.disk_sync(server), scene.world.config().disk_sync);
-    (sync > usual).then(|| scene.state(DiskFact::Slow { server, sync, usual }))
+pub fn slow_disk(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
+    let (sync, usual) = (context.world.disk_sync(server), context.world.config().disk_sync);
+    (sync > usual).then(|| context.state(DiskFact::Slow { server, sync, usual }))
 }
 
 /// Finds the damage on a server's disk. A server that is down may not have noticed it yet.
-fn find(scene: &ExplainContext<'_>, id: ServerId) -> Option<DiskFact<'static>> {
-    match scene.world.node(id)?.server() {
+fn find(context: &ExplainContext<'_>, id: ServerId) -> Option<DiskFact<'static>> {
+    match context.world.node(id)?.server() {
         Some(server) if server.has_foreign_chain() => Some(DiskFact::ForeignChain { server: id }),
         Some(server) => {
             let (lost_end, votes) =
                 (server.raft().lost_end()?, server.raft().vote_threshold().is_some());
             Some(DiskFact::Abstains { server: id, lost_end, votes })
         }
-        None => match scene.world.recover(id) {
+        None => match context.world.recover(id) {
             Ok(it) => it.raft().is_abstaining().then_some(DiskFact::LacksBlocks { server: id }),
             Err(error) => Some(DiskFact::CannotStart { server: id, error }),
         },
@@ -92,32 +92,33 @@ fn find(scene: &ExplainContext<'_>, id: ServerId) -> Option<DiskFact<'static>> {
 }
 
 /// Describes the damage on a server's disk, unless its failure to start already reports it.
-pub fn damage(scene: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
-    let fact = find(scene, id)?;
-    let is_told = match (&fact, scene.world.node(id)?.down()) {
+pub fn damage(context: &ExplainContext<'_>, id: ServerId) -> Option<Reason> {
+    let fact = find(context, id)?;
+    let is_reported = match (&fact, context.world.node(id)?.down()) {
         (
             DiskFact::CannotStart { error, .. },
-            Some(Down::Stopped(StopReason::Unreadable(told))),
-        ) => error == told,
+            Some(Down::Stopped(StopReason::Unreadable(reported))),
+        ) => error == reported,
         _ => false,
     };
-    (!is_told).then(|| scene.state(fact))
+    (!is_reported).then(|| context.state(fact))
 }
 
 /// Describes the stage of a server's repair, if there is one.
-pub fn repair_stage(scene: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
-    Some(scene.state(DiskFact::Repairing { server, stage: scene.world.repair_stage(server)? }))
+pub fn repair_stage(context: &ExplainContext<'_>, server: ServerId) -> Option<Reason> {
+    Some(context.state(DiskFact::Repairing { server, stage: context.world.repair_stage(server)? }))
 }
 
 /// Suggests a repair, unless one is running or the run's engine revision does not support repairs.
-pub fn remedy(scene: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
+pub fn remedy(context: &ExplainContext<'_>, id: ServerId) -> Option<Remedy> {
     let remedy = || Remedy::new(format!("Repair {id} from the others."), Action::repair(id));
-    scene.world.can_repair(id).then(remedy)
+    context.world.can_repair(id).then(remedy)
 }
 
 /// Returns a clause and its reasons if disk damage prevents an election.
-pub fn no_election(scene: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
-    let (fact, counted) = match (closure(scene), scene.view.blocking_abstainers()) {
+pub fn no_election(context: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> {
+    let (fact, counted) = match (too_few_sound_voters(context), context.view.blocking_abstainers())
+    {
         (Some(sound), _) => {
             let text = format!(
                 "The servers that could vote are {}",
@@ -128,9 +129,9 @@ pub fn no_election(scene: &ExplainContext<'_>) -> Option<(String, Vec<Reason>)> 
         (None, servers) if servers.is_empty() => return None,
         (None, servers) => (DiskFact::BlockedByAbstainers { servers }, None),
     };
-    let members = scene.members();
+    let members = context.members();
     let voters = members.all().filter(|id| members.is_voter(*id));
     let reasons =
-        voters.flat_map(|id| [scene.halted(id), damage(scene, id), repair_stage(scene, id)]);
-    Some((scene.state(fact).text, reasons.flatten().chain(counted).collect()))
+        voters.flat_map(|id| [context.halted(id), damage(context, id), repair_stage(context, id)]);
+    Some((context.state(fact).text, reasons.flatten().chain(counted).collect()))
 }

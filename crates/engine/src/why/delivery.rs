@@ -5,7 +5,7 @@
 //! handled (a forecast), and the copy's events are read in the same way.
 
 use super::denial::{self, Denial};
-use super::past::{self, Past};
+use super::past::{self, PastState};
 use super::reply::{self, Response, is_request, raft_message};
 use super::scene::ExplainContext;
 use crate::base::{Endpoint, Index, ServerId, Term};
@@ -21,7 +21,7 @@ use std::cmp::Ordering;
 const FORECAST_STEPS_MAX: usize = 1_000;
 
 /// Number of recent events copied into a forecast's trace.
-const FORECAST_LEAD_IN: u64 = 8_192;
+const FORECAST_HISTORY_EVENTS: u64 = 8_192;
 
 /// A message and its outcome.
 #[derive(Clone, Debug)]
@@ -107,9 +107,9 @@ pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Deli
         }
         return Some(seen);
     };
-    let passage =
+    let envelope =
         Envelope { message, from: flight.from, to: flight.to, packet: flight.packet.clone() };
-    if let Some(later) = forecast(world, trace, &passage) {
+    if let Some(later) = forecast(world, trace, &envelope) {
         return Some(Delivery { is_forecast: true, ..later });
     }
     let outcome = if is_paused(world, flight.to) {
@@ -117,7 +117,7 @@ pub fn delivery(world: &World, trace: &Trace, message: MessageId) -> Option<Deli
     } else {
         DeliveryOutcome::InFlight
     };
-    Some(Delivery { passage, is_forecast: false, outcome })
+    Some(Delivery { passage: envelope, is_forecast: false, outcome })
 }
 
 fn is_paused(world: &World, receiver: Endpoint) -> bool {
@@ -132,11 +132,12 @@ fn is_pending(delivery: &Delivery) -> bool {
 }
 
 /// Steps a copy of the world until the message is lost, or handled and answered.
-fn forecast(world: &World, trace: &Trace, passage: &Envelope) -> Option<Delivery> {
-    if is_paused(world, passage.to) {
+fn forecast(world: &World, trace: &Trace, envelope: &Envelope) -> Option<Delivery> {
+    if is_paused(world, envelope.to) {
         return None;
     }
-    let first = EventId(trace.last_id().0.saturating_sub(FORECAST_LEAD_IN).max(trace.forgotten()));
+    let first =
+        EventId(trace.last_id().0.saturating_sub(FORECAST_HISTORY_EVENTS).max(trace.forgotten()));
     let (mut world, mut future) = (world.clone(), Trace::going_on(usize::MAX, first));
     trace.after(first).for_each(|event| future.push(event.clone()));
     let mut has_arrived = false;
@@ -146,12 +147,12 @@ fn forecast(world: &World, trace: &Trace, passage: &Envelope) -> Option<Delivery
         }
         let events = world.drain_events();
         let is_receiver =
-            |event: &Event| event.what.server().map(Endpoint::Server) == Some(passage.to);
+            |event: &Event| event.what.server().map(Endpoint::Server) == Some(envelope.to);
         let is_news = !has_arrived || events.iter().any(is_receiver);
         events.into_iter().for_each(|event| future.push(event));
-        has_arrived = world.flight(passage.message).is_none();
+        has_arrived = world.flight(envelope.message).is_none();
         if has_arrived && is_news {
-            let mut seen = observe(&world, &future, passage.message)?;
+            let mut seen = observe(&world, &future, envelope.message)?;
             if let DeliveryOutcome::Handled(Handling { response: Some(response), .. }) =
                 &mut seen.outcome
                 && let Response::Sent(reply) = response
@@ -169,31 +170,31 @@ fn forecast(world: &World, trace: &Trace, passage: &Envelope) -> Option<Delivery
 /// Reads the outcome of a message that is no longer in flight from the trace.
 fn observe(world: &World, trace: &Trace, message: MessageId) -> Option<Delivery> {
     let view = world.view();
-    let scene = ExplainContext::new(world, trace, &view);
-    let event = scene.newest(|what| what.passage().is_some_and(|it| it.message == message))?;
-    let (passage, outcome) = match &event.what {
-        EventKind::Dropped(passage, reason) => (passage, DeliveryOutcome::Lost(*reason)),
-        EventKind::Arrived(passage) => {
-            (passage, DeliveryOutcome::Handled(handling(&scene, event, passage)))
+    let context = ExplainContext::new(world, trace, &view);
+    let event = context.newest(|kind| kind.passage().is_some_and(|it| it.message == message))?;
+    let (envelope, outcome) = match &event.what {
+        EventKind::Dropped(envelope, reason) => (envelope, DeliveryOutcome::Lost(*reason)),
+        EventKind::Arrived(envelope) => {
+            (envelope, DeliveryOutcome::Handled(handling(&context, event, envelope)))
         }
         _ => return None,
     };
-    Some(Delivery { passage: passage.clone(), is_forecast: false, outcome })
+    Some(Delivery { passage: envelope.clone(), is_forecast: false, outcome })
 }
 
-fn handling(scene: &ExplainContext<'_>, arrival: &Event, passage: &Envelope) -> Handling {
+fn handling(context: &ExplainContext<'_>, arrival: &Event, envelope: &Envelope) -> Handling {
     let mut handling = Handling {
         decision: Decision::Accepted,
         facts: Vec::new(),
         response: None,
         sends_from: None,
     };
-    for event in scene.caused_by(arrival) {
+    for event in context.caused_by(arrival) {
         match &event.what {
-            EventKind::Server(who, fact) if Endpoint::Server(*who) == passage.to => {
+            EventKind::Server(who, fact) if Endpoint::Server(*who) == envelope.to => {
                 handling.facts.push(fact.clone())
             }
-            EventKind::Sent(sent) if (sent.from, sent.to) == (passage.to, passage.from) => {
+            EventKind::Sent(sent) if (sent.from, sent.to) == (envelope.to, envelope.from) => {
                 if let Some(Message::AppendEntries(append)) = raft_message(sent)
                     && !append.is_heartbeat()
                 {
@@ -204,12 +205,12 @@ fn handling(scene: &ExplainContext<'_>, arrival: &Event, passage: &Envelope) -> 
         }
     }
     let (Endpoint::Server(sender), Endpoint::Server(id), Some(message)) =
-        (passage.from, passage.to, raft_message(passage))
+        (envelope.from, envelope.to, raft_message(envelope))
     else {
         return handling;
     };
-    let receiver = Receiver { scene, id, sender, arrival, facts: &handling.facts };
-    let response = is_request(message).then(|| reply::find(scene, id, arrival, passage));
+    let receiver = Receiver { context, id, sender, arrival, facts: &handling.facts };
+    let response = is_request(message).then(|| reply::find(context, id, arrival, envelope));
     let decision = match &response {
         _ if receiver.lies() => Decision::Lying,
         Some(Response::Sent(reply)) => {
@@ -223,7 +224,7 @@ fn handling(scene: &ExplainContext<'_>, arrival: &Event, passage: &Envelope) -> 
 
 /// A server at the moment when a Raft message arrives.
 struct Receiver<'a> {
-    scene: &'a ExplainContext<'a>,
+    context: &'a ExplainContext<'a>,
     id: ServerId,
     sender: ServerId,
     arrival: &'a Event,
@@ -232,17 +233,19 @@ struct Receiver<'a> {
 
 impl Receiver<'_> {
     /// Returns the actions that made the server start (`true`) or stop lying, newest first.
-    fn orders_to_lie(&self) -> impl Iterator<Item = (&Stamped, bool)> {
-        self.scene.world.actions().iter().rev().filter_map(|stamped| match stamped.action.kind() {
-            ActionKind::Lie { server, trick } if server == self.id => {
-                Some((stamped, trick.is_some()))
+    fn lie_actions(&self) -> impl Iterator<Item = (&Stamped, bool)> {
+        self.context.world.actions().iter().rev().filter_map(|stamped| {
+            match stamped.action.kind() {
+                ActionKind::Lie { server, trick } if server == self.id => {
+                    Some((stamped, trick.is_some()))
+                }
+                _ => None,
             }
-            _ => None,
         })
     }
 
     fn lies(&self) -> bool {
-        let mut earlier = self.orders_to_lie().filter(|(order, _)| order.at <= self.arrival.at);
+        let mut earlier = self.lie_actions().filter(|(order, _)| order.at <= self.arrival.at);
         earlier.next().is_some_and(|(_, lies)| lies)
     }
 
@@ -255,7 +258,7 @@ impl Receiver<'_> {
             (_, Message::AppendEntriesReply(reply)) => {
                 match reply.outcome {
                     AppendOutcome::Rejected { prev_index, .. } => Decision::LogMismatch(
-                        past::term_at(self.scene, self.id, self.arrival.id, prev_index),
+                        past::term_at(self.context, self.id, self.arrival.id, prev_index),
                     ),
                     AppendOutcome::Accepted { .. } => Decision::Accepted,
                     AppendOutcome::Stale => Decision::StaleTerm(reply.term),
@@ -266,8 +269,8 @@ impl Receiver<'_> {
     }
 
     fn denied(&self, request: &RequestVote) -> Decision {
-        let past = Past::before(self.scene, self.id, self.arrival.id);
-        match denial::find(self.scene, (self.id, self.sender), request, self.arrival, &past) {
+        let past = PastState::before(self.context, self.id, self.arrival.id);
+        match denial::find(self.context, (self.id, self.sender), request, self.arrival, &past) {
             Some(Denial::StaleTerm(term)) => Decision::StaleTerm(term),
             Some(Denial::Leads(_)) => Decision::LeaderIsAlive(self.id),
             Some(Denial::HeardLeader { leader, .. }) => Decision::LeaderIsAlive(leader),
@@ -280,7 +283,7 @@ impl Receiver<'_> {
 
     /// Infers the decision from the reported facts alone, because there is no reply.
     fn has_not_replied(&self, response: &Response) -> Decision {
-        let told = self.facts.iter().find_map(|fact| match fact {
+        let found = self.facts.iter().find_map(|fact| match fact {
             Fact::BlockRefused { height, why, .. } | Fact::SnapshotRefused { height, why, .. } => {
                 Some(Decision::Invalid(*height, why.clone()))
             }
@@ -290,8 +293,8 @@ impl Receiver<'_> {
             _ => None,
         });
         // A server that starts lying may withhold replies that it still owed.
-        let is_honest = self.orders_to_lie().next().is_none();
-        told.unwrap_or(match response {
+        let is_honest = self.lie_actions().next().is_none();
+        found.unwrap_or(match response {
             Response::Nothing if is_honest => Decision::Ignored,
             _ => Decision::Unknown,
         })
@@ -306,7 +309,7 @@ impl Receiver<'_> {
         if entered == Some(message.term()) {
             return Decision::NewerTerm;
         }
-        let past = Past::before(self.scene, self.id, self.arrival.id);
+        let past = PastState::before(self.context, self.id, self.arrival.id);
         let Some(term) = past.term else { return Decision::Unknown };
         let waiting = match message {
             Message::RequestVoteReply(reply) if reply.pre_vote => Role::PreCandidate,

@@ -1,7 +1,7 @@
 //! Timing data for one request: the legs of its path, and how its block reached each server's disk.
 
+use super::request_history::RequestHistory;
 use super::scene::ExplainContext;
-use super::trail::Trail;
 use super::{Leg, request};
 use crate::bank::RequestId;
 use crate::base::{Endpoint, Hash, Index, ServerId, Time};
@@ -14,18 +14,18 @@ use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, Trace};
 
 /// The path of a request and the replication of its block.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Followed {
+pub struct RequestPath {
     /// The legs of the path, in order.
     pub legs: Vec<Leg>,
     /// The miner, index and hash of the request's block, once it is mined.
     pub block: Option<(ServerId, Index, Hash)>,
     /// The block's replication to each server, in order of server id.
-    pub copies: Vec<Copy>,
+    pub copies: Vec<BlockCopy>,
 }
 
 /// The steps by which a block reached one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Copy {
+pub struct BlockCopy {
     pub server: ServerId,
     /// The sending of the append that arrived, or of the latest one if none has. `None` for the
     /// miner.
@@ -37,12 +37,12 @@ pub struct Copy {
     /// The arrival of the acknowledgement at a leader. `None` for the miner, which needs none.
     pub heard: Option<Moment>,
     /// The first append with the block that was lost.
-    pub lost: Option<Lost>,
+    pub lost: Option<LostAppend>,
 }
 
 /// The loss of an append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lost {
+pub struct LostAppend {
     pub sent: Moment,
     pub at: Time,
     pub reason: DropReason,
@@ -53,31 +53,37 @@ pub type Moment = (EventId, Time);
 /// Returns a request's path so far; `None` if there is no such request.
 ///
 /// `trace` must belong to `world`.
-pub fn follow(world: &World, trace: &Trace, id: RequestId) -> Option<Followed> {
+pub fn follow(world: &World, trace: &Trace, id: RequestId) -> Option<RequestPath> {
     let view = world.view();
-    let scene = ExplainContext::new(world, trace, &view);
-    let state = request::state(&scene, id)?;
-    let trail = Trail::of(&scene, id);
-    let legs = trail.legs(&state.request.operation);
-    let Some((mined, miner, block)) = trail.mined() else {
-        return Some(Followed { legs, block: None, copies: Vec::new() });
+    let context = ExplainContext::new(world, trace, &view);
+    let state = request::state(&context, id)?;
+    let history = RequestHistory::of(&context, id);
+    let legs = history.legs(&state.request.operation);
+    let Some((mined, miner, block)) = history.mined() else {
+        return Some(RequestPath { legs, block: None, copies: Vec::new() });
     };
-    let copies = copies(&scene, mined, miner, block);
-    Some(Followed { legs, block: Some((miner, block.height(), block.hash())), copies })
+    let copies = copies(&context, mined, miner, block);
+    Some(RequestPath { legs, block: Some((miner, block.height(), block.hash())), copies })
 }
 
 /// Scans the trace once, from the mining event until every server has acknowledged the block.
-fn copies(scene: &ExplainContext<'_>, mined: &Event, miner: ServerId, block: &Block) -> Vec<Copy> {
-    let mut copies: Vec<Copy> = scene.world.nodes().map(|(server, _)| Copy::of(server)).collect();
-    let at = |server: ServerId| copies_place(scene, server);
+fn copies(
+    context: &ExplainContext<'_>,
+    mined: &Event,
+    miner: ServerId,
+    block: &Block,
+) -> Vec<BlockCopy> {
+    let mut copies: Vec<BlockCopy> =
+        context.world.nodes().map(|(server, _)| BlockCopy::of(server)).collect();
+    let at = |server: ServerId| server_position(context, server);
     if let Some(own) = at(miner).map(|place| &mut copies[place]) {
         own.arrived = Some((mined.id, mined.at));
     }
-    for event in scene.trace.after(mined.id) {
+    for event in context.trace.after(mined.id) {
         let Some(step) = Step::of(event, block) else { continue };
         let Some(place) = at(step.server()) else { continue };
         copies[place].take(step, (event.id, event.at));
-        if copies.iter().all(|copy| copy.is_through(miner)) {
+        if copies.iter().all(|copy| copy.is_complete(miner)) {
             break;
         }
     }
@@ -85,16 +91,16 @@ fn copies(scene: &ExplainContext<'_>, mined: &Event, miner: ServerId, block: &Bl
 }
 
 /// Returns the position of a server among the world's nodes, and so in the list of copies.
-fn copies_place(scene: &ExplainContext<'_>, server: ServerId) -> Option<usize> {
-    scene.world.nodes().position(|(id, _)| id == server)
+fn server_position(context: &ExplainContext<'_>, server: ServerId) -> Option<usize> {
+    context.world.nodes().position(|(id, _)| id == server)
 }
 
-impl Copy {
+impl BlockCopy {
     fn of(server: ServerId) -> Self {
         Self { server, sent: None, arrived: None, durable: None, heard: None, lost: None }
     }
 
-    fn is_through(&self, miner: ServerId) -> bool {
+    fn is_complete(&self, miner: ServerId) -> bool {
         self.durable.is_some() && (self.heard.is_some() || self.server == miner)
     }
 
@@ -104,7 +110,7 @@ impl Copy {
             Step::Sent(_) if self.arrived.is_none() => self.sent = Some(moment),
             Step::Arrived(_) if self.arrived.is_none() => self.arrived = Some(moment),
             Step::Dropped(_, reason) if self.arrived.is_none() && self.lost.is_none() => {
-                self.lost = self.sent.map(|sent| Lost { sent, at: moment.1, reason });
+                self.lost = self.sent.map(|sent| LostAppend { sent, at: moment.1, reason });
             }
             Step::Durable(_) if self.durable.is_none() => self.durable = Some(moment),
             Step::Heard(_) if self.durable.is_some() && self.heard.is_none() => {
@@ -138,15 +144,15 @@ impl Step {
 
     fn of(event: &Event, block: &Block) -> Option<Self> {
         match &event.what {
-            EventKind::Sent(passage) => carries(passage, block).map(Self::Sent),
-            EventKind::Dropped(passage, reason) => {
-                carries(passage, block).map(|to| Self::Dropped(to, *reason))
+            EventKind::Sent(envelope) => carries(envelope, block).map(Self::Sent),
+            EventKind::Dropped(envelope, reason) => {
+                carries(envelope, block).map(|to| Self::Dropped(to, *reason))
             }
-            EventKind::Arrived(passage) => carries(passage, block)
+            EventKind::Arrived(envelope) => carries(envelope, block)
                 .map(Self::Arrived)
-                .or_else(|| acknowledges(passage, block).map(Self::Heard)),
+                .or_else(|| acknowledges(envelope, block).map(Self::Heard)),
             EventKind::Persisted(server, kept) | EventKind::Crashed { server, kept, .. } => {
-                kept.iter().any(|one| stands_for(one, block)).then_some(Self::Durable(*server))
+                kept.iter().any(|one| covers_block(one, block)).then_some(Self::Durable(*server))
             }
             EventKind::Server(server, Fact::Recovered { blocks, .. }) => {
                 let has = blocks.iter().any(|one| one.hash() == block.hash());
@@ -158,23 +164,25 @@ impl Step {
 }
 
 /// Returns the message's receiver, if the message carries the block.
-fn carries(passage: &Envelope, block: &Block) -> Option<ServerId> {
-    let Endpoint::Server(to) = passage.to else { return None };
-    let Packet::Raft(Message::AppendEntries(append), _) = &*passage.packet else { return None };
+fn carries(envelope: &Envelope, block: &Block) -> Option<ServerId> {
+    let Endpoint::Server(to) = envelope.to else { return None };
+    let Packet::Raft(Message::AppendEntries(append), _) = &*envelope.packet else { return None };
     append.entries.iter().any(|entry| entry.hash() == block.hash()).then_some(to)
 }
 
 /// Returns the message's sender, if the message acknowledges the block.
-fn acknowledges(passage: &Envelope, block: &Block) -> Option<ServerId> {
-    let Endpoint::Server(from) = passage.from else { return None };
-    let Packet::Raft(Message::AppendEntriesReply(reply), _) = &*passage.packet else { return None };
+fn acknowledges(envelope: &Envelope, block: &Block) -> Option<ServerId> {
+    let Endpoint::Server(from) = envelope.from else { return None };
+    let Packet::Raft(Message::AppendEntriesReply(reply), _) = &*envelope.packet else {
+        return None;
+    };
     match reply.outcome {
         AppendOutcome::Accepted { match_index } if match_index >= block.height() => Some(from),
         _ => None,
     }
 }
 
-fn stands_for(kept: &DiskRecord, block: &Block) -> bool {
+fn covers_block(kept: &DiskRecord, block: &Block) -> bool {
     match kept {
         DiskRecord::Block { hash, .. } => *hash == block.hash(),
         DiskRecord::Snapshot { height, .. } => *height >= block.height(),

@@ -20,8 +20,9 @@ pub struct Lag {
 }
 
 /// Finds what keeps a follower behind its leader, apart from ordinary message latency.
-pub fn lag(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
-    refusal(scene, leader, follower).or_else(|| snapshot(scene, leader, scene.server(follower)?))
+pub fn lag(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+    refusal(context, leader, follower)
+        .or_else(|| snapshot(context, leader, context.server(follower)?))
 }
 
 /// A block or snapshot that a follower refused.
@@ -35,7 +36,7 @@ struct Refusal<'a> {
 /// Returns the follower's latest refusal of the leader's data and the number of consecutive
 /// refusals. `None` if it has accepted anything since.
 fn last_refusal<'a>(
-    scene: &ExplainContext<'a>,
+    context: &ExplainContext<'a>,
     leader: &Server,
     follower: ServerId,
 ) -> Option<(Refusal<'a>, usize)> {
@@ -45,7 +46,7 @@ fn last_refusal<'a>(
         return None;
     }
     let mut refusals = Vec::new();
-    for event in scene.back() {
+    for event in context.events_newest_first() {
         let EventKind::Server(who, fact) = &event.what else { continue };
         match fact {
             _ if *who != follower => {}
@@ -64,10 +65,10 @@ fn last_refusal<'a>(
 }
 
 /// Explains that a follower refused the leader's data and has accepted nothing since.
-pub fn refusal(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
+pub fn refusal(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Lag> {
     let id = leader.id();
     let (Refusal { event, is_snapshot, height, why }, times) =
-        last_refusal(scene, leader, follower)?;
+        last_refusal(context, leader, follower)?;
     let fact = ReplicationFact::Refused {
         server: follower,
         refused: event,
@@ -76,35 +77,35 @@ pub fn refusal(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) 
         why,
         times,
     };
-    let cause = altered(scene, event).or_else(|| fork(scene, leader, follower));
-    let reason = scene.state(fact).because(cause);
+    let cause = altered(context, event).or_else(|| fork(context, leader, follower));
+    let reason = context.state(fact).because(cause);
     Some(Lag { clause: format!("refuses the blocks of {id}"), reason })
 }
 
 /// Whether the follower will refuse the leader's blocks however often they are sent. This excludes
 /// a block that was tampered with in flight, which is simply sent again.
-pub fn keeps_refusing(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> bool {
-    last_refusal(scene, leader, follower)
-        .is_some_and(|(last, _)| altered(scene, last.event).is_none())
+pub fn keeps_refusing(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> bool {
+    last_refusal(context, leader, follower)
+        .is_some_and(|(last, _)| altered(context, last.event).is_none())
 }
 
 /// Reports that the message refused in this event had been tampered with, if so.
-pub fn altered(scene: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
-    let altered = scene.cause(scene.cause(refused)?)?;
+pub fn altered(context: &ExplainContext<'_>, refused: &Event) -> Option<Reason> {
+    let altered = context.cause(context.cause(refused)?)?;
     let is_altered = matches!(altered.what, EventKind::Tampered(_));
-    is_altered.then(|| scene.state(ReplicationFact::Altered { refused, altered }))
+    is_altered.then(|| context.state(ReplicationFact::Altered { refused, altered }))
 }
 
 /// Reports that leader and follower hold different blocks with the same index and term, which Raft
 /// cannot detect.
-pub fn fork(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
-    let (id, server) = (leader.id(), scene.server(follower)?);
+pub fn fork(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+    let (id, server) = (leader.id(), context.server(follower)?);
     let (own, theirs) = (server.base().0..=server.raft().last_index().0)
         .filter_map(|height| server.block_at(Index(height)).zip(leader.block_at(Index(height))))
         .find(|(own, theirs)| own.term() == theirs.term() && own.hash() != theirs.hash())?;
     let text = format!(
-        "Their chains differ: block {} is {} at {follower} and {} at {id}, both of term {}. Raft \
-         compares only heights and terms, so {id} never replaces it.",
+        "Their chains differ: block {} is {} at {follower} and {} at {id}, both from term {}. \
+         Raft compares only indexes and terms, so {id} never replaces it.",
         own.height(),
         own.hash().short(),
         theirs.hash().short(),
@@ -114,15 +115,15 @@ pub fn fork(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> 
         let is_edit = |action: &Action| {
             matches!(action.kind(), ActionKind::Edit { server, value: Some(_), .. } if server == whose)
         };
-        let edit = scene.world.actions().iter().rev().find(|it| is_edit(&it.action))?;
-        let event = scene.acted(edit).map(|event| event.id);
-        Some(scene.state(DiskFact::Edited { server: whose, edit, event }))
+        let edit = context.world.actions().iter().rev().find(|it| is_edit(&it.action))?;
+        let event = context.acted(edit).map(|event| event.id);
+        Some(context.state(DiskFact::Edited { server: whose, edit, event }))
     });
     Some(Reason::new(text).because(edits))
 }
 
 /// Explains that the leader has compacted the blocks that the follower needs next.
-fn snapshot(scene: &ExplainContext<'_>, leader: &Server, server: &Server) -> Option<Lag> {
+fn snapshot(context: &ExplainContext<'_>, leader: &Server, server: &Server) -> Option<Lag> {
     let (id, follower) = (leader.id(), server.id());
     let Flow::Snapshot { snapshot, offset, .. } = leader.raft().progress(follower)?.flow() else {
         return None;
@@ -133,37 +134,38 @@ fn snapshot(scene: &ExplainContext<'_>, leader: &Server, server: &Server) -> Opt
         return None;
     }
     let needs = format!(
-        "{follower} has the log up to height {}, and {id} has replaced the blocks up to {base} by a \
-         snapshot.",
+        "{follower} has the log up to index {}, and {id} has replaced the blocks up to {base} \
+         with a snapshot.",
         server.raft().last_index(),
     );
     let sending = Reason::new(match is_installed {
         true => {
-            format!("{id} sends another when it hears that the one of height {height} has arrived.")
+            format!("{id} sends another once the one at index {height} is acknowledged.")
         }
         false => format!(
-            "{id} is sending the snapshot of height {height}: {offset} of {} bytes are confirmed.",
+            "{id} is sending the snapshot at index {height}: {offset} of {} bytes are \
+             acknowledged.",
             snapshot.data.len()
         ),
     });
-    let again = repeated(scene, leader, follower);
+    let again = repeated(context, leader, follower);
     let clause = match again {
         Some(_) => "is behind, and is sent snapshot after snapshot",
         None => "is behind, and is being sent a snapshot",
     };
-    let link = scene.link_broken(id, follower).or_else(|| slow_link(scene, id, follower));
+    let link = context.link_broken(id, follower).or_else(|| slow_link(context, id, follower));
     let reason = Reason::new(needs).because([sending]).because(again).because(link);
     Some(Lag { clause: clause.to_owned(), reason })
 }
 
 /// Reports the snapshots that a follower has installed, uninterrupted, without catching up.
-fn repeated(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
+fn repeated(context: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> Option<Reason> {
     let id = leader.id();
-    let uninterrupted = scene.back().take_while(|event| match &event.what {
+    let uninterrupted = context.events_newest_first().take_while(|event| match &event.what {
         EventKind::Server(who, Fact::Recovered { .. } | Fact::SnapshotTaken(_)) => *who != follower,
         EventKind::Server(who, Fact::BecameLeader(_)) => *who != id,
-        EventKind::Dropped(passage, DropReason::Cut | DropReason::Partition) => {
-            !between(passage, id, follower) && !between(passage, follower, id)
+        EventKind::Dropped(envelope, DropReason::Cut | DropReason::Partition) => {
+            !between(envelope, id, follower) && !between(envelope, follower, id)
         }
         EventKind::Acted(action) => {
             ![Action::Resume { server: follower }, Action::Snapshot { server: id }].contains(action)
@@ -172,9 +174,10 @@ fn repeated(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> 
     });
     let is_install = |event: &&Event| matches!(event.what, EventKind::Server(who, Fact::SnapshotInstalled { .. }) if who == follower);
     let installs: Vec<&Event> = uninterrupted.filter(is_install).collect();
-    let kept = match scene.world.config().rules.has(Change::RetainedLog) {
+    let kept = match context.world.config().rules.has(Change::RetainedLog) {
         true => format!(
-            "It keeps at most {MAX_RETAINED_ENTRIES} older blocks, and only for a follower that answers."
+            "It keeps at most {MAX_RETAINED_ENTRIES} older blocks, and only for a follower that \
+             responds."
         ),
         false => {
             "On the older engine of this run, it keeps no older blocks for a follower.".to_owned()
@@ -186,18 +189,20 @@ fn repeated(scene: &ExplainContext<'_>, leader: &Server, follower: ServerId) -> 
     let every = leader.setup().limits.compact_after;
     let why = Reason::new(format!("{id} takes a snapshot every {every} blocks. {kept}"));
     Some(
-        scene.state(ReplicationFact::Reinstalled { leader: id, follower, installs }).because([why]),
+        context
+            .state(ReplicationFact::Reinstalled { leader: id, follower, installs })
+            .because([why]),
     )
 }
 
 /// Reports a link with more delay or loss than the network's setting, in either direction.
-pub fn slow_link(scene: &ExplainContext<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
-    let (channel, ends) = (scene.world.channel(), [one, other].map(Endpoint::Server));
+pub fn slow_link(context: &ExplainContext<'_>, one: ServerId, other: ServerId) -> Option<Reason> {
+    let (channel, ends) = (context.world.channel(), [one, other].map(Endpoint::Server));
     let (there, back) = (channel.link(ends[0], ends[1]), channel.link(ends[1], ends[0]));
     let (usual, loss) = (channel.settings(), there.loss.max(back.loss));
     if there.delay_max.max(back.delay_max) <= usual.delay_max && loss <= usual.loss {
         return None;
     }
     let round_trip_max = there.delay_max + back.delay_max;
-    Some(scene.state(NetworkFact::Slow { one, other, round_trip_max, loss }))
+    Some(context.state(NetworkFact::Slow { one, other, round_trip_max, loss }))
 }

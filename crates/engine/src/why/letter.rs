@@ -11,13 +11,15 @@ use crate::trace::{Envelope, Event, EventId, EventKind, MessageId};
 /// A sent message and its outcome. Duplicates count as the message itself.
 #[derive(Clone, Copy)]
 pub struct TrackedMessage<'a> {
-    pub passage: &'a Envelope,
+    pub envelope: &'a Envelope,
     /// The event in which it was sent.
     pub sent: &'a Event,
+    // RENAME: outcome
     pub fate: Fate<'a>,
 }
 
 #[derive(Clone, Copy)]
+// RENAME: MessageOutcome
 pub enum Fate<'a> {
     /// A copy is due at this time. If that has passed, the copy is buffered at a paused server.
     OnItsWay(Time, MessageId),
@@ -29,20 +31,24 @@ pub enum Fate<'a> {
 
 impl<'a> ExplainContext<'a> {
     /// Tracks the latest sent message that matches a predicate.
-    pub fn newest_letter(&self, is_it: impl Fn(&Envelope) -> bool) -> Option<TrackedMessage<'a>> {
+    // RENAME: newest_message
+    pub fn newest_letter(
+        &self,
+        is_match: impl Fn(&Envelope) -> bool,
+    ) -> Option<TrackedMessage<'a>> {
         let sent =
-            self.newest(|what| matches!(what, EventKind::Sent(passage) if is_it(passage)))?;
-        self.letter(sent)
+            self.newest(|kind| matches!(kind, EventKind::Sent(envelope) if is_match(envelope)))?;
+        self.track(sent)
     }
 
     /// Tracks the message that was sent in this event.
-    pub fn letter(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
-        let EventKind::Sent(passage) = &sent.what else { return None };
-        Some(TrackedMessage { passage, sent, fate: self.fate(sent, passage) })
+    pub fn track(&self, sent: &'a Event) -> Option<TrackedMessage<'a>> {
+        let EventKind::Sent(envelope) = &sent.what else { return None };
+        Some(TrackedMessage { envelope, sent, fate: self.outcome(sent, envelope) })
     }
 
-    fn fate(&self, sent: &Event, passage: &Envelope) -> Fate<'a> {
-        let mut copies: Vec<MessageId> = vec![passage.message];
+    fn outcome(&self, sent: &Event, envelope: &Envelope) -> Fate<'a> {
+        let mut copies: Vec<MessageId> = vec![envelope.message];
         // Copies may be duplicated too.
         let mut sources: Vec<EventId> = vec![sent.id];
         let mut fate = Fate::Unknown;
@@ -81,7 +87,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the event in which a message was sent, given the event of its arrival or loss.
-    pub fn sending(&self, event: &Event) -> Option<&'a Event> {
+    pub fn send_event(&self, event: &Event) -> Option<&'a Event> {
         let mut at = self.cause(event)?;
         while !matches!(at.what, EventKind::Sent(_)) {
             if !matches!(at.what, EventKind::Duplicated(_) | EventKind::Tampered(_)) {
@@ -94,22 +100,26 @@ impl<'a> ExplainContext<'a> {
 
     /// Explains why a message has not arrived. `name` is its name in the sentence: `S1's vote
     /// request to S2`.
-    pub fn not_arrived(&self, letter: &TrackedMessage<'a>, what: &str) -> Option<Reason> {
-        self.undelivered(letter, Label::Whole(what.to_owned()))
+    pub fn not_arrived(&self, tracked: &TrackedMessage<'a>, name: &str) -> Option<Reason> {
+        self.undelivered(tracked, Label::Whole(name.to_owned()))
     }
 
     /// Like [`Self::not_arrived`], but the reason can be merged with those for other receivers.
     /// `before` is the text before the receiver's name.
-    pub fn not_arrived_there(&self, letter: &TrackedMessage<'a>, before: String) -> Option<Reason> {
-        self.undelivered(letter, Label::BeforeReceiver(before))
+    pub fn not_arrived_mergeable(
+        &self,
+        tracked: &TrackedMessage<'a>,
+        before: String,
+    ) -> Option<Reason> {
+        self.undelivered(tracked, Label::BeforeReceiver(before))
     }
 
-    fn undelivered(&self, letter: &TrackedMessage<'a>, label: Label) -> Option<Reason> {
-        let TrackedMessage { passage, sent, fate } = *letter;
-        let link = (passage.from, passage.to);
+    fn undelivered(&self, tracked: &TrackedMessage<'a>, label: Label) -> Option<Reason> {
+        let TrackedMessage { envelope, sent, fate } = *tracked;
+        let link = (envelope.from, envelope.to);
         let whereabouts = match fate {
             Fate::Arrived(_) | Fate::Unknown => return None,
-            Fate::OnItsWay(at, copy) if self.is_buffered(passage.to, at) => {
+            Fate::OnItsWay(at, copy) if self.is_buffered(envelope.to, at) => {
                 Whereabouts::Buffered(copy)
             }
             Fate::OnItsWay(arrives_at, copy) => {
@@ -122,7 +132,7 @@ impl<'a> ExplainContext<'a> {
                 Whereabouts::Dropped(event, self.drop_cause(event, link, reason))
             }
         };
-        Some(self.state(NetworkFact::Undelivered { label, passage, sent, whereabouts }))
+        Some(self.state(NetworkFact::Undelivered { label, envelope, sent, whereabouts }))
     }
 
     /// Whether a message due at this time is buffered at its paused receiver.
@@ -132,6 +142,6 @@ impl<'a> ExplainContext<'a> {
 }
 
 /// Whether a message goes from `from` to `to`.
-pub fn between(passage: &Envelope, from: ServerId, to: ServerId) -> bool {
-    passage.from == Endpoint::Server(from) && passage.to == Endpoint::Server(to)
+pub fn between(envelope: &Envelope, from: ServerId, to: ServerId) -> bool {
+    envelope.from == Endpoint::Server(from) && envelope.to == Endpoint::Server(to)
 }

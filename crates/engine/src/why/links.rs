@@ -6,7 +6,7 @@
 
 use super::past;
 use super::scene::{ExplainContext, is_quorum};
-use super::words::moment;
+use super::words::timestamp;
 use crate::action::{Action, ActionKind};
 use crate::base::random::Ppm;
 use crate::base::{Endpoint, ServerId, Set, Time, shared_sort};
@@ -122,36 +122,41 @@ impl<'a> LinkHistory<'a> {
     }
 
     /// Returns the first action after `at` that removed this fault from a link.
-    pub fn mended_by(&self, link: Link, reason: DropReason, at: &Event) -> Option<LinkChange<'a>> {
+    pub fn restored_by(
+        &self,
+        link: Link,
+        reason: DropReason,
+        at: &Event,
+    ) -> Option<LinkChange<'a>> {
         let mut later = self.split(Some(at)).1.iter().copied();
         later.find(|change| severs(change.action, link, reason) == Some(false))
     }
 
     /// Returns the action since which a link has worked, given that it works now and earlier
     /// dropped a message for `reason`.
-    pub fn whole_since(
+    pub fn working_since(
         &self,
         link: Link,
         reason: DropReason,
         dropped: &Event,
     ) -> Option<LinkChange<'a>> {
-        let since = |mut is_divided: bool| {
+        let since = |mut is_partitioned: bool| {
             let (mut is_cut, mut since) = (reason == DropReason::Cut, None);
             for change in self.split(Some(dropped)).1 {
-                let was_broken = is_cut || is_divided;
+                let was_broken = is_cut || is_partitioned;
                 is_cut = severs(change.action, link, DropReason::Cut).unwrap_or(is_cut);
-                is_divided =
-                    severs(change.action, link, DropReason::Partition).unwrap_or(is_divided);
+                is_partitioned =
+                    severs(change.action, link, DropReason::Partition).unwrap_or(is_partitioned);
                 if was_broken {
-                    since = (!is_cut && !is_divided).then_some(*change);
+                    since = (!is_cut && !is_partitioned).then_some(*change);
                 }
             }
             since
         };
         // A cut hides a partition, and an incomplete history may not show that there was one.
-        let was_divided = reason == DropReason::Partition
+        let was_partitioned = reason == DropReason::Partition
             || self.severed_by(link, DropReason::Partition, Some(dropped)).is_some();
-        let found = since(was_divided)?;
+        let found = since(was_partitioned)?;
         let may_be_later =
             !self.is_complete && since(true).is_some_and(|it| it.event != found.event);
         (!may_be_later).then_some(found)
@@ -211,7 +216,7 @@ impl LinkChange<'_> {
 impl fmt::Display for LinkChange<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let who = if self.by_chaos { "chaos did " } else { "" };
-        write!(f, "{who}`{}` at {}", self.action, moment(self.at))
+        write!(f, "{who}`{}` at {}", self.action, timestamp(self.at))
     }
 }
 
@@ -232,18 +237,18 @@ fn changes_network(action: &Action) -> bool {
 /// Returns an action's effect on a directed link: `Some(true)` if it breaks the link for this
 /// reason, `Some(false)` if it removes that fault.
 fn severs(action: &Action, (from, to): Link, reason: DropReason) -> Option<bool> {
-    let divided = reason == DropReason::Partition;
-    let is_it = |sender: Endpoint, receiver: Endpoint| (sender, receiver) == (from, to);
+    let is_partition = reason == DropReason::Partition;
+    let is_match = |sender: Endpoint, receiver: Endpoint| (sender, receiver) == (from, to);
     match action.kind() {
         ActionKind::Heal => Some(false),
-        ActionKind::Partition { groups } => divided.then(|| !groups.connect(from, to)),
-        ActionKind::Unite => divided.then_some(false),
-        ActionKind::Cut { from, to } => (!divided && is_it(from, to)).then_some(true),
-        ActionKind::Mend { from, to } => (!divided && is_it(from, to)).then_some(false),
+        ActionKind::Partition { groups } => is_partition.then(|| !groups.connect(from, to)),
+        ActionKind::Unite => is_partition.then_some(false),
+        ActionKind::Cut { from, to } => (!is_partition && is_match(from, to)).then_some(true),
+        ActionKind::Mend { from, to } => (!is_partition && is_match(from, to)).then_some(false),
         ActionKind::Isolate { server } => {
             let between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
             let concerns = [from, to].contains(&Endpoint::Server(server));
-            (!divided && between_servers && concerns).then_some(true)
+            (!is_partition && between_servers && concerns).then_some(true)
         }
         _ => None,
     }

@@ -2,7 +2,7 @@
 
 use super::committed::disk_change;
 use super::facts::BlockLoss;
-use super::past::Past;
+use super::past::PastState;
 use super::reply::raft_message;
 use super::scene::{ExplainContext, goes_down};
 use crate::base::{Endpoint, ServerId, Term};
@@ -24,24 +24,25 @@ pub struct CopyHistory<'a> {
 }
 
 /// Finds out how a server lost a block that it no longer has.
-pub fn history<'a>(scene: &ExplainContext<'a>, id: ServerId, block: &Block) -> CopyHistory<'a> {
-    let is_it = |other: &Block| other.hash() == block.hash();
-    let appended = scene.newest_fact(id, |fact| matches!(fact, Fact::Appended(it) if is_it(it)));
-    let term = appended.and_then(|event| Past::before(scene, id, event.id).term);
+pub fn history<'a>(context: &ExplainContext<'a>, id: ServerId, block: &Block) -> CopyHistory<'a> {
+    let is_match = |other: &Block| other.hash() == block.hash();
+    let appended =
+        context.newest_fact(id, |fact| matches!(fact, Fact::Appended(it) if is_match(it)));
+    let term = appended.and_then(|event| PastState::before(context, id, event.id).term);
     let mut copy =
         CopyHistory { appended, saved: None, acknowledged: None, loss: BlockLoss::Unknown };
     let mut is_in_log = appended.is_some();
     // True while the block is only on the disk of a server that is down.
-    let mut is_at_rest = false;
-    for event in scene.trace.after(appended.map_or(EventId(0), |event| event.id)) {
+    let mut is_on_disk_only = false;
+    for event in context.trace.after(appended.map_or(EventId(0), |event| event.id)) {
         let on_disk = disk_change(event, block).filter(|(server, _)| *server == id).map(|it| it.1);
         if matches!(event.what, EventKind::Server(server, Fact::Recovered { .. }) if server == id) {
-            (is_in_log, is_at_rest) = (on_disk == Some(true), false);
+            (is_in_log, is_on_disk_only) = (on_disk == Some(true), false);
             if is_in_log {
                 copy.loss = BlockLoss::Unknown;
             }
         }
-        if is_at_rest {
+        if is_on_disk_only {
             copy.loss = after_edit(event, id, block, copy.loss);
         }
         if !is_in_log {
@@ -54,11 +55,11 @@ pub fn history<'a>(scene: &ExplainContext<'a>, id: ServerId, block: &Block) -> C
             copy.acknowledged.get_or_insert(event);
         }
         if goes_down(&event.what, id) {
-            (is_in_log, is_at_rest) = (false, copy.saved.is_some());
-            if !is_at_rest {
+            (is_in_log, is_on_disk_only) = (false, copy.saved.is_some());
+            if !is_on_disk_only {
                 copy.loss = BlockLoss::Unsynced(event);
             }
-        } else if let Some(loss) = leaves_log(scene, event, id, block) {
+        } else if let Some(loss) = leaves_log(context, event, id, block) {
             (is_in_log, copy.loss) = (false, loss);
         }
     }
@@ -67,7 +68,7 @@ pub fn history<'a>(scene: &ExplainContext<'a>, id: ServerId, block: &Block) -> C
 
 /// Returns the loss if a running server removes the block from its log in this event.
 fn leaves_log<'a>(
-    scene: &ExplainContext<'a>,
+    context: &ExplainContext<'a>,
     event: &'a Event,
     id: ServerId,
     block: &Block,
@@ -82,7 +83,7 @@ fn leaves_log<'a>(
         EventKind::Server(server, _) if *server != id => None,
         // A snapshot that does not continue the log truncates it first.
         EventKind::Server(_, Fact::Truncated(from)) if *from <= block.height() => {
-            let next = scene.event(EventId(event.id.0 + 1));
+            let next = context.event(EventId(event.id.0 + 1));
             Some(next.and_then(installed).unwrap_or(BlockLoss::Truncated(event)))
         }
         EventKind::Server(_, Fact::SnapshotInstalled { checkpoint, .. })
@@ -136,8 +137,8 @@ fn after_edit<'a>(
 /// Whether a server acknowledges a block in this event. Replies from earlier terms, which may have
 /// been waiting for the disk, refer to another block at that index.
 fn acknowledges(event: &Event, id: ServerId, block: &Block, term: Term) -> bool {
-    let EventKind::Sent(passage) = &event.what else { return false };
-    let Some(Message::AppendEntriesReply(reply)) = raft_message(passage) else { return false };
+    let EventKind::Sent(envelope) = &event.what else { return false };
+    let Some(Message::AppendEntriesReply(reply)) = raft_message(envelope) else { return false };
     let covers = matches!(reply.outcome, AppendOutcome::Accepted { match_index } if match_index >= block.height());
-    passage.from == Endpoint::Server(id) && reply.term >= term && covers
+    envelope.from == Endpoint::Server(id) && reply.term >= term && covers
 }

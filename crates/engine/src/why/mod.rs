@@ -38,21 +38,25 @@
 //!   odd.
 
 mod answer;
+mod attempts;
 mod block;
 mod committed;
 mod damage;
 mod delivery;
 mod denial;
 mod facts;
-mod fate;
 mod follow;
+#[cfg(test)]
+mod ground_truth;
 mod handover;
 mod lag;
 mod leader;
+mod legacy;
 mod letter;
 mod links;
 mod loss;
 mod lost_request;
+mod missing_block;
 mod past;
 mod question;
 mod reach;
@@ -61,22 +65,20 @@ mod removal;
 mod replication;
 mod reply;
 mod request;
+mod request_history;
 mod scene;
 mod server;
-mod trail;
-mod tries;
-#[cfg(test)]
-mod truth;
 mod vote;
 mod words;
 
 pub use answer::{Answer, Claim, Leg, Reason, Remedy, Stage};
 pub use block::will_or_may;
 pub use delivery::{Decision, Delivery, DeliveryOutcome, Handling, delivery};
-pub use follow::{Copy, Followed, Lost, Moment, follow};
+pub use follow::{BlockCopy, LostAppend, Moment, RequestPath, follow};
+pub use legacy::*;
 pub use question::Question;
 pub use reply::Response;
-pub use trail::{holds, is_about};
+pub use request_history::{holds, is_about};
 pub use words::took;
 
 use crate::bank::RequestId;
@@ -94,16 +96,16 @@ pub fn answer(world: &World, trace: &Trace, question: &Question) -> Answer {
     explain(&ExplainContext::new(world, trace, &view), question)
 }
 
-fn explain(scene: &ExplainContext<'_>, question: &Question) -> Answer {
+fn explain(context: &ExplainContext<'_>, question: &Question) -> Answer {
     let mut answer = match question {
-        Question::NoLeader => leader::answer(scene),
-        Question::Server(server) => server::answer(scene, *server),
-        Question::Vote { voter, candidate } => vote::answer(scene, *voter, *candidate),
-        Question::Block { server, height } => block::answer(scene, *server, *height),
-        Question::Hash(prefix) => block::answer_hash(scene, prefix),
-        Question::Request(id) => request::answer(scene, *id),
+        Question::NoLeader => leader::answer(context),
+        Question::Server(server) => server::answer(context, *server),
+        Question::Vote { voter, candidate } => vote::answer(context, *voter, *candidate),
+        Question::Block { server, height } => block::answer(context, *server, *height),
+        Question::Hash(prefix) => block::answer_hash(context, prefix),
+        Question::Request(id) => request::answer(context, *id),
     };
-    answer.settle(scene.trace);
+    answer.normalize(context.trace);
     answer
 }
 
@@ -124,6 +126,6 @@ pub fn stuck_request(world: &World, trace: &Trace) -> Option<RequestId> {
 /// `trace` must belong to `world`.
 pub fn cut_off(world: &World, trace: &Trace, server: ServerId) -> Option<EventId> {
     let view = world.view();
-    let scene = ExplainContext::new(world, trace, &view);
-    scene.cut_off_by(server, None)?.event
+    let context = ExplainContext::new(world, trace, &view);
+    context.cut_off_by(server, None)?.event
 }

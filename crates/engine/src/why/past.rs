@@ -10,7 +10,7 @@ use crate::trace::{Event, EventId, EventKind};
 
 /// A server's state just before an event. A field is `None` where the trace does not show it.
 #[derive(Default)]
-pub struct Past {
+pub struct PastState {
     pub term: Option<Term>,
     pub role: Option<Role>,
     /// The event that shows the term.
@@ -22,13 +22,13 @@ pub struct Past {
     pub log_moment: Option<EventId>,
 }
 
-impl Past {
-    pub fn before(scene: &ExplainContext<'_>, server: ServerId, at: EventId) -> Self {
+impl PastState {
+    pub fn before(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> Self {
         let mut past = Self::default();
         let mut vote_known = false;
         // Blocks above this index were truncated later.
         let mut most = u64::MAX;
-        for event in scene.before(at) {
+        for event in context.before(at) {
             let EventKind::Server(whose, fact) = &event.what else { continue };
             if *whose != server {
                 continue;
@@ -83,26 +83,26 @@ impl Past {
                 _ => {}
             }
         }
-        past.fill_from_present(scene, server, at);
+        past.fill_from_present(context, server, at);
         past
     }
 
     /// Fills in state older than the trace from the live server, unless that state has changed
     /// since.
-    fn fill_from_present(&mut self, scene: &ExplainContext<'_>, server: ServerId, at: EventId) {
+    fn fill_from_present(&mut self, context: &ExplainContext<'_>, server: ServerId, at: EventId) {
         if self.term.is_none()
-            && let Some(raft) = unchanged(scene, server, at, changes_role)
+            && let Some(raft) = unchanged(context, server, at, changes_role)
         {
             (self.term, self.role) = (Some(raft.term()), Some(raft.role()));
             self.leader = raft.leader().map(|leader| (leader, at));
         }
         if self.vote.is_none()
-            && let Some(raft) = unchanged(scene, server, at, changes_vote)
+            && let Some(raft) = unchanged(context, server, at, changes_vote)
         {
             self.vote = raft.vote().map(|vote| (raft.term(), vote, at));
         }
         if self.log.is_none() {
-            self.log = unchanged(scene, server, at, changes_log).map(|raft| raft.log().last());
+            self.log = unchanged(context, server, at, changes_log).map(|raft| raft.log().last());
         }
     }
 }
@@ -110,16 +110,16 @@ impl Past {
 /// Returns the term of a server's entry at an index just before an event: `Some(None)` if it had no
 /// entry, and `None` if the trace cannot tell.
 pub fn term_at(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     server: ServerId,
     at: EventId,
     index: Index,
 ) -> Option<Option<Term>> {
-    if let Some(raft) = unchanged(scene, server, at, changes_log) {
+    if let Some(raft) = unchanged(context, server, at, changes_log) {
         return Some(raft.log().term_at(index));
     }
     let term_if_there = |last: Position| (last.index == index).then_some(last.term);
-    facts_of(server, scene.before(at)).find_map(|fact| match fact {
+    facts_of(server, context.before(at)).find_map(|fact| match fact {
         Fact::Appended(block) if block.height() <= index => {
             Some((block.height() == index).then(|| block.term()))
         }
@@ -134,26 +134,26 @@ pub fn term_at(
 }
 
 /// Returns a server's membership just before an event; `None` if the trace cannot tell.
-pub fn members(scene: &ExplainContext<'_>, server: ServerId, at: EventId) -> Option<Membership> {
+pub fn members(context: &ExplainContext<'_>, server: ServerId, at: EventId) -> Option<Membership> {
     let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
-    let reported = facts_of(server, scene.before(at)).find_map(|fact| match fact {
+    let reported = facts_of(server, context.before(at)).find_map(|fact| match fact {
         Fact::MembershipChanged(members) => Some(members),
         Fact::Recovered { snapshot, blocks, .. } => {
             let logged = blocks.iter().rev().find_map(|block| block.body().membership.as_ref());
             let base = snapshot.as_ref().map(|checkpoint| &checkpoint.membership);
-            Some(logged.or(base).unwrap_or(&scene.world.setup().membership))
+            Some(logged.or(base).unwrap_or(&context.world.setup().membership))
         }
         _ => None,
     });
-    reported.or_else(|| unchanged(scene, server, at, changes).map(Raft::membership)).cloned()
+    reported.or_else(|| unchanged(context, server, at, changes).map(Raft::membership)).cloned()
 }
 
 /// Returns a function from any earlier world time to the server's local time, allowing for changes
 /// of its clock rate.
-pub fn clock(scene: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> Time + use<> {
+pub fn clock(context: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> Time + use<> {
     let mut clock = Clock::default();
     let mut periods = vec![(Time::ZERO, clock)];
-    for stamped in scene.world.actions() {
+    for stamped in context.world.actions() {
         if let ActionKind::Clock { server: whose, rate } = stamped.action.kind()
             && whose == server
         {
@@ -168,15 +168,15 @@ pub fn clock(scene: &ExplainContext<'_>, server: ServerId) -> impl Fn(Time) -> T
 /// candidate's. `None` if the trace cannot tell, because the disk was edited and the server has
 /// gone down since.
 pub fn abstained(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     id: ServerId,
     at: &Event,
     (own, theirs): (Position, Position),
 ) -> Option<bool> {
-    if unchanged(scene, id, at.id, |_| false).is_some() {
-        return scene.server(id).map(|server| server.withheld_vote(own, theirs));
+    if unchanged(context, id, at.id, |_| false).is_some() {
+        return context.server(id).map(|server| server.withheld_vote(own, theirs));
     }
-    let mut earlier = scene.world.actions().iter().take_while(|stamped| stamped.at <= at.at);
+    let mut earlier = context.world.actions().iter().take_while(|stamped| stamped.at <= at.at);
     let was_edited =
         earlier.any(|it| matches!(it.action.kind(), ActionKind::Edit { server, .. } | ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } if server == id));
     (!was_edited).then_some(false)
@@ -185,14 +185,14 @@ pub fn abstained(
 /// Returns a server's current Raft state, if it has neither restarted nor reported a matching
 /// change since an event.
 fn unchanged<'a>(
-    scene: &ExplainContext<'a>,
+    context: &ExplainContext<'a>,
     server: ServerId,
     since: EventId,
     changes: fn(&Fact) -> bool,
 ) -> Option<&'a Raft<Block>> {
-    let mut later = facts_of(server, scene.trace.after(since));
+    let mut later = facts_of(server, context.trace.after(since));
     let has_changed = later.any(|fact| changes(fact) || matches!(fact, Fact::Recovered { .. }));
-    scene.server(server).filter(|_| !has_changed).map(Server::raft)
+    context.server(server).filter(|_| !has_changed).map(Server::raft)
 }
 
 fn facts_of<'a>(

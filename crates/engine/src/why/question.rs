@@ -56,18 +56,18 @@ impl FromStr for Question {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let unknown = || format!("'{}' is no question: {FORMS}", text.trim());
+        let unknown = || format!("'{}' is not a question: {FORMS}", text.trim());
         let words: Vec<&str> = text.split_whitespace().collect();
         match words.as_slice() {
             ["no", "leader"] => Ok(Self::NoLeader),
             ["block", prefix] => hash(prefix).map(Self::Hash).ok_or_else(|| {
-                format!("'{prefix}' is no beginning of a hash: write at least 4 of its digits")
+                format!("'{prefix}' is not a hash prefix: write at least 4 of its digits")
             }),
             [server, "block", height] => {
                 let server = ServerId::of_bank(server)?;
                 let height = height.strip_prefix('#').unwrap_or(height);
                 let height = number(height).ok_or_else(|| {
-                    format!("'{height}' is no height: write a whole number, such as 7")
+                    format!("'{height}' is not an index: write a whole number, such as 7")
                 })?;
                 Ok(Self::Block { server, height: Index(height) })
             }
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn questions_are_read_as_they_are_printed() {
+    fn questions_round_trip_through_their_text() {
         for text in [
             "no leader",
             "S1",
@@ -127,16 +127,16 @@ mod tests {
     }
 
     #[test]
-    fn the_error_for_a_wrong_question_lists_the_forms() {
+    fn an_invalid_question_gets_a_helpful_error() {
         for (text, expected) in [
-            ("", "'' is no question: ask 'no leader'"),
-            ("S10", "'S10' is no question"),
-            ("Mallory #1", "'Mallory #1' is no question"),
-            ("Alice #x", "'Alice #x' is no question"),
-            ("S1 block seven", "'seven' is no height"),
+            ("", "'' is not a question: ask 'no leader'"),
+            ("S10", "'S10' is not a question"),
+            ("Mallory #1", "'Mallory #1' is not a question"),
+            ("Alice #x", "'Alice #x' is not a question"),
+            ("S1 block seven", "'seven' is not an index"),
             ("S0 block 7", "'S0' is no server"),
-            ("block xyz", "'xyz' is no beginning of a hash"),
-            ("S1 S2 S3 S4", "'S1 S2 S3 S4' is no question"),
+            ("block xyz", "'xyz' is not a hash prefix"),
+            ("S1 S2 S3 S4", "'S1 S2 S3 S4' is not a question"),
         ] {
             let error = text.parse::<Question>().unwrap_err();
             assert!(error.starts_with(expected), "{text}: {error}");

@@ -12,6 +12,7 @@ use crate::trace::{Event, EventId, EventKind};
 impl<'a> ExplainContext<'a> {
     /// Explains why a server cannot talk to another: the other is not running, or the link is
     /// broken in at least one direction.
+    // RENAME: unreachable
     pub fn apart(&self, one: ServerId, other: ServerId) -> Option<Reason> {
         self.halted(other).or_else(|| self.link_broken(one, other))
     }
@@ -41,6 +42,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Explains that a server is down or paused; `None` if it is running.
+    // RENAME: not_running
     pub fn halted(&self, server: ServerId) -> Option<Reason> {
         let node = self.world.node(server)?;
         if let Some(down) = node.down() {
@@ -51,14 +53,15 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the event in which a server last went down or failed to start.
+    // RENAME: last_went_down
     pub fn ended(&self, id: ServerId) -> Option<&'a Event> {
-        self.newest(|what| goes_down(what, id))
+        self.newest(|kind| goes_down(kind, id))
     }
 
     /// Returns the time and event at which the user or chaos mode last paused a server.
     fn paused_by(&self, id: ServerId) -> Option<(Time, Option<EventId>)> {
         let action = Action::Pause { server: id };
-        let event = self.newest(|what| matches!(what, EventKind::Acted(it) if **it == action));
+        let event = self.newest(|kind| matches!(kind, EventKind::Acted(it) if **it == action));
         let acted = || {
             let reliable = &self.world.actions()[self.first_reliable_action()..];
             reliable.iter().rev().find(|stamped| stamped.action == action)
@@ -91,10 +94,10 @@ impl<'a> ExplainContext<'a> {
         if self.world.channel().passes(link.0, link.1).is_ok() {
             return DropCause::Restored {
                 began,
-                since: history.whole_since(link, reason, dropped),
+                since: history.working_since(link, reason, dropped),
             };
         }
-        match history.mended_by(link, reason, dropped) {
+        match history.restored_by(link, reason, dropped) {
             Some(ended) => DropCause::SeveredAgain { began, ended },
             None => DropCause::Severed { reason, began },
         }

@@ -5,7 +5,7 @@ use super::facts::{Hold, Rejection, ReplicationFact};
 use super::letter::{Fate, TrackedMessage, between};
 use super::reply::{self, Response, raft_message};
 use super::scene::ExplainContext;
-use super::{Reason, fate, lag};
+use super::{Reason, lag, missing_block};
 use crate::base::{Hash, Index, ServerId};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
@@ -47,7 +47,7 @@ impl<'a> ExplainContext<'a> {
 
 /// Explains why a leader cannot count a voter towards a block's majority yet; `None` if it can.
 pub fn missing(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     block: &Block,
@@ -56,9 +56,9 @@ pub fn missing(
     let id = leader.id();
     if voter == id {
         return (leader.raft().durable() < height).then(|| {
-            let since = scene.newest_fact(id, |fact| appends(fact, hash));
-            let sync = scene.world.disk_sync(id);
-            scene.state(ReplicationFact::Syncing {
+            let since = context.newest_fact(id, |fact| appends(fact, hash));
+            let sync = context.world.disk_sync(id);
+            context.state(ReplicationFact::Syncing {
                 server: id,
                 block,
                 is_leader: true,
@@ -73,53 +73,55 @@ pub fn missing(
     }
     // A snapshot covers the committed block at that index, which may be a different one.
     let is_in_snapshot =
-        leader.raft().commit() >= height && scene.snapshot_on_disk(voter) >= Some(height);
-    if is_in_snapshot || scene.on_disk(voter, height) == Some(hash) {
-        return Some(unheard(scene, leader, voter, block));
+        leader.raft().commit() >= height && context.snapshot_on_disk(voter) >= Some(height);
+    if is_in_snapshot || context.on_disk(voter, height) == Some(hash) {
+        return Some(unacknowledged(context, leader, voter, block));
     }
-    if let Some(halted) = scene.halted(voter) {
+    if let Some(halted) = context.halted(voter) {
         return Some(halted);
     }
-    if let Some(lag) = lag::lag(scene, leader, voter) {
+    if let Some(lag) = lag::lag(context, leader, voter) {
         return Some(lag.reason);
     }
-    let letter = scene
-        .newest_letter(|passage| between(passage, id, voter) && carries(passage, leader, block));
+    let tracked = context
+        .newest_letter(|envelope| between(envelope, id, voter) && carries(envelope, leader, block));
     let knows_term = || {
         let is_start = |fact: &Fact| appends(fact, hash) || matches!(fact, Fact::BecameLeader(_));
-        scene.newest_fact(id, is_start).is_some()
+        context.newest_fact(id, is_start).is_some()
     };
-    let never_sent = letter.is_none() && knows_term();
+    let never_sent = tracked.is_none() && knows_term();
     // Once the leader has backed up to earlier blocks, an old append explains nothing.
-    let letter = letter.filter(|letter| {
+    let tracked = tracked.filter(|tracked| {
         progress.next_index() > height
-            || matches!(letter.fate, Fate::OnItsWay(..))
-            || !has_sent_blocks_since(scene, letter)
+            || matches!(tracked.fate, Fate::OnItsWay(..))
+            || !has_sent_blocks_since(context, tracked)
     });
-    let Some(letter) = letter else { return unsent(scene, leader, voter, block, never_sent) };
+    let Some(tracked) = tracked else { return unsent(context, leader, voter, block, never_sent) };
     let before = format!("{id}'s append with it to ");
-    if let Fate::Arrived(arrival) = letter.fate {
-        return Some(received(scene, leader, voter, block, arrival));
+    if let Fate::Arrived(arrival) = tracked.fate {
+        return Some(received(context, leader, voter, block, arrival));
     }
-    let reason = scene.not_arrived_there(&letter, before)?;
-    Some(match letter.fate {
+    let reason = context.not_arrived_mergeable(&tracked, before)?;
+    Some(match tracked.fate {
         Fate::Dropped(..) => {
-            let again = format!("After an answer to a heartbeat, {id} sends it again to ");
+            let again = format!("After the next acknowledged heartbeat, {id} sends it again to ");
             reason.because([Reason::of(again, voter, ".".to_owned())])
         }
-        _ => reason.because(lag::slow_link(scene, id, voter)),
+        _ => reason.because(lag::slow_link(context, id, voter)),
     })
 }
 
 /// True if the sender of an append has sent its receiver other blocks or a snapshot since.
-fn has_sent_blocks_since(scene: &ExplainContext<'_>, append: &TrackedMessage<'_>) -> bool {
-    let link = (append.passage.from, append.passage.to);
-    scene.trace.after(append.sent.id).any(|event| match &event.what {
-        EventKind::Sent(passage) if (passage.from, passage.to) == link => match &*passage.packet {
-            Packet::Raft(Message::AppendEntries(append), _) => !append.is_heartbeat(),
-            Packet::Raft(Message::InstallSnapshot(_), _) => true,
-            _ => false,
-        },
+fn has_sent_blocks_since(context: &ExplainContext<'_>, append: &TrackedMessage<'_>) -> bool {
+    let link = (append.envelope.from, append.envelope.to);
+    context.trace.after(append.sent.id).any(|event| match &event.what {
+        EventKind::Sent(envelope) if (envelope.from, envelope.to) == link => {
+            match &*envelope.packet {
+                Packet::Raft(Message::AppendEntries(append), _) => !append.is_heartbeat(),
+                Packet::Raft(Message::InstallSnapshot(_), _) => true,
+                _ => false,
+            }
+        }
         _ => false,
     })
 }
@@ -129,8 +131,8 @@ fn appends(fact: &Fact, hash: Hash) -> bool {
 }
 
 /// True if a message of this leader's term carries the block.
-fn carries(passage: &Envelope, leader: &Server, block: &Block) -> bool {
-    match &*passage.packet {
+fn carries(envelope: &Envelope, leader: &Server, block: &Block) -> bool {
+    match &*envelope.packet {
         Packet::Raft(Message::AppendEntries(append), _) => {
             append.term == leader.raft().term()
                 && append.entries.iter().any(|entry| entry.hash() == block.hash())
@@ -140,11 +142,16 @@ fn carries(passage: &Envelope, leader: &Server, block: &Block) -> bool {
 }
 
 /// Explains that the voter has the block, but the leader has no acknowledgement.
-fn unheard(scene: &ExplainContext<'_>, leader: &Server, voter: ServerId, block: &Block) -> Reason {
+fn unacknowledged(
+    context: &ExplainContext<'_>,
+    leader: &Server,
+    voter: ServerId,
+    block: &Block,
+) -> Reason {
     let (id, term, height) = (leader.id(), leader.raft().term(), block.height());
-    let answer = scene.newest_letter(|passage| {
-        between(passage, voter, id)
-            && match &*passage.packet {
+    let answer = context.newest_letter(|envelope| {
+        between(envelope, voter, id)
+            && match &*envelope.packet {
                 Packet::Raft(Message::AppendEntriesReply(reply), _) => {
                     let reaches = match reply.outcome {
                         AppendOutcome::Accepted { match_index } => match_index >= height,
@@ -158,23 +165,23 @@ fn unheard(scene: &ExplainContext<'_>, leader: &Server, voter: ServerId, block: 
                 _ => false,
             }
     });
-    let reason = scene.state(ReplicationFact::Uncounted { leader: id, voter, block });
+    let reason = context.state(ReplicationFact::Uncounted { leader: id, voter, block });
     match answer {
-        Some(letter) => {
-            let what = format!("{voter}'s answer to {id}");
-            let missing = scene.not_arrived(&letter, &what);
-            reason.because(missing).because(scene.apart(id, voter))
+        Some(tracked) => {
+            let name = format!("{voter}'s acknowledgement to {id}");
+            let missing = context.not_arrived(&tracked, &name);
+            reason.because(missing).because(context.apart(id, voter))
         }
         None => {
             let from = "The trace holds no acknowledgement of it in this term.";
-            reason.because([Reason::new(from)]).because(scene.apart(id, voter))
+            reason.because([Reason::new(from)]).because(context.apart(id, voter))
         }
     }
 }
 
 /// Explains why no append with the block is in flight.
 fn unsent(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     block: &Block,
@@ -191,23 +198,23 @@ fn unsent(
         Flow::Replicate { .. } if progress.next_index() > block.height() => Hold::Sent,
         Flow::Replicate { in_flight } => Hold::Window(in_flight.len()),
     };
-    let link = scene.link_broken(id, voter).or_else(|| lag::slow_link(scene, id, voter));
+    let link = context.link_broken(id, voter).or_else(|| lag::slow_link(context, id, voter));
     let fact = ReplicationFact::Withheld { leader: id, voter, block, never_sent, hold };
-    Some(scene.state(fact).because(link))
+    Some(context.state(fact).because(link))
 }
 
 /// Explains why a voter's disk lacks a block although an append with it has arrived.
 fn received(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     block: &Block,
     arrival: &Event,
 ) -> Reason {
-    let in_log = scene.server(voter).and_then(|server| server.block_at(block.height()));
+    let in_log = context.server(voter).and_then(|server| server.block_at(block.height()));
     if in_log.is_some_and(|it| it.hash() == block.hash()) {
-        let (since, sync) = (Some(arrival), scene.world.disk_sync(voter));
-        return scene.state(ReplicationFact::Syncing {
+        let (since, sync) = (Some(arrival), context.world.disk_sync(voter));
+        return context.state(ReplicationFact::Syncing {
             server: voter,
             block,
             is_leader: false,
@@ -215,10 +222,10 @@ fn received(
             sync,
         });
     }
-    for refused in scene.caused_by(arrival) {
+    for refused in context.caused_by(arrival) {
         if let EventKind::Server(_, Fact::BlockRefused { height, why, .. }) = &refused.what {
             let (server, height) = (voter, *height);
-            return scene.state(ReplicationFact::Refused {
+            return context.state(ReplicationFact::Refused {
                 server,
                 refused,
                 is_snapshot: false,
@@ -228,23 +235,23 @@ fn received(
             });
         }
     }
-    let appended = scene.newest_fact(voter, |fact| appends(fact, block.hash()));
+    let appended = context.newest_fact(voter, |fact| appends(fact, block.hash()));
     if appended.is_some_and(|appended| appended.id > arrival.id) {
-        let gone = fate::gone(scene, voter, block);
+        let gone = missing_block::gone(context, voter, block);
         return Reason::new(gone.headline).because(gone.reasons);
     }
-    let rejection = rejection(scene, leader, voter, arrival).unwrap_or(Rejection::Unknown);
-    scene.state(ReplicationFact::Rejected { voter, block, arrival, rejection })
+    let rejection = rejection(context, leader, voter, arrival).unwrap_or(Rejection::Unknown);
+    context.state(ReplicationFact::Rejected { voter, block, arrival, rejection })
 }
 
 /// Reads from a voter's reply why it rejected an append.
 fn rejection(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     leader: &Server,
     voter: ServerId,
     arrival: &Event,
 ) -> Option<Rejection> {
-    let Response::Sent(sent) = reply::find(scene, voter, arrival, arrival.what.passage()?) else {
+    let Response::Sent(sent) = reply::find(context, voter, arrival, arrival.what.passage()?) else {
         return None;
     };
     let Message::AppendEntriesReply(reply) = raft_message(&sent)? else { return None };

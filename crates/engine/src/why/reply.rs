@@ -29,8 +29,8 @@ pub enum Response {
     Unknown,
 }
 
-pub fn raft_message(passage: &Envelope) -> Option<&Message<Block>> {
-    match &*passage.packet {
+pub fn raft_message(envelope: &Envelope) -> Option<&Message<Block>> {
+    match &*envelope.packet {
         Packet::Raft(message, _) => Some(message),
         _ => None,
     }
@@ -45,7 +45,7 @@ pub fn is_request(message: &Message<Block>) -> bool {
 
 /// Finds the reply of `server` to the request that arrived in this event.
 pub fn find(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     server: ServerId,
     arrival: &Event,
     request: &Envelope,
@@ -62,27 +62,27 @@ pub fn find(
         (sent.from, sent.to) == (request.to, request.from)
             && raft_message(sent).is_some_and(is_result)
     };
-    let at_once = scene.caused_by(arrival).find_map(|event| match &event.what {
+    let at_once = context.caused_by(arrival).find_map(|event| match &event.what {
         EventKind::Sent(sent) if is_reply(sent) => Some(sent),
         _ => None,
     });
     if let Some(sent) = at_once {
         return Response::Sent(sent.clone());
     }
-    if scene.was_refused(arrival) {
+    if context.was_refused(arrival) {
         return Response::Nothing;
     }
     let Some(start) =
-        scene.before(arrival.id).find(|event| shows_empty_queue(scene, server, event))
+        context.before(arrival.id).find(|event| shows_empty_queue(context, server, event))
     else {
         return Response::Unknown;
     };
     let mut queue: VecDeque<(EventId, &Message<Block>)> = VecDeque::new();
-    for event in scene.trace.after(start.id) {
+    for event in context.trace.after(start.id) {
         match &event.what {
             EventKind::Arrived(it) if (it.from, it.to) == (request.from, request.to) => {
                 let asked =
-                    raft_message(it).filter(|it| is_request(it) && !scene.was_refused(event));
+                    raft_message(it).filter(|it| is_request(it) && !context.was_refused(event));
                 queue.extend(asked.map(|asked| (event.id, asked)));
             }
             EventKind::Crashed { server: who, .. } | EventKind::Stopped(who, _)
@@ -90,7 +90,7 @@ pub fn find(
             {
                 return Response::WentDown;
             }
-            _ if shows_empty_queue(scene, server, event) => return Response::Nothing,
+            _ if shows_empty_queue(context, server, event) => return Response::Nothing,
             EventKind::Sent(sent) if is_reply(sent) => {
                 // Earlier requests that this reply does not match were dropped without a reply.
                 while let Some((id, asked)) = queue.pop_front() {
@@ -105,19 +105,21 @@ pub fn find(
             _ => {}
         }
     }
-    let is_busy = scene.world.node(server).is_some_and(|node| node.disk().staged().len() > 0);
+    let is_busy = context.world.node(server).is_some_and(|node| node.disk().staged().len() > 0);
     if is_busy { Response::Pending } else { Response::Nothing }
 }
 
 /// Whether an event proves that none of a server's messages was waiting for its disk: the server
 /// has just started, or sent a message without a sync.
-fn shows_empty_queue(scene: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
+fn shows_empty_queue(context: &ExplainContext<'_>, server: ServerId, event: &Event) -> bool {
     match &event.what {
         EventKind::Server(who, Fact::Recovered { .. }) => *who == server,
         EventKind::Sent(sent)
             if sent.from == Endpoint::Server(server) && raft_message(sent).is_some() =>
         {
-            scene.cause(event).is_some_and(|cause| !matches!(cause.what, EventKind::Persisted(..)))
+            context
+                .cause(event)
+                .is_some_and(|cause| !matches!(cause.what, EventKind::Persisted(..)))
         }
         _ => false,
     }

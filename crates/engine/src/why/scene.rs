@@ -24,6 +24,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Turns a fact into a sentence with its evidence.
+    // RENAME: describe
     pub fn state<'f>(&self, fact: impl Into<AnyFact<'f>>) -> Reason {
         let fact = fact.into();
         (self.observer)(&fact);
@@ -101,19 +102,19 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Iterates over all events, newest first.
-    pub fn back(&self) -> impl Iterator<Item = &'a Event> + use<'a> {
+    pub fn events_newest_first(&self) -> impl Iterator<Item = &'a Event> + use<'a> {
         self.before(EventId(u64::MAX))
     }
 
     /// Returns the latest event that matches a predicate.
-    pub fn newest(&self, is_it: impl Fn(&EventKind) -> bool) -> Option<&'a Event> {
-        self.back().find(|event| is_it(&event.what))
+    pub fn newest(&self, is_match: impl Fn(&EventKind) -> bool) -> Option<&'a Event> {
+        self.events_newest_first().find(|event| is_match(&event.what))
     }
 
     /// Returns the latest event in which a server reported a matching fact.
-    pub fn newest_fact(&self, of: ServerId, is_it: impl Fn(&Fact) -> bool) -> Option<&'a Event> {
+    pub fn newest_fact(&self, of: ServerId, is_match: impl Fn(&Fact) -> bool) -> Option<&'a Event> {
         self.newest(
-            |what| matches!(what, EventKind::Server(server, fact) if *server == of && is_it(fact)),
+            |kind| matches!(kind, EventKind::Server(server, fact) if *server == of && is_match(fact)),
         )
     }
 
@@ -157,6 +158,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// True if a server is up and not paused.
+    // RENAME: is_running
     pub fn runs(&self, id: ServerId) -> bool {
         self.view.is_running(id)
     }
@@ -185,6 +187,7 @@ impl<'a> ExplainContext<'a> {
     }
 
     /// Returns the time until a server's timer fires, in world time rather than on its local clock.
+    // RENAME: time_until
     pub fn until(&self, server: ServerId, timer: Timer) -> Span {
         let node = self.world.node(server);
         let due = node.map_or(timer.deadline, |node| node.clock().world(timer.deadline));
@@ -193,8 +196,8 @@ impl<'a> ExplainContext<'a> {
 }
 
 /// True if an event is a crash or a stop of this server.
-pub fn goes_down(what: &EventKind, id: ServerId) -> bool {
-    matches!(what, EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) if *server == id)
+pub fn goes_down(kind: &EventKind, id: ServerId) -> bool {
+    matches!(kind, EventKind::Crashed { server, .. } | EventKind::Stopped(server, _) if *server == id)
 }
 
 pub fn is_leader(server: &Server) -> bool {

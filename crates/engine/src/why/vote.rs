@@ -3,7 +3,7 @@
 use super::denial::{self, Denial};
 use super::facts::{BallotState, ElectionFact, NoReply};
 use super::letter::{Fate, TrackedMessage, between};
-use super::past::Past;
+use super::past::PastState;
 use super::reply::{self, Response};
 use super::scene::ExplainContext;
 use super::{Answer, Claim, Reason, removal};
@@ -21,51 +21,51 @@ pub struct Ballot {
 }
 
 /// Explains the voter's response to the candidate's latest request.
-pub fn answer(scene: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) -> Answer {
+pub fn answer(context: &ExplainContext<'_>, voter: ServerId, candidate: ServerId) -> Answer {
     for server in [voter, candidate] {
-        if scene.world.node(server).is_none() {
+        if context.world.node(server).is_none() {
             return Answer::nothing(format!("There is no server {server} in this cluster."));
         }
     }
     if voter == candidate {
-        let headline =
-            format!("Whoever stands for election votes for itself, and so does {voter}.");
+        let headline = format!("Every candidate votes for itself, and so does {voter}.");
         return Answer::nothing(headline);
     }
     let no_vote = Claim::NoVote { voter, candidate };
-    let removals = [voter, candidate].into_iter().filter_map(|id| removal::removal(scene, id));
-    let Some((letter, request)) = newest_request(scene, voter, candidate, |_| true) else {
-        let fact = ElectionFact::NotAsked { voter, candidate, is_certain: scene.is_complete() };
-        return Answer::new(scene.state(fact).text, no_vote)
+    let removals = [voter, candidate].into_iter().filter_map(|id| removal::removal(context, id));
+    let Some((tracked, request)) = newest_request(context, voter, candidate, |_| true) else {
+        let fact = ElectionFact::NotAsked { voter, candidate, is_certain: context.is_complete() };
+        return Answer::new(context.state(fact).text, no_vote)
             .because(removals)
-            .lacking("Whether it did so earlier", scene.trace);
+            .lacking("Any earlier request", context.trace);
     };
-    let Ballot { state, reason, .. } = after_request(scene, voter, candidate, request, &letter);
-    let fact = ElectionFact::Ballot { voter, candidate, request, sent: letter.sent, state };
+    let Ballot { state, reason, .. } = after_request(context, voter, candidate, request, &tracked);
+    let fact = ElectionFact::Ballot { voter, candidate, request, sent: tracked.sent, state };
     let has_voted = state == BallotState::Granted && !request.pre_vote;
     let claim = if has_voted { Claim::Voted { voter, candidate } } else { no_vote };
-    Answer::new(scene.state(fact).text, claim).because([reason]).because(removals)
+    Answer::new(context.state(fact).text, claim).because([reason]).because(removals)
 }
 
 /// Returns the state of each vote for a candidate, its own first.
-pub fn ballots(scene: &ExplainContext<'_>, candidate: &Server) -> Vec<Ballot> {
+pub fn ballots(context: &ExplainContext<'_>, candidate: &Server) -> Vec<Ballot> {
     let members = candidate.raft().membership();
     let voters = members.all().filter(|voter| members.is_voter(*voter));
     let (own, others): (Vec<_>, Vec<_>) = voters.partition(|voter| *voter == candidate.id());
     let voters = own.into_iter().chain(others);
-    voters.map(|voter| ballot(scene, candidate, voter)).collect()
+    voters.map(|voter| ballot(context, candidate, voter)).collect()
 }
 
-fn ballot(scene: &ExplainContext<'_>, candidate: &Server, voter: ServerId) -> Ballot {
+fn ballot(context: &ExplainContext<'_>, candidate: &Server, voter: ServerId) -> Ballot {
     let (id, raft) = (candidate.id(), candidate.raft());
     let pre_vote = raft.role() == Role::PreCandidate;
     if voter == id {
-        return own_ballot(scene, candidate, pre_vote);
+        return own_ballot(context, candidate, pre_vote);
     }
-    let is_it = |request: &RequestVote| request.pre_vote == pre_vote && request.term == raft.term();
+    let is_match =
+        |request: &RequestVote| request.pre_vote == pre_vote && request.term == raft.term();
     let counted = raft.votes().get(&voter);
-    if let Some((letter, request)) = newest_request(scene, voter, id, is_it) {
-        let ballot = after_request(scene, voter, id, request, &letter);
+    if let Some((tracked, request)) = newest_request(context, voter, id, is_match) {
+        let ballot = after_request(context, voter, id, request, &tracked);
         // A late reply to an earlier pre-vote request counts too.
         if counted.is_none_or(|yes| {
             ballot.state == if *yes { BallotState::Granted } else { BallotState::Refused }
@@ -74,25 +74,25 @@ fn ballot(scene: &ExplainContext<'_>, candidate: &Server, voter: ServerId) -> Ba
         }
     }
     let (state, text) = match counted {
-        Some(true) => (BallotState::Granted, format!("{voter} has said yes.")),
-        Some(false) => (BallotState::Refused, format!("{voter} has said no.")),
+        Some(true) => (BallotState::Granted, format!("{voter} has agreed.")),
+        Some(false) => (BallotState::Refused, format!("{voter} has refused.")),
         None if raft.votes().is_empty() => (
             BallotState::UnderWay,
-            format!("{voter} is asked as soon as the vote of {id} itself is durable."),
+            format!("{voter} is asked as soon as {id}'s own vote is on disk."),
         ),
         None => {
-            (BallotState::Unknown, format!("{voter} has not answered; the trace cannot tell why."))
+            (BallotState::Unknown, format!("{voter} has not replied; the trace cannot tell why."))
         }
     };
     Ballot { voter, state, reason: Reason::new(text) }
 }
 
-fn own_ballot(scene: &ExplainContext<'_>, candidate: &Server, pre_vote: bool) -> Ballot {
+fn own_ballot(context: &ExplainContext<'_>, candidate: &Server, pre_vote: bool) -> Ballot {
     let (id, raft) = (candidate.id(), candidate.raft());
-    let voted = scene.newest_fact(id, |fact| is_vote(fact, raft.term(), id));
+    let voted = context.newest_fact(id, |fact| is_vote(fact, raft.term(), id));
     let moments = voted.filter(|_| !pre_vote).map(|event| event.id);
     let (state, text) = if raft.votes().get(&id) == Some(&true) {
-        (BallotState::Granted, format!("{id} is for itself."))
+        (BallotState::Granted, format!("{id} votes for itself."))
     } else {
         let text = format!(
             "{id} votes for itself, but its disk does not have that yet: until then the vote does \
@@ -109,28 +109,29 @@ fn is_vote(fact: &Fact, term: Term, candidate: ServerId) -> bool {
 
 /// Determines the state of a vote by tracking its request and reply.
 fn after_request<'a>(
-    scene: &ExplainContext<'a>,
+    context: &ExplainContext<'a>,
     voter: ServerId,
     candidate: ServerId,
     request: &'a RequestVote,
-    letter: &TrackedMessage<'a>,
+    tracked: &TrackedMessage<'a>,
 ) -> Ballot {
-    let kind = if request.pre_vote { "question" } else { "request" };
-    if let Some(reason) = scene.not_arrived(letter, &format!("{candidate}'s {kind} to {voter}")) {
-        return match letter.fate {
+    let kind = if request.pre_vote { "pre-vote request" } else { "vote request" };
+    if let Some(reason) = context.not_arrived(tracked, &format!("{candidate}'s {kind} to {voter}"))
+    {
+        return match tracked.fate {
             Fate::OnItsWay(..) => {
-                let reason = reason.because(scene.apart(candidate, voter));
+                let reason = reason.because(context.apart(candidate, voter));
                 Ballot { voter, state: BallotState::UnderWay, reason }
             }
             _ => Ballot { voter, state: BallotState::Lost, reason },
         };
     }
     // A duplicated request gets two replies, and the first to arrive counts.
-    let is_copy = |event: &&Event| matches!(&event.what, EventKind::Arrived(it) if Arc::ptr_eq(&it.packet, &letter.passage.packet));
-    let arrivals = scene.trace.after(letter.sent.id).filter(is_copy);
+    let is_copy = |event: &&Event| matches!(&event.what, EventKind::Arrived(it) if Arc::ptr_eq(&it.packet, &tracked.envelope.packet));
+    let arrivals = context.trace.after(tracked.sent.id).filter(is_copy);
     let replies =
-        arrivals.map(|arrival| (arrival, reply_to(scene, voter, arrival, letter.passage)));
-    let best = replies.min_by_key(|(_, reply)| match reply.map(|(letter, _)| letter.fate) {
+        arrivals.map(|arrival| (arrival, reply_to(context, voter, arrival, tracked.envelope)));
+    let best = replies.min_by_key(|(_, reply)| match reply.map(|(tracked, _)| tracked.fate) {
         Ok(Fate::Arrived(event)) => (0, Some(event.id)),
         // A reply that the trace cannot match to its request may have arrived.
         Err(NoReply::Unknown) => (1, None),
@@ -141,19 +142,19 @@ fn after_request<'a>(
     });
     let (arrival, answer, granted) = match best {
         Some((arrival, Ok((answer, granted)))) => (arrival, answer, granted),
-        Some((arrival, Err(why))) => return unanswered(scene, voter, arrival, why),
+        Some((arrival, Err(why))) => return unanswered(context, voter, arrival, why),
         None => {
-            let text = format!("The trace cannot tell what became of the {kind} to {voter}.");
+            let text = format!("The trace cannot tell what happened to the {kind} to {voter}.");
             return Ballot { voter, state: BallotState::Unknown, reason: Reason::new(text) };
         }
     };
     let (state, reason) = if granted {
         let shown_by = match request.pre_vote {
             true => Some(answer.sent),
-            false => scene.newest_fact(voter, |fact| is_vote(fact, request.term, candidate)),
+            false => context.newest_fact(voter, |fact| is_vote(fact, request.term, candidate)),
         };
         let (is_honest, compares_logs) =
-            (!scene.has_lied(voter), scene.is_on(Rule::ElectionRestriction));
+            (!context.has_lied(voter), context.is_on(Rule::ElectionRestriction));
         let fact = ElectionFact::Granted {
             voter,
             candidate,
@@ -163,12 +164,16 @@ fn after_request<'a>(
             is_honest,
             compares_logs,
         };
-        (BallotState::Granted, scene.state(fact))
+        (BallotState::Granted, context.state(fact))
     } else {
-        (BallotState::Refused, denial(scene, voter, candidate, request, arrival))
+        (BallotState::Refused, denial(context, voter, candidate, request, arrival))
     };
-    let what = if granted { "yes" } else { "no" };
-    match scene.not_arrived(&answer, &format!("{voter}'s {what} to {candidate}")) {
+    let name = match (granted, request.pre_vote) {
+        (true, true) => "pre-vote",
+        (true, false) => "vote",
+        (false, _) => "refusal",
+    };
+    match context.not_arrived(&answer, &format!("{voter}'s {name} to {candidate}")) {
         None => Ballot { voter, state, reason },
         Some(missing) => {
             let state = match (state, answer.fate) {
@@ -183,38 +188,39 @@ fn after_request<'a>(
 
 /// Finds the reply to the vote request that arrived in an event, and whether it grants the vote.
 fn reply_to<'a>(
-    scene: &ExplainContext<'a>,
+    context: &ExplainContext<'a>,
     voter: ServerId,
     arrival: &Event,
     request: &Envelope,
 ) -> Result<(TrackedMessage<'a>, bool), NoReply<'a>> {
-    let found = match reply::find(scene, voter, arrival, request) {
-        Response::Sent(passage) => passage,
+    let found = match reply::find(context, voter, arrival, request) {
+        Response::Sent(envelope) => envelope,
         Response::Pending => return Err(NoReply::WaitsForDisk),
         Response::WentDown => {
-            return Err(scene
+            return Err(context
                 .went_down_after(voter, arrival)
                 .map_or(NoReply::Unknown, NoReply::WentDown));
         }
         Response::Due(_) | Response::Nothing | Response::Unknown => return Err(NoReply::Unknown),
     };
-    let is_it =
+    let is_match =
         |event: &&Event| matches!(&event.what, EventKind::Sent(it) if it.message == found.message);
-    let letter = scene.trace.after(arrival.id).find(is_it).and_then(|sent| scene.letter(sent));
-    letter.zip(reply(&found).map(|reply| reply.granted)).ok_or(NoReply::Unknown)
+    let tracked =
+        context.trace.after(arrival.id).find(is_match).and_then(|sent| context.track(sent));
+    tracked.zip(reply(&found).map(|reply| reply.granted)).ok_or(NoReply::Unknown)
 }
 
 /// Explains a request that has arrived, and has no reply in the trace.
 fn unanswered(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     voter: ServerId,
     arrival: &Event,
     why: NoReply<'_>,
 ) -> Ballot {
-    let reason = scene.state(ElectionFact::Unanswered { voter, arrival, why });
+    let reason = context.state(ElectionFact::Unanswered { voter, arrival, why });
     let (state, reason) = match why {
         NoReply::WentDown(_) => (BallotState::Lost, reason),
-        NoReply::WaitsForDisk => (BallotState::UnderWay, reason.because(scene.halted(voter))),
+        NoReply::WaitsForDisk => (BallotState::UnderWay, reason.because(context.halted(voter))),
         NoReply::Unknown => (BallotState::Unknown, reason),
     };
     Ballot { voter, state, reason }
@@ -222,14 +228,14 @@ fn unanswered(
 
 /// Explains why a voter refused a request.
 fn denial(
-    scene: &ExplainContext<'_>,
+    context: &ExplainContext<'_>,
     voter: ServerId,
     candidate: ServerId,
     request: &RequestVote,
     arrival: &Event,
 ) -> Reason {
-    let past = Past::before(scene, voter, arrival.id);
-    let denial = denial::find(scene, (voter, candidate), request, arrival, &past);
+    let past = PastState::before(context, voter, arrival.id);
+    let denial = denial::find(context, (voter, candidate), request, arrival, &past);
     let shown_by = denial.and_then(|denial| match denial {
         Denial::StaleTerm(_) => past.moment,
         Denial::Leads(event)
@@ -237,8 +243,8 @@ fn denial(
         | Denial::VotedFor(_, event) => Some(event),
         Denial::LogIsNewer(_) | Denial::Abstains => past.log_moment,
     });
-    let election_timeout_min = scene.world.config().election_timeout_min;
-    scene.state(ElectionFact::Denied {
+    let election_timeout_min = context.world.config().election_timeout_min;
+    context.state(ElectionFact::Denied {
         voter,
         candidate,
         request,
@@ -250,39 +256,39 @@ fn denial(
 }
 
 fn newest_request<'a>(
-    scene: &ExplainContext<'a>,
+    context: &ExplainContext<'a>,
     voter: ServerId,
     candidate: ServerId,
-    is_it: impl Fn(&RequestVote) -> bool,
+    is_match: impl Fn(&RequestVote) -> bool,
 ) -> Option<(TrackedMessage<'a>, &'a RequestVote)> {
-    let letter = scene.newest_letter(|passage| {
-        between(passage, candidate, voter) && request(passage).is_some_and(&is_it)
+    let tracked = context.newest_letter(|envelope| {
+        between(envelope, candidate, voter) && request(envelope).is_some_and(&is_match)
     })?;
-    Some((letter, request(letter.passage)?))
+    Some((tracked, request(tracked.envelope)?))
 }
 
-fn request(passage: &Envelope) -> Option<&RequestVote> {
-    match &*passage.packet {
+fn request(envelope: &Envelope) -> Option<&RequestVote> {
+    match &*envelope.packet {
         Packet::Raft(Message::RequestVote(request), _) => Some(request),
         _ => None,
     }
 }
 
-fn reply(passage: &Envelope) -> Option<&RequestVoteReply> {
-    match &*passage.packet {
+fn reply(envelope: &Envelope) -> Option<&RequestVoteReply> {
+    match &*envelope.packet {
         Packet::Raft(Message::RequestVoteReply(reply), _) => Some(reply),
         _ => None,
     }
 }
 
 /// Describes how a server won the election of a term.
-pub fn won(scene: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
-    let won =
-        scene.newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term))?;
-    let votes = received_votes(scene, leader, term, won);
+pub fn won(context: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<Reason> {
+    let won = context
+        .newest_fact(leader, |fact| matches!(fact, Fact::BecameLeader(it) if *it == term))?;
+    let votes = received_votes(context, leader, term, won);
     let uncounted = votes.as_deref().map_or(Vec::new(), |counted| {
-        let stood = counted.iter().map(|(_, event)| event.id).min();
-        let campaign = scene.before(won.id).take_while(|event| Some(event.id) > stood);
+        let candidacy = counted.iter().map(|(_, event)| event.id).min();
+        let campaign = context.before(won.id).take_while(|event| Some(event.id) > candidacy);
         let cast = campaign.filter_map(|event| match &event.what {
             EventKind::Server(voter, fact) if is_vote(fact, term, leader) => Some((*voter, event)),
             _ => None,
@@ -292,25 +298,25 @@ pub fn won(scene: &ExplainContext<'_>, leader: ServerId, term: Term) -> Option<R
         shared_sort::sort_by_key(&mut late, |(voter, _)| *voter);
         late
     });
-    Some(scene.state(ElectionFact::Won { leader, term, won, votes, uncounted }))
+    Some(context.state(ElectionFact::Won { leader, term, won, votes, uncounted }))
 }
 
 /// Returns the votes that had reached a candidate when it won; `None` if the trace cannot tell.
 fn received_votes<'a>(
-    scene: &ExplainContext<'a>,
+    context: &ExplainContext<'a>,
     candidate: ServerId,
     term: Term,
     won: &Event,
 ) -> Option<Vec<(ServerId, &'a Event)>> {
-    let stood = scene.before(won.id).find(|event| {
+    let candidacy = context.before(won.id).find(|event| {
         matches!(event.what, EventKind::Server(who, Fact::BecameCandidate(it)) if (who, it) == (candidate, term))
     })?;
-    let mut answers = Map::from([(candidate, (true, stood))]);
-    for event in scene.trace.after(stood.id).take_while(|event| event.id < won.id) {
-        if let EventKind::Arrived(passage) = &event.what
-            && let Endpoint::Server(voter) = passage.from
-            && between(passage, voter, candidate)
-            && let Some(reply) = reply(passage).filter(|it| !it.pre_vote && it.term == term)
+    let mut answers = Map::from([(candidate, (true, candidacy))]);
+    for event in context.trace.after(candidacy.id).take_while(|event| event.id < won.id) {
+        if let EventKind::Arrived(envelope) = &event.what
+            && let Endpoint::Server(voter) = envelope.from
+            && between(envelope, voter, candidate)
+            && let Some(reply) = reply(envelope).filter(|it| !it.pre_vote && it.term == term)
         {
             // Only a voter's first reply counts.
             answers.entry(voter).or_insert((reply.granted, event));

@@ -5,6 +5,7 @@ use crate::base::{Index, Membership, ServerId, Set, Span, Term, Time};
 use crate::raft::Position;
 use crate::trace::Event;
 use crate::view::{Share, Tally};
+use raftbank_text::{count, list, plural};
 
 /// Formats a duration: `0.4 ms`, `35 ms`, `1.25 s`.
 pub fn took(span: Span) -> String {
@@ -20,7 +21,7 @@ pub fn took(span: Span) -> String {
 }
 
 /// Formats a point in time: `1.234 s`.
-pub fn moment(time: Time) -> String {
+pub fn timestamp(time: Time) -> String {
     format!("{}.{:03} s", time.0 / 1_000_000, time.0 / 1000 % 1000)
 }
 
@@ -34,36 +35,11 @@ pub fn percent(rate: Ppm) -> String {
     random::percent(rate).replace('%', " %")
 }
 
-/// `S1`, `S1 and S2`, `S1, S2 and S3`
-pub fn list<T: ToString>(names: impl IntoIterator<Item = T>) -> String {
-    let names: Vec<String> = names.into_iter().map(|name| name.to_string()).collect();
-    match names.as_slice() {
-        [] => "nobody".to_owned(),
-        [one] => one.clone(),
-        [most @ .., last] => format!("{} and {last}", most.join(", ")),
-    }
-}
-
-/// `1 vote`, `2 votes`
-pub fn count(number: usize, noun: &str) -> String {
-    if number == 1 { format!("1 {noun}") } else { format!("{number} {noun}s") }
-}
-
-/// `is` or `are`.
-pub fn are(number: usize) -> &'static str {
-    if number == 1 { "is" } else { "are" }
-}
-
-/// `has` or `have`.
-pub fn have(number: usize) -> &'static str {
-    if number == 1 { "has" } else { "have" }
-}
-
 /// Formats the end of a log: `index 4 of term 2`, or `genesis`.
-pub fn end(place: Position) -> String {
+pub fn log_end(place: Position) -> String {
     match place {
         Position { index: Index::ZERO, .. } => "genesis".to_owned(),
-        Position { index, term } => format!("height {index} of term {term}"),
+        Position { index, term } => format!("index {index} in term {term}"),
     }
 }
 
@@ -75,7 +51,9 @@ pub fn leader_of(server: ServerId, term: Term) -> String {
 /// Formats servers as a share of the voters: `2 of 5 voters, and 3 are needed.`
 pub fn shares(members: &Membership, servers: &Set<ServerId>) -> String {
     let shares = Tally::of(members, |id| servers.contains(&id)).shares();
-    let share = |it: Share| (it.counted, format!("{} {} needed", it.needed, are(it.needed)));
+    let share = |it: Share| {
+        (it.counted, format!("{} {} needed", it.needed, plural(it.needed, "is", "are")))
+    };
     let (number, needed) = share(shares[0]);
     if !members.is_joint() {
         return format!("{number} of {}, and {needed}.", count(members.voters().len(), "voter"));
@@ -94,18 +72,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spans_and_moments() {
+    fn durations_times_and_rates_are_formatted() {
         let spans =
             [0, 450, 9_999, 35_400, 999_499, 1_250_000, 120_000_000].map(|us| took(Span(us)));
         assert_eq!(spans, ["0 ms", "0.5 ms", "10.0 ms", "35 ms", "999 ms", "1.25 s", "120 s"]);
-        assert_eq!(moment(Time(1_234_567)), "1.234 s");
+        assert_eq!(timestamp(Time(1_234_567)), "1.234 s");
         assert_eq!([5, 2_500, 300_000].map(percent), ["0.0005 %", "0.25 %", "30 %"]);
-    }
-
-    #[test]
-    fn lists() {
-        assert_eq!(list::<String>([]), "nobody");
-        assert_eq!(list(["S1", "S2", "S3"]), "S1, S2 and S3");
-        assert_eq!([count(1, "vote"), count(2, "vote")], ["1 vote", "2 votes"]);
     }
 }

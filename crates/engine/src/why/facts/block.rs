@@ -5,7 +5,8 @@ use crate::chain::Block;
 use crate::trace::{Event, MessageId};
 use crate::view::Tally;
 use crate::why::Reason;
-use crate::why::words::{count, have, list, moment, shares};
+use crate::why::words::{shares, timestamp};
+use raftbank_text::{count, list, list_or_nobody, plural};
 
 #[derive(Debug)]
 pub enum BlockFact<'a> {
@@ -30,7 +31,7 @@ pub enum BlockFact<'a> {
     Decided {
         block: &'a Block,
         leader: ServerId,
-        rose: &'a Event,
+        commit_event: &'a Event,
         commit: Index,
         decider: Decider<'a>,
     },
@@ -142,10 +143,10 @@ impl BlockFact<'_> {
         match *self {
             Self::OnDisks { ref holders, .. } => {
                 let Tally { members, counted, .. } = holders;
-                let has = have(counted.len().max(1));
+                let has = plural(counted.len().max(1), "has", "have");
                 Reason::new(format!(
                     "{} {has} it on disk, {}",
-                    list(counted),
+                    list_or_nobody(counted),
                     shares(members, counted)
                 ))
             }
@@ -156,27 +157,27 @@ impl BlockFact<'_> {
             Self::Committed { block, by: None } => {
                 Reason::new(format!("Block {} is committed.", block.height()))
             }
-            Self::Committed { block, by: Some((leader, rose, basis)) } => {
-                let what = match basis {
+            Self::Committed { block, by: Some((leader, commit_event, basis)) } => {
+                let entry = match basis {
                     CommitBasis::OwnTerm => "it in its own term",
                     CommitBasis::LaterBlock => "a later block of its own term",
                     CommitBasis::Unspecified => "it",
                 };
                 Reason::new(format!(
-                    "Block {} is committed, since {leader} found a majority for {what} at {}.",
+                    "Block {} is committed: {leader} counted a majority for {entry} at {}.",
                     block.height(),
-                    moment(rose.at)
+                    timestamp(commit_event.at)
                 ))
-                .citing([rose])
+                .citing([commit_event])
             }
-            Self::Decided { block, leader, rose, commit, decider } => {
+            Self::Decided { block, leader, commit_event, commit, decider } => {
                 let (by, cause) = match decider {
                     Decider::Acknowledgement { arrival, from, message } => (
-                        format!("{from}'s answer, m{}, made the majority", message.0),
+                        format!("{from}'s acknowledgement, m{}, completed the majority", message.0),
                         Some(arrival),
                     ),
                     Decider::OwnDisk(sync) => {
-                        (format!("{leader}'s own disk made the majority"), Some(sync))
+                        (format!("{leader}'s own disk write completed the majority"), Some(sync))
                     }
                     Decider::Unknown => ("a majority had it".to_owned(), None),
                 };
@@ -186,14 +187,14 @@ impl BlockFact<'_> {
                 };
                 Reason::new(format!(
                     "{leader} committed it at {}: {by}.{together}",
-                    moment(rose.at)
+                    timestamp(commit_event.at)
                 ))
                 .citing(cause)
-                .citing([rose])
+                .citing([commit_event])
             }
             Self::Mined { miner, mined, attempts, .. } => {
                 let nonces = count(usize::try_from(attempts).unwrap_or(usize::MAX), "nonce");
-                Reason::new(format!("{miner} mined it at {}, after {nonces}.", moment(mined.at)))
+                Reason::new(format!("{miner} mined it at {}, after {nonces}.", timestamp(mined.at)))
                     .citing([mined])
             }
             Self::SavedBy { ref disks, .. } => {
@@ -204,9 +205,9 @@ impl BlockFact<'_> {
             Self::NeverCommitted { ref disks, .. } => {
                 let names = list(disks.iter().map(|(id, _)| id));
                 let saved = match disks.len() {
-                    0 => "It never was on a disk".to_owned(),
-                    1 => format!("It was on the disk of {names} alone"),
-                    _ => format!("It was on the disks of {names} alone"),
+                    0 => "It never reached a disk".to_owned(),
+                    1 => format!("It reached only the disk of {names}"),
+                    _ => format!("It reached only the disks of {names}"),
                 };
                 Reason::new(format!(
                     "{saved}, and it was never committed: no client was told of it."
@@ -214,35 +215,36 @@ impl BlockFact<'_> {
                 .citing(disks.iter().map(|(_, event)| *event))
             }
             Self::Compacted { server, height, base } => Reason::new(format!(
-                "Block {height} is committed: {server} has a snapshot of height {base}, which stands \
-                 for all before it."
+                "Block {height} is committed: {server} has a snapshot at index {base}, which \
+                 covers it."
             )),
             Self::NotOnDisk { server, height, is_unreadable } => {
-                let what = if is_unreadable { "an unreadable" } else { "no" };
+                let article = if is_unreadable { "an unreadable" } else { "no" };
                 Reason::new(format!(
-                    "The disk of {server} has {what} block {height}, and {server} is down."
+                    "The disk of {server} has {article} block {height}, and {server} is down."
                 ))
             }
             Self::Appended { appended, .. } => {
-                Reason::new(format!("It added the block to its log at {}.", moment(appended.at)))
+                Reason::new(format!("It added the block to its log at {}.", timestamp(appended.at)))
                     .citing([appended])
             }
             Self::Saved { saved, acknowledged, .. } => {
                 let and = acknowledged.map_or(String::new(), |it| {
-                    format!(", and acknowledged it at {}", moment(it.at))
+                    format!(", and acknowledged it at {}", timestamp(it.at))
                 });
-                Reason::new(format!("It had saved the block by {}{and}.", moment(saved.at)))
+                Reason::new(format!("It had saved the block by {}{and}.", timestamp(saved.at)))
                     .citing([saved])
                     .citing(acknowledged)
             }
             Self::Unsaved { between: [_, ended], acknowledged, .. } => {
                 Reason::new(match acknowledged {
                     None => {
-                        "It had not acknowledged this copy: that waits for the disk.".to_owned()
+                        "It had not acknowledged this copy: an acknowledgement waits for the disk."
+                            .to_owned()
                     }
                     Some(event) => format!(
                         "It had acknowledged the block at {}, without waiting for the disk.",
-                        moment(event.at)
+                        timestamp(event.at)
                     ),
                 })
                 .citing(acknowledged)
@@ -250,7 +252,7 @@ impl BlockFact<'_> {
             }
             Self::Lost { server, block, how } => lost(server, block.height(), how),
             Self::Overwritten { truncated, leader, term, message, from } => Reason::new(format!(
-                "{leader}, the leader of term {term}, sent another block {from} in m{}.",
+                "{leader}, the leader of term {term}, sent a different block {from} in m{}.",
                 message.0
             ))
             .citing([truncated])
@@ -275,26 +277,28 @@ impl<'a> BlockLoss<'a> {
 }
 
 fn lost(id: ServerId, height: Index, how: BlockLoss<'_>) -> Reason {
-    let at = how.event().map_or(String::new(), |event| moment(event.at));
+    let at = how.event().map_or(String::new(), |event| timestamp(event.at));
     let saved = format!("{id} had saved block {height}, but");
     Reason::new(match how {
         BlockLoss::Truncated(_) => {
             format!("{id} dropped block {height} at {at}: it conflicts with its leader's log.")
         }
         BlockLoss::Snapshot { from: Some(from), .. } => {
-            format!("{id} dropped block {height} at {at}, for the snapshot that {from} sent.")
+            format!(
+                "{id} dropped block {height} at {at}, when it installed the snapshot from {from}."
+            )
         }
         BlockLoss::Snapshot { from: None, .. } => {
-            format!("{id} replaced block {height} by a snapshot at {at}.")
+            format!("{id} replaced block {height} with a snapshot at {at}.")
         }
         BlockLoss::Unsynced(_) => format!(
             "{id} lost block {height} when it went down at {at}: its disk did not have it yet."
         ),
-        BlockLoss::Removed(_) => format!("{saved} somebody removed it from the disk at {at}."),
-        BlockLoss::Edited(_) => format!("{saved} somebody overwrote it on the disk at {at}."),
+        BlockLoss::Removed(_) => format!("{saved} you removed it from the disk at {at}."),
+        BlockLoss::Edited(_) => format!("{saved} you overwrote it on the disk at {at}."),
         BlockLoss::Repaired(_) => format!("{saved} a repair removed it from the disk at {at}."),
         BlockLoss::Unknown => {
-            format!("{id} has block {height} with this hash no longer; the trace cannot tell why.")
+            format!("{id} no longer has this block {height}; the trace cannot tell why.")
         }
     })
     .citing(how.event())

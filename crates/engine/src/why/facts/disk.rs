@@ -7,7 +7,8 @@ use crate::sim::{RepairStage, Stamped};
 use crate::trace::EventId;
 use crate::view::Tally;
 use crate::why::Reason;
-use crate::why::words::{end, list, moment, took};
+use crate::why::words::{log_end, timestamp, took};
+use raftbank_text::{list, plural};
 
 #[derive(Debug)]
 pub enum DiskFact<'a> {
@@ -63,11 +64,12 @@ impl DiskFact<'_> {
         match self {
             Self::Abstains { server, lost_end, votes: true } => Reason::new(format!(
                 "{server} lost blocks that it may have acknowledged. Until a leader has sent them \
-                 again, it does not campaign, and votes only for a log that ends at {} or later.",
-                end(*lost_end)
+                 again, it starts no election, and votes only for a log that ends at {} or later.",
+                log_end(*lost_end)
             )),
             Self::Slow { server, sync, usual } => Reason::new(format!(
-                "The disk of {server} is slow: a sync takes {} instead of {}. Its messages wait for \
+                "The disk of {server} is slow: a sync takes {} instead of {}. Its messages wait \
+                 for \
                  its writes.",
                 took(*sync),
                 took(*usual)
@@ -75,40 +77,42 @@ impl DiskFact<'_> {
             Self::Abstains { server, lost_end, votes: false } => {
                 let until = match lost_end.index {
                     Index::ZERO => format!("a block of term {} or later", lost_end.term),
-                    _ => format!("the log up to {}, or a block of a later term", end(*lost_end)),
+                    _ => {
+                        format!("the log up to {}, or a block of a later term", log_end(*lost_end))
+                    }
                 };
                 Reason::new(format!(
                     "{server} lost blocks that it may have acknowledged. It neither votes nor \
-                     campaigns until a leader has sent it {until}."
+                     starts an election until a leader has sent it {until}."
                 ))
             }
             Self::ForeignChain { server } => Reason::new(format!(
-                "The disk of {server} holds other blocks than those that it saved. It neither votes \
-                 nor campaigns until it is repaired."
+                "The disk of {server} holds different blocks from those that it saved. It neither \
+                 votes nor starts an election until it is repaired."
             )),
             Self::CannotStart { server, error } => Reason::new(format!(
                 "The disk of {server} is damaged, so it cannot start: {error}."
             )),
             Self::LacksBlocks { server } => Reason::new(format!(
-                "The disk of {server} is damaged: it lacks blocks that {server} may have acknowledged."
+                "The disk of {server} is damaged: it lacks blocks that {server} may have \
+                 acknowledged."
             )),
             Self::Edited { server, edit, event } => {
-                Reason::new(format!("Somebody edited the disk of {server} at {}.", moment(edit.at)))
+                Reason::new(format!("You edited the disk of {server} at {}.", timestamp(edit.at)))
                     .at(*event)
             }
             Self::Repairing { server, stage } => Reason::new(repairing(*server, *stage)),
             Self::Closed { sound } => {
                 let damaged = sound.absent();
-                let disks =
-                    if damaged.len() == 1 { "has a damaged disk" } else { "have damaged disks" };
+                let disks = plural(damaged.len(), "has a damaged disk", "have damaged disks");
                 Reason::new(format!(
-                    "{} {disks}, and too few sound copies remain to elect one, so the bank stays \
-                     closed.",
+                    "{} {disks}, and too few intact copies remain to elect one, so the bank stays \
+                     unavailable.",
                     list(&damaged)
                 ))
             }
             Self::BlockedByAbstainers { servers } => Reason::new(format!(
-                "{} lost blocks, and no candidate within reach can get enough votes.",
+                "{} lost blocks, and no reachable candidate can get enough votes.",
                 list(servers)
             )),
         }
@@ -118,12 +122,13 @@ impl DiskFact<'_> {
 fn repairing(id: ServerId, stage: RepairStage) -> String {
     match stage {
         RepairStage::NeedsLeader => format!(
-            "The repair of {id} waits for a leader with a quorum of sound servers. Its disk stays as it is \
+            "The repair of {id} waits for a leader with a quorum of undamaged servers. Its disk \
+             stays as it is \
              until then, since it may hold the last copy of a block."
         ),
         RepairStage::Leaving => format!(
             "{id} lost its term and vote. Its repair begins when the others have removed it from \
-             the members."
+             the cluster."
         ),
         RepairStage::Learning => {
             format!("{id} is being repaired: it catches up as a learner before it votes again.")

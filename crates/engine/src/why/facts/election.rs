@@ -6,7 +6,8 @@ use crate::trace::{Event, EventId, StopReason};
 use crate::view::Tally;
 use crate::why::Reason;
 use crate::why::denial::Denial;
-use crate::why::words::{end, list, moment, shares, took};
+use crate::why::words::{log_end, shares, timestamp, took};
+use raftbank_text::list;
 
 #[derive(Debug)]
 pub enum ElectionFact<'a> {
@@ -130,11 +131,11 @@ impl ElectionFact<'_> {
                 let with = votes.as_ref().map_or(String::new(), |votes| {
                     format!(", with the votes of {}", list(votes.iter().map(|(voter, _)| voter)))
                 });
-                let at = moment(won.at);
+                let at = timestamp(won.at);
                 let late = (!uncounted.is_empty()).then(|| {
                     let names = list(uncounted.iter().map(|(voter, _)| voter));
                     Reason::new(format!(
-                        "{names} had voted for it too, but it had not heard that yet."
+                        "{names} had voted for it too, but that had not reached it yet."
                     ))
                     .citing(uncounted.iter().map(|(_, event)| *event))
                 });
@@ -144,28 +145,30 @@ impl ElectionFact<'_> {
                     .and(late)
             }
             Self::Led { leader, term, won, ended, how } => {
-                let (at, how) = (moment(ended.at), how.clause());
+                let (at, how) = (timestamp(ended.at), how.clause());
                 Reason::new(format!("{leader} led term {term} until {at}: {how}."))
                     .citing([won, ended])
             }
             Self::NoTimeoutYet { since } => {
-                Reason::new("no election timer has run out yet.").citing(since)
+                Reason::new("no election timeout has expired yet.").citing(since)
             }
             Self::Candidate { server, term, timeout } => {
                 let why = match timeout {
-                    Some(_) => ": it has not heard a leader for its election timeout",
+                    Some(_) => ": it heard from no leader within its election timeout",
                     None => "",
                 };
-                Reason::new(format!("{server} is a candidate of term {term}{why}.")).citing(timeout)
+                Reason::new(format!("{server} is a candidate in term {term}{why}.")).citing(timeout)
             }
             Self::Campaigned { began, cause, trigger } => Reason::new(match trigger {
-                Trigger::Timeout => format!("Its election timer ran out at {}.", moment(cause.at)),
+                Trigger::Timeout => {
+                    format!("Its election timeout expired at {}.", timestamp(cause.at))
+                }
                 Trigger::Nudge(server) => {
                     let action = crate::action::Action::Nudge { server };
-                    format!("Its timer was cut short by `{action}`.")
+                    format!("Its election timeout was forced by `{action}`.")
                 }
                 Trigger::Transfer(from) => {
-                    format!("{from} told it to stand, to hand its leadership over.")
+                    format!("{from} told it to start an election, to transfer leadership.")
                 }
             })
             .citing([began, cause]),
@@ -199,10 +202,11 @@ impl ElectionFact<'_> {
                 Reason::new(match (request.pre_vote, is_honest) {
                     (true, _) => format!("{voter} says that it would vote for {candidate}."),
                     (false, false) => {
-                        format!("{voter} gave its vote, but it has been made to lie.")
+                        format!("{voter} granted its vote, but it has been made to lie.")
                     }
                     (false, true) => format!(
-                        "{voter} gave its vote: it had voted for nobody else in term {}{and_log}.",
+                        "{voter} granted its vote: it had voted for nobody else in term \
+                         {}{and_log}.",
                         request.term
                     ),
                 })
@@ -221,35 +225,36 @@ impl ElectionFact<'_> {
                 let why = denial.map_or("; the trace cannot tell why".to_owned(), |denial| {
                     format!(": {}", denied(denial, candidate, request, election_timeout_min))
                 });
-                Reason::new(format!("{voter} said no to {candidate}{why}."))
+                Reason::new(format!("{voter} refused {candidate}{why}."))
                     .citing([arrival])
                     .at(shown_by)
             }
             Self::Unanswered { voter, arrival, why } => match why {
                 NoReply::WentDown(event) => {
-                    Reason::new(format!("{voter} went down before its answer left."))
-                        .citing([event])
+                    Reason::new(format!("{voter} went down before it replied.")).citing([event])
                 }
                 NoReply::WaitsForDisk => Reason::new(format!(
-                    "{voter} has the request; its answer leaves once its disk has what it promises."
+                    "{voter} has the request; it replies once its term and vote are on disk."
                 )),
                 NoReply::Unknown => Reason::new(format!(
-                    "{voter} received the request; the trace cannot tell whether it answered."
+                    "{voter} received the request; the trace cannot tell whether it replied."
                 )),
             }
             .citing([arrival]),
             Self::HandoverFailed { leader, to, began, outcome, is_brief } => {
                 let outcome = match outcome {
                     HandoverOutcome::StoppedRunning => "stopped running before it was elected",
-                    HandoverOutcome::Unreachable => "did not answer",
+                    HandoverOutcome::Unreachable => "did not respond",
                     HandoverOutcome::TimedOut => "did not take over in time",
                 };
                 Reason::new(match is_brief {
-                    true => format!("{leader} tried to hand over to {to}, which {outcome}"),
+                    true => {
+                        format!("{leader} tried to transfer leadership to {to}, which {outcome}")
+                    }
                     false => format!(
-                        "{leader} began to hand its leadership over to {to} at {}, but {to} \
-                         {outcome}. So the others wait for their election timers, as after a crash.",
-                        moment(began.at)
+                        "{leader} began to transfer leadership to {to} at {}, but {to} \
+                         {outcome}. So the others wait for an election timeout, as after a crash.",
+                        timestamp(began.at)
                     ),
                 })
                 .citing([began])
@@ -263,9 +268,9 @@ impl LeaderLoss<'_> {
         match self {
             Self::Crashed => "it crashed".to_owned(),
             Self::Stopped(reason) => format!("it stopped, {reason}"),
-            Self::LaterTerm(term) => format!("it heard of term {term}"),
+            Self::LaterTerm(term) => format!("it saw term {term}"),
             Self::Removed => "it was removed from the voters".to_owned(),
-            Self::NoQuorum => "no majority had answered it for an election timeout".to_owned(),
+            Self::NoQuorum => "it had not heard from a majority for an election timeout".to_owned(),
         }
     }
 }
@@ -273,14 +278,14 @@ impl LeaderLoss<'_> {
 fn counted(id: ServerId, term: Term, pre_vote: bool, granted: &Tally) -> String {
     let (shares, voters) = (shares(&granted.members, &granted.counted), list(&granted.counted));
     let votes = match (pre_vote, granted.others(id).is_empty()) {
-        (true, true) => "nobody else has said yes".to_owned(),
+        (true, true) => "nobody else has agreed".to_owned(),
         (true, false) => format!("{voters} would vote for it"),
         (false, true) if granted.counted.is_empty() => "no vote".to_owned(),
         (false, true) => "no vote but its own".to_owned(),
         (false, false) => format!("the votes of {voters}"),
     };
     match pre_vote {
-        true => format!("{id} asks in term {term} whether it could win; {votes}: {shares}"),
+        true => format!("{id} is requesting pre-votes in term {term}; {votes}: {shares}"),
         false => format!("{id} has {votes}: {shares}"),
     }
 }
@@ -306,10 +311,10 @@ fn ballot(
             format!("{voter} would not vote for {candidate}, which asked in term {term}.")
         }
         (BallotState::UnderWay | BallotState::Lost, _) => {
-            format!("{candidate} has no answer from {voter} to its request of term {term}.")
+            format!("{candidate} has no reply from {voter} to its request in term {term}.")
         }
         (BallotState::Unknown, _) => format!(
-            "The trace cannot tell how {voter} answered {candidate}'s request of term {term}."
+            "The trace cannot tell how {voter} answered {candidate}'s request in term {term}."
         ),
     }
 }
@@ -321,22 +326,22 @@ fn denied(denial: Denial, candidate: ServerId, request: &RequestVote, timeout: S
             format!("it was in term {term} already, and {candidate} in term {asked}")
         }
         Denial::Leads(_) => {
-            "it led itself, and had just heard a majority (dissertation §4.2.3)".to_owned()
+            "it was the leader, and had just heard from a majority (dissertation §4.2.3)".to_owned()
         }
         Denial::HeardLeader { leader, silence, .. } => format!(
-            "it had heard its leader {leader} {} before, and helps nobody to depose a leader that it \
-             heard within {} (dissertation §4.2.3)",
+            "it had heard from its leader {leader} {} earlier, and supports no candidate within \
+             {} of that (dissertation §4.2.3)",
             took(silence),
             took(timeout),
         ),
         Denial::VotedFor(other, _) => {
-            format!("it had voted for {other} in term {asked}, and votes once a term (§5.2)")
+            format!("it had voted for {other} in term {asked}, and votes once per term (§5.2)")
         }
         Denial::LogIsNewer(log) => format!(
             "its own log is more up to date, by last term first and then by length. It ends at {}, \
              that of {candidate} at {} (§5.4.1)",
-            end(log),
-            end(request.last_log),
+            log_end(log),
+            log_end(request.last_log),
         ),
         Denial::Abstains => {
             format!("it had lost blocks, and could not be sure that {candidate} had them")

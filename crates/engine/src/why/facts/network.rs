@@ -8,7 +8,8 @@ use crate::trace::{Envelope, Event, EventId, MessageId};
 use crate::view::Tally;
 use crate::why::Reason;
 use crate::why::links::LinkChange;
-use crate::why::words::{list, moment, percent, shares, took};
+use crate::why::words::{percent, shares, timestamp, took};
+use raftbank_text::list;
 
 #[derive(Debug)]
 pub enum NetworkFact<'a> {
@@ -27,7 +28,7 @@ pub enum NetworkFact<'a> {
     /// No copy of a message has arrived.
     Undelivered {
         label: Label,
-        passage: &'a Envelope,
+        envelope: &'a Envelope,
         sent: &'a Event,
         whereabouts: Whereabouts<'a>,
     },
@@ -113,7 +114,7 @@ impl NetworkFact<'_> {
                     loss => format!(", and up to {} are lost", percent(*loss)),
                 };
                 Reason::new(format!(
-                    "Between {one} and {other}, a message and its answer take up to {}{lost}.",
+                    "Between {one} and {other}, a round trip takes up to {}{lost}.",
                     took(*round_trip_max)
                 ))
             }
@@ -124,9 +125,9 @@ impl NetworkFact<'_> {
                     others => format!("{server} reaches {}: with itself, {shares}", list(others)),
                 })
             }
-            Self::Undelivered { label, passage, sent, whereabouts } => {
-                let Reason { text, moments, .. } = whereabouts.predicate(passage, now);
-                let (message, to) = (passage.message.0, passage.to);
+            Self::Undelivered { label, envelope, sent, whereabouts } => {
+                let Reason { text, moments, .. } = whereabouts.predicate(envelope, now);
+                let (message, to) = (envelope.message.0, envelope.to);
                 let reason = match label {
                     Label::Whole(name) => Reason::new(format!("{name}, m{message}, {text}.")),
                     Label::BeforeReceiver(before) => Reason::of(
@@ -142,28 +143,28 @@ impl NetworkFact<'_> {
 }
 
 impl Whereabouts<'_> {
-    fn predicate(&self, passage: &Envelope, now: Time) -> Reason {
+    fn predicate(&self, envelope: &Envelope, now: Time) -> Reason {
         match self {
             Self::InFlight { copy, arrives_at, is_link_broken, delays } => {
                 let actions =
-                    delays.iter().map(|(it, _)| format!("`{}` at {}", it.action, moment(it.at)));
+                    delays.iter().map(|(it, _)| format!("`{}` at {}", it.action, timestamp(it.at)));
                 let held = match delays.is_empty() {
                     true => String::new(),
-                    false => format!(", held back by {},", list(actions)),
+                    false => format!(", delayed by {},", list(actions)),
                 };
                 let but =
                     if *is_link_broken { ", but the link is cut, so it will be lost" } else { "" };
-                let (copy, left) = (as_copy(*copy, passage), took(arrives_at.since(now)));
-                Reason::new(format!("is on its way{copy}{held} and arrives in {left}{but}"))
+                let (copy, left) = (as_copy(*copy, envelope), took(arrives_at.since(now)));
+                Reason::new(format!("is in flight{copy}{held} and arrives in {left}{but}"))
                     .at(delays.iter().filter_map(|(_, event)| *event))
             }
             Self::Buffered(copy) => {
-                let copy = as_copy(*copy, passage);
-                Reason::new(format!("waits{copy} at {}, which is paused", passage.to))
+                let copy = as_copy(*copy, envelope);
+                Reason::new(format!("waits{copy} at {}, which is paused", envelope.to))
             }
             Self::Dropped(dropped, cause) => {
-                let Reason { text, moments, .. } = cause.clause(dropped, passage);
-                let text = format!("was dropped at {}: {text}", moment(dropped.at));
+                let Reason { text, moments, .. } = cause.clause(dropped, envelope);
+                let text = format!("was dropped at {}: {text}", timestamp(dropped.at));
                 Reason::new(text).citing([*dropped]).at(moments)
             }
         }
@@ -175,8 +176,8 @@ fn as_copy(copy: MessageId, original: &Envelope) -> String {
 }
 
 impl DropCause<'_> {
-    fn clause(&self, dropped: &Event, passage: &Envelope) -> Reason {
-        let to = passage.to;
+    fn clause(&self, dropped: &Event, envelope: &Envelope) -> Reason {
+        let to = envelope.to;
         let cite = |text: String, changes: [Option<LinkChange<'_>>; 2]| {
             Reason::new(text).at(changes.into_iter().filter_map(|change| change?.event))
         };
@@ -210,10 +211,11 @@ impl DropCause<'_> {
             .at(until.event),
             Self::UnknownLoss => Reason::new("it was lost by chance"),
             Self::ReceiverDown { since } => {
-                let when = since.map_or(String::new(), |it| format!(", since {}", moment(it.at)));
+                let when =
+                    since.map_or(String::new(), |it| format!(", since {}", timestamp(it.at)));
                 Reason::new(format!("{to} was down{when}")).citing(since)
             }
-            Self::Removed => Reason::new("somebody took it off the link").at(dropped.cause),
+            Self::Removed => Reason::new("you dropped it").at(dropped.cause),
             Self::BufferFull => Reason::new(format!("{to} was paused, and its buffer was full")),
             Self::Corrupted => Reason::new(DropReason::Corrupted.to_string()),
         }

@@ -4,7 +4,8 @@ use crate::base::{Index, ServerId, Span, Term, Time};
 use crate::chain::Block;
 use crate::trace::Event;
 use crate::why::Reason;
-use crate::why::words::{count, moment, took};
+use crate::why::words::{timestamp, took};
+use raftbank_text::count;
 
 #[derive(Debug)]
 pub enum ReplicationFact<'a> {
@@ -76,44 +77,50 @@ impl ReplicationFact<'_> {
                 Reason::new(format!("{disk} does not have it yet: a sync takes {}.", took(sync)))
                     .citing(since)
             }
-            Self::Uncounted { leader, voter, .. } => {
-                Reason::new(format!("{voter} has it on its disk, and {leader} does not know it yet."))
-            }
+            Self::Uncounted { leader, voter, .. } => Reason::new(format!(
+                "{voter} has it on its disk, and {leader} does not know it \
+                    yet."
+            )),
             Self::Withheld { leader, voter, never_sent, hold, .. } => {
                 withheld(leader, voter, never_sent, hold)
             }
             Self::Rejected { voter, arrival, rejection, .. } => Reason::new(match rejection {
                 Rejection::LogMismatch { leader, next } => format!(
-                    "{voter} could not take it, because its log differs before; {leader} goes on \
-                     from height {next}."
+                    "{voter} rejected it, because its log does not match before that block; \
+                     {leader} retries from index {next}."
                 ),
                 Rejection::StaleTerm(term) => {
-                    format!("{voter} did not take it, because it was in term {term} already.")
+                    format!("{voter} rejected it, because it was in term {term} already.")
                 }
                 Rejection::Unknown => format!(
-                    "An append with it reached {voter} at {}; the trace cannot tell why {voter} does \
+                    "An append with it reached {voter} at {}; the trace cannot tell why {voter} \
+                     does \
                      not have it.",
-                    moment(arrival.at)
+                    timestamp(arrival.at)
                 ),
             })
             .citing([arrival]),
             Self::Refused { server, refused, is_snapshot, height, why, times } => {
-                let what = if is_snapshot { "the snapshot of height" } else { "block" };
+                let subject = if is_snapshot { "the snapshot at index" } else { "block" };
                 let often = match times {
                     1 => String::new(),
                     times => format!(" That makes {times} refusals in a row."),
                 };
-                let at = moment(refused.at);
-                Reason::new(format!("{server} refused {what} {height} at {at}: {why}.{often}"))
+                let at = timestamp(refused.at);
+                Reason::new(format!("{server} refused {subject} {height} at {at}: {why}.{often}"))
                     .at(refused.cause)
                     .citing([refused])
             }
-            Self::Altered { altered, .. } => {
-                Reason::new(format!("Somebody altered it on its way, at {}.", moment(altered.at)))
-                    .citing([altered])
-            }
+            Self::Altered { altered, .. } => Reason::new(format!(
+                "You tampered with it in flight, at \
+                    {}.",
+                timestamp(altered.at)
+            ))
+            .citing([altered]),
             Self::Reinstalled { leader, follower, ref installs } => {
-                let since = installs.last().map_or(String::new(), |it| format!(" since {}", moment(it.at)));
+                let since = installs
+                    .last()
+                    .map_or(String::new(), |it| format!(" since {}", timestamp(it.at)));
                 Reason::new(format!(
                     "{follower} has installed {}{since}, and each time fell behind the blocks that \
                      {leader} still has.",
@@ -135,19 +142,19 @@ fn withheld(leader: ServerId, voter: ServerId, never_sent: bool, hold: Hold) -> 
             Reason::new(format!("{leader} sends it to {voter} once its own disk has it."))
         }
         Hold::Snapshot(height) => Reason::new(format!(
-            "{voter} has the snapshot of height {height}. {leader} sends what follows once it hears \
-             that."
+            "{voter} has the snapshot at index {height}. {leader} sends the later blocks once \
+             that is acknowledged."
         )),
         Hold::Probing => {
-            let after = ": it waits for an answer that says where their logs agree.";
+            let after = ": it waits for a reply that shows where their logs match.";
             Reason::of(before, voter, after.to_owned())
         }
         Hold::Window(appends) => {
-            Reason::new(format!("{before}{voter}: {appends} appends before it are not answered."))
+            Reason::new(format!("{before}{voter}: {appends} earlier appends are unacknowledged."))
         }
         Hold::Sent => Reason::new(format!(
-            "{leader} waits for {voter} to acknowledge it; the trace cannot tell what became of the \
-             append."
+            "{leader} waits for {voter} to acknowledge it; the trace cannot tell what happened to \
+             the append."
         )),
     }
 }

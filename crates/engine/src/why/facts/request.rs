@@ -5,7 +5,7 @@ use crate::base::{Endpoint, Index, ServerId, Time};
 use crate::channel::DropReason;
 use crate::trace::Event;
 use crate::why::Reason;
-use crate::why::words::{ago, moment, took};
+use crate::why::words::{ago, timestamp, took};
 
 #[derive(Debug)]
 pub enum RequestFact<'a> {
@@ -84,11 +84,12 @@ impl RequestFact<'_> {
         match *self {
             Self::AttemptFailed { why, .. } => why.clause(),
             Self::Answered { server, sent, .. } => {
-                Reason::new(format!("{server} answered it at {}.", moment(sent.at))).citing([sent])
+                Reason::new(format!("{server} answered it at {}.", timestamp(sent.at)))
+                    .citing([sent])
             }
             Self::Busy { server, heard, .. } => Reason::new(format!(
                 "{server} was too busy for it at {}: its queue was full.",
-                moment(heard.at)
+                timestamp(heard.at)
             ))
             .citing([heard]),
             Self::Queued { server, is_leader, since, .. } => {
@@ -106,7 +107,7 @@ impl RequestFact<'_> {
             }
             Self::ReplyMissing { height, sent, is_lost, .. } => {
                 let decided = match (height, is_lost) {
-                    (Some(height), _) => format!("it is committed at height {height}"),
+                    (Some(height), _) => format!("it is committed in block {height}"),
                     (None, true) => "it was answered".to_owned(),
                     (None, false) => "it is answered".to_owned(),
                 };
@@ -119,7 +120,7 @@ impl RequestFact<'_> {
                     true => "nobody has answered yet",
                     false => "the trace cannot tell whether anybody answered",
                 };
-                Reason::new(format!("it is committed at height {height}, but {but}."))
+                Reason::new(format!("it is committed in block {height}, but {but}."))
             }
             Self::Nowhere { id, is_any_server_down } => {
                 let nobody = if is_any_server_down { "no server that is up" } else { "nobody" };
@@ -128,7 +129,7 @@ impl RequestFact<'_> {
             Self::Forgotten { server, got, holding, .. } => match holding {
                 Holding::UntilDown(ended) => Reason::new(format!(
                     "{server} had it in its queue when it went down at {}.",
-                    moment(ended.at)
+                    timestamp(ended.at)
                 ))
                 .citing([ended]),
                 Holding::NoRoom => Reason::new(format!(
@@ -157,17 +158,17 @@ impl AttemptFailure<'_> {
                 (text, Some(dropped))
             }
             Self::Undelivered { sent, to } => (format!("{to} had not received it yet"), Some(sent)),
-            Self::ReplyLost(sent) => ("the answer was lost".to_owned(), Some(sent)),
-            Self::ReplyLate(sent) => ("the answer was still on its way".to_owned(), Some(sent)),
+            Self::ReplyLost(sent) => ("the reply was lost".to_owned(), Some(sent)),
+            Self::ReplyLate(sent) => ("the reply was still in flight".to_owned(), Some(sent)),
             Self::Busy(server, sent) => (format!("{server} was too busy"), Some(sent)),
             Self::WentDown(server, ended) => (format!("{server} went down"), Some(ended)),
             Self::CutOff { server, since, lasted, .. } => {
                 (format!("{server} was cut off{}", if lasted { "" } else { " at first" }), since)
             }
             Self::HandingOver { server, to, began } => {
-                (format!("{server} was handing its leadership over to {to}"), Some(began))
+                (format!("{server} was transferring leadership to {to}"), Some(began))
             }
-            Self::Unknown => ("no answer came in time".to_owned(), None),
+            Self::Unknown => ("no reply came in time".to_owned(), None),
         };
         Reason::new(text).citing(event)
     }

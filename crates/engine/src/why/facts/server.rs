@@ -5,7 +5,7 @@ use crate::base::{Membership, ServerId, Span, Term, Time};
 use crate::sim::Down;
 use crate::trace::{Event, EventId, EventKind, StopReason};
 use crate::why::Reason;
-use crate::why::words::{ago, leader_of, moment, took};
+use crate::why::words::{ago, leader_of, timestamp, took};
 
 #[derive(Debug)]
 pub enum ServerFact<'a> {
@@ -38,6 +38,7 @@ pub enum ServerFact<'a> {
 
 /// A server's status according to its own view of the membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: MemberStatus
 pub enum Seat {
     Voter,
     Learner,
@@ -57,6 +58,7 @@ pub enum Contact<'a> {
 
 /// The origin of a crash or stop, with the event of the action that caused it.
 #[derive(Clone, Copy, Debug)]
+// RENAME: CrashCause
 pub enum Culprit<'a> {
     Somebody(&'a Event),
     Chaos(&'a Event),
@@ -80,7 +82,7 @@ impl Seat {
         match self {
             Self::Voter => "a follower",
             Self::Learner => "a learner, which does not vote",
-            Self::Outsider => "no member of the cluster",
+            Self::Outsider => "not a member of the cluster",
         }
     }
 }
@@ -89,8 +91,8 @@ impl ServerFact<'_> {
     pub(super) fn reason(&self, now: Time) -> Reason {
         match *self {
             Self::Down { server, down, ended } => {
-                let when =
-                    ended.map_or("some time ago".to_owned(), |it| format!("at {}", moment(it.at)));
+                let when = ended
+                    .map_or("some time ago".to_owned(), |it| format!("at {}", timestamp(it.at)));
                 let how = match down {
                     Down::Crashed => format!("crashed {when}"),
                     Down::Stopped(reason @ StopReason::Unreadable(_)) => {
@@ -102,20 +104,24 @@ impl ServerFact<'_> {
             }
             Self::WentDown { ended, culprit } => went_down(ended, culprit),
             Self::Paused { server, since } => {
-                let when = since.map_or(String::new(), |(at, _)| format!(" since {}", moment(at)));
-                Reason::new(format!("{server} has been paused{when}: what reaches it waits."))
-                    .at(since.and_then(|(_, event)| event))
+                let when =
+                    since.map_or(String::new(), |(at, _)| format!(" since {}", timestamp(at)));
+                Reason::new(format!(
+                    "{server} has been paused{when}: its incoming messages are buffered."
+                ))
+                .at(since.and_then(|(_, event)| event))
             }
             Self::Follows { server, seat, leader, term, contact } => {
                 let (noun, leader) = (seat.noun(), leader_of(leader, term));
                 Reason::new(match contact {
-                    Contact::Hears(_) => format!("{server} is {noun}: it hears {leader}."),
+                    Contact::Hears(_) => format!("{server} is {noun}: it hears from {leader}."),
                     Contact::Silent(heard) => format!(
                         "{server} is {noun}: it has had no message from {leader}, for {}.",
                         took(now.since(heard.at))
                     ),
                     Contact::Unknown => format!(
-                        "{server} is {noun}: the trace cannot tell when it last heard from {leader}."
+                        "{server} is {noun}: the trace cannot tell when it last heard from \
+                         {leader}."
                     ),
                 })
                 .citing(contact.message())
@@ -123,7 +129,7 @@ impl ServerFact<'_> {
             Self::LastHeard { leader, heard, timeout_in, .. } => {
                 let timeout = timeout_in.map_or(String::new(), |left| {
                     let left = took(left);
-                    format!(" If it hears nothing more, its election timer runs out in {left}.")
+                    format!(" If it hears nothing more, it times out in {left}.")
                 });
                 let text = format!("It last heard from {leader} {}.{timeout}", ago(heard, now));
                 Reason::new(text).citing([heard])
@@ -135,28 +141,29 @@ impl ServerFact<'_> {
                 Reason::new(format!("{leader} no longer leads term {term}."))
             }
             Self::InTermSince { event, cause, .. } => {
-                let at = moment(event.at);
+                let at = timestamp(event.at);
                 Reason::new(match (&event.what, cause.map(|cause| &cause.what)) {
                     (EventKind::Server(_, crate::server::Fact::Recovered { .. }), _) => {
                         format!("It recovered from its disk at {at}.")
                     }
-                    (_, Some(EventKind::Arrived(passage))) => {
-                        let (kind, from) = (passage.packet.kind().name(), passage.from);
-                        format!("It came to this term at {at}, by a {kind} from {from}.")
+                    (_, Some(EventKind::Arrived(envelope))) => {
+                        let (kind, from) = (envelope.packet.kind().name(), envelope.from);
+                        format!("It entered this term at {at}, on a {kind} from {from}.")
                     }
-                    _ => format!("It came to this term at {at}."),
+                    _ => format!("It entered this term at {at}."),
                 })
                 .citing([event])
                 .citing(cause)
             }
             Self::Removed { server, members, mined, is_abandoned } => {
-                let when = mined.map_or(String::new(), |it| format!(" at {}", moment(it.at)));
+                let when = mined.map_or(String::new(), |it| format!(" at {}", timestamp(it.at)));
                 let and = match is_abandoned {
                     true => format!(", and no leader sends blocks to {server} any more"),
                     false => String::new(),
                 };
                 Reason::new(format!(
-                    "{server} was removed from the members{when}. They are {members} now{and}."
+                    "{server} was removed from the cluster{when}. The members are now \
+                     {members}{and}."
                 ))
                 .citing(mined)
             }
@@ -175,18 +182,18 @@ impl<'a> Contact<'a> {
 }
 
 fn went_down(ended: &Event, culprit: Culprit<'_>) -> Reason {
-    let at = moment(ended.at);
+    let at = timestamp(ended.at);
     let (verb, detail) = match &ended.what {
-        EventKind::Stopped(_, StopReason::Unreadable(what)) => {
-            ("failed to start", format!(" {}.", what.why))
+        EventKind::Stopped(_, StopReason::Unreadable(error)) => {
+            ("failed to start", format!(" {}.", error.why))
         }
         EventKind::Crashed { lost, .. } if *lost > 0 => {
-            ("went down", format!(" Of what its disk did not have yet, {lost} writes are lost."))
+            ("went down", format!(" Unsynced writes lost: {lost}."))
         }
         _ => ("went down", String::new()),
     };
     let (text, action) = match culprit {
-        Culprit::Somebody(event) => (format!("Somebody crashed it at {at}."), Some(event)),
+        Culprit::Somebody(event) => (format!("You crashed it at {at}."), Some(event)),
         Culprit::Chaos(event) => (format!("Chaos crashed it at {at}."), Some(event)),
         Culprit::Repair(event) => (format!("Its repair took it down at {at}."), Some(event)),
         Culprit::Action(event, action) => {

@@ -2,52 +2,57 @@
 
 use super::facts::{AttemptFailure, RequestFact};
 use super::letter::{Fate, TrackedMessage};
-use super::trail::Trail;
-use super::words::moment;
+use super::request_history::RequestHistory;
+use super::words::timestamp;
 use super::{Reason, handover, request};
 use crate::base::{Endpoint, ServerId};
 use crate::server::{Fact, Packet};
 use crate::trace::{Event, EventKind};
 
-impl<'a> Trail<'a> {
+impl<'a> RequestHistory<'a> {
     /// Describes up to `most` failed attempts, newest first.
-    pub fn mishaps(&self, most: usize) -> Vec<Reason> {
+    pub fn failed_attempts(&self, most: usize) -> Vec<Reason> {
         let mut later: Option<&'a Event> = None;
         let mut reasons = Vec::new();
-        for letter in self.attempts() {
+        for tracked in self.attempts() {
             if reasons.len() == most {
                 break;
             }
-            let (from, to) = (letter.passage.from, letter.passage.to);
-            let reason = match (letter.fate, later) {
+            let (from, to) = (tracked.envelope.from, tracked.envelope.to);
+            let reason = match (tracked.fate, later) {
                 (Fate::Dropped(..), _) => {
-                    self.scene.not_arrived(&letter, &format!("{from}'s request to {to}"))
+                    self.context.not_arrived(&tracked, &format!("{from}'s request to {to}"))
                 }
-                (Fate::Arrived(_), Some(later)) => Some(self.told(&letter, later)),
+                (Fate::Arrived(_), Some(later)) => Some(self.describe_failure(&tracked, later)),
                 _ => None,
             };
             reasons.extend(reason);
-            later = Some(letter.sent);
+            later = Some(tracked.sent);
         }
         reasons
     }
 
-    fn told(&self, letter: &TrackedMessage<'a>, later: &'a Event) -> Reason {
-        let Reason { text: why, moments, .. } = self.failure(letter, later);
-        let (from, to) = (letter.passage.from, letter.passage.to);
-        let at = moment(letter.sent.at);
+    fn describe_failure(&self, tracked: &TrackedMessage<'a>, later: &'a Event) -> Reason {
+        let Reason { text: why, moments, .. } = self.failure(tracked, later);
+        let (from, to) = (tracked.envelope.from, tracked.envelope.to);
+        let at = timestamp(tracked.sent.at);
         Reason::new(format!("{from}'s request to {to} at {at} failed: {why}.")).at(moments)
     }
 
     /// Returns a clause on why an attempt was still unanswered when the client retried.
-    pub fn failure(&self, letter: &TrackedMessage<'a>, retry: &'a Event) -> Reason {
-        let why = self.reply_failure(letter.sent, retry).unwrap_or_else(|| {
-            match self.last_holder(*letter, retry) {
+    pub fn failure(&self, tracked: &TrackedMessage<'a>, retry: &'a Event) -> Reason {
+        let why = self.reply_failure(tracked.sent, retry).unwrap_or_else(|| {
+            match self.last_holder(*tracked, retry) {
                 Ok((holder, arrival)) => self.holder_failure(holder, arrival, retry),
                 Err(failure) => failure,
             }
         });
-        self.scene.state(RequestFact::AttemptFailed { id: self.id, sent: letter.sent, retry, why })
+        self.context.state(RequestFact::AttemptFailed {
+            id: self.id,
+            sent: tracked.sent,
+            retry,
+            why,
+        })
     }
 
     /// Finds what happened to the replies sent between two attempts. Once a reply has been sent,
@@ -55,7 +60,7 @@ impl<'a> Trail<'a> {
     fn reply_failure(&self, sent: &Event, retry: &Event) -> Option<AttemptFailure<'a>> {
         let between = self.replies().filter(|reply| (sent.id..retry.id).contains(&reply.sent.id));
         let failures = between.map(|reply| match reply.fate {
-            _ if request::is_busy(&reply) => AttemptFailure::Busy(reply.passage.from, reply.sent),
+            _ if request::is_busy(&reply) => AttemptFailure::Busy(reply.envelope.from, reply.sent),
             Fate::Dropped(dropped, _) if dropped.id < retry.id => {
                 AttemptFailure::ReplyLost(reply.sent)
             }
@@ -71,27 +76,27 @@ impl<'a> Trail<'a> {
     /// Follows an attempt through its relays to the last server that received it before the retry.
     fn last_holder(
         &self,
-        mut letter: TrackedMessage<'a>,
+        mut tracked: TrackedMessage<'a>,
         retry: &Event,
     ) -> Result<(ServerId, &'a Event), AttemptFailure<'a>> {
         loop {
-            let Endpoint::Server(to) = letter.passage.to else {
+            let Endpoint::Server(to) = tracked.envelope.to else {
                 return Err(AttemptFailure::Unknown);
             };
-            let arrival = match letter.fate {
+            let arrival = match tracked.fate {
                 Fate::Arrived(arrival) if arrival.id < retry.id => arrival,
                 Fate::Dropped(dropped, reason) if dropped.id < retry.id => {
                     return Err(AttemptFailure::Dropped { dropped, to, reason });
                 }
-                _ => return Err(AttemptFailure::Undelivered { sent: letter.sent, to }),
+                _ => return Err(AttemptFailure::Undelivered { sent: tracked.sent, to }),
             };
             let relayed = self.events.iter().find(|event| {
                 (arrival.id..retry.id).contains(&event.id)
                     && matches!(&event.what, EventKind::Sent(it)
-                        if it.from == letter.passage.to && matches!(*it.packet, Packet::Relay { .. }))
+                        if it.from == tracked.envelope.to && matches!(*it.packet, Packet::Relay { .. }))
             });
-            match relayed.and_then(|sent| self.scene.letter(sent)) {
-                Some(relay) => letter = relay,
+            match relayed.and_then(|sent| self.context.track(sent)) {
+                Some(relay) => tracked = relay,
                 None => return Ok((to, arrival)),
             }
         }
@@ -104,18 +109,20 @@ impl<'a> Trail<'a> {
         arrival: &'a Event,
         retry: &'a Event,
     ) -> AttemptFailure<'a> {
-        let scene = &self.scene;
+        let context = &self.context;
         let cut_off = |at: &'a Event, lasted| {
-            let since = scene.cut_off_by(server, Some(at))?.event.and_then(|id| scene.event(id));
+            let since =
+                context.cut_off_by(server, Some(at))?.event.and_then(|id| context.event(id));
             Some(AttemptFailure::CutOff { server, at, since, lasted })
         };
-        if let Some(ended) = scene.went_down_after(server, arrival).filter(|it| it.id < retry.id) {
+        if let Some(ended) = context.went_down_after(server, arrival).filter(|it| it.id < retry.id)
+        {
             // A server that was cut off from the arrival to its crash would not have answered anyway.
             let all_along = cut_off(arrival, true).filter(|_| cut_off(ended, true).is_some());
             return all_along.unwrap_or(AttemptFailure::WentDown(server, ended));
         }
         let handing_over = || {
-            let transfer = handover::newest(scene, server, retry.id)?;
+            let transfer = handover::newest(context, server, retry.id)?;
             let overlaps = transfer.ended.is_none_or(|end| end.id > arrival.id);
             overlaps.then_some(AttemptFailure::HandingOver {
                 server,
@@ -129,8 +136,9 @@ impl<'a> Trail<'a> {
 
     /// Returns the servers that have held the request since the client last sent it.
     pub fn newest_holders(&self) -> Vec<ServerId> {
-        let arrived = self.attempts().next().filter(|try_| matches!(try_.fate, Fate::Arrived(_)));
-        match arrived.map(|try_| (try_.passage.to, try_.sent)) {
+        let arrived =
+            self.attempts().next().filter(|attempt| matches!(attempt.fate, Fate::Arrived(_)));
+        match arrived.map(|attempt| (attempt.envelope.to, attempt.sent)) {
             Some((Endpoint::Server(first), sent)) => self.holders(first, sent),
             _ => Vec::new(),
         }

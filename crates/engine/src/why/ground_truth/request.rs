@@ -2,7 +2,7 @@
 
 use super::network::is_broken;
 use super::recording::is_majority;
-use super::{Checked, Truth};
+use super::{CheckResult, GroundTruth};
 use crate::bank::{RequestId, Seen, Verdict};
 use crate::base::{Endpoint, Index, ServerId};
 use crate::chain::Block;
@@ -34,24 +34,25 @@ pub const KINDS: &[&str] = &[
 
 const NOW: EventId = EventId(u64::MAX);
 
-impl Truth<'_> {
-    pub(super) fn request(&self, fact: &RequestFact<'_>) -> Checked {
-        let past = self.past;
+impl GroundTruth<'_> {
+    pub(super) fn request(&self, fact: &RequestFact<'_>) -> CheckResult {
+        let recording = self.recording;
         match *fact {
             RequestFact::AttemptFailed { id, sent, retry, why } => {
                 self.attempt(id, sent, retry, why)
             }
             RequestFact::Answered { id, server, sent } => {
-                let accepted = past.events.iter().rev().find(|event| {
+                let accepted = recording.events.iter().rev().find(|event| {
                     matches!(event.what, EventKind::Client(_, client::Event::Answered { id: it, .. }) if it == id)
                 });
                 let is_accepted = accepted
                     .and_then(|it| it.cause)
-                    .is_some_and(|it| past.original(past.event(it)) == sent.id);
+                    .is_some_and(|it| recording.original(recording.event(it)) == sent.id);
                 ("answered", is_accepted && sent.what.passage().is_some_and(|it| it.from == server))
             }
             RequestFact::Busy { id, server, heard } => {
-                let reply = heard.cause.map(|it| past.event(past.original(past.event(it))));
+                let reply =
+                    heard.cause.map(|it| recording.event(recording.original(recording.event(it))));
                 let is_from = reply
                     .and_then(|it| it.what.passage())
                     .is_some_and(|it| it.from == Endpoint::Server(server));
@@ -59,14 +60,18 @@ impl Truth<'_> {
             }
             RequestFact::Queued { id, server, since, .. } => {
                 let has_stayed =
-                    |since| past.states(server, since, None).all(|it| it.queue.contains(&id));
-                ("queued", past.now(server).queue.contains(&id) && since.is_none_or(has_stayed))
+                    |since| recording.states(server, since, None).all(|it| it.queue.contains(&id));
+                (
+                    "queued",
+                    recording.now(server).queue.contains(&id) && since.is_none_or(has_stayed),
+                )
             }
             RequestFact::Stuck { id, server, has_it, is_paused } => {
-                let state = past.now(server);
+                let state = recording.now(server);
                 let reaches = |it| {
                     it == server
-                        || (past.now(it).runs() && !is_broken(self.world.channel(), it, server))
+                        || (recording.now(it).runs()
+                            && !is_broken(self.world.channel(), it, server))
                 };
                 let is_alone = state.members.as_ref().is_some_and(|it| !is_majority(it, reaches));
                 (
@@ -77,48 +82,51 @@ impl Truth<'_> {
                 )
             }
             RequestFact::ReplyMissing { id, height, sent, is_lost } => {
-                let is_so = is_final(sent, id)
-                    && past.arrival(sent).is_none()
-                    && past.is_lost_before(sent, NOW) == is_lost;
+                let is_true = is_decisive_reply(sent, id)
+                    && recording.arrival(sent).is_none()
+                    && recording.is_lost_before(sent, NOW) == is_lost;
                 let all_lost = || {
-                    past.since(sent)
+                    recording
+                        .since(sent)
                         .iter()
-                        .filter(|it| is_final(it, id))
-                        .all(|it| past.is_lost_before(it, NOW))
+                        .filter(|it| is_decisive_reply(it, id))
+                        .all(|it| recording.is_lost_before(it, NOW))
                 };
-                let is_so = is_so && height.is_none_or(|height| self.is_committed_at(id, height));
+                let is_true =
+                    is_true && height.is_none_or(|height| self.is_committed_at(id, height));
                 if is_lost {
-                    ("reply lost", is_so && all_lost())
+                    ("reply lost", is_true && all_lost())
                 } else {
-                    ("reply in flight", is_so)
+                    ("reply in flight", is_true)
                 }
             }
             RequestFact::NoReply { id, height, is_certain: true } => (
                 "no reply",
-                self.is_committed_at(id, height) && !past.events.iter().any(|it| is_final(it, id)),
+                self.is_committed_at(id, height)
+                    && !recording.events.iter().any(|it| is_decisive_reply(it, id)),
             ),
             RequestFact::NoReply { id, height, is_certain: false } => {
                 ("reply unknown", self.is_committed_at(id, height) && self.has_forgotten())
             }
             RequestFact::Nowhere { id, is_any_server_down } => {
-                let flies = self
+                let is_in_flight = self
                     .world
                     .in_flight()
                     .any(|(_, flight)| request_in(&flight.packet) == Some(id));
                 let mut servers = self.world.nodes().map(|(server, _)| server);
                 let is_free = servers.all(|it| {
-                    if past.now(it).is_up() { !self.has(it, id) } else { is_any_server_down }
+                    if recording.now(it).is_up() { !self.has(it, id) } else { is_any_server_down }
                 });
-                ("nowhere", !flies && is_free)
+                ("nowhere", !is_in_flight && is_free)
             }
             RequestFact::Forgotten { id, server, got, holding } => {
-                let (kind, is_so) = match holding {
+                let (kind, is_true) = match holding {
                     Holding::UntilDown(ended) => (
                         "queued until down",
-                        past.before(server, ended).queue.contains(&id) && got.id < ended.id,
+                        recording.before(server, ended).queue.contains(&id) && got.id < ended.id,
                     ),
                     Holding::NoRoom => {
-                        let before = past.before(server, got);
+                        let before = recording.before(server, got);
                         (
                             "no room",
                             before.leader.is_none()
@@ -127,7 +135,7 @@ impl Truth<'_> {
                     }
                     Holding::Unknown => ("forgotten", true),
                 };
-                (kind, is_so && !self.has(server, id))
+                (kind, is_true && !self.has(server, id))
             }
         }
     }
@@ -151,7 +159,7 @@ impl Truth<'_> {
         let applies = |event: &Event| matches!(&event.what, EventKind::Server(_, Fact::Applied { block, .. }) if block.height() == height && contains(block, id));
         let mut ledgers =
             self.world.nodes().filter_map(|(_, node)| Some(node.server()?.committed_ledger()));
-        self.past.events.iter().rev().any(applies)
+        self.recording.events.iter().rev().any(applies)
             || ledgers
                 .any(|it| matches!(it.seen(id), Seen::Recorded { height: at, .. } if at == height))
     }
@@ -162,9 +170,9 @@ impl Truth<'_> {
         sent: &Event,
         retry: &Event,
         why: AttemptFailure<'_>,
-    ) -> Checked {
-        let past = self.past;
-        let window = past.between(sent, retry);
+    ) -> CheckResult {
+        let recording = self.recording;
+        let window = recording.between(sent, retry);
         let is_within = |event: &Event| (sent.id..retry.id).contains(&event.id);
         let is_unanswered = !window.iter().any(|it| verdict(it, id).is_some());
         let carries = |event: &Event, server| {
@@ -179,7 +187,7 @@ impl Truth<'_> {
                     && it.id <= before.id
             })
         };
-        let is_unreceived = |event| past.arrival(event).is_none_or(|it| it.id > retry.id);
+        let is_unreceived = |event| recording.arrival(event).is_none_or(|it| it.id > retry.id);
         match why {
             AttemptFailure::Dropped { dropped, to, reason } => {
                 let is_reason = matches!(dropped.what, EventKind::Dropped(_, it) if it == reason);
@@ -198,25 +206,32 @@ impl Truth<'_> {
             ),
             AttemptFailure::ReplyLost(reply) => (
                 "attempt: reply lost",
-                is_within(reply) && is_final(reply, id) && past.is_lost_before(reply, retry.id),
+                is_within(reply)
+                    && is_decisive_reply(reply, id)
+                    && recording.is_lost_before(reply, retry.id),
             ),
             AttemptFailure::ReplyLate(reply) => {
-                let flew = is_unreceived(reply) && !past.is_lost_before(reply, retry.id);
-                ("attempt: reply late", is_within(reply) && is_final(reply, id) && flew)
+                let was_in_flight =
+                    is_unreceived(reply) && !recording.is_lost_before(reply, retry.id);
+                (
+                    "attempt: reply late",
+                    is_within(reply) && is_decisive_reply(reply, id) && was_in_flight,
+                )
             }
             AttemptFailure::Busy(_, reply) => {
                 ("attempt: busy", is_within(reply) && verdict(reply, id) == Some(Verdict::Busy))
             }
             AttemptFailure::WentDown(server, ended) => {
-                let went_down = past.goes_down(server, ended);
+                let went_down = recording.goes_down(server, ended);
                 (
                     "attempt: went down",
                     is_unanswered && is_within(ended) && went_down && got_it(server, ended),
                 )
             }
             AttemptFailure::CutOff { server, at, since, .. } => {
-                let reaches = |it| it == server || !is_broken(past.channel_at(at.id), it, server);
-                let is_alone = past
+                let reaches =
+                    |it| it == server || !is_broken(recording.channel_at(at.id), it, server);
+                let is_alone = recording
                     .before(server, at)
                     .members
                     .as_ref()
@@ -231,7 +246,7 @@ impl Truth<'_> {
             }
             AttemptFailure::HandingOver { server, to, .. } => {
                 let hands_over =
-                    past.states(server, sent, Some(retry)).any(|it| it.transferee == Some(to));
+                    recording.states(server, sent, Some(retry)).any(|it| it.transferee == Some(to));
                 ("attempt: handover", is_unanswered && hands_over && got_it(server, retry))
             }
             AttemptFailure::Unknown => ("attempt: unknown", is_unanswered),
@@ -255,7 +270,7 @@ fn verdict(event: &Event, id: RequestId) -> Option<Verdict> {
     }
 }
 
-fn is_final(event: &Event, id: RequestId) -> bool {
+fn is_decisive_reply(event: &Event, id: RequestId) -> bool {
     verdict(event, id).is_some_and(|verdict| verdict != Verdict::Busy)
 }
 

@@ -36,11 +36,11 @@ const SEEDS: Range<u64> = 0..112;
 const MOMENTS: u32 = 25;
 
 /// The result of a check: the fact's kind, and whether the fact is true.
-type Checked = (&'static str, bool);
+type CheckResult = (&'static str, bool);
 
 /// The ground truth for a question: the recording, and the world at that moment.
-struct Truth<'a> {
-    past: &'a Recording,
+struct GroundTruth<'a> {
+    recording: &'a Recording,
     world: &'a World,
     /// The trace, possibly truncated, from which the question is answered.
     trace: &'a Trace,
@@ -100,19 +100,19 @@ fn check_run(seed: u64, report: &RefCell<Report>) {
     let mut rng = stream(seed, "questions");
     let pace = u32::try_from(run.steps).expect("a swarm run is short") / MOMENTS + 1;
     let mut replay = run.replay().expect("a sampled run can be replayed");
-    let mut past = Recording::new(replay.simulation());
+    let mut recording = Recording::new(replay.simulation());
     let mut fault_moments_left = MOMENTS;
     loop {
         let is_over = replay.advance_once().expect("a sampled run can be replayed");
-        let events = past.record(replay.simulation());
+        let events = recording.record(replay.simulation());
         let is_fault = events.iter().any(is_fault);
         let is_repair =
             events.iter().filter_map(recording::action).any(|it| it.repair_step().is_some());
         let follows_fault = is_fault && fault_moments_left > 0 && rng.random_ratio(1, 3);
         if follows_fault || is_repair || rng.random_ratio(1, pace) {
             fault_moments_left -= u32::from(follows_fault);
-            let truth = Truth {
-                past: &past,
+            let truth = GroundTruth {
+                recording: &recording,
                 world: replay.simulation().world(),
                 trace: replay.simulation().trace(),
             };
@@ -139,7 +139,7 @@ fn is_fault(event: &Event) -> bool {
     )
 }
 
-fn check_moment(truth: &Truth<'_>, rng: &mut Rng, report: &RefCell<Report>) {
+fn check_moment(truth: &GroundTruth<'_>, rng: &mut Rng, report: &RefCell<Report>) {
     let trace = truth.trace;
     let kept = 1_u64 << rng.random_range(2..12);
     let first = EventId(trace.last_id().0.saturating_sub(kept).max(trace.forgotten()));
@@ -150,19 +150,20 @@ fn check_moment(truth: &Truth<'_>, rng: &mut Rng, report: &RefCell<Report>) {
     for question in questions(truth, rng) {
         let trace = if rng.random() { trace } else { &short };
         let observer = |fact: &AnyFact<'_>| {
-            let (kind, is_true) = Truth { trace, ..*truth }.check(fact);
+            let (kind, is_true) = GroundTruth { trace, ..*truth }.check(fact);
             let mut report = report.borrow_mut();
             *report.facts.entry(kind).or_default() += 1;
             if !is_true {
                 let describe = || {
                     let (seed, last, forgotten) =
                         (world.seed(), trace.last_id().0, trace.forgotten());
-                    let said = fact.reason(world.now());
-                    let (text, moments) = (said.text, said.moments);
+                    let reason = fact.reason(world.now());
+                    let (text, moments) = (reason.text, reason.moments);
                     (
                         0,
                         format!(
-                            "seed {seed}, events {forgotten}..={last}, why {question}: {text} {moments:?}"
+                            "seed {seed}, events {forgotten}..={last}, why {question}: {text} \
+                             {moments:?}"
                         ),
                     )
                 };
@@ -178,18 +179,18 @@ fn check_moment(truth: &Truth<'_>, rng: &mut Rng, report: &RefCell<Report>) {
 }
 
 /// Draws questions of every kind, with a preference for blocks that servers have lost.
-fn questions(truth: &Truth<'_>, rng: &mut Rng) -> Vec<Question> {
+fn questions(truth: &GroundTruth<'_>, rng: &mut Rng) -> Vec<Question> {
     let servers: Vec<ServerId> = truth.world.nodes().map(|(id, _)| id).collect();
-    let top = servers.iter().map(|id| truth.past.now(*id).last.index.0).max().unwrap_or(0);
+    let top = servers.iter().map(|id| truth.recording.now(*id).last.index.0).max().unwrap_or(0);
     let mut questions = vec![Question::NoLeader];
     for &server in &servers {
-        let state = truth.past.now(server);
+        let state = truth.recording.now(server);
         let candidate = *servers.choose(rng).expect("a cluster has servers");
         let heights = [state.last.index.0 + 1, rng.random_range(top.saturating_sub(4)..=top + 1)];
         questions.extend([Question::Server(server), Question::Vote { voter: server, candidate }]);
         questions.extend(heights.map(|height| Question::Block { server, height: Index(height) }));
     }
-    let blocks: Vec<_> = truth.past.first_saved.keys().map(|(hash, _)| hash).collect();
+    let blocks: Vec<_> = truth.recording.first_saved.keys().map(|(hash, _)| hash).collect();
     questions.extend(blocks.choose(rng).map(|hash| Question::Hash(hash.to_string())));
     let requests = truth.world.clients().flat_map(|client| client.requests());
     let (pending, done): (Vec<_>, Vec<_>) = requests.partition(|it| it.status == Status::Pending);
@@ -199,13 +200,13 @@ fn questions(truth: &Truth<'_>, rng: &mut Rng) -> Vec<Question> {
     questions
 }
 
-impl Truth<'_> {
+impl GroundTruth<'_> {
     /// Whether the trace has discarded events, which justifies a "cannot tell".
     fn has_forgotten(&self) -> bool {
         self.trace.forgotten() > 0
     }
 
-    fn check(&self, fact: &AnyFact<'_>) -> Checked {
+    fn check(&self, fact: &AnyFact<'_>) -> CheckResult {
         match fact {
             AnyFact::Network(fact) => self.network(fact),
             AnyFact::Server(fact) => self.server(fact),

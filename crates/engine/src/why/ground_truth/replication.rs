@@ -1,7 +1,7 @@
 //! Checks each [`ReplicationFact`] against the recorded run.
 
 use super::recording::{arrived, reported, sent};
-use super::{Checked, Truth};
+use super::{CheckResult, GroundTruth};
 use crate::base::ServerId;
 use crate::chain::Block;
 use crate::raft::Message;
@@ -20,17 +20,18 @@ pub const KINDS: &[&str] = &[
     "altered",
 ];
 
-impl Truth<'_> {
-    pub(super) fn replication(&self, fact: &ReplicationFact<'_>) -> Checked {
-        let past = self.past;
+impl GroundTruth<'_> {
+    pub(super) fn replication(&self, fact: &ReplicationFact<'_>) -> CheckResult {
+        let recording = self.recording;
         match *fact {
-            ReplicationFact::Syncing { server, block, .. } => {
-                ("syncing", past.now(server).logs(block) && !past.now(server).stores(block))
-            }
+            ReplicationFact::Syncing { server, block, .. } => (
+                "syncing",
+                recording.now(server).logs(block) && !recording.now(server).stores(block),
+            ),
             ReplicationFact::Uncounted { leader, voter, block } => {
-                let state = past.now(voter);
+                let state = recording.now(voter);
                 let in_snapshot = state.stored_base() >= Some(block.height())
-                    && past.now(leader).commit >= block.height();
+                    && recording.now(leader).commit >= block.height();
                 let progress = self.world.server(leader).and_then(|it| it.raft().progress(voter));
                 (
                     "uncounted",
@@ -42,29 +43,30 @@ impl Truth<'_> {
                 let was_sent = self.was_sent(leader, voter, block);
                 let is_writing =
                     self.world.node(leader).is_some_and(|it| it.disk().staged().len() > 0);
-                let (kind, is_so) = match hold {
+                let (kind, is_true) = match hold {
                     Hold::OwnDisk => ("withheld: own disk", is_writing),
                     Hold::Snapshot(height) => {
-                        ("withheld: snapshot", past.now(voter).commit >= height)
+                        ("withheld: snapshot", recording.now(voter).commit >= height)
                     }
                     Hold::Probing => ("withheld: probing", true),
                     Hold::Window(appends) => ("withheld: window", appends > 0),
-                    Hold::Sent => {
-                        ("withheld: sent", was_sent || is_writing || past.liars.contains(&leader))
-                    }
+                    Hold::Sent => (
+                        "withheld: sent",
+                        was_sent || is_writing || recording.liars.contains(&leader),
+                    ),
                 };
-                (kind, is_so && !(never_sent && was_sent))
+                (kind, is_true && !(never_sent && was_sent))
             }
             ReplicationFact::Rejected { voter, block, arrival, rejection } => {
                 let Some((_, _, Message::AppendEntries(append))) = arrived(arrival) else {
                     return ("rejected", false);
                 };
-                let (before, previous) = (past.before(voter, arrival), append.prev_log);
+                let (before, previous) = (recording.before(voter, arrival), append.prev_log);
                 let fits = before
                     .log
                     .iter()
                     .any(|it| (it.height(), it.term()) == (previous.index, previous.term));
-                let (kind, is_so) = match rejection {
+                let (kind, is_true) = match rejection {
                     Rejection::LogMismatch { .. } => {
                         ("rejected: log mismatch", !fits && before.term <= append.term)
                     }
@@ -73,10 +75,10 @@ impl Truth<'_> {
                     }
                     Rejection::Unknown => ("rejected: unknown", true),
                 };
-                (kind, is_so && !past.now(voter).logs(block))
+                (kind, is_true && !recording.now(voter).logs(block))
             }
             ReplicationFact::Refused { server, refused, height, times, .. } => {
-                let facts = past.events[..refused.id.0 as usize]
+                let facts = recording.events[..refused.id.0 as usize]
                     .iter()
                     .rev()
                     .filter_map(|it| reported(it, server));
@@ -93,11 +95,12 @@ impl Truth<'_> {
             ReplicationFact::Altered { refused, altered } => (
                 "altered",
                 matches!(altered.what, EventKind::Tampered(_))
-                    && past.turn(altered) == past.turn(refused),
+                    && recording.turn(altered) == recording.turn(refused),
             ),
             ReplicationFact::Reinstalled { follower, ref installs, .. } => {
-                let installs_one =
-                    |it: &&Event| past.after(follower, it).base > past.before(follower, it).base;
+                let installs_one = |it: &&Event| {
+                    recording.after(follower, it).base > recording.before(follower, it).base
+                };
                 ("reinstalled", installs.iter().all(installs_one))
             }
         }
@@ -105,8 +108,8 @@ impl Truth<'_> {
 
     /// True if a leader has sent a block to a voter in its present term.
     fn was_sent(&self, leader: ServerId, voter: ServerId, block: &Block) -> bool {
-        let term = self.past.now(leader).term;
-        self.past.events.iter().rev().any(|event| {
+        let term = self.recording.now(leader).term;
+        self.recording.events.iter().rev().any(|event| {
             matches!(sent(event), Some((from, to, Message::AppendEntries(append)))
                 if (from, to, append.term) == (leader, voter, term) && append.entries.iter().any(|it| it.hash() == block.hash()))
         })

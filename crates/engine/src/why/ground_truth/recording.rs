@@ -144,7 +144,7 @@ impl Recording {
             let new = &self.events[known..];
             let touches = |event: &Event| match &event.what {
                 EventKind::Acted(_) => true,
-                EventKind::Arrived(passage) => passage.to == Endpoint::Server(id),
+                EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(id),
                 other => other.server() == Some(id),
             };
             if new.iter().any(touches) {
@@ -186,15 +186,15 @@ impl Recording {
     }
 
     fn index(&mut self, event: &Event) {
-        if let Some(passage) = event.what.passage() {
+        if let Some(envelope) = event.what.passage() {
             let original = match event.what {
                 EventKind::Sent(_) => event.id,
                 EventKind::Duplicated(_) => {
                     self.original(self.event(event.cause.expect("a copy has a source")))
                 }
-                _ => self.originals[&passage.message],
+                _ => self.originals[&envelope.message],
             };
-            self.originals.insert(passage.message, original);
+            self.originals.insert(envelope.message, original);
             self.copies.entry(original).or_default().push(event.id);
         }
         let EventKind::Acted(action) = &event.what else { return };
@@ -315,8 +315,8 @@ impl Recording {
 }
 
 /// Returns the sender, receiver and content of a Raft message.
-pub fn raft(passage: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)> {
-    match (passage.from, passage.to, &*passage.packet) {
+pub fn raft(envelope: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)> {
+    match (envelope.from, envelope.to, &*envelope.packet) {
         (Endpoint::Server(from), Endpoint::Server(to), Packet::Raft(message, _)) => {
             Some((from, to, message))
         }
@@ -325,11 +325,11 @@ pub fn raft(passage: &Envelope) -> Option<(ServerId, ServerId, &Message<Block>)>
 }
 
 pub fn sent(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
-    if let EventKind::Sent(passage) = &event.what { raft(passage) } else { None }
+    if let EventKind::Sent(envelope) = &event.what { raft(envelope) } else { None }
 }
 
 pub fn arrived(event: &Event) -> Option<(ServerId, ServerId, &Message<Block>)> {
-    if let EventKind::Arrived(passage) = &event.what { raft(passage) } else { None }
+    if let EventKind::Arrived(envelope) = &event.what { raft(envelope) } else { None }
 }
 
 /// Returns the fact that this server reported in an event, if any.

@@ -3,20 +3,21 @@
 use super::Leg;
 use super::letter::TrackedMessage;
 use super::scene::ExplainContext;
-use super::words::list;
+
 use crate::bank::{Operation, RequestId};
 use crate::base::{Endpoint, Index, ServerId};
 use crate::chain::Block;
 use crate::client;
 use crate::server::{Fact, Packet, Server};
 use crate::trace::{Envelope, Event, EventId, EventKind};
+use raftbank_text::{count, list};
 
 /// The maximum number of hops to trace back. No request is relayed more often.
 const MAX_HOPS: usize = 8;
 
 /// All events about one request that the trace still has, oldest first.
-pub struct Trail<'a> {
-    pub(super) scene: ExplainContext<'a>,
+pub struct RequestHistory<'a> {
+    pub(super) context: ExplainContext<'a>,
     pub(super) id: RequestId,
     pub events: Vec<&'a Event>,
 }
@@ -33,19 +34,19 @@ struct Origin<'a> {
     held_back: String,
 }
 
-impl<'a> Trail<'a> {
-    pub fn of(scene: &ExplainContext<'a>, id: RequestId) -> Self {
-        let events = scene.trace.iter().filter(|event| is_about(event, id)).collect();
-        Self { scene: *scene, id, events }
+impl<'a> RequestHistory<'a> {
+    pub fn of(context: &ExplainContext<'a>, id: RequestId) -> Self {
+        let events = context.trace.iter().filter(|event| is_about(event, id)).collect();
+        Self { context: *context, id, events }
     }
 
     pub fn newest(
         &self,
         before: Option<EventId>,
-        is_it: impl Fn(&EventKind) -> bool,
+        is_match: impl Fn(&EventKind) -> bool,
     ) -> Option<&'a Event> {
         let limit = before.unwrap_or(EventId(u64::MAX));
-        self.events.iter().rev().copied().find(|event| event.id < limit && is_it(&event.what))
+        self.events.iter().rev().copied().find(|event| event.id < limit && is_match(&event.what))
     }
 
     /// Iterates over the client's attempts to send the request, newest first.
@@ -53,18 +54,18 @@ impl<'a> Trail<'a> {
         let from_client = |event: &&&Event| {
             matches!(&event.what, EventKind::Sent(Envelope { from: Endpoint::Client(_), .. }))
         };
-        let scene = self.scene;
-        self.events.iter().rev().filter(from_client).filter_map(move |event| scene.letter(event))
+        let context = self.context;
+        self.events.iter().rev().filter(from_client).filter_map(move |event| context.track(event))
     }
 
     /// Iterates over the replies to the request, newest first.
     pub fn replies(&self) -> impl Iterator<Item = TrackedMessage<'a>> {
         let is_reply = |event: &&&Event| match &event.what {
-            EventKind::Sent(passage) => matches!(&*passage.packet, Packet::Reply(..)),
+            EventKind::Sent(envelope) => matches!(&*envelope.packet, Packet::Reply(..)),
             _ => false,
         };
-        let scene = self.scene;
-        self.events.iter().rev().filter(is_reply).filter_map(move |event| scene.letter(event))
+        let context = self.context;
+        self.events.iter().rev().filter(is_reply).filter_map(move |event| context.track(event))
     }
 
     pub fn submitted(&self) -> Option<&'a Event> {
@@ -74,8 +75,8 @@ impl<'a> Trail<'a> {
     }
 
     pub fn answered(&self) -> Option<&'a Event> {
-        self.newest(None, |what| {
-            matches!(what, EventKind::Client(_, client::Event::Answered { .. }))
+        self.newest(None, |kind| {
+            matches!(kind, EventKind::Client(_, client::Event::Answered { .. }))
         })
     }
 
@@ -112,22 +113,24 @@ impl<'a> Trail<'a> {
 
     /// Whether the request is still in an unfinished leg. A crash can end a leg without any event.
     fn is_still_in(&self, leg: &Leg) -> bool {
-        let (scene, id) = (&self.scene, self.id);
-        let began = leg.moments.first().and_then(|began| scene.event(*began));
-        let server = began.and_then(|event| scene.server(event.what.server()?));
+        let (context, id) = (&self.context, self.id);
+        let began = leg.moments.first().and_then(|began| context.event(*began));
+        let server = began.and_then(|event| context.server(event.what.server()?));
         let queues = |server: &Server| server.mempool().iter().any(|request| request.id == id);
         match leg.part {
             "mempool" => server.is_some_and(queues),
             "replication" => self.mined().is_some_and(|(_, _, block)| {
                 let height = block.height();
-                scene.up().any(|it| it.block_at(height).is_some_and(|it| it.hash() == block.hash()))
-                    || scene
+                context
+                    .up()
+                    .any(|it| it.block_at(height).is_some_and(|it| it.hash() == block.hash()))
+                    || context
                         .world
                         .nodes()
-                        .any(|(id, _)| scene.on_disk(id, height) == Some(block.hash()))
+                        .any(|(id, _)| context.on_disk(id, height) == Some(block.hash()))
             }),
             "confirmation" => {
-                scene.up().any(|it| queues(it) || it.waiting_reads().any(|(_, read)| read == id))
+                context.up().any(|it| queues(it) || it.waiting_reads().any(|(_, read)| read == id))
             }
             _ => true,
         }
@@ -138,10 +141,10 @@ impl<'a> Trail<'a> {
         let mined = self.mined();
         let at = mined.map(|(event, who, _)| (who, event.id));
         let taken = match at {
-            Some((who, before)) => self.newest(Some(before), |what| takes(what, Some(who))),
-            None => self.newest(None, |what| takes(what, None)),
+            Some((who, before)) => self.newest(Some(before), |kind| takes(kind, Some(who))),
+            None => self.newest(None, |kind| takes(kind, None)),
         };
-        self.way_there(taken, &mut legs);
+        self.add_inbound_legs(taken, &mut legs);
         let Some(taken) = taken else { return legs };
         let Some(who) = taken.what.server() else { return legs };
         let until = mined.map(|(event, ..)| event);
@@ -149,13 +152,13 @@ impl<'a> Trail<'a> {
         let began = self.mining_began(who, taken, height, until);
         legs.push(self.leg("mempool", taken, began, format!("in the queue of {who}")));
         let Some(began) = began else { return legs };
-        legs.push(self.leg("mining", began, until, format!("{who} searches for a nonce")));
+        legs.push(self.leg("mining", began, until, format!("{who} mines its block")));
         let Some((mined, _, block)) = mined else { return legs };
         let applied = self.applied().map(|(event, _)| event);
-        let what = format!("block {} goes to a majority's disks", block.height());
-        legs.push(self.leg("replication", mined, applied, what));
+        let text = format!("block {} is replicated to a majority", block.height());
+        legs.push(self.leg("replication", mined, applied, text));
         let Some(applied) = applied else { return legs };
-        self.way_back(applied, &mut legs);
+        self.add_reply_leg(applied, &mut legs);
         legs
     }
 
@@ -164,21 +167,21 @@ impl<'a> Trail<'a> {
     fn balance_legs(&self) -> Vec<Leg> {
         let mut legs = Vec::new();
         let replied =
-            self.newest(None, |what| matches!(what, EventKind::Server(_, Fact::Replied(_))));
+            self.newest(None, |kind| matches!(kind, EventKind::Server(_, Fact::Replied(_))));
         let reader = replied.and_then(|event| event.what.server());
         let before = replied.map(|event| event.id);
-        let arrived = self.newest(before, |what| match what {
-            EventKind::Arrived(passage) => match passage.to {
+        let arrived = self.newest(before, |kind| match kind {
+            EventKind::Arrived(envelope) => match envelope.to {
                 Endpoint::Server(to) => reader.is_none_or(|reader| reader == to),
                 Endpoint::Client(_) => false,
             },
             _ => false,
         });
         let Some(arrived) = arrived else {
-            self.way_there(None, &mut legs);
+            self.add_inbound_legs(None, &mut legs);
             return legs;
         };
-        let sent = self.scene.sending(arrived);
+        let sent = self.context.send_event(arrived);
         if let Some(sent) = sent {
             self.waiting_at_client(sent, &mut legs);
             legs.push(self.leg("channel", sent, Some(arrived), "to the server".to_owned()));
@@ -187,21 +190,21 @@ impl<'a> Trail<'a> {
             "confirmation",
             arrived,
             replied,
-            "a majority confirms who leads".to_owned(),
+            "a majority confirms the leader".to_owned(),
         ));
         if let Some(replied) = replied {
-            self.way_back(replied, &mut legs);
+            self.add_reply_leg(replied, &mut legs);
         }
         legs
     }
 
     /// Adds the legs from the client to the server that accepted the request.
-    fn way_there(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
+    fn add_inbound_legs(&self, taken: Option<&'a Event>, legs: &mut Vec<Leg>) {
         let origin = taken.and_then(|taken| self.origin(taken));
         let Some(origin) = origin else {
             if let (Some(submitted), None) = (self.submitted(), taken) {
-                let attempts = super::words::count(self.attempts().count(), "attempt");
-                let part = if self.is_on_its_way() { "channel" } else { "client" };
+                let attempts = count(self.attempts().count(), "attempt");
+                let part = if self.is_in_flight() { "channel" } else { "client" };
                 legs.push(self.leg(part, submitted, None, attempts));
             }
             return;
@@ -223,8 +226,8 @@ impl<'a> Trail<'a> {
     }
 
     /// Whether a copy of the request may still reach a server.
-    fn is_on_its_way(&self) -> bool {
-        self.scene.world.in_flight().any(|(_, flight)| match &*flight.packet {
+    fn is_in_flight(&self) -> bool {
+        self.context.world.in_flight().any(|(_, flight)| match &*flight.packet {
             Packet::Request(request) | Packet::Relay { request, .. } => request.id == self.id,
             Packet::Raft(..) | Packet::Reply(..) => false,
         })
@@ -235,23 +238,23 @@ impl<'a> Trail<'a> {
             return;
         };
         let before: Vec<TrackedMessage<'a>> =
-            self.attempts().filter(|letter| letter.sent.id < sent.id).collect();
+            self.attempts().filter(|tracked| tracked.sent.id < sent.id).collect();
         let why = before.first().map(|newest| self.failure(newest, sent));
         let why = why.map_or(String::new(), |failure| format!(": {}", failure.text));
         let text = match before.len() {
-            1 => format!("the first try failed{why}"),
-            several => format!("{several} tries failed{why}"),
+            1 => format!("the first attempt failed{why}"),
+            several => format!("{several} attempts failed{why}"),
         };
         legs.push(self.leg("client", submitted, Some(sent), text));
     }
 
     /// Adds the leg from a server back to the client.
-    fn way_back(&self, from: &'a Event, legs: &mut Vec<Leg>) {
+    fn add_reply_leg(&self, from: &'a Event, legs: &mut Vec<Leg>) {
         let answered = self.answered();
         let text = match self.replies().count() {
             0 | 1 => "back to the client".to_owned(),
             several => format!("back to the client, in {several} replies"),
-        } + &self.held_back(answered.and_then(|event| self.scene.cause(event)));
+        } + &self.held_back(answered.and_then(|event| self.context.cause(event)));
         legs.push(self.leg("reply", from, answered, text));
     }
 
@@ -263,12 +266,12 @@ impl<'a> Trail<'a> {
         height: Option<Index>,
         until: Option<&Event>,
     ) -> Option<&'a Event> {
-        let now = self.scene.server(who).and_then(|server| server.mining()).filter(|mining| {
+        let now = self.context.server(who).and_then(|server| server.mining()).filter(|mining| {
             mining.candidate().body().transactions.iter().any(|one| one.id == self.id)
         });
         let height = height.or(now.map(|mining| mining.height()))?;
         let limit = until.map_or(EventId(u64::MAX), |event| event.id);
-        let mut since_then = self.scene.before(limit).take_while(|event| event.id > taken.id);
+        let mut since_then = self.context.before(limit).take_while(|event| event.id > taken.id);
         since_then.find(|event| match &event.what {
             EventKind::Server(it, Fact::MiningBegan { height: at, .. }) => {
                 (*it, *at) == (who, height)
@@ -279,7 +282,7 @@ impl<'a> Trail<'a> {
 
     /// Traces the request back from the server that accepted it to the client.
     fn origin(&self, taken: &'a Event) -> Option<Origin<'a>> {
-        let mut arrival = self.scene.cause(taken)?;
+        let mut arrival = self.context.cause(taken)?;
         let mut origin = Origin {
             sent: arrival,
             through: Vec::new(),
@@ -290,20 +293,20 @@ impl<'a> Trail<'a> {
             if !matches!(arrival.what, EventKind::Arrived(_)) || !is_about(arrival, self.id) {
                 return None;
             }
-            origin.sent = self.scene.sending(arrival)?;
+            origin.sent = self.context.send_event(arrival)?;
             origin.held_back += &self.held_back(Some(arrival));
             let Endpoint::Server(relay) = origin.sent.what.passage()?.from else {
                 origin.through.reverse();
                 return Some(origin);
             };
             origin.through.push(relay);
-            arrival = self.newest(Some(origin.sent.id), |what| match what {
-                EventKind::Arrived(passage) => passage.to == Endpoint::Server(relay),
+            arrival = self.newest(Some(origin.sent.id), |kind| match kind {
+                EventKind::Arrived(envelope) => envelope.to == Endpoint::Server(relay),
                 _ => false,
             })?;
             let held = self.newest(
                 Some(origin.sent.id),
-                |what| matches!(what, EventKind::Server(who, Fact::Held(_)) if *who == relay),
+                |kind| matches!(kind, EventKind::Server(who, Fact::Held(_)) if *who == relay),
             );
             if let Some(held) = held.filter(|held| held.id > arrival.id) {
                 origin.held.push((relay, held, origin.sent));
@@ -314,13 +317,14 @@ impl<'a> Trail<'a> {
 
     /// Returns a sentence suffix that names the user's `delay` actions on a message, if any.
     fn held_back(&self, arrival: Option<&Event>) -> String {
-        let passage = arrival.and_then(|event| event.what.passage());
-        let delays = passage.map(|passage| self.scene.delays(passage.message)).unwrap_or_default();
-        delays.iter().map(|delay| format!(", held back by `{}`", delay.action)).collect()
+        let envelope = arrival.and_then(|event| event.what.passage());
+        let delays =
+            envelope.map(|envelope| self.context.delays(envelope.message)).unwrap_or_default();
+        delays.iter().map(|delay| format!(", delayed by `{}`", delay.action)).collect()
     }
 
     fn leg(&self, part: &'static str, from: &Event, to: Option<&Event>, text: String) -> Leg {
-        let end = to.map_or(self.scene.now(), |event| event.at);
+        let end = to.map_or(self.context.now(), |event| event.at);
         // A skipped leg would end before it begins.
         let took = end.since(from.at.min(end));
         let moments = [Some(from.id), to.map(|event| event.id)].into_iter().flatten().collect();
@@ -329,8 +333,8 @@ impl<'a> Trail<'a> {
 }
 
 /// Whether a server (`who`, if given) accepts the request in this event.
-fn takes(what: &EventKind, who: Option<ServerId>) -> bool {
-    match what {
+fn takes(kind: &EventKind, who: Option<ServerId>) -> bool {
+    match kind {
         EventKind::Server(server, Fact::Queued(_) | Fact::Held(_)) => {
             who.is_none_or(|who| who == *server)
         }
@@ -341,7 +345,7 @@ fn takes(what: &EventKind, who: Option<ServerId>) -> bool {
 /// Whether an event is about a request, or about mining or applying a block that contains it.
 pub fn is_about(event: &Event, id: RequestId) -> bool {
     match &event.what {
-        EventKind::Client(_, told) => match told {
+        EventKind::Client(_, reported) => match reported {
             client::Event::Submitted { request, .. } => request.id == id,
             client::Event::Resent { id: it, .. }
             | client::Event::Busy { id: it, .. }
@@ -355,7 +359,7 @@ pub fn is_about(event: &Event, id: RequestId) -> bool {
             Fact::Mined { block, .. } | Fact::Applied { block, .. } => holds(block, id),
             _ => false,
         },
-        other => other.passage().is_some_and(|passage| match &*passage.packet {
+        other => other.passage().is_some_and(|envelope| match &*envelope.packet {
             Packet::Request(request) | Packet::Relay { request, .. } => request.id == id,
             Packet::Reply(reply, _) => reply.id == id,
             Packet::Raft(..) => false,

@@ -1,7 +1,7 @@
 //! Checks each [`BlockFact`] against the recorded run.
 
 use super::recording::{action, arrived, reported, sent};
-use super::{Checked, Truth};
+use super::{CheckResult, GroundTruth};
 use crate::base::{Endpoint, ServerId, Set};
 use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message};
@@ -32,73 +32,82 @@ pub const KINDS: &[&str] = &[
     "overwritten",
 ];
 
-impl Truth<'_> {
-    pub(super) fn block(&self, fact: &BlockFact<'_>) -> Checked {
-        let past = self.past;
-        let is_committed =
-            |block: &Block| past.commits.contains_key(&block.hash()) || self.was_applied(block);
+impl GroundTruth<'_> {
+    pub(super) fn block(&self, fact: &BlockFact<'_>) -> CheckResult {
+        let recording = self.recording;
+        let is_committed = |block: &Block| {
+            recording.commits.contains_key(&block.hash()) || self.was_applied(block)
+        };
         match *fact {
             BlockFact::OnDisks { block, ref holders } => {
                 let mut voters = holders.members.all().filter(|id| holders.members.is_voter(*id));
                 (
                     "on disks",
-                    voters.all(|id| past.now(id).stores(block) == holders.counted.contains(&id)),
+                    voters
+                        .all(|id| recording.now(id).stores(block) == holders.counted.contains(&id)),
                 )
             }
             BlockFact::Uncommitted { block, is_certain: true } => {
                 ("uncommitted", !is_committed(block))
             }
             BlockFact::Uncommitted { block, is_certain: false } => {
-                let knows = |id| past.now(id).logs(block) && past.now(id).commit >= block.height();
+                let knows = |id| {
+                    recording.now(id).logs(block) && recording.now(id).commit >= block.height()
+                };
                 ("not known as committed", !self.world.nodes().any(|(id, _)| knows(id)))
             }
             BlockFact::Committed { block, by: None } => ("committed", is_committed(block)),
-            BlockFact::Committed { block, by: Some((leader, rose, basis)) } => {
-                let term = past.before(leader, rose).term;
+            BlockFact::Committed { block, by: Some((leader, commit_event, basis)) } => {
+                let term = recording.before(leader, commit_event).term;
                 let is_basis = match basis {
                     CommitBasis::OwnTerm => block.term() == term,
                     CommitBasis::LaterBlock => block.term() < term,
                     CommitBasis::Unspecified => true,
                 };
-                ("committed by", is_basis && self.commits(leader, block, rose))
+                ("committed by", is_basis && self.commits(leader, block, commit_event))
             }
-            BlockFact::Decided { block, leader, rose, commit, decider } => {
+            BlockFact::Decided { block, leader, commit_event, commit, decider } => {
                 let is_decider = match decider {
                     Decider::Acknowledgement { arrival, from, .. } => {
                         let is_from = |(it, to, _)| (Endpoint::Server(it), to) == (from, leader);
-                        past.turn(arrival) == past.turn(rose)
+                        recording.turn(arrival) == recording.turn(commit_event)
                             && arrived(arrival).is_some_and(is_from)
                     }
                     Decider::OwnDisk(sync) => {
-                        past.turn(sync) == past.turn(rose)
+                        recording.turn(sync) == recording.turn(commit_event)
                             && matches!(sync.what, EventKind::Persisted(id, _) if id == leader)
                     }
                     Decider::Unknown => true,
                 };
                 (
                     "decided",
-                    is_decider && commit >= block.height() && self.commits(leader, block, rose),
+                    is_decider
+                        && commit >= block.height()
+                        && self.commits(leader, block, commit_event),
                 )
             }
             BlockFact::Mined { block, miner, mined, .. } => (
                 "mined",
-                !past.before(miner, mined).logs(block) && past.after(miner, mined).logs(block),
+                !recording.before(miner, mined).logs(block)
+                    && recording.after(miner, mined).logs(block),
             ),
             BlockFact::SavedBy { block, by, ref disks } => {
-                let had_it =
-                    |id| past.before(id, by).stores(block) || past.after(id, by).stores(block);
+                let had_it = |id| {
+                    recording.before(id, by).stores(block) || recording.after(id, by).stores(block)
+                };
                 ("saved by", disks.iter().all(|(id, _)| had_it(*id)))
             }
             BlockFact::NeverCommitted { block, ref disks } => {
                 let named: Set<ServerId> = disks.iter().map(|(id, _)| *id).collect();
-                let mut savers = past.first_saved.keys().filter(|(hash, _)| *hash == block.hash());
+                let mut savers =
+                    recording.first_saved.keys().filter(|(hash, _)| *hash == block.hash());
                 (
                     "never committed",
                     !is_committed(block) && savers.all(|(_, id)| named.contains(id)),
                 )
             }
             BlockFact::Compacted { server, height, base } => {
-                let state = past.now(server);
+                let state = recording.now(server);
                 (
                     "compacted",
                     height <= base
@@ -107,7 +116,7 @@ impl Truth<'_> {
                 )
             }
             BlockFact::NotOnDisk { server, height, is_unreadable } => {
-                let state = past.now(server);
+                let state = recording.now(server);
                 let is_block = state
                     .block_text(height)
                     .map(|text| serde_json::from_str::<Block>(text).is_ok());
@@ -126,25 +135,26 @@ impl Truth<'_> {
                     |event: &Event| event.id > saved.id && self.acknowledges(server, block, event);
                 (
                     "saved",
-                    past.after(server, saved).stores(block) && acknowledged.is_none_or(is_later),
+                    recording.after(server, saved).stores(block)
+                        && acknowledged.is_none_or(is_later),
                 )
             }
             BlockFact::Unsaved { server, block, between: [appended, ended], acknowledged } => {
-                let first = past
+                let first = recording
                     .between(appended, ended)
                     .iter()
                     .find(|it| self.acknowledges(server, block, it));
                 ("unsaved", first.map(|it| it.id) == acknowledged.map(|it| it.id))
             }
             BlockFact::Lost { server, block, how } => {
-                let (kind, is_so) = self.loss(server, block, how);
+                let (kind, is_true) = self.loss(server, block, how);
                 let stays_lost = how
                     .event()
-                    .is_none_or(|it| past.states(server, it, None).all(|it| !it.logs(block)));
-                (kind, is_so && stays_lost && !past.now(server).logs(block))
+                    .is_none_or(|it| recording.states(server, it, None).all(|it| !it.logs(block)));
+                (kind, is_true && stays_lost && !recording.now(server).logs(block))
             }
             BlockFact::Overwritten { truncated, leader, term, from, .. } => {
-                let cause = truncated.cause.and_then(|id| arrived(past.event(id)));
+                let cause = truncated.cause.and_then(|id| arrived(recording.event(id)));
                 let Some((sender, to, Message::AppendEntries(append))) = cause else {
                     return ("overwritten", false);
                 };
@@ -152,7 +162,7 @@ impl Truth<'_> {
                 (
                     "overwritten",
                     (sender, append.term) == (leader, term)
-                        && new.is_some_and(|it| !past.before(to, truncated).logs(it)),
+                        && new.is_some_and(|it| !recording.before(to, truncated).logs(it)),
                 )
             }
         }
@@ -160,12 +170,15 @@ impl Truth<'_> {
 
     fn was_applied(&self, block: &Block) -> bool {
         let applies = |event: &Event| matches!(&event.what, EventKind::Server(_, Fact::Applied { block: it, .. }) if it.hash() == block.hash());
-        self.past.events.iter().rev().any(applies)
+        self.recording.events.iter().rev().any(applies)
     }
 
     /// Whether a server was leader and its commit index passed a block of its log in this event.
-    fn commits(&self, leader: ServerId, block: &Block, rose: &Event) -> bool {
-        let (before, after) = (self.past.before(leader, rose), self.past.after(leader, rose));
+    fn commits(&self, leader: ServerId, block: &Block, commit_event: &Event) -> bool {
+        let (before, after) = (
+            self.recording.before(leader, commit_event),
+            self.recording.after(leader, commit_event),
+        );
         let passed =
             before.commit < block.height() && (after.commit >= block.height() || !after.is_up());
         before.leads(before.term) && before.logs(block) && passed
@@ -174,21 +187,21 @@ impl Truth<'_> {
     /// Whether a server acknowledges a block of its log to its current leader in this event.
     fn acknowledges(&self, id: ServerId, block: &Block, event: &Event) -> bool {
         let Some((from, _, Message::AppendEntriesReply(reply))) = sent(event) else { return false };
-        let state = self.past.after(id, event);
+        let state = self.recording.after(id, event);
         let covers = matches!(reply.outcome, AppendOutcome::Accepted { match_index } if match_index >= block.height());
         from == id && covers && reply.term >= block.term() && state.logs(block)
     }
 
-    fn loss(&self, id: ServerId, block: &Block, how: BlockLoss<'_>) -> Checked {
+    fn loss(&self, id: ServerId, block: &Block, how: BlockLoss<'_>) -> CheckResult {
         let Some(event) = how.event() else { return ("lost: unknown", true) };
-        let (before, after) = (self.past.before(id, event), self.past.after(id, event));
+        let (before, after) = (self.recording.before(id, event), self.recording.after(id, event));
         let text = after.block_text(block.height());
         let is_edit = action(event).is_some_and(|it| it.repair_step().is_none());
         let was_saved = self
-            .past
+            .recording
             .first_saved
             .get(&(block.hash(), id))
-            .is_some_and(|turn| *turn < self.past.turn(event));
+            .is_some_and(|turn| *turn < self.recording.turn(event));
         match how {
             BlockLoss::Truncated(_) => {
                 ("lost: truncated", before.logs(block) && after.base < block.height())
@@ -196,7 +209,7 @@ impl Truth<'_> {
             BlockLoss::Snapshot { from, .. } => {
                 let sender = event
                     .cause
-                    .and_then(|cause| arrived(self.past.event(cause)))
+                    .and_then(|cause| arrived(self.recording.event(cause)))
                     .map(|(from, ..)| from);
                 ("lost: snapshot", after.base > before.base && (from.is_none() || from == sender))
             }
@@ -211,7 +224,7 @@ impl Truth<'_> {
                 "lost: repaired",
                 before.stores(block) && action(event).and_then(|it| it.repair_step()) == Some(id),
             ),
-            BlockLoss::Unknown => unreachable!("it has no event"),
+            BlockLoss::Unknown => unreachable!("an unknown loss has no event"),
         }
     }
 }

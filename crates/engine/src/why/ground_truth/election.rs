@@ -1,7 +1,7 @@
 //! Checks each [`ElectionFact`] against the recorded run.
 
 use super::recording::{action, arrived, is_majority, reported, sent};
-use super::{Checked, Truth};
+use super::{CheckResult, GroundTruth};
 use crate::base::{Endpoint, ServerId, Set, Span, Term};
 use crate::raft::{Message, RequestVote, Role};
 use crate::server::Fact;
@@ -38,41 +38,43 @@ pub const KINDS: &[&str] = &[
     "no reply: disk",
 ];
 
-impl Truth<'_> {
-    pub(super) fn election(&self, fact: &ElectionFact<'_>) -> Checked {
-        let past = self.past;
+impl GroundTruth<'_> {
+    pub(super) fn election(&self, fact: &ElectionFact<'_>) -> CheckResult {
+        let recording = self.recording;
         match *fact {
             ElectionFact::Won { leader, term, won, ref votes, ref uncounted } => {
-                let before = past.before(leader, won);
+                let before = recording.before(leader, won);
                 let earlier = before
                     .votes
                     .iter()
                     .filter(|(_, yes)| **yes && before.term == term)
                     .map(|(id, _)| *id);
-                let last = won.cause.and_then(|id| arrived(past.event(id))).map(|(from, ..)| from);
+                let last =
+                    won.cause.and_then(|id| arrived(recording.event(id))).map(|(from, ..)| from);
                 let counted: Set<ServerId> = earlier.chain(last).chain([leader]).collect();
                 let are_counted =
                     votes.as_ref().is_none_or(|votes| votes.iter().map(|(id, _)| id).eq(&counted));
                 let are_late = uncounted.iter().all(|(id, voted)| {
                     voted.id < won.id
-                        && past.after(*id, voted).vote == Some(leader)
+                        && recording.after(*id, voted).vote == Some(leader)
                         && !counted.contains(id)
                 });
                 (
                     "won",
                     are_late
                         && !before.leads(term)
-                        && past.after(leader, won).leads(term)
+                        && recording.after(leader, won).leads(term)
                         && are_counted,
                 )
             }
             ElectionFact::Led { leader, term, won, ended, how } => {
-                let (kind, is_so) = self.leader_loss(leader, term, ended, how);
-                let led = past.states(leader, won, Some(ended)).all(|it| it.leads(term));
-                (kind, is_so && led && !past.after(leader, ended).leads(term))
+                let (kind, is_true) = self.leader_loss(leader, term, ended, how);
+                let led = recording.states(leader, won, Some(ended)).all(|it| it.leads(term));
+                (kind, is_true && led && !recording.after(leader, ended).leads(term))
             }
             ElectionFact::NoTimeoutYet { since } => {
-                let mut events = since.map_or(&past.events[..], |since| past.since(since)).iter();
+                let mut events =
+                    since.map_or(&recording.events[..], |since| recording.since(since)).iter();
                 let campaigns = |it: &Event| {
                     matches!(
                         it.what,
@@ -85,12 +87,12 @@ impl Truth<'_> {
                 ("no timeout yet", !events.any(campaigns))
             }
             ElectionFact::Candidate { server, term, timeout } => {
-                let state = past.now(server);
+                let state = recording.now(server);
                 let is_origin = |timer: &Event| {
                     let campaigns =
                         |role| matches!(role, Some(Role::Candidate | Role::PreCandidate));
                     matches!(timer.what, EventKind::Timer(Endpoint::Server(id)) if id == server)
-                        && past.states(server, timer, None).all(|it| campaigns(it.role))
+                        && recording.states(server, timer, None).all(|it| campaigns(it.role))
                 };
                 (
                     "candidate",
@@ -99,7 +101,7 @@ impl Truth<'_> {
                 )
             }
             ElectionFact::Campaigned { began, cause, trigger } => {
-                let (kind, is_so) = match trigger {
+                let (kind, is_true) = match trigger {
                     Trigger::Timeout => {
                         ("campaign: timeout", matches!(cause.what, EventKind::Timer(_)))
                     }
@@ -111,17 +113,17 @@ impl Truth<'_> {
                         matches!(arrived(cause), Some((from, _, Message::TimeoutNow(_))) if Endpoint::Server(from) == by),
                     ),
                 };
-                (kind, is_so && past.turn(cause) == past.turn(began))
+                (kind, is_true && recording.turn(cause) == recording.turn(began))
             }
             ElectionFact::Counted { candidate, term, pre_vote, ref granted } => {
-                let state = past.now(candidate);
+                let state = recording.now(candidate);
                 let is_counted =
                     |id| state.votes.get(&id) == Some(&true) && granted.members.is_voter(id);
-                let is_so =
+                let is_true =
                     granted.members.all().all(|id| granted.counted.contains(&id) == is_counted(id));
                 (
                     "votes counted",
-                    is_so
+                    is_true
                         && state.term == term
                         && (state.role == Some(Role::PreCandidate)) == pre_vote,
                 )
@@ -130,7 +132,11 @@ impl Truth<'_> {
                 let asks = |it: &Event| matches!(sent(it), Some((from, to, Message::RequestVote(_))) if (from, to) == (candidate, voter));
                 (
                     "not asked",
-                    if is_certain { !past.events.iter().any(asks) } else { self.has_forgotten() },
+                    if is_certain {
+                        !recording.events.iter().any(asks)
+                    } else {
+                        self.has_forgotten()
+                    },
                 )
             }
             ElectionFact::Ballot { voter, sent, state, .. } => self.ballot(voter, sent, state),
@@ -143,39 +149,39 @@ impl Truth<'_> {
                 compares_logs,
                 ..
             } => {
-                let before = past.before(voter, arrival);
+                let before = recording.before(voter, arrival);
                 let is_free = request.pre_vote
                     || before.term < request.term
                     || before.vote.is_none_or(|it| it == candidate);
                 let is_recorded =
-                    request.pre_vote || past.after(voter, arrival).vote == Some(candidate);
-                let is_so =
+                    request.pre_vote || recording.after(voter, arrival).vote == Some(candidate);
+                let is_true =
                     is_free && is_recorded && (!compares_logs || request.last_log >= before.last);
                 let says_yes = self.vote_reply(arrival).is_some_and(|(_, granted)| granted);
                 (
                     "granted",
                     if is_honest {
-                        is_so && (says_yes || self.is_lie_between(arrival))
+                        is_true && (says_yes || self.is_lie_between(arrival))
                     } else {
-                        past.liars.contains(&voter)
+                        recording.liars.contains(&voter)
                     },
                 )
             }
             ElectionFact::Denied { voter, candidate, request, arrival, denial, .. } => {
-                let (kind, is_so) = self.denial((voter, candidate), request, arrival, denial);
+                let (kind, is_true) = self.denial((voter, candidate), request, arrival, denial);
                 let says_no = self.vote_reply(arrival).is_some_and(|(_, granted)| !granted);
-                (kind, is_so && (says_no || self.is_lie_between(arrival)))
+                (kind, is_true && (says_no || self.is_lie_between(arrival)))
             }
             ElectionFact::Unanswered { voter, arrival, why } => {
                 let is_silent = self.vote_reply(arrival).is_none() || self.is_lie_between(arrival);
                 match why {
                     NoReply::WentDown(ended) => (
                         "no reply: went down",
-                        is_silent && ended.id > arrival.id && past.goes_down(voter, ended),
+                        is_silent && ended.id > arrival.id && recording.goes_down(voter, ended),
                     ),
                     NoReply::WaitsForDisk => (
                         "no reply: disk",
-                        is_silent && past.states(voter, arrival, None).all(|it| it.is_up()),
+                        is_silent && recording.states(voter, arrival, None).all(|it| it.is_up()),
                     ),
                     NoReply::Unknown => {
                         ("no reply: unknown", self.has_forgotten() || self.is_lie_between(arrival))
@@ -192,7 +198,7 @@ impl Truth<'_> {
     /// missing.
     fn is_lie_between(&self, arrival: &Event) -> bool {
         arrived(arrival).is_some_and(|(from, to, _)| {
-            self.past.liars.contains(&from) || self.past.liars.contains(&to)
+            self.recording.liars.contains(&from) || self.recording.liars.contains(&to)
         })
     }
 
@@ -202,10 +208,11 @@ impl Truth<'_> {
         let (candidate, voter, _) = arrived(arrival)?;
         let is_start =
             |event: &Event| matches!(reported(event, voter), Some(Fact::Recovered { .. }));
-        let start = self.past.events[..arrival.id.0 as usize].iter().rfind(|it| is_start(it))?;
+        let start =
+            self.recording.events[..arrival.id.0 as usize].iter().rfind(|it| is_start(it))?;
         let asks = |it: &&Event| matches!(arrived(it), Some((from, to, Message::RequestVote(_))) if (from, to) == (candidate, voter));
-        let place = self.past.between(start, arrival).iter().filter(asks).count();
-        let life = self.past.since(start).iter().take_while(|it| !is_start(it));
+        let place = self.recording.between(start, arrival).iter().filter(asks).count();
+        let life = self.recording.since(start).iter().take_while(|it| !is_start(it));
         let mut replies = life.filter_map(|event| match sent(event)? {
             (from, to, Message::RequestVoteReply(reply)) if (from, to) == (voter, candidate) => {
                 Some((event, reply.granted))
@@ -215,18 +222,18 @@ impl Truth<'_> {
         replies.nth(place)
     }
 
-    fn ballot(&self, voter: ServerId, request: &Event, state: BallotState) -> Checked {
+    fn ballot(&self, voter: ServerId, request: &Event, state: BallotState) -> CheckResult {
         let arrivals: Vec<&Event> =
-            self.past.copies(request).filter(|it| arrived(it).is_some()).collect();
+            self.recording.copies(request).filter(|it| arrived(it).is_some()).collect();
         let replies: Vec<_> =
             arrivals.iter().filter_map(|arrival| self.vote_reply(arrival)).collect();
         let received = replies
             .iter()
-            .filter_map(|(reply, granted)| Some((self.past.arrival(reply)?.id, *granted)))
+            .filter_map(|(reply, granted)| Some((self.recording.arrival(reply)?.id, *granted)))
             .min();
-        let has_lie =
-            self.past.liars.contains(&voter) || arrivals.iter().any(|it| self.is_lie_between(it));
-        let (kind, is_so) = match state {
+        let has_lie = self.recording.liars.contains(&voter)
+            || arrivals.iter().any(|it| self.is_lie_between(it));
+        let (kind, is_true) = match state {
             BallotState::Granted => {
                 ("ballot granted", received.is_some_and(|(_, granted)| granted))
             }
@@ -238,7 +245,7 @@ impl Truth<'_> {
             BallotState::UnderWay | BallotState::Lost => ("ballot open", received.is_none()),
             BallotState::Unknown => ("ballot unknown", self.has_forgotten()),
         };
-        (kind, is_so || has_lie)
+        (kind, is_true || has_lie)
     }
 
     fn denial(
@@ -247,15 +254,15 @@ impl Truth<'_> {
         request: &RequestVote,
         arrival: &Event,
         denial: Option<Denial>,
-    ) -> Checked {
-        let before = self.past.before(voter, arrival);
+    ) -> CheckResult {
+        let before = self.recording.before(voter, arrival);
         match denial {
             Some(Denial::StaleTerm(term)) => {
                 ("denied: stale term", before.term == term && request.term < term)
             }
             Some(Denial::Leads(_)) => ("denied: leads", before.role == Some(Role::Leader)),
             Some(Denial::HeardLeader { leader, heard, silence }) => {
-                let is_heard = arrived(self.past.event(heard))
+                let is_heard = arrived(self.recording.event(heard))
                     .is_some_and(|(from, to, _)| (from, to) == (leader, voter));
                 let is_recent =
                     Span::ZERO <= silence && silence < self.world.config().election_timeout_min;
@@ -285,16 +292,18 @@ impl Truth<'_> {
         term: Term,
         ended: &Event,
         how: LeaderLoss<'_>,
-    ) -> Checked {
-        let (before, after) = (self.past.before(leader, ended), self.past.after(leader, ended));
+    ) -> CheckResult {
+        let (before, after) =
+            (self.recording.before(leader, ended), self.recording.after(leader, ended));
         let members = before.members.as_ref();
         match how {
             LeaderLoss::Crashed => {
                 ("leader crashed", matches!(ended.what, EventKind::Crashed { .. }))
             }
-            LeaderLoss::Stopped(told) => {
-                ("leader stopped", matches!(&ended.what, EventKind::Stopped(_, it) if it == told))
-            }
+            LeaderLoss::Stopped(expected) => (
+                "leader stopped",
+                matches!(&ended.what, EventKind::Stopped(_, it) if it == expected),
+            ),
             LeaderLoss::LaterTerm(later) => (
                 "leader heard a later term",
                 later > term && (after.term == later || !after.is_up()),
@@ -311,7 +320,7 @@ impl Truth<'_> {
                 let rate = rate.max().unwrap_or(0).max(1_000_000);
                 let timeout =
                     Span(self.world.config().election_timeout_max.0 * 1_000_000 / rate - 1);
-                let recent = self.past.events[..ended.id.0 as usize]
+                let recent = self.recording.events[..ended.id.0 as usize]
                     .iter()
                     .rev()
                     .take_while(|it| ended.at.since(it.at) < timeout);
@@ -322,13 +331,13 @@ impl Truth<'_> {
                     );
                     (is_reply
                         && (to, message.term()) == (leader, term)
-                        && !self.past.liars.contains(&from))
+                        && !self.recording.liars.contains(&from))
                     .then_some(from)
                 });
                 let answered: Set<ServerId> = answered.chain([leader]).collect();
                 let is_alone =
                     members.is_some_and(|it| !is_majority(it, |id| answered.contains(&id)));
-                ("leader lost its quorum", is_alone || self.past.liars.contains(&leader))
+                ("leader lost its quorum", is_alone || self.recording.liars.contains(&leader))
             }
         }
     }
@@ -339,29 +348,29 @@ impl Truth<'_> {
         to: ServerId,
         began: &Event,
         outcome: HandoverOutcome,
-    ) -> Checked {
-        let since = self.past.since(began);
-        let stood =
+    ) -> CheckResult {
+        let since = self.recording.since(began);
+        let candidacy =
             since.iter().any(|it| matches!(reported(it, to), Some(Fact::BecameCandidate(_))));
         let is_request = |event: &&Event| matches!(sent(event), Some((from, it, Message::TimeoutNow(_))) if (from, it) == (leader, to));
         let last_request = std::iter::once(began).chain(since).rfind(is_request);
         let was_begun = is_request(&began)
             || matches!(reported(began, leader), Some(Fact::TransferBegan(it)) if *it == to);
-        let (kind, is_so) = match outcome {
+        let (kind, is_true) = match outcome {
             HandoverOutcome::StoppedRunning => {
-                ("handover: successor stopped", stood && !self.past.now(to).runs())
+                ("handover: successor stopped", candidacy && !self.recording.now(to).runs())
             }
             HandoverOutcome::Unreachable => (
                 "handover: unreachable",
-                !stood && last_request.is_none_or(|it| self.past.arrival(it).is_none()),
+                !candidacy && last_request.is_none_or(|it| self.recording.arrival(it).is_none()),
             ),
             HandoverOutcome::TimedOut => {
                 let gave_up = since
                     .iter()
                     .any(|it| matches!(reported(it, leader), Some(Fact::TransferGivenUp(_))));
-                ("handover: timed out", !stood && gave_up)
+                ("handover: timed out", !candidacy && gave_up)
             }
         };
-        (kind, is_so && was_begun)
+        (kind, is_true && was_begun)
     }
 }

@@ -1,7 +1,7 @@
 //! Checks each [`NetworkFact`] against the recorded run.
 
 use super::recording::action;
-use super::{Checked, Truth};
+use super::{CheckResult, GroundTruth};
 use crate::base::{Endpoint, ServerId};
 use crate::channel::{Channel, DropReason};
 use crate::sim::Action;
@@ -33,8 +33,8 @@ pub fn is_broken(channel: &Channel, one: ServerId, other: ServerId) -> bool {
     channel.passes(one, other).is_err() || channel.passes(other, one).is_err()
 }
 
-impl Truth<'_> {
-    pub(super) fn network(&self, fact: &NetworkFact<'_>) -> Checked {
+impl GroundTruth<'_> {
+    pub(super) fn network(&self, fact: &NetworkFact<'_>) -> CheckResult {
         let channel = self.world.channel();
         match fact {
             &NetworkFact::Severed { from, to, both_ways, reason, since } => {
@@ -42,45 +42,46 @@ impl Truth<'_> {
                 let is_severed = |it: &Channel| {
                     it.passes(from, to).is_err() && (!both_ways || it.passes(to, from).is_err())
                 };
-                let is_so = channel.passes(from, to) == Err(reason)
+                let is_true = channel.passes(from, to) == Err(reason)
                     && channel.passes(to, from).is_err() == both_ways;
                 (
                     "link severed",
-                    is_so && since.is_none_or(|it| self.holds_since(it, NOW, is_severed)),
+                    is_true && since.is_none_or(|it| self.holds_since(it, NOW, is_severed)),
                 )
             }
             &NetworkFact::Slow { one, other, round_trip_max, loss } => {
                 let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
                 let (there, back) = (channel.link(one, other), channel.link(other, one));
-                let is_so = there.delay_max + back.delay_max == round_trip_max;
-                ("link slow", is_so && loss == there.loss.max(back.loss))
+                let is_true = there.delay_max + back.delay_max == round_trip_max;
+                ("link slow", is_true && loss == there.loss.max(back.loss))
             }
             NetworkFact::Reaches { server, voters } => {
                 let reaches = |id| {
-                    id == *server || (self.past.now(id).runs() && !is_broken(channel, id, *server))
+                    id == *server
+                        || (self.recording.now(id).runs() && !is_broken(channel, id, *server))
                 };
                 let members = &voters.members;
-                let is_so = members.all().all(|id| {
+                let is_true = members.all().all(|id| {
                     voters.counted.contains(&id) == (members.is_voter(id) && reaches(id))
                 });
-                ("reach", is_so && self.past.now(*server).members.as_ref() == Some(members))
+                ("reach", is_true && self.recording.now(*server).members.as_ref() == Some(members))
             }
-            NetworkFact::Undelivered { passage, sent, whereabouts, .. } => {
-                let (kind, is_so) = self.whereabouts(passage, sent, whereabouts);
-                (kind, is_so && self.past.arrival(sent).is_none())
+            NetworkFact::Undelivered { envelope, sent, whereabouts, .. } => {
+                let (kind, is_true) = self.whereabouts(envelope, sent, whereabouts);
+                (kind, is_true && self.recording.arrival(sent).is_none())
             }
         }
     }
 
     fn whereabouts(
         &self,
-        passage: &Envelope,
+        envelope: &Envelope,
         sent: &Event,
         whereabouts: &Whereabouts<'_>,
-    ) -> Checked {
+    ) -> CheckResult {
         let due = |copy| {
             let is_copy = self
-                .past
+                .recording
                 .copies(sent)
                 .any(|it| it.what.passage().is_some_and(|it| it.message == copy));
             self.world.flight(copy).filter(|_| is_copy).map(|flight| flight.arrives_at)
@@ -88,27 +89,27 @@ impl Truth<'_> {
         match whereabouts {
             Whereabouts::InFlight { copy, arrives_at, is_link_broken, delays } => {
                 let is_delay = |event: &&Event| matches!(action(event), Some(Action::Delay { message, .. }) if message == copy);
-                let is_so = due(*copy) == Some(*arrives_at)
-                    && self.world.channel().passes(passage.from, passage.to).is_err()
+                let is_true = due(*copy) == Some(*arrives_at)
+                    && self.world.channel().passes(envelope.from, envelope.to).is_err()
                         == *is_link_broken
-                    && self.past.since(sent).iter().filter(is_delay).count() == delays.len();
-                ("message in flight", is_so)
+                    && self.recording.since(sent).iter().filter(is_delay).count() == delays.len();
+                ("message in flight", is_true)
             }
             Whereabouts::Buffered(copy) => {
                 let is_paused =
-                    matches!(passage.to, Endpoint::Server(to) if self.past.now(to).is_paused);
+                    matches!(envelope.to, Endpoint::Server(to) if self.recording.now(to).is_paused);
                 (
                     "message buffered",
                     is_paused && due(*copy).is_some_and(|at| at <= self.world.now()),
                 )
             }
             Whereabouts::Dropped(dropped, cause) => {
-                let (kind, is_so) = self.drop_cause(passage, dropped, cause);
+                let (kind, is_true) = self.drop_cause(envelope, dropped, cause);
                 (
                     kind,
-                    is_so
-                        && self.past.original(dropped) == sent.id
-                        && self.past.is_lost_before(sent, NOW),
+                    is_true
+                        && self.recording.original(dropped) == sent.id
+                        && self.recording.is_lost_before(sent, NOW),
                 )
             }
         }
@@ -119,7 +120,7 @@ impl Truth<'_> {
         &Envelope { from, to, .. }: &Envelope,
         dropped: &Event,
         cause: &DropCause<'_>,
-    ) -> Checked {
+    ) -> CheckResult {
         let EventKind::Dropped(_, actual) = dropped.what else { return ("dropped", false) };
         let has_fault = |it: &Channel| match actual {
             DropReason::Cut => it.is_cut(from, to),
@@ -127,10 +128,10 @@ impl Truth<'_> {
             _ => false,
         };
         let began_it = |began: Option<LinkChange<'_>>| {
-            has_fault(self.past.channel_at(dropped.id))
+            has_fault(self.recording.channel_at(dropped.id))
                 && began.is_none_or(|it| self.holds_since(it, dropped.id, has_fault))
         };
-        let since_then = self.past.channels_from(dropped.id);
+        let since_then = self.recording.channels_from(dropped.id);
         let first_without = |holds: &dyn Fn(&Channel) -> bool| {
             since_then.iter().find(|(_, it)| !holds(it)).map(|it| it.0)
         };
@@ -151,9 +152,9 @@ impl Truth<'_> {
                     .rev()
                     .take_while(|(_, it)| it.passes(from, to).is_ok())
                     .last();
-                let is_so =
+                let is_true =
                     whole.is_some_and(|(first, _)| since.is_none_or(|it| it.event == Some(*first)));
-                ("dropped: restored", began_it(began) && is_so)
+                ("dropped: restored", began_it(began) && is_true)
             }
             DropCause::Loss { rate, is_link_only } => {
                 let is_common = self.world.channel().settings().loss == rate;
@@ -169,10 +170,10 @@ impl Truth<'_> {
             DropCause::ReceiverDown { since } => {
                 let Endpoint::Server(to) = to else { return ("dropped: receiver down", false) };
                 let stayed_down =
-                    |since| self.past.states(to, since, Some(dropped)).all(|it| !it.is_up());
+                    |since| self.recording.states(to, since, Some(dropped)).all(|it| !it.is_up());
                 (
                     "dropped: receiver down",
-                    !self.past.before(to, dropped).is_up() && since.is_none_or(stayed_down),
+                    !self.recording.before(to, dropped).is_up() && since.is_none_or(stayed_down),
                 )
             }
             DropCause::Removed => ("dropped: by hand", actual == DropReason::Removed),
@@ -189,11 +190,12 @@ impl Truth<'_> {
         until: EventId,
         holds: impl Fn(&Channel) -> bool,
     ) -> bool {
-        let first = self.past.events.partition_point(|event| event.at < change.at);
-        let mut then = self.past.events[first..].iter().take_while(|event| event.at == change.at);
+        let first = self.recording.events.partition_point(|event| event.at < change.at);
+        let mut then =
+            self.recording.events[first..].iter().take_while(|event| event.at == change.at);
         then.any(|event| {
             let mut channels =
-                self.past.channels_from(event.id).iter().take_while(|(id, _)| *id < until);
+                self.recording.channels_from(event.id).iter().take_while(|(id, _)| *id < until);
             change.event.is_none_or(|id| id == event.id)
                 && event.id < until
                 && action(event) == Some(change.action)

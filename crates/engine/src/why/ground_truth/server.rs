@@ -1,7 +1,7 @@
 //! Checks each [`ServerFact`] and [`DiskFact`] against the recorded run.
 
 use super::recording::{action, arrived, is_majority, reported};
-use super::{Checked, Truth};
+use super::{CheckResult, GroundTruth};
 use crate::base::{Endpoint, ServerId, Term};
 use crate::raft::{Message, Position, RequestVote};
 use crate::server::Fact;
@@ -31,38 +31,41 @@ pub const KINDS: &[&str] = &[
     "closed by damage",
 ];
 
-impl Truth<'_> {
-    pub(super) fn server(&self, fact: &ServerFact<'_>) -> Checked {
-        let past = self.past;
+impl GroundTruth<'_> {
+    pub(super) fn server(&self, fact: &ServerFact<'_>) -> CheckResult {
+        let recording = self.recording;
         match *fact {
             ServerFact::Down { server, down, ended } => {
                 let is_end = |ended: &Event| {
                     let is_how = match (&ended.what, down) {
                         (EventKind::Crashed { .. }, Down::Crashed) => true,
-                        (EventKind::Stopped(_, reason), Down::Stopped(told)) => reason == told,
+                        (EventKind::Stopped(_, reason), Down::Stopped(expected)) => {
+                            reason == expected
+                        }
                         _ => false,
                     };
-                    is_how && past.states(server, ended, None).all(|it| !it.is_up())
+                    is_how && recording.states(server, ended, None).all(|it| !it.is_up())
                 };
-                ("down", !past.now(server).is_up() && ended.is_none_or(is_end))
+                ("down", !recording.now(server).is_up() && ended.is_none_or(is_end))
             }
             ServerFact::WentDown { ended, culprit } => self.culprit(ended, culprit),
             ServerFact::Paused { server, since } => {
                 let pause = Action::Pause { server };
-                let last = past.events.iter().rev().find(|event| action(event) == Some(&pause));
+                let last =
+                    recording.events.iter().rev().find(|event| action(event) == Some(&pause));
                 (
                     "paused",
-                    past.now(server).is_paused
+                    recording.now(server).is_paused
                         && since.is_none_or(|(at, _)| last.is_some_and(|it| it.at == at)),
                 )
             }
             ServerFact::Follows { server, seat, leader, term, contact } => {
-                let state = past.now(server);
+                let state = recording.now(server);
                 let is_voter = state.members.as_ref().is_some_and(|it| it.is_voter(server));
-                let (kind, is_so) = self.contact(server, seat, (leader, term), contact);
+                let (kind, is_true) = self.contact(server, seat, (leader, term), contact);
                 (
                     kind,
-                    is_so
+                    is_true
                         && (state.leader, state.term) == (Some(leader), term)
                         && is_voter == (seat == Seat::Voter),
                 )
@@ -70,33 +73,34 @@ impl Truth<'_> {
             ServerFact::LastHeard { server, leader, heard, timeout_in } => {
                 let is_last = arrived(heard)
                     .is_some_and(|(.., it)| self.is_last_heard(server, (leader, it.term()), heard));
-                ("last heard", is_last && (timeout_in.is_none() || past.now(server).runs()))
+                ("last heard", is_last && (timeout_in.is_none() || recording.now(server).runs()))
             }
             ServerFact::Followed { server, leader, term, began } => {
-                let state = past.after(server, began);
+                let state = recording.after(server, began);
                 ("followed", (state.leader, state.term) == (Some(leader), term))
             }
             ServerFact::NoLongerLeads { leader, term } => {
-                ("no longer leads", !past.now(leader).leads(term))
+                ("no longer leads", !recording.now(leader).leads(term))
             }
             ServerFact::InTermSince { server, event, cause } => {
-                let term = past.now(server).term;
+                let term = recording.now(server).term;
                 let is_start = matches!(reported(event, server), Some(Fact::Recovered { .. }))
-                    || past.before(server, event).term < term;
+                    || recording.before(server, event).term < term;
                 let stays =
-                    past.states(server, event, None).all(|it| it.is_up() && it.term == term);
-                let brings = cause.is_none_or(|cause| past.turn(cause) == past.turn(event));
+                    recording.states(server, event, None).all(|it| it.is_up() && it.term == term);
+                let brings =
+                    cause.is_none_or(|cause| recording.turn(cause) == recording.turn(event));
                 ("in term since", is_start && stays && brings)
             }
             ServerFact::Removed { server, members, mined, is_abandoned } => {
-                let committed: Vec<_> = past.memberships.iter().collect();
+                let committed: Vec<_> = recording.memberships.iter().collect();
                 let removal = committed
                     .iter()
                     .rposition(|(_, it)| it.contains(server))
                     .and_then(|last| committed.get(last + 1));
                 let is_block = |event: &Event| {
                     matches!(&event.what, EventKind::Server(_, Fact::Mined { block, .. })
-                        if Some(block.height()) == removal.map(|it| *it.0) && past.commits.contains_key(&block.hash()))
+                        if Some(block.height()) == removal.map(|it| *it.0) && recording.commits.contains_key(&block.hash()))
                 };
                 let is_served = self.world.leaders().any(|it| it.raft().progress(server).is_some());
                 let is_latest = committed.last().is_some_and(|(_, it)| *it == members);
@@ -117,21 +121,21 @@ impl Truth<'_> {
         seat: Seat,
         (leader, term): (ServerId, Term),
         contact: Contact<'_>,
-    ) -> Checked {
+    ) -> CheckResult {
         match contact {
             Contact::Hears(heard) => {
-                let leading = self.past.now(leader);
-                let is_so = self.is_last_heard(id, (leader, term), heard)
+                let leading = self.recording.now(leader);
+                let is_true = self.is_last_heard(id, (leader, term), heard)
                     && self.world.now().since(heard.at) <= self.world.config().election_timeout_max
                     && self
                         .world
                         .channel()
                         .passes(Endpoint::Server(leader), Endpoint::Server(id))
                         .is_ok()
-                    && self.past.now(id).runs()
+                    && self.recording.now(id).runs()
                     && leading.runs()
                     && leading.leads(term);
-                ("hears its leader", is_so)
+                ("hears its leader", is_true)
             }
             Contact::Silent(heard) => {
                 let kind = if seat == Seat::Learner {
@@ -146,14 +150,14 @@ impl Truth<'_> {
     }
 
     fn is_last_heard(&self, id: ServerId, (leader, term): (ServerId, Term), heard: &Event) -> bool {
-        let last = self.past.events.iter().rev().find(|event| {
+        let last = self.recording.events.iter().rev().find(|event| {
             matches!(arrived(event), Some((from, to, it @ (Message::AppendEntries(_) | Message::InstallSnapshot(_))))
                 if (from, to, it.term()) == (leader, id, term))
         });
         last.is_some_and(|last| last.id == heard.id)
     }
 
-    fn culprit(&self, ended: &Event, culprit: Culprit<'_>) -> Checked {
+    fn culprit(&self, ended: &Event, culprit: Culprit<'_>) -> CheckResult {
         let is_cause = |event: &Event| ended.cause == Some(event.id);
         let by_hand = |event: &Event| {
             self.world
@@ -161,8 +165,8 @@ impl Truth<'_> {
                 .iter()
                 .any(|it| it.at == event.at && Some(&it.action) == action(event))
         };
-        let origin = |event: &Event| event.cause.and_then(|id| action(self.past.event(id)));
-        let was_up = ended.what.server().is_some_and(|id| self.past.before(id, ended).is_up());
+        let origin = |event: &Event| event.cause.and_then(|id| action(self.recording.event(id)));
+        let was_up = ended.what.server().is_some_and(|id| self.recording.before(id, ended).is_up());
         match culprit {
             Culprit::Somebody(event) => {
                 ("crashed by somebody", was_up && is_cause(event) && by_hand(event))
@@ -175,21 +179,21 @@ impl Truth<'_> {
                 "crashed by a repair",
                 is_cause(event) && origin(event).and_then(Action::repaired) == ended.what.server(),
             ),
-            Culprit::Action(event, told) => {
-                ("down after an action", is_cause(event) && action(event) == Some(told))
+            Culprit::Action(event, expected) => {
+                ("down after an action", is_cause(event) && action(event) == Some(expected))
             }
             Culprit::Unknown => (
                 "went down",
-                ended.what.server().is_some_and(|id| !self.past.after(id, ended).is_up()),
+                ended.what.server().is_some_and(|id| !self.recording.after(id, ended).is_up()),
             ),
         }
     }
 
-    pub(super) fn disk(&self, fact: &DiskFact<'_>) -> Checked {
-        let abstains = |id: &ServerId| self.past.now(*id).abstains;
+    pub(super) fn disk(&self, fact: &DiskFact<'_>) -> CheckResult {
+        let abstains = |id: &ServerId| self.recording.now(*id).abstains;
         match fact {
             DiskFact::Abstains { server, lost_end, votes } => {
-                let is_short = abstains(server) && self.past.now(*server).last < *lost_end;
+                let is_short = abstains(server) && self.recording.now(*server).last < *lost_end;
                 ("abstains", is_short && self.gets_vote(*server, *lost_end) == *votes)
             }
             DiskFact::Slow { server, sync, usual } => {
@@ -220,7 +224,7 @@ impl Truth<'_> {
                 ("repairing", self.world.repair_stage(*server) == Some(*stage))
             }
             DiskFact::Closed { sound } => {
-                let is_damaged = |id: &ServerId| match self.past.now(*id).is_up() {
+                let is_damaged = |id: &ServerId| match self.recording.now(*id).is_up() {
                     true => abstains(id),
                     false => self.restarted(*id) != (None, false),
                 };
@@ -236,8 +240,8 @@ impl Truth<'_> {
     /// Whether a copy of the server grants its vote, in a later term, to a log that ends at
     /// `last_log`.
     fn gets_vote(&self, id: ServerId, last_log: Position) -> bool {
-        let mut raft = self.world.server(id).expect("it is up").raft().clone();
-        let candidate = ServerId::new(id.number() % 9 + 1).expect("it is from 1 to 9");
+        let mut raft = self.world.server(id).expect("the server is up").raft().clone();
+        let candidate = ServerId::new(id.number() % 9 + 1).expect("the number is from 1 to 9");
         let request =
             RequestVote { term: raft.term().next(), last_log, pre_vote: false, transfer: true };
         raft.step(candidate, Message::RequestVote(request), self.world.local_time(id));
