@@ -109,19 +109,20 @@ const MAX_JOINED: usize = 100;
 const A_CONDITION: &str = "a condition: 'S1 leads', 'a leader', 'no leader', 'Alice answered', \
                            'all answered', 'all agree', 'quiet', 'members S1-S2', 'broken \
                            \"Election Safety\"', 'total 20', 'Alice 6' or the like";
-const A_STANDING: &str = "what the server does: up, down, leads, campaigns, follows S2, term 2, \
-                          voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining or convicted";
+const A_SERVER_STATE: &str = "a server's state: up, down, leads, campaigns, follows S2, term 2, \
+                          voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining or \
+                          convicted";
 const A_CLIENT_FACT: &str = "a balance, 'answered', 'retries', or a request such as #1";
-const A_FATE: &str = "what became of the request: pending, retries, answered, committed, refused \
+const A_REQUEST_STATUS: &str = "a request's status: pending, retries, answered, committed, refused \
                       or balance 6";
 
 /// Parses a condition.
 pub(super) fn condition(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
-    several(cursor, "or", Condition::Any, |cursor| several(cursor, "and", Condition::All, negated))
+    joined(cursor, "or", Condition::Any, |cursor| joined(cursor, "and", Condition::All, negated))
 }
 
 /// Parses one or more conditions separated by `word`.
-fn several(
+fn joined(
     cursor: &mut Cursor<'_>,
     word: &str,
     join: impl Fn(Vec<Condition>) -> Condition,
@@ -163,10 +164,11 @@ fn single(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
         "quiet" => Ok(Condition::Quiet),
         "members" => membership(cursor).map(Condition::Members),
         "broken" => property(cursor).map(Condition::Broken),
-        "total" => Ok(Condition::Total(whole(cursor, "an amount in plain digits")?)),
+        "total" => Ok(Condition::Total(whole_number(cursor, "an amount in plain digits")?)),
         name => {
             if let Ok(server) = name.parse() {
-                return standing(cursor).map(|standing| Condition::Server(server, standing));
+                return server_state(cursor)
+                    .map(|server_state| Condition::Server(server, server_state));
             }
             match name.parse() {
                 Ok(client) => about_client(client, cursor),
@@ -178,7 +180,7 @@ fn single(cursor: &mut Cursor<'_>) -> Result<Condition, ScenarioError> {
 
 fn property(cursor: &mut Cursor<'_>) -> Result<Property, ScenarioError> {
     let at = cursor.at();
-    let name = cursor.quoted("a promise in quotes, such as \"Election Safety\"")?;
+    let name = cursor.quoted("an invariant in quotes, such as \"Election Safety\"")?;
     let named = Property::ALL.into_iter().find(|property| property.name() == name);
     named.ok_or_else(|| {
         let names = Property::ALL.map(Property::name).join(", ");
@@ -199,33 +201,33 @@ fn about_client(client: ClientId, cursor: &mut Cursor<'_>) -> Result<Condition, 
         let fate = fate(cursor)?;
         return Ok(Condition::Request(RequestId { client, seq }, fate));
     }
-    let balance = whole(cursor, A_CLIENT_FACT)?;
+    let balance = whole_number(cursor, A_CLIENT_FACT)?;
     Ok(Condition::Balance(client.account(), balance))
 }
 
 fn fate(cursor: &mut Cursor<'_>) -> Result<Fate, ScenarioError> {
     let start = cursor.clone();
-    match cursor.word(A_FATE)?.text {
+    match cursor.word(A_REQUEST_STATUS)?.text {
         "pending" => Ok(Fate::Pending),
         "retries" => Ok(Fate::Retries),
         "answered" => Ok(Fate::Answered),
         "committed" => Ok(Fate::Committed),
         "refused" => Ok(Fate::Refused),
-        "balance" => Ok(Fate::Balance(whole(cursor, "an amount in plain digits")?)),
-        _ => Err(start.unexpected(A_FATE)),
+        "balance" => Ok(Fate::Balance(whole_number(cursor, "an amount in plain digits")?)),
+        _ => Err(start.unexpected(A_REQUEST_STATUS)),
     }
 }
 
-fn standing(cursor: &mut Cursor<'_>) -> Result<ServerState, ScenarioError> {
+fn server_state(cursor: &mut Cursor<'_>) -> Result<ServerState, ScenarioError> {
     let start = cursor.clone();
-    let height = |cursor: &mut Cursor<'_>| whole(cursor, "a height").map(Index);
-    match cursor.word(A_STANDING)?.text {
+    let height = |cursor: &mut Cursor<'_>| whole_number(cursor, "an index").map(Index);
+    match cursor.word(A_SERVER_STATE)?.text {
         "up" => Ok(ServerState::Up),
         "down" => Ok(ServerState::Down),
         "leads" => Ok(ServerState::Leads),
         "campaigns" => Ok(ServerState::Campaigns),
         "follows" => Ok(ServerState::Follows(cursor.server()?)),
-        "term" => Ok(ServerState::Term(Term(whole(cursor, "a term")?))),
+        "term" => Ok(ServerState::Term(Term(whole_number(cursor, "a term")?))),
         "voted" => Ok(ServerState::Voted(cursor.server()?)),
         "commits" => height(cursor).map(ServerState::Commits),
         "has" => height(cursor).map(ServerState::Has),
@@ -234,11 +236,11 @@ fn standing(cursor: &mut Cursor<'_>) -> Result<ServerState, ScenarioError> {
         "dropped" => height(cursor).map(ServerState::Dropped),
         "mining" => Ok(ServerState::Mining),
         "convicted" => Ok(ServerState::Convicted),
-        _ => Err(start.unexpected(A_STANDING)),
+        _ => Err(start.unexpected(A_SERVER_STATE)),
     }
 }
 
-fn whole(cursor: &mut Cursor<'_>, expected: &str) -> Result<u64, ScenarioError> {
+fn whole_number(cursor: &mut Cursor<'_>, expected: &str) -> Result<u64, ScenarioError> {
     let value = cursor.peek().and_then(|word| number(word.text));
     let value = value.ok_or_else(|| cursor.unexpected(expected))?;
     cursor.word(expected)?;
@@ -263,7 +265,7 @@ impl fmt::Display for Condition {
             Self::Request(id, fate) => write!(f, "{id} {fate}"),
             Self::Members(membership) => write!(f, "members {membership}"),
             Self::Broken(property) => write!(f, "broken \"{property}\""),
-            Self::Server(server, standing) => write!(f, "{server} {standing}"),
+            Self::Server(server, server_state) => write!(f, "{server} {server_state}"),
         }
     }
 }

@@ -70,7 +70,7 @@ pub(super) fn forbidden(cursor: &mut Cursor<'_>) -> Result<Forbidden, ScenarioEr
     let mut at_most = 0;
     if cursor.take("more") {
         cursor.require("than")?;
-        let expected = "how often it may be done, in plain digits";
+        let expected = "the number of times allowed, in plain digits";
         let most = cursor.peek().and_then(|word| usize::try_from(number(word.text)?).ok());
         at_most = most.ok_or_else(|| cursor.unexpected(expected))?;
         cursor.word(expected)?;
@@ -156,11 +156,11 @@ impl Attempt {
     }
 
     /// Updates the attempt. Call this after every step of the world.
-    pub fn look(&mut self, world: &World, past: &Past) {
+    pub fn update(&mut self, world: &World, past: &Past) {
         if self.outcome != Outcome::Open {
             return;
         }
-        if let Some(why) = self.transgression(world) {
+        if let Some(why) = self.check_new_actions(world) {
             self.outcome = Outcome::Failed(why);
             return;
         }
@@ -186,7 +186,7 @@ impl Attempt {
     }
 
     /// Checks the actions since the last call, and describes the first that is not allowed.
-    fn transgression(&mut self, world: &World) -> Option<String> {
+    fn check_new_actions(&mut self, world: &World) -> Option<String> {
         let seen = std::mem::replace(&mut self.seen, world.actions().len());
         self.count(world.actions().get(seen..).unwrap_or_default())
     }

@@ -4,6 +4,7 @@
 use super::library::{Chapter, Entry};
 use super::{Scenario, Statement};
 use crate::base::Hash;
+use crate::legacy;
 
 /// The number of hexadecimal digits in a fingerprint.
 const FINGERPRINT_DIGITS: usize = 16;
@@ -12,13 +13,13 @@ const FINGERPRINT_DIGITS: usize = 16;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum Difference {
-    #[error("its cluster has other settings")]
+    #[error("its cluster has different settings")]
     Settings,
-    #[error("it starts from another situation")]
+    #[error("it starts from a different state")]
     Start,
-    #[error("it has another goal or time limit")]
+    #[error("it has a different goal or time limit")]
     Goal,
-    #[error("it forbids other actions")]
+    #[error("it forbids different actions")]
     Forbidden,
 }
 
@@ -27,7 +28,12 @@ impl Scenario {
     /// earlier release.
     pub fn namesake(&self) -> Option<&'static Entry> {
         let title = self.title().unwrap_or_default().trim();
-        let fits = |it: &&Entry| it.title.eq_ignore_ascii_case(title) || it.summary == self.claim;
+        let released = legacy::scenario::challenge_with_former_claim(&self.claim);
+        let fits = |it: &&Entry| {
+            it.title.eq_ignore_ascii_case(title)
+                || it.summary == self.claim
+                || Some(it.name) == released
+        };
         Chapter::Challenges.lessons().find(fits)
     }
 

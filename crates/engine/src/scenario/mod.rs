@@ -12,11 +12,16 @@
 //! Every failure is a [`ScenarioError`] with a line and column. Nothing here reads a file.
 
 mod condition;
+mod error;
+mod evaluate;
+mod export;
 mod fallback;
 mod goal;
-mod holds;
 mod identity;
-mod lesson;
+mod lesson_builder;
+mod lesson_statement;
+#[cfg(test)]
+mod lesson_tests;
 pub mod library;
 mod obstacle;
 mod opening;
@@ -33,18 +38,15 @@ mod runner;
 mod script;
 mod seek;
 mod statement;
-mod story;
-#[cfg(test)]
-mod story_tests;
 mod submission;
 #[cfg(test)]
 mod tests;
-mod text;
 mod transcript;
 mod view;
 
 pub use crate::action::{TextError as ScenarioError, parse_action};
 pub use condition::{Condition, Fate, ServerState};
+pub use export::to_text;
 pub use goal::{Attempt, Forbidden, Goal, Outcome};
 pub use identity::Difference;
 pub use opening::Opening;
@@ -58,10 +60,6 @@ pub use script::{Block, Scenario};
 pub use seek::Seek;
 pub use statement::{LONGEST_RUN, PATIENCE, Statement};
 pub use submission::{Grade, Grading, Submission, SubmissionError};
-pub use text::to_text;
 pub use view::View;
-
-pub use playback::{Playback as Told, prepare as tell, prepare_within as tell_within};
-pub use preparation::Preparation as Telling;
 
 pub use crate::legacy::scenario::*;

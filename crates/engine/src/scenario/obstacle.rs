@@ -41,7 +41,7 @@ impl Condition {
             Self::Leader | Self::Server(_, ServerState::Leads) => leaders(world, "Only "),
             Self::Server(server, ServerState::Dropped(_)) => not_dropped(world, past, *server),
             Self::Request(id, _) => answer(world, *id),
-            Self::Broken(property) => unbroken(*property),
+            Self::Broken(property) => not_violated(*property),
             _ => format!("'{self}' does not hold."),
         }
     }
@@ -55,7 +55,7 @@ fn leaders(world: &World, only: &str) -> String {
         }
         [] => "Nobody leads.".to_owned(),
         [one] => format!("{only}{one} leads."),
-        several => format!("{} lead.", several.join(" and ")),
+        joined => format!("{} lead.", joined.join(" and ")),
     }
 }
 
@@ -76,10 +76,12 @@ fn not_dropped(world: &World, past: &Past, id: ServerId) -> String {
                 true => "A client is still waiting.",
                 false => "A payment makes it write a new one.",
             };
-            format!("{id} leads, but all its blocks are final. {next}")
+            format!("{id} leads, but all its blocks are committed. {next}")
         }
         _ if last == commit => {
-            format!("{id} has no block to drop: all are final. Only a leader writes new blocks.")
+            format!(
+                "{id} has no block to drop: all are committed. Only a leader writes new blocks."
+            )
         }
         Some(leader) if leader.id() != id && leader.base() <= last => {
             let other = leader.id();
@@ -88,7 +90,8 @@ fn not_dropped(world: &World, past: &Past, id: ServerId) -> String {
                     format!("The leader {other} has {id}'s block {last} too, so {id} keeps it.")
                 }
                 false => format!(
-                    "The leader {other} lacks {id}'s block {last}. {id} drops it only once it hears \
+                    "The leader {other} lacks {id}'s block {last}. {id} drops it only once it \
+                     hears \
                      from {other}."
                 ),
             }
@@ -103,11 +106,13 @@ fn not_dropped(world: &World, past: &Past, id: ServerId) -> String {
     }
 }
 
-fn unbroken(property: Property) -> String {
+fn not_violated(property: Property) -> String {
     match property {
         Property::ElectionSafety => "No term has had two leaders.".to_owned(),
         Property::Linearizability => "No client has been given an outdated answer.".to_owned(),
-        Property::AcknowledgedStays => "No payment has vanished after it was confirmed.".to_owned(),
+        Property::AcknowledgedStays => {
+            "No payment has vanished after it was acknowledged.".to_owned()
+        }
         _ => format!("This still holds: {}", property.meaning()),
     }
 }
@@ -119,7 +124,7 @@ fn cause_of_wait(world: &World) -> String {
         None => leaders(world, ""),
         Some(leader) if view.can_commit(leader) => format!("{leader} leads and has a majority."),
         Some(leader) if !view.is_running(leader) => format!("The leader {leader} is paused."),
-        Some(leader) => format!("The leader {leader} has no majority behind it."),
+        Some(leader) => format!("The leader {leader} can't reach a majority."),
     }
 }
 

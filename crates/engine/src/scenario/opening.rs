@@ -21,11 +21,13 @@ pub struct Opening {
 const SETTINGS: &str = "servers=, clients=, seed=, leader=, an account's opening balance such as \
                         Alice=10, balance=, history=, difficulty=, attempts=, block=, mempool=, \
                         delay=, loss=, duplication=, corruption=, election=, heartbeat=, \
-                        timeout=, sync=, quota=, spares=, compact=, revision=, identity=, off= or on=";
+                        timeout=, sync=, quota=, spares=, compact=, revision=, identity=, off= or \
+                        on=";
 
 /// The settings that an exported run always lists. Together they identify an export, since nobody
 /// writes all of them by hand.
-const EXPORTED: &str = "servers spares clients seed balance difficulty attempts block mempool compact \
+const EXPORTED_SETTINGS: &str = "servers spares clients seed balance difficulty attempts block \
+    mempool compact \
                         election heartbeat timeout sync";
 const A_NUMBER: &str = "a whole number";
 
@@ -50,11 +52,11 @@ pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError>
         if !written.insert(setting.key.to_ascii_lowercase()) {
             return Err(setting.error(cursor, format!("'{}=' is written twice", setting.key)));
         }
-        take_over(&mut opening, &setting, cursor)?;
+        apply_setting(&mut opening, &setting, cursor)?;
     }
     let config = &mut opening.config;
     let is_written = |key: &str| written.contains(&key.to_owned());
-    if EXPORTED.split(' ').all(is_written) && !is_written("revision") {
+    if EXPORTED_SETTINGS.split(' ').all(is_written) && !is_written("revision") {
         config.rules.revision = Revision::UNSTATED;
     }
     let named = config.opening_exceptions.keys().map(|account| account.number()).max();
@@ -71,7 +73,7 @@ pub(super) fn opening(cursor: &mut Cursor<'_>) -> Result<Opening, ScenarioError>
     Ok(opening)
 }
 
-fn take_over(
+fn apply_setting(
     opening: &mut Opening,
     setting: &Setting<'_>,
     cursor: &Cursor<'_>,

@@ -17,27 +17,27 @@ enum Part {
     /// Before the first `cluster`, where only the title may appear.
     Head,
     /// Directly after a `cluster`.
-    Opened,
+    AfterCluster,
     /// Actions and waits before the first step.
-    Before,
+    Setup,
     /// Directly after a `step`, where its spotlight, caption and expectations appear.
-    Begun,
+    StepHeader,
     /// Inside a question.
-    Asked(Asked),
+    Question(OpenQuestion),
     /// Actions and waits in a step.
-    Deeds,
+    StepBody,
     /// Actions and waits after `later`.
     Later,
     /// After `know`, which ends the lesson.
-    Told,
+    Concluded,
     /// After the `goal` on this line, where its hints and restrictions appear.
-    Set(usize),
+    Goal(usize),
     /// After `solution`.
-    Solved,
+    Solution,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Asked {
+struct OpenQuestion {
     line: usize,
     /// The number of answers so far.
     answers: usize,
@@ -51,26 +51,26 @@ pub(super) fn check(
     shows: &[usize],
 ) -> Result<(), ScenarioError> {
     let error =
-        |line, message: &str| ScenarioError { line, column: 1, message: message.to_owned() };
+        |line, error: OrderError| ScenarioError { line, column: 1, message: error.to_string() };
     let mut lines: Vec<_> = statements.iter().map(|(line, it)| (*line, Some(*it))).collect();
     lines.extend(shows.iter().map(|line| (*line, None)));
     shared_sort::sort_by_key(&mut lines, |(line, _)| *line);
     let (mut part, mut clusters, mut has_view) = (Part::Head, Vec::new(), false);
     for (position, (line, statement)) in lines.into_iter().enumerate() {
         let Some(statement) = statement else {
-            if part != Part::Begun {
-                return Err(error(line, "'show' stands directly below 'step'"));
+            if part != Part::StepHeader {
+                return Err(error(line, OrderError::NotDirectlyAfter("show", "step")));
             }
             if std::mem::replace(&mut has_view, true) {
-                return Err(error(line, "a step shows one view"));
+                return Err(error(line, OrderError::SecondView));
             }
             continue;
         };
-        part = next(part, position > 0, line, statement).map_err(|why| error(line, &why))?;
+        part = next(part, position > 0, line, statement).map_err(|why| error(line, why))?;
         match statement {
             Statement::Step(_) => has_view = false,
             Statement::Cluster(_) if clusters.len() == MAX_RUNS => {
-                return Err(error(line, &format!("a lesson has at most {MAX_RUNS} runs")));
+                return Err(error(line, OrderError::TooManyRuns));
             }
             Statement::Cluster(_) => clusters.push(line),
             _ => {}
@@ -78,83 +78,127 @@ pub(super) fn check(
     }
     let last = statements.last().map_or(1, |(line, _)| *line);
     match part {
-        Part::Opened | Part::Before if clusters.len() > 1 => {
-            Err(error(clusters[clusters.len() - 1], "this run has no step, so nobody would see it"))
+        Part::AfterCluster | Part::Setup if clusters.len() > 1 => {
+            Err(error(clusters[clusters.len() - 1], OrderError::RunWithoutStep))
         }
-        Part::Head => Err(error(last, "there is no cluster, such as 'cluster servers=3'")),
-        Part::Asked(asked) if asked.answers < 2 => Err(error(asked.line, FEW_ANSWERS)),
-        Part::Set(line) => Err(error(line, NO_SOLUTION)),
+        Part::Head => Err(error(last, OrderError::NoCluster)),
+        Part::Question(asked) if asked.answers < 2 => {
+            Err(error(asked.line, OrderError::TooFewAnswers))
+        }
+        Part::Goal(line) => Err(error(line, OrderError::NoSolution)),
         _ => Ok(()),
     }
 }
 
-const FEW_ANSWERS: &str =
-    "a question has two answers at least, such as 'answer \"S2\" if S2 leads'";
-const NO_SOLUTION: &str = "a goal needs its solution: a line 'solution', and below it what reaches \
-                           the goal";
+/// The reason why a statement cannot appear where it does.
+#[derive(Clone, Copy, Debug, thiserror::Error)]
+enum OrderError {
+    /// The first keyword is not directly below the second.
+    #[error("'{0}' must come directly after '{1}'")]
+    NotDirectlyAfter(&'static str, &'static str),
+    /// The same, for a keyword that may not be repeated there.
+    #[error("'{0}' must come once, directly after '{1}'")]
+    NotOnceAfter(&'static str, &'static str),
+    #[error("'title' must come once, before 'cluster'")]
+    MisplacedTitle,
+    #[error("there is no cluster, such as 'cluster servers=3'")]
+    NoCluster,
+    #[error(
+        "the first statement sets up the cluster, such as \
+         'cluster servers=3 leader=S1 Alice=10 Bob=0'"
+    )]
+    BeforeCluster,
+    #[error(
+        "another 'cluster' begins another run of a lesson: it must come after a step, and before \
+         'know' or 'goal'"
+    )]
+    MisplacedCluster,
+    #[error("a lesson has at most {MAX_RUNS} runs")]
+    TooManyRuns,
+    #[error("this run has no step, so nobody would see it")]
+    RunWithoutStep,
+    #[error("a step shows one view")]
+    SecondView,
+    #[error("a question has at least two answers, such as 'answer \"S2\" if S2 leads'")]
+    TooFewAnswers,
+    #[error("a question has at most {MAX_ANSWERS} answers")]
+    TooManyAnswers,
+    #[error("'later' must come once in a step, after the part that the reader watches")]
+    MisplacedLater,
+    #[error("'know' must come after the last step")]
+    MisplacedKnow,
+    #[error("'know' ends a lesson; only 'check' may follow")]
+    AfterKnow,
+    #[error("a goal needs its solution: a line 'solution', followed by statements that reach it")]
+    NoSolution,
+    #[error("the goal is the last part of a scenario")]
+    AfterGoal,
+}
 
-fn next(part: Part, titled: bool, line: usize, statement: &Statement) -> Result<Part, String> {
+/// Returns the state after a statement, or why the statement cannot come next.
+fn next(
+    part: Part,
+    has_title: bool,
+    line: usize,
+    statement: &Statement,
+) -> Result<Part, OrderError> {
+    use OrderError::*;
     use Statement::*;
-    let no = |message: &str| Err(message.to_owned());
-    if let Part::Asked(asked) = part {
+    if let Part::Question(asked) = part {
         match statement {
             Answer { .. } if asked.answers == MAX_ANSWERS => {
-                return Err(format!("a question has at most {MAX_ANSWERS} answers"));
+                return Err(TooManyAnswers);
             }
             Answer { .. } => {
                 let answers = asked.answers + 1;
-                return Ok(Part::Asked(Asked { answers, is_explained: false, ..asked }));
+                return Ok(Part::Question(OpenQuestion { answers, is_explained: false, ..asked }));
             }
             Because(_) if asked.answers > 0 && !asked.is_explained => {
-                return Ok(Part::Asked(Asked { is_explained: true, ..asked }));
+                return Ok(Part::Question(OpenQuestion { is_explained: true, ..asked }));
             }
-            _ if asked.answers < 2 => return no(FEW_ANSWERS),
+            _ if asked.answers < 2 => return Err(TooFewAnswers),
             _ => {}
         }
     }
     match (part, statement) {
-        (Part::Head, Title(_)) if !titled => Ok(Part::Head),
-        (_, Title(_)) => no("the title stands once, above the cluster"),
-        (Part::Head, Cluster(_)) => Ok(Part::Opened),
-        (Part::Head, _) => no("the first statement sets up the cluster, such as \
-                               'cluster servers=3 leader=S1 Alice=10 Bob=0'"),
-        (Part::Begun | Part::Asked(_) | Part::Deeds | Part::Later, Cluster(_)) => Ok(Part::Opened),
-        (_, Cluster(_)) => {
-            no("another 'cluster' begins another run of a lesson: it stands after a \
-                               step, and before 'know' or 'goal'")
+        (Part::Head, Title(_)) if !has_title => Ok(Part::Head),
+        (_, Title(_)) => Err(MisplacedTitle),
+        (Part::Head, Cluster(_)) => Ok(Part::AfterCluster),
+        (Part::Head, _) => Err(BeforeCluster),
+        (Part::StepHeader | Part::Question(_) | Part::StepBody | Part::Later, Cluster(_)) => {
+            Ok(Part::AfterCluster)
         }
-        (Part::Opened, Seek(_)) => Ok(Part::Before),
-        (_, Seek(_)) => no("seeds are sought once, directly below the cluster"),
-        (Part::Begun, Spotlight(_) | Caption(_) | Expect(_)) => Ok(Part::Begun),
-        (_, Spotlight(_)) => no("what is lit stands directly below 'step'"),
-        (_, Caption(_)) => no("a caption stands directly below 'step'"),
-        (Part::Begun, Predict(_)) => {
-            Ok(Part::Asked(Asked { line, answers: 0, is_explained: false }))
+        (_, Cluster(_)) => Err(MisplacedCluster),
+        (Part::AfterCluster, Seek(_)) => Ok(Part::Setup),
+        (_, Seek(_)) => Err(NotOnceAfter("seek", "cluster")),
+        (Part::StepHeader, Spotlight(_) | Caption(_) | Expect(_)) => Ok(Part::StepHeader),
+        (_, Spotlight(_)) => Err(NotDirectlyAfter("spotlight", "step")),
+        (_, Caption(_)) => Err(NotDirectlyAfter("caption", "step")),
+        (Part::StepHeader, Predict(_)) => {
+            Ok(Part::Question(OpenQuestion { line, answers: 0, is_explained: false }))
         }
-        (_, Predict(_)) => no("a question stands once in a step, directly below 'step'"),
-        (_, Answer { .. }) => no("an answer stands below its question: 'predict', then answers"),
-        (_, Because(_)) => no("a reason stands once, directly below its answer"),
-        (Part::Set(set), Forbid(_) | Hint(_) | Success(_)) => Ok(Part::Set(set)),
-        (_, Forbid(_)) => no("what is forbidden stands directly below its goal"),
-        (_, Hint(_)) => no("a hint stands directly below its goal"),
-        (_, Success(_)) => no("why a solution works stands directly below the goal"),
-        (Part::Set(_), Solution) => Ok(Part::Solved),
-        (_, Solution) => no("a solution stands below its goal"),
-        (Part::Set(_), _) => no(NO_SOLUTION),
-        (Part::Solved, Step(_) | Goal(_)) => no("the goal is the last part of a scenario"),
-        (Part::Told, Check | Expect(_) | Why(_)) => Ok(Part::Told),
-        (Part::Told, _) => no("a lesson ends with what the reader knows; only 'check' may follow"),
-        (Part::Opened | Part::Before | Part::Solved, Know(_)) => {
-            no("what the reader knows stands below the last step")
-        }
-        (_, Know(_)) => Ok(Part::Told),
-        (Part::Begun | Part::Deeds, Later) => Ok(Part::Later),
-        (_, Later) => no("'later' stands once in a step, below what the reader watches"),
-        (Part::Solved, _) => Ok(Part::Solved),
-        (_, Goal(_)) => Ok(Part::Set(line)),
-        (_, Step(_)) => Ok(Part::Begun),
-        (Part::Opened | Part::Before, _) => Ok(Part::Before),
+        (_, Predict(_)) => Err(NotOnceAfter("predict", "step")),
+        (_, Answer { .. }) => Err(NotDirectlyAfter("answer", "predict")),
+        (_, Because(_)) => Err(NotOnceAfter("because", "answer")),
+        (Part::Goal(set), Forbid(_) | Hint(_) | Success(_)) => Ok(Part::Goal(set)),
+        (_, Forbid(_)) => Err(NotDirectlyAfter("forbid", "goal")),
+        (_, Hint(_)) => Err(NotDirectlyAfter("hint", "goal")),
+        (_, Success(_)) => Err(NotDirectlyAfter("success", "goal")),
+        (Part::Goal(_), Solution) => Ok(Part::Solution),
+        (_, Solution) => Err(NotDirectlyAfter("solution", "goal")),
+        (Part::Goal(_), _) => Err(NoSolution),
+        (Part::Solution, Step(_) | Goal(_)) => Err(AfterGoal),
+        (Part::Concluded, Check | Expect(_) | Why(_)) => Ok(Part::Concluded),
+        (Part::Concluded, _) => Err(AfterKnow),
+        (Part::AfterCluster | Part::Setup | Part::Solution, Know(_)) => Err(MisplacedKnow),
+        (_, Know(_)) => Ok(Part::Concluded),
+        (Part::StepHeader | Part::StepBody, Later) => Ok(Part::Later),
+        (_, Later) => Err(MisplacedLater),
+        (Part::Solution, _) => Ok(Part::Solution),
+        (_, Goal(_)) => Ok(Part::Goal(line)),
+        (_, Step(_)) => Ok(Part::StepHeader),
+        (Part::AfterCluster | Part::Setup, _) => Ok(Part::Setup),
         (Part::Later, _) => Ok(Part::Later),
-        (_, _) => Ok(Part::Deeds),
+        (_, _) => Ok(Part::StepBody),
     }
 }

@@ -25,13 +25,14 @@ pub struct Past {
 
 impl Past {
     /// Processes the events since the last call. Call this before the trace discards them.
-    pub fn look(&mut self, simulation: &Simulation) {
+    pub fn update(&mut self, simulation: &Simulation) {
         simulation.trace().after(self.last_event).for_each(|event| self.observe(event));
         self.last_event = simulation.trace().last_id();
         self.broken.extend(simulation.checkers().violations().map(|violation| violation.property));
-        let trial = simulation.checkers().trial();
-        self.convicted
-            .extend(trial.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie.liar));
+        let accountability = simulation.checkers().trial();
+        self.convicted.extend(
+            accountability.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie.liar),
+        );
     }
 
     fn observe(&mut self, event: &Event) {

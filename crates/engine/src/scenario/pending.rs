@@ -2,6 +2,7 @@
 //! the page stays responsive. The slice size does not affect the result.
 
 use super::condition::Condition;
+use super::error::PlayError;
 use super::opening::Opening;
 use super::runner::Player;
 use super::seek::Seek;
@@ -57,14 +58,14 @@ impl PendingStep {
 
 impl Player {
     /// Executes the rest of the current statement.
-    pub(super) fn finish_pending(&mut self) -> Result<(), String> {
-        let done = self.go_on(&mut u64::MAX.clone())?;
-        assert!(done, "nothing takes more steps than there are numbers");
+    pub(super) fn finish_pending(&mut self) -> Result<(), PlayError> {
+        let done = self.resume(&mut u64::MAX.clone())?;
+        assert!(done, "no statement takes u64::MAX steps");
         Ok(())
     }
 
     /// Continues the current statement within a budget of steps. Returns whether it is done.
-    pub(super) fn go_on(&mut self, steps: &mut u64) -> Result<bool, String> {
+    pub(super) fn resume(&mut self, steps: &mut u64) -> Result<bool, PlayError> {
         self.pending = match self.pending.take() {
             None => None,
             Some(PendingStep::Run { limit, until }) => self.run(limit, until, steps)?,
@@ -97,13 +98,13 @@ impl Player {
         limit: Time,
         until: Option<(Condition, Span)>,
         steps: &mut u64,
-    ) -> Result<Option<PendingStep>, String> {
-        let is_so = |player: &Self| until.as_ref().is_some_and(|(it, _)| player.holds(it));
-        match (self.pass(limit, is_so, steps)?, until) {
+    ) -> Result<Option<PendingStep>, PlayError> {
+        let is_met = |player: &Self| until.as_ref().is_some_and(|(it, _)| player.holds(it));
+        match (self.advance_until(limit, is_met, steps)?, until) {
             (None, until) => Ok(Some(PendingStep::Run { limit, until })),
             (Some(false), Some((condition, within))) => {
-                let instead = condition.instead(self.simulation.world());
-                Err(format!("'{condition}' is not so within {within}{instead}"))
+                let actual = condition.instead(self.simulation.world());
+                Err(PlayError::TimedOut { condition, within, actual })
             }
             (Some(_), _) => Ok(None),
         }
@@ -115,19 +116,19 @@ impl Player {
         all: u64,
         made: u64,
         steps: &mut u64,
-    ) -> Result<Option<PendingStep>, String> {
+    ) -> Result<Option<PendingStep>, PlayError> {
         for made in made..all {
             if *steps == 0 {
                 return Ok(Some(PendingStep::RunSteps { limit, span, steps: all, made }));
             }
             *steps -= 1;
             if !self.simulation.step_by(limit) {
-                return Err(format!("only {made} things happen within {span}, not {all}"));
+                return Err(PlayError::TooFewSteps { made, expected: all, span });
             }
             self.observe_events()?;
         }
         if self.simulation.next_due().is_some_and(|due| due < limit) {
-            return Err(format!("more than {all} things happen within {span}"));
+            return Err(PlayError::TooManySteps { expected: all, span });
         }
         self.set_clock(limit);
         Ok(None)
@@ -139,13 +140,13 @@ impl Player {
         begun: Time,
         mut limit: Option<Time>,
         steps: &mut u64,
-    ) -> Result<Option<PendingStep>, String> {
+    ) -> Result<Option<PendingStep>, PlayError> {
         loop {
             let now = self.simulation.world().now();
             let until = match limit {
                 Some(limit) => limit,
                 None if now.since(begun) >= PATIENCE => {
-                    return Err(format!("{leader} does not lead within {PATIENCE}"));
+                    return Err(PlayError::NotElected { leader, within: PATIENCE });
                 }
                 None => {
                     if !self.is_led_by(leader) {
@@ -154,7 +155,7 @@ impl Player {
                     now + self.simulation.world().config().election_timeout_max
                 }
             };
-            match self.pass(until, |player| player.is_ready(leader), steps)? {
+            match self.advance_until(until, |player| player.is_ready(leader), steps)? {
                 None => return Ok(Some(PendingStep::Elect { leader, begun, limit: Some(until) })),
                 Some(true) => {
                     self.lesson.open(&self.simulation);
@@ -187,20 +188,18 @@ impl Player {
         &mut self,
         mut search: Box<Search>,
         steps: &mut u64,
-    ) -> Result<Option<PendingStep>, String> {
+    ) -> Result<Option<PendingStep>, PlayError> {
         loop {
             if search.trial.is_none() {
                 if search.next > search.seek.last {
-                    let Seek { first, last, condition, within } = &search.seek;
-                    return Err(format!(
-                        "with no seed from {first} to {last} is '{condition}' so within {within}"
-                    ));
+                    let Seek { first, last, condition, within } = search.seek;
+                    return Err(PlayError::NoSeed { first, last, condition, within });
                 }
                 let opening = Opening { seed: search.next, ..self.opening.clone() };
                 search.trial = Some(Trial { player: Self::set_up(&opening)?, ready: None });
                 *steps = steps.saturating_sub(STEPS_TO_SET_UP);
             }
-            let trial = search.trial.as_mut().expect("it has just begun");
+            let trial = search.trial.as_mut().expect("a trial was just started");
             let Some(found) = self.attempt(trial, &search.seek, steps)? else {
                 return Ok(Some(PendingStep::Seek(search)));
             };
@@ -222,27 +221,27 @@ impl Player {
         trial: &mut Trial,
         seek: &Seek,
         steps: &mut u64,
-    ) -> Result<Option<bool>, String> {
+    ) -> Result<Option<bool>, PlayError> {
         let Trial { player, ready } = trial;
         if ready.is_none() {
-            if !player.go_on(steps)? {
+            if !player.resume(steps)? {
                 return Ok(None);
             }
             player.steps_left = self.steps_left;
             *ready = Some((player.clone(), player.simulation.world().now() + seek.within));
         }
         let end = ready.as_ref().map_or(Time::ZERO, |(_, end)| *end);
-        player.pass(end, |player| player.holds(&seek.condition), steps)
+        player.advance_until(end, |player| player.holds(&seek.condition), steps)
     }
 
     /// Runs until `done` holds or `limit` is reached. Returns whether `done` held, or `None` if the
     /// steps ran out.
-    fn pass(
+    fn advance_until(
         &mut self,
         limit: Time,
         done: impl Fn(&Self) -> bool,
         steps: &mut u64,
-    ) -> Result<Option<bool>, String> {
+    ) -> Result<Option<bool>, PlayError> {
         loop {
             if done(self) {
                 return Ok(Some(true));

@@ -14,14 +14,14 @@ pub struct Preparation {
     finished: Vec<Player>,
     player: Option<Player>,
     /// The remaining statements, each with its line.
-    to_come: VecDeque<(usize, Statement)>,
+    remaining: VecDeque<(usize, Statement)>,
     /// The line of the statement being executed.
     line: usize,
     /// The step limit that has yet to be handed to the player.
     limit: Option<u64>,
     /// The maximum duration of all statements, and (`started_time`) of those started so far.
-    whole: Span,
-    gone: Span,
+    total_time: Span,
+    started_time: Span,
     max_steps: u64,
     /// The progress reached by earlier attempts, so that reported progress never decreases.
     min_progress: f64,
@@ -41,20 +41,23 @@ struct Failure {
 impl Preparation {
     /// Prepares to play a scenario in at most this many simulation steps.
     pub fn new(scenario: Scenario, steps: u64) -> Self {
-        let to_come: VecDeque<(usize, Statement)> =
+        let remaining: VecDeque<(usize, Statement)> =
             scenario.statements().map(|(line, it)| (line, it.clone())).collect();
         Self {
             finished: Vec::new(),
             player: None,
             line: 1,
             limit: Some(steps),
-            whole: to_come.iter().map(|(_, it)| longest(it)).fold(Span::ZERO, |sum, it| sum + it),
-            gone: Span::ZERO,
+            total_time: remaining
+                .iter()
+                .map(|(_, it)| max_duration(it))
+                .fold(Span::ZERO, |sum, it| sum + it),
+            started_time: Span::ZERO,
             max_steps: steps,
             min_progress: 0.0,
             first_failure: None,
             may_fall_back: true,
-            to_come,
+            remaining,
             scenario,
         }
     }
@@ -102,7 +105,8 @@ impl Preparation {
         let line = self.first_failure.as_ref()?.error.line;
         let revision = self.scenario.opening().config.rules.revision;
         Some(format!(
-            "This scenario plays on an older engine, revision {revision}. On the current one, line {line} fails."
+            "This scenario plays on an older engine, revision {revision}. On the current one, \
+             line {line} fails."
         ))
     }
 
@@ -120,15 +124,15 @@ impl Preparation {
     fn advance_attempt(&mut self, mut steps: u64) -> Result<bool, ScenarioError> {
         loop {
             if let Some(player) = &mut self.player {
-                if !player.go_on(&mut steps).map_err(at(self.line))? {
+                if !player.resume(&mut steps).map_err(at(self.line))? {
                     return Ok(false);
                 }
                 if let Some(limit) = self.limit.take() {
                     player.limit(limit);
                 }
             }
-            let Some((line, statement)) = self.to_come.pop_front() else { break };
-            (self.line, self.gone) = (line, self.gone + longest(&statement));
+            let Some((line, statement)) = self.remaining.pop_front() else { break };
+            (self.line, self.started_time) = (line, self.started_time + max_duration(&statement));
             if let (Some(player), Statement::Cluster(_)) = (&mut self.player, &statement) {
                 player.finish()?;
                 self.limit = Some(player.steps_left);
@@ -143,19 +147,15 @@ impl Preparation {
 
     /// Estimates the fraction that has been played, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        let gone = self.gone - self.player.as_ref().map_or(Span::ZERO, Player::time_left);
-        (gone.as_ms() / self.whole.as_ms().max(1.0)).max(self.min_progress)
-    }
-
-    /// The earlier name of [`Self::into_playback`].
-    pub fn into_told(self) -> Playback {
-        self.into_playback()
+        let started_time =
+            self.started_time - self.player.as_ref().map_or(Span::ZERO, Player::time_left);
+        (started_time.as_ms() / self.total_time.as_ms().max(1.0)).max(self.min_progress)
     }
 
     /// Returns the first run. Call this after the scenario has finished.
     pub fn into_playback(self) -> Playback {
         let first = self.finished.into_iter().chain(self.player).next();
-        first.expect("a scenario that was read sets up a cluster").into_playback(&self.scenario)
+        first.expect("a parsed scenario sets up a cluster").into_playback(&self.scenario)
     }
 
     /// Returns all runs. Call this after the scenario has finished.
@@ -167,7 +167,7 @@ impl Preparation {
 }
 
 /// Returns the maximum simulated time that a statement can take.
-fn longest(statement: &Statement) -> Span {
+fn max_duration(statement: &Statement) -> Span {
     match statement {
         Statement::Run(span) | Statement::RunSteps { span, .. } => *span,
         Statement::RunUntil { within, .. } => *within,

@@ -33,7 +33,7 @@ pub fn prepare_lesson(scenario: &Scenario) -> Result<PreparedLesson, ScenarioErr
 
 impl PreparedLesson {
     pub(super) fn new(runs: Vec<Playback>, views: Vec<Option<View>>) -> Self {
-        assert!(!runs.is_empty(), "a scenario that was parsed sets up a cluster");
+        assert!(!runs.is_empty(), "a parsed scenario sets up a cluster");
         Self { runs, views }
     }
 

@@ -32,7 +32,7 @@ fn parsed(lines: &str) -> Result<Scenario, ScenarioError> {
 }
 
 #[test]
-fn steps_are_numbered_across_runs_and_answered_in_their_own() {
+fn steps_are_numbered_across_runs_and_evaluated_in_their_own_run() {
     let lesson = prepare_lesson(&parsed(TWO_RUNS).unwrap()).unwrap();
     let right = |it: LessonStep<'_>| it.step.question.as_ref().map(|question| question.right);
     let steps: Vec<_> = lesson.steps().map(|it| (it.run, it.view, right(it))).collect();
@@ -64,7 +64,7 @@ fn prepare_returns_the_first_run_and_play_ends_in_the_last() {
 }
 
 #[test]
-fn the_claim_is_no_title_for_a_lesson_that_asks() {
+fn a_lesson_with_questions_does_not_use_its_claim_as_title() {
     let title = |lines: &str| prepare_lesson(&parsed(lines).unwrap()).unwrap().title().to_owned();
     assert_eq!(title(TWO_RUNS), "Untitled lesson");
     assert_eq!(title(&format!("title \"Twice\"\n{TWO_RUNS}")), "Twice");
@@ -83,7 +83,7 @@ fn every_run_is_checked() {
 }
 
 #[test]
-fn the_limit_of_steps_covers_all_runs_together() {
+fn the_step_limit_covers_all_runs_together() {
     let run = "cluster servers=3\nstep \"Wait.\"\nrun 5s\n";
     let (one, two) = (parsed(run).unwrap(), parsed(&run.repeat(2)).unwrap());
     let limit = prepare(&one).unwrap().run.steps + 10;
@@ -96,8 +96,8 @@ fn misplaced_lines_are_refused_with_their_line() {
     let (cluster, step) = ("cluster servers=3", "step \"A.\"");
     let run = format!("{cluster}\n{step}\n");
     for (lines, expected) in [
-        (format!("{cluster}\nshow ledger"), "line 3, column 1: 'show' stands directly below"),
-        (format!("{run}run 1s\nshow ledger"), "line 5, column 1: 'show' stands directly below"),
+        (format!("{cluster}\nshow ledger"), "line 3, column 1: 'show' must come directly"),
+        (format!("{run}run 1s\nshow ledger"), "line 5, column 1: 'show' must come directly"),
         (format!("{run}show ledger\nshow chain"), "line 5, column 1: a step shows one view"),
         (format!("{run}show charts"), "line 4, column 6: expected 'ledger' or 'chain'"),
         (format!("{run}show ledger chain"), "line 4, column 13: "),

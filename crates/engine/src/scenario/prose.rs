@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn terms_stand_between_asterisks() {
+    fn asterisks_mark_terms() {
         let sentence = "Raft calls it *committed*.";
         let expected = [("Raft calls it ", false), ("committed", true), (".", false)];
         assert_eq!(parts(sentence).collect::<Vec<_>>(), expected);

@@ -3,8 +3,9 @@
 //! A statement that takes simulated time leaves a [`PendingStep`], which can be executed in slices.
 
 use super::condition::Condition;
-use super::holds::{balances, farthest};
-use super::lesson::Lesson;
+use super::error::PlayError;
+use super::evaluate::{balances, most_advanced};
+use super::lesson_builder::LessonBuilder;
 use super::opening::Opening;
 use super::pending::PendingStep;
 use super::statement::Statement;
@@ -24,7 +25,7 @@ pub struct Player {
     pub(super) simulation: Simulation,
     pub(super) transcript: Transcript,
     pub(super) past: Past,
-    pub(super) lesson: Lesson,
+    pub(super) lesson: LessonBuilder,
     /// The last event that the transcript has seen.
     last_event: EventId,
     /// The unfinished part of the current statement.
@@ -74,13 +75,13 @@ fn play_runs(scenario: &Scenario) -> Result<(Vec<Vec<String>>, Simulation, bool)
                 output.extend(earlier.take_output());
                 is_accepted &= scenario.accepts(&earlier.simulation);
             }
-            let result = Player::carry_out(&mut player, *line, statement);
+            let result = Player::play_statement(&mut player, *line, statement);
             result.map_err(|error| with_transcript(error, player.as_mut()))?;
         }
         output.extend(player.iter_mut().flat_map(Player::take_output));
         outputs.push(output);
     }
-    let mut player = player.expect("a scenario that was read sets up a cluster");
+    let mut player = player.expect("a parsed scenario sets up a cluster");
     player.finish()?;
     is_accepted &= scenario.accepts(&player.simulation);
     Ok((outputs, player.simulation, is_accepted))
@@ -97,7 +98,7 @@ fn with_transcript(mut error: ScenarioError, player: Option<&mut Player>) -> Sce
 impl Player {
     /// Executes one statement of a scenario. The first `cluster` statement creates the player; a
     /// later one finishes it, and replaces it with the player of the next run.
-    pub fn carry_out(
+    pub fn play_statement(
         player: &mut Option<Self>,
         line: usize,
         statement: &Statement,
@@ -120,27 +121,27 @@ impl Player {
                 Ok(())
             }
             (Some(player), statement) => player.start(line, statement),
-            (None, _) => unreachable!("a scenario that was read begins with its cluster"),
+            (None, _) => unreachable!("a parsed scenario begins with its cluster"),
         }
     }
 
     /// Sets up the world and elects the leader that the `cluster` statement names.
     pub fn begin(opening: &Opening) -> Result<Self, String> {
-        let mut player = Self::set_up(opening)?;
-        player.finish_pending()?;
+        let mut player = Self::set_up(opening).map_err(|error| error.to_string())?;
+        player.finish_pending().map_err(|error| error.to_string())?;
         Ok(player)
     }
 
     /// Sets up the world. The election of the leader is left pending.
-    pub(super) fn set_up(opening: &Opening) -> Result<Self, String> {
+    pub(super) fn set_up(opening: &Opening) -> Result<Self, PlayError> {
         let simulation = Simulation::new(opening.config.clone(), opening.seed, Disks::default());
-        let simulation = simulation.map_err(|error| error.to_string())?;
+        let simulation = simulation.map_err(refused)?;
         let mut player = Self {
             opening: opening.clone(),
             simulation,
             transcript: Transcript::default(),
             past: Past::default(),
-            lesson: Lesson::default(),
+            lesson: LessonBuilder::default(),
             last_event: EventId(0),
             pending: None,
             steps_left: u64::MAX,
@@ -166,19 +167,19 @@ impl Player {
 
     /// Starts one statement, and leaves pending whatever takes time.
     fn start(&mut self, line: usize, statement: &Statement) -> Result<(), ScenarioError> {
-        assert!(self.pending.is_none(), "one statement is carried out after the other");
+        assert!(self.pending.is_none(), "the previous statement has finished");
         let now = self.simulation.world().now();
         match statement {
             Statement::Run(_) | Statement::RunSteps { .. } | Statement::RunUntil { .. } => {
-                self.lesson.go_on();
+                self.lesson.before_wait();
             }
             Statement::Act(_) | Statement::Change { .. } => {
-                self.lesson.rest(&self.simulation, &self.past);
+                self.lesson.before_action(&self.simulation, &self.past);
             }
             _ => {}
         }
         let result = match statement {
-            Statement::Cluster(_) => Err("a player plays one run".to_owned()),
+            Statement::Cluster(_) => Err(PlayError::SecondCluster),
             Statement::Act(action) => self.act(action.clone()),
             Statement::Change { server, key, from, into } => self.change(*server, key, from, into),
             Statement::Run(span) => {
@@ -211,45 +212,48 @@ impl Player {
                 self.transcript.add(verdict);
                 Ok(())
             }
-            story => return self.tell_story(line, story),
+            other => return self.execute_lesson_statement(line, other),
         };
         result.map_err(at(line))
     }
 
     /// Executes a lesson or challenge statement, which does not affect the world.
-    fn tell_story(&mut self, line: usize, statement: &Statement) -> Result<(), ScenarioError> {
-        let error = |(line, message)| ScenarioError { line, column: 1, message };
+    fn execute_lesson_statement(
+        &mut self,
+        line: usize,
+        statement: &Statement,
+    ) -> Result<(), ScenarioError> {
         match statement {
             Statement::Step(sentence) => {
-                self.lesson.close_step(&self.simulation, &self.past).map_err(error)?;
+                self.lesson.close_step(&self.simulation, &self.past)?;
                 self.lesson.step(sentence, &self.simulation);
             }
-            Statement::Spotlight(lit) => {
+            Statement::Spotlight(endpoints) => {
                 let world = self.simulation.world();
                 let is_there = |end: &Endpoint| match end {
                     Endpoint::Server(id) => world.node(*id).is_some(),
                     Endpoint::Client(id) => world.client(*id).is_some(),
                 };
-                if let Some(stranger) = lit.iter().find(|end| !is_there(end)) {
-                    return Err(error((line, format!("there is no {stranger} in this cluster"))));
+                if let Some(unknown_name) = endpoints.iter().find(|end| !is_there(end)) {
+                    return Err(PlayError::UnknownName(unknown_name.to_string()).at(line));
                 }
-                self.lesson.light(lit);
+                self.lesson.spotlight(endpoints);
             }
             Statement::Caption(caption) => self.lesson.caption(caption),
             Statement::Predict(question) => self.lesson.ask(line, question),
             Statement::Answer { text, condition } => {
-                self.check_names(condition).map_err(|message| error((line, message)))?;
+                self.check_names(condition).map_err(at(line))?;
                 self.lesson.answer(text, condition);
             }
             Statement::Because(reason) => self.lesson.because(reason),
             Statement::Later => self.lesson.end(&self.simulation, &self.past),
             Statement::Know(sentence) => {
-                self.lesson.close_step(&self.simulation, &self.past).map_err(error)?;
+                self.lesson.close_step(&self.simulation, &self.past)?;
                 self.lesson.know(sentence);
             }
             Statement::Goal(goal) => {
-                self.check_names(&goal.reach).map_err(|message| error((line, message)))?;
-                self.lesson.close_step(&self.simulation, &self.past).map_err(error)?;
+                self.check_names(&goal.reach).map_err(at(line))?;
+                self.lesson.close_step(&self.simulation, &self.past)?;
                 self.lesson.set_goal(line, goal, &self.simulation, &self.past);
             }
             Statement::Forbid(forbidden) => {
@@ -259,7 +263,7 @@ impl Player {
             Statement::Success(why) => self.lesson.goal_mut().success = Some(why.clone()),
             Statement::Solution => {
                 let begun = self.lesson.begin_attempt(&self.simulation);
-                begun.map_err(|message| error((line, message)))?;
+                begun.map_err(at(line))?;
             }
             _ => {}
         }
@@ -268,9 +272,8 @@ impl Player {
 
     /// Ends the run: evaluates the last question and checks the challenge's solution.
     pub fn finish(&mut self) -> Result<(), ScenarioError> {
-        let error = |(line, message)| ScenarioError { line, column: 1, message };
-        self.lesson.close_step(&self.simulation, &self.past).map_err(error)?;
-        self.lesson.grade().map_err(error)
+        self.lesson.close_step(&self.simulation, &self.past)?;
+        self.lesson.grade()
     }
 
     pub(super) fn into_playback(self, scenario: &Scenario) -> Playback {
@@ -290,8 +293,8 @@ impl Player {
         self.simulation
     }
 
-    pub(super) fn act(&mut self, action: Action) -> Result<(), String> {
-        self.simulation.act(action).map_err(|error| error.to_string())?;
+    pub(super) fn act(&mut self, action: Action) -> Result<(), PlayError> {
+        self.simulation.act(action).map_err(refused)?;
         self.observe_events()
     }
 
@@ -301,13 +304,17 @@ impl Player {
         key: &str,
         from: &str,
         into: &str,
-    ) -> Result<(), String> {
+    ) -> Result<(), PlayError> {
         let node = self.simulation.world().node(server);
-        let node = node.ok_or_else(|| format!("there is no server {server} in this cluster"))?;
-        let value = node.disk().read(key).map_err(|error| error.to_string())?;
-        let value = value.ok_or_else(|| format!("{server} keeps nothing under '{key}'"))?;
+        let node = node.ok_or(PlayError::UnknownServer(server))?;
+        let value = node.disk().read(key).map_err(refused)?;
+        let value = value.ok_or_else(|| PlayError::MissingKey { server, key: key.to_owned() })?;
         if !value.contains(from) {
-            return Err(format!("'{from}' is not in what {server} keeps there: {value}"));
+            return Err(PlayError::MissingPart {
+                server,
+                part: from.to_owned(),
+                value: value.to_string(),
+            });
         }
         let value = Some(value.replacen(from, into, 1));
         self.act(Action::Edit { server, key: key.to_owned(), value })
@@ -315,20 +322,21 @@ impl Player {
 
     pub(super) fn set_clock(&mut self, time: Time) {
         self.simulation.set_clock(time);
-        self.lesson.look(&self.simulation, &self.past);
+        self.lesson.update(&self.simulation, &self.past);
     }
 
-    fn expect(&mut self, condition: &Condition) -> Result<(), String> {
+    fn expect(&mut self, condition: &Condition) -> Result<(), PlayError> {
         self.check_names(condition)?;
         if self.holds(condition) {
             return Ok(());
         }
-        Err(format!("'{condition}' is not so{}", condition.instead(self.simulation.world())))
+        let actual = condition.instead(self.simulation.world());
+        Err(PlayError::Unmet { condition: condition.clone(), actual })
     }
 
-    pub(super) fn check_names(&self, condition: &Condition) -> Result<(), String> {
-        match condition.stranger(self.simulation.world()) {
-            Some(name) => Err(format!("there is no {name} in this cluster")),
+    pub(super) fn check_names(&self, condition: &Condition) -> Result<(), PlayError> {
+        match condition.unknown_name(self.simulation.world()) {
+            Some(name) => Err(PlayError::UnknownName(name)),
             None => Ok(()),
         }
     }
@@ -339,28 +347,27 @@ impl Player {
 
     /// Processes new events. A violated invariant is an error, unless a rule is off or a server
     /// lies, in which case it goes into the transcript.
-    pub(super) fn observe_events(&mut self) -> Result<(), String> {
-        self.steps_left = self.steps_left.checked_sub(1).ok_or_else(|| {
-            "it takes more steps than the page plays at once; `raftbank run` plays it".to_owned()
-        })?;
+    pub(super) fn observe_events(&mut self) -> Result<(), PlayError> {
+        self.steps_left = self.steps_left.checked_sub(1).ok_or(PlayError::StepLimit)?;
         let trace = self.simulation.trace();
         trace.after(self.last_event).for_each(|event| self.transcript.observe(event));
         self.last_event = trace.last_id();
-        self.past.look(&self.simulation);
-        self.lesson.look(&self.simulation, &self.past);
+        self.past.update(&self.simulation);
+        self.lesson.update(&self.simulation, &self.past);
         let all_on = self.simulation.world().config().rules.all_on();
-        let trial = self.simulation.checkers().trial();
-        if let Some(why) = trial.and_then(Accountability::broken).filter(|_| all_on) {
-            return Err(format!("signatures do not keep what they promise: {why}"));
+        let accountability = self.simulation.checkers().trial();
+        if let Some(why) = accountability.and_then(Accountability::broken).filter(|_| all_on) {
+            return Err(PlayError::Unaccountable(why.to_string()));
         }
-        trial
+        accountability
             .into_iter()
             .flat_map(Accountability::lies)
             .for_each(|(_, lie)| self.transcript.proved(lie));
-        let all_honest = trial.is_none_or(|trial| trial.liars().is_empty());
+        let all_honest =
+            accountability.is_none_or(|accountability| accountability.liars().is_empty());
         for violation in self.simulation.checkers().violations() {
             if all_on && all_honest {
-                return Err(format!("a promise is broken: {violation}"));
+                return Err(PlayError::Violation(violation.to_string()));
             }
             self.transcript.broken(violation);
         }
@@ -377,13 +384,18 @@ impl Player {
             0 => String::new(),
             number => format!(", {number} BROKEN"),
         };
-        match farthest(self.simulation.world()) {
-            Some(server) => format!("ok: {}; {held} properties held{broken}", balances(server)),
-            None => format!("ok: no server is up; {held} properties held{broken}"),
+        match most_advanced(self.simulation.world()) {
+            Some(server) => format!("ok: {}; {held} invariants held{broken}", balances(server)),
+            None => format!("ok: no server is up; {held} invariants held{broken}"),
         }
     }
 }
 
-pub(super) fn at(line: usize) -> impl Fn(String) -> ScenarioError {
-    move |message| ScenarioError { line, column: 1, message }
+/// Returns a function for `map_err` that attaches a line to an error.
+pub(super) fn at(line: usize) -> impl Fn(PlayError) -> ScenarioError {
+    move |error| error.at(line)
+}
+
+fn refused(error: impl ToString) -> PlayError {
+    PlayError::Refused(error.to_string())
 }

@@ -107,7 +107,7 @@ impl Scenario {
             Statement::Cluster(opening) => Some(&**opening),
             _ => None,
         });
-        opening.expect("a scenario that was read sets up a cluster")
+        opening.expect("a parsed scenario sets up a cluster")
     }
 
     /// Returns the title, if there is one.

@@ -11,7 +11,7 @@ use crate::base::Span;
 const MAX_SEEDS: u64 = 1_000;
 
 /// The maximum time limit for each seed.
-const LONGEST_TRY: Span = Span::secs(60);
+const MAX_TIME_PER_SEED: Span = Span::secs(60);
 
 /// A search for a seed. The run restarts with the first seed that meets the condition, and is an
 /// ordinary run from then on.
@@ -43,8 +43,8 @@ pub(super) fn seek(cursor: &mut Cursor<'_>) -> Result<Seek, ScenarioError> {
     cursor.require("within")?;
     let at = cursor.at();
     let within = time(cursor, A_SPAN)?;
-    if within > LONGEST_TRY {
-        return Err(cursor.error(at, format!("{within} is too long: at most {LONGEST_TRY}")));
+    if within > MAX_TIME_PER_SEED {
+        return Err(cursor.error(at, format!("{within} is too long: at most {MAX_TIME_PER_SEED}")));
     }
     Ok(Seek { first, last, condition, within })
 }

@@ -3,9 +3,9 @@
 use super::ScenarioError;
 use super::condition::{Condition, condition};
 use super::goal::{Forbidden, Goal};
+use super::lesson_statement::lesson_statement;
 use super::opening::{Opening, opening};
 use super::seek::Seek;
-use super::story::story;
 use crate::action::cursor::Cursor;
 use crate::action::parse::{self, AN_ACTION};
 use crate::action::values::{A_SPAN, number, span};
@@ -99,7 +99,7 @@ fn take(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
     if cursor.take("cluster") {
         return Ok(Statement::Cluster(Box::new(opening(cursor)?)));
     }
-    if let Some(statement) = story(cursor)? {
+    if let Some(statement) = lesson_statement(cursor)? {
         return Ok(statement);
     }
     if cursor.take("change") {
@@ -131,7 +131,7 @@ fn change(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
     let key = parse::key(cursor)?;
     let from = cursor.quoted("the part to change, in quotes")?;
     cursor.require("to")?;
-    let into = cursor.quoted("what it becomes, in quotes")?;
+    let into = cursor.quoted("its replacement, in quotes")?;
     Ok(Statement::Change { server, key, from, into })
 }
 
@@ -150,7 +150,7 @@ fn run(cursor: &mut Cursor<'_>) -> Result<Statement, ScenarioError> {
         if !cursor.take("in") {
             return Ok(Statement::Run(span));
         }
-        let expected = "how many steps";
+        let expected = "the number of steps";
         let steps = cursor.peek().and_then(|word| number(word.text));
         let steps = steps.ok_or_else(|| cursor.unexpected(expected))?;
         cursor.word(expected)?;

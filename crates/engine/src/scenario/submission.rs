@@ -199,9 +199,9 @@ impl Grading {
         if world.steps() > MAX_STEPS {
             return Err(SubmissionError::TooManySteps);
         }
-        self.past.look(simulation);
+        self.past.update(simulation);
         if world.steps() >= self.from.steps && world.actions().len() >= self.from.actions {
-            self.attempt.look(world, &self.past);
+            self.attempt.update(world, &self.past);
         }
         Ok(None)
     }

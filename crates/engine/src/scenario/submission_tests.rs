@@ -59,8 +59,8 @@ fn a_solution_that_breaks_a_rule_or_misses_the_goal_says_why() {
         // The goal is reached before the forbidden action comes.
         (&["crash S2", "stop S1", "fill disk S1", "crash S1"], "'crash S1' isn't allowed here."),
     ] {
-        let said = grade(&playback, &at_once(&playback, actions)).unwrap().result.unwrap_err();
-        assert!(said.starts_with(why), "{actions:?}: {said}");
+        let message = grade(&playback, &at_once(&playback, actions)).unwrap().result.unwrap_err();
+        assert!(message.starts_with(why), "{actions:?}: {message}");
     }
 }
 
@@ -76,7 +76,7 @@ fn actions_cannot_be_moved_before_the_challenge_or_between_its_steps() {
 }
 
 #[test]
-fn a_submission_cannot_bring_settings_or_a_verdict() {
+fn a_submission_cannot_contain_settings_or_a_verdict() {
     for extra in ["config", "solved"] {
         let text = format!(r#"{{"version":1,"actions":[],"{extra}":true}}"#);
         let error = Submission::from_json(&text).unwrap_err().to_string();
@@ -89,7 +89,7 @@ fn a_submission_cannot_bring_settings_or_a_verdict() {
 }
 
 #[test]
-fn an_altered_challenge_is_told_from_its_original() {
+fn an_altered_challenge_is_distinguished_from_its_original() {
     let original = Scenario::parse(CHALLENGE).unwrap();
     for (from, into, difference) in [
         ("Depose S1.", "Other words.", None),
@@ -114,23 +114,31 @@ fn an_altered_challenge_is_told_from_its_original() {
 }
 
 #[test]
-fn a_missed_goal_names_what_is_in_the_way() {
+fn a_missed_goal_names_the_obstacle() {
     let cluster = "# A claim.\ncluster servers=3 leader=S1\n";
     let drop = "goal \"A.\" reach S1 dropped 2 within 4s\nsolution\nisolate S1\n\
                 Alice: transfer Bob 1 via S1\nrun 2s\nheal\nrun 2s";
     let pay = "crash S2\ncrash S3\nAlice: transfer Bob 1\n\
                goal \"A.\" reach Alice #1 committed within 4s\nsolution\nrestart S2\nrun 4s";
     for (task, actions, why) in [
-        (drop, &["Alice: transfer Bob 1"][..], "S1 leads, but all its blocks are final"),
+        (drop, &["Alice: transfer Bob 1"][..], "S1 leads, but all its blocks are committed"),
         (drop, &["isolate S1", "Alice: transfer Bob 1 via S2"], "S1 has no block to drop"),
         (drop, &["isolate S1", "Alice: transfer Bob 1 via S1"], "only once it hears from S"),
         (drop, &["crash S1"], "S1 is down"),
         (pay, &[], "Alice is still waiting. Nobody leads. No majority"),
     ] {
         let playback = playback(&format!("{cluster}{task}"));
-        let said = grade(&playback, &at_once(&playback, actions)).unwrap().result.unwrap_err();
-        assert!(said.contains(why), "{actions:?}: {said}");
+        let message = grade(&playback, &at_once(&playback, actions)).unwrap().result.unwrap_err();
+        assert!(message.contains(why), "{actions:?}: {message}");
     }
+}
+
+#[test]
+fn released_titles_and_claims_are_still_recognised() {
+    let found = library::find("When is a payment final?").map(|entry| entry.name);
+    assert_eq!(found, Some("when_is_a_payment_final"));
+    let retitled = CHALLENGE.replace("A claim.", "A block that is not final can be dropped again.");
+    assert_eq!(Scenario::parse(&retitled).unwrap().namesake(), library::find("take_a_block_back"));
 }
 
 proptest! {

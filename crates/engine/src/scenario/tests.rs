@@ -17,7 +17,7 @@ fn error_of_play(lines: &str) -> String {
 }
 
 #[test]
-fn errors_point_to_the_place_in_a_line() {
+fn syntax_errors_give_line_and_column() {
     for (line, expected) in [
         (
             "run",
@@ -49,13 +49,13 @@ fn errors_point_to_the_place_in_a_line() {
         ),
         (
             "expect Alice #1 lost",
-            "line 2, column 17: expected what became of the request: pending, retries, answered, committed, refused or balance 6, found 'lost'",
+            "line 2, column 17: expected a request's status: pending, retries, answered, committed, refused or balance 6, found 'lost'",
         ),
         (
             "expect S1 wins",
-            "line 2, column 11: expected what the server does: up, down, leads, campaigns, follows S2, term 2, voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining or convicted, found 'wins'",
+            "line 2, column 11: expected a server's state: up, down, leads, campaigns, follows S2, term 2, voted S2, commits 3, has 3, log 3, mined 3, dropped 3, mining or convicted, found 'wins'",
         ),
-        ("expect S1 has many", "line 2, column 15: expected a height, found 'many'"),
+        ("expect S1 has many", "line 2, column 15: expected an index, found 'many'"),
         (
             "expect not",
             "line 2, column 11: expected a condition: 'S1 leads', 'a leader', 'no leader', 'Alice answered', 'all answered', 'all agree', 'quiet', 'members S1-S2', 'broken \"Election Safety\"', 'total 20', 'Alice 6' or the like, found the end of the line",
@@ -106,7 +106,7 @@ fn errors_point_to_the_place_in_a_line() {
 }
 
 #[test]
-fn text_that_is_no_scenario_is_refused() {
+fn text_that_is_not_a_scenario_is_refused() {
     let no_claim =
         "line 1, column 1: the first line is the claim: '# ' and what the scenario shows";
     for (text, expected) in [
@@ -121,8 +121,8 @@ fn text_that_is_no_scenario_is_refused() {
         ),
         (
             "# A claim.\ncluster servers=3\n---\n\ncluster servers=3\n",
-            "line 5, column 1: another 'cluster' begins another run of a lesson: it stands after a \
-             step, and before 'know' or 'goal'",
+            "line 5, column 1: another 'cluster' begins another run of a lesson: it must come after \
+             a step, and before 'know' or 'goal'",
         ),
     ] {
         let error = Scenario::parse(text).expect_err(text).to_string();
@@ -131,7 +131,7 @@ fn text_that_is_no_scenario_is_refused() {
 }
 
 #[test]
-fn conditions_are_read_as_they_are_printed() {
+fn conditions_round_trip_through_their_text() {
     for text in [
         "a leader",
         "no leader",
@@ -173,9 +173,9 @@ fn conditions_are_read_as_they_are_printed() {
 }
 
 #[test]
-fn a_scenario_is_printed_as_it_was_read() {
+fn a_scenario_round_trips_through_its_text() {
     let text =
-        "# A claim.\n# A story.\ncluster servers=1\n\nrun 2s\n---\nout\nput\n\ncheck\n---\nok\n";
+        "# A claim.\n# A comment.\ncluster servers=1\n\nrun 2s\n---\nout\nput\n\ncheck\n---\nok\n";
     let scenario = Scenario::parse(text).unwrap();
     assert_eq!(scenario.claim, "A claim.");
     let outputs: Vec<Vec<String>> =
@@ -184,11 +184,11 @@ fn a_scenario_is_printed_as_it_was_read() {
     assert_eq!(scenario.print(&outputs), text);
 
     let open = Scenario::parse("# A claim.\ncluster servers=1\n").unwrap();
-    assert_eq!(open.blocks[0].expected, None, "nothing is said about what comes of it");
+    assert_eq!(open.blocks[0].expected, None, "there is no transcript");
 }
 
 #[test]
-fn a_failed_scenario_says_where_and_what_is_true_instead() {
+fn a_failed_scenario_reports_the_line_and_the_actual_state() {
     for (lines, expected) in [
         (
             "restart S1",
@@ -201,10 +201,10 @@ fn a_failed_scenario_says_where_and_what_is_true_instead() {
         (
             "expect Alice 6",
             expect![[r#"
-            line 3, column 1: 'Alice 6' is not so; Alice 100, Bob 100, total 200
-            before that:
-              S1 leads term 1
-              S1 mines block 1 [], committed"#]],
+                line 3, column 1: 'Alice 6' does not hold; Alice 100, Bob 100, total 200
+                before that:
+                  S1 leads term 1
+                  S1 mines block 1 [], committed"#]],
         ),
         (
             "expect Carol 6",
@@ -225,7 +225,7 @@ fn a_failed_scenario_says_where_and_what_is_true_instead() {
         (
             "crash S3\nrun until S2 leads within 100ms",
             expect![[r#"
-                line 4, column 1: 'S2 leads' is not so within 100ms; S1 leads in term 1, log 1, commit 1; S2 follows S1 in term 1, log 1, commit 1; S3 is down
+                line 4, column 1: 'S2 leads' does not hold within 100ms; S1 leads in term 1, log 1, commit 1; S2 follows S1 in term 1, log 1, commit 1; S3 is down
                 before that:
                   S1 leads term 1
                   S1 mines block 1 [], committed
@@ -234,11 +234,11 @@ fn a_failed_scenario_says_where_and_what_is_true_instead() {
         (
             "Alice: transfer Bob 4\nexpect Alice #1 committed",
             expect![[r#"
-            line 4, column 1: 'Alice #1 committed' is not so; it was sent 1 times
-            before that:
-              S1 leads term 1
-              S1 mines block 1 [], committed
-              Alice #1 → S1: pays Bob 4"#]],
+                line 4, column 1: 'Alice #1 committed' does not hold; it was sent 1 times
+                before that:
+                  S1 leads term 1
+                  S1 mines block 1 [], committed
+                  Alice #1 → S1: pays Bob 4"#]],
         ),
         (
             "members S1-S2\nmembers S1-S3",
@@ -251,29 +251,29 @@ fn a_failed_scenario_says_where_and_what_is_true_instead() {
         (
             "crash S1\nchange S1 block/7 'a' to 'b'",
             expect![[r#"
-            line 4, column 1: S1 keeps nothing under 'block/7'
-            before that:
-              S1 leads term 1
-              S1 mines block 1 [], committed
-              S1 crashes"#]],
+                line 4, column 1: S1 stores nothing under 'block/7'
+                before that:
+                  S1 leads term 1
+                  S1 mines block 1 [], committed
+                  S1 crashes"#]],
         ),
     ] {
         expected.assert_eq(&error_of_play(lines));
     }
     let error = error_of_play("crash S1\nchange S1 block/1 'rubbish' to 'more'");
-    let start = "line 4, column 1: 'rubbish' is not in what S1 keeps there: {";
+    let start = "line 4, column 1: 'rubbish' is not in the value that S1 stores there: {";
     assert!(error.starts_with(start), "{error}");
 }
 
 /// The invariants assume that disks keep their data. Here one disk is wiped by hand.
 #[test]
-fn a_broken_promise_ends_the_scenario() {
+fn a_violated_invariant_ends_the_scenario() {
     let lines = "Alice: transfer Bob 4\nrun until quiet\ncrash S2\n\
                  edit S2 block/1 removed\nedit S2 block/2 removed\nedit S2 state '{EMPTY}'\n\
                  restart S2\nrun 5s";
     let empty = crate::disk::record::write(&serde_json::json!({"term": 0, "vote": null}));
     let lines = &lines.replace("{EMPTY}", &empty);
     let error = error_of_play(lines);
-    let expected = "line 9, column 1: a promise is broken: Nothing Goes Back, at ";
+    let expected = "line 9, column 1: an invariant is violated: Nothing Goes Back, at ";
     assert!(error.starts_with(expected), "{error}");
 }

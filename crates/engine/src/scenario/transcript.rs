@@ -24,7 +24,7 @@ pub(super) struct Transcript {
     candidates: Set<ServerId>,
     /// Former leaders, former candidates and restarted servers. The next leader that they follow
     /// gets a line.
-    unsettled: Set<ServerId>,
+    awaiting_leader: Set<ServerId>,
     /// The index of the last block whose commit was reported.
     committed: Index,
     /// The violated invariants that were reported.
@@ -42,14 +42,14 @@ pub(super) struct Transcript {
 enum Line {
     Text(String),
     /// A server started one or more elections.
-    Stood {
+    Election {
         server: ServerId,
         first: Term,
         last: Term,
         times: u64,
     },
     /// A client resent a request one or more times.
-    Again {
+    Retry {
         id: RequestId,
         to: Vec<ServerId>,
     },
@@ -71,7 +71,7 @@ impl Transcript {
                 let end = base + blocks.len() as u64;
                 self.ends.insert(*server, Index(end));
                 if event.at > Time::ZERO {
-                    self.unsettled.insert(*server);
+                    self.awaiting_leader.insert(*server);
                     let after = match base {
                         0 => String::new(),
                         _ => format!(", snapshot {base}"),
@@ -94,7 +94,7 @@ impl Transcript {
                 self.add(format!("{server} stops: {reason}"));
             }
             EventKind::Tampered(Envelope { from, to, .. }) => {
-                self.add(format!("somebody alters a block on its way from {from} to {to}"));
+                self.add(format!("a block is tampered with in flight from {from} to {to}"));
             }
             EventKind::Acted(_)
             | EventKind::Sent(_)
@@ -152,7 +152,7 @@ impl Transcript {
 
     fn observe_server(&mut self, server: ServerId, fact: &Fact) {
         match fact {
-            Fact::BecameCandidate(term) => self.stood(server, *term),
+            Fact::BecameCandidate(term) => self.started_election(server, *term),
             Fact::BecameLeader(term) => self.leads(server, *term),
             Fact::BecameFollower(term, leader) => self.follows(server, *term, *leader),
             Fact::Mined { block, .. } => {
@@ -173,27 +173,27 @@ impl Transcript {
                 }
             }
             Fact::SnapshotTaken(checkpoint) => {
-                self.add(format!("{server} takes a snapshot of height {}", checkpoint.height()));
+                self.add(format!("{server} takes a snapshot at index {}", checkpoint.height()));
             }
             Fact::SnapshotInstalled { from, checkpoint } => {
                 let height = checkpoint.height();
                 let end = self.ends.entry(server).or_default();
                 *end = height.max(*end);
-                self.add(format!("{server} installs the snapshot of height {height} from {from}"));
+                self.add(format!("{server} installs the snapshot at index {height} from {from}"));
             }
             Fact::SnapshotRefused { from, height, why } => {
-                let what = format!("the snapshot of height {height} from {from}");
-                self.add(format!("{server} refuses {what}: {why}"));
+                let snapshot = format!("the snapshot at index {height} from {from}");
+                self.add(format!("{server} refuses {snapshot}: {why}"));
             }
             Fact::TransferBegan(to) => {
-                self.add(format!("{server} hands its leadership over to {to}"));
+                self.add(format!("{server} transfers leadership to {to}"));
             }
             Fact::TransferGivenUp(to) => {
-                self.add(format!("{server} leads on: {to} has not taken over"));
+                self.add(format!("{server} stays leader: {to} has not taken over"));
             }
             Fact::MembershipChanged(membership) => {
                 if self.membership.as_ref() != Some(membership) {
-                    self.add(format!("{server} goes by the members {membership}"));
+                    self.add(format!("{server} adopts the membership {membership}"));
                     self.membership = Some(membership.clone());
                 }
             }
@@ -213,10 +213,10 @@ impl Transcript {
 
     /// Reports the start of an election. Consecutive elections of one server share a line, as do
     /// the retries of one request.
-    fn stood(&mut self, server: ServerId, term: Term) {
+    fn started_election(&mut self, server: ServerId, term: Term) {
         self.candidates.insert(server);
         for line in self.repetitions() {
-            if let Line::Stood { server: candidate, last, times, .. } = line
+            if let Line::Election { server: candidate, last, times, .. } = line
                 && *candidate == server
             {
                 *last = term;
@@ -224,36 +224,36 @@ impl Transcript {
                 return;
             }
         }
-        self.lines.push(Line::Stood { server, first: term, last: term, times: 1 });
+        self.lines.push(Line::Election { server, first: term, last: term, times: 1 });
     }
 
     fn resent(&mut self, request: RequestId, target: ServerId) {
         for line in self.repetitions() {
-            if let Line::Again { id, to } = line
+            if let Line::Retry { id, to } = line
                 && *id == request
             {
                 to.push(target);
                 return;
             }
         }
-        self.lines.push(Line::Again { id: request, to: vec![target] });
+        self.lines.push(Line::Retry { id: request, to: vec![target] });
     }
 
     /// Iterates backwards over the trailing lines that a repetition can be merged into.
     fn repetitions(&mut self) -> impl Iterator<Item = &mut Line> {
-        let repeats = |line: &&mut Line| matches!(line, Line::Stood { .. } | Line::Again { .. });
+        let repeats = |line: &&mut Line| matches!(line, Line::Election { .. } | Line::Retry { .. });
         self.lines.iter_mut().rev().take_while(repeats)
     }
 
     /// Reports a new leader. This replaces the line for its election, if it won at the first try.
     fn leads(&mut self, server: ServerId, term: Term) {
         self.candidates.insert(server);
-        self.unsettled.remove(&server);
-        let stood_once = |line: &Line| match line {
-            Line::Stood { server: candidate, times, .. } => *candidate == server && *times == 1,
-            Line::Text(_) | Line::Again { .. } | Line::Mined { .. } => false,
+        self.awaiting_leader.remove(&server);
+        let is_single_election = |line: &Line| match line {
+            Line::Election { server: candidate, times, .. } => *candidate == server && *times == 1,
+            Line::Text(_) | Line::Retry { .. } | Line::Mined { .. } => false,
         };
-        if self.lines.last().is_some_and(stood_once) {
+        if self.lines.last().is_some_and(is_single_election) {
             self.lines.pop();
         }
         self.add(format!("{server} leads term {term}"));
@@ -262,12 +262,12 @@ impl Transcript {
     fn follows(&mut self, server: ServerId, term: Term, leader: Option<ServerId>) {
         let was_candidate = self.candidates.remove(&server);
         match leader {
-            Some(leader) if self.unsettled.remove(&server) || was_candidate => {
+            Some(leader) if self.awaiting_leader.remove(&server) || was_candidate => {
                 self.add(format!("{server} follows {leader} in term {term}"));
             }
             Some(_) => {}
             None if was_candidate => {
-                self.unsettled.insert(server);
+                self.awaiting_leader.insert(server);
             }
             None => {}
         }
@@ -304,13 +304,13 @@ impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Text(text) => f.write_str(text),
-            Self::Stood { server, first, times: 1, .. } => {
-                write!(f, "{server} stands for election in term {first}")
+            Self::Election { server, first, times: 1, .. } => {
+                write!(f, "{server} starts an election in term {first}")
             }
-            Self::Stood { server, first, last, times } => {
-                write!(f, "{server} stands for election {times} times, in terms {first} to {last}")
+            Self::Election { server, first, last, times } => {
+                write!(f, "{server} starts {times} elections, in terms {first} to {last}")
             }
-            Self::Again { id, to } => {
+            Self::Retry { id, to } => {
                 let to: Vec<String> = to.iter().map(ToString::to_string).collect();
                 write!(f, "{id} → {}: again", to.join(", "))
             }

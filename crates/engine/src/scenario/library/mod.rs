@@ -86,8 +86,8 @@ impl Chapter {
             Self::Tour => "The whole bank in two minutes.",
             Self::Idea => "One bank on five servers, and why that is hard.",
             Self::Elections => "How servers choose a leader without being told.",
-            Self::Agreement => "How a payment becomes final, and stays so.",
-            Self::Failures => "Crashes, cuts and slow disks, one at a time.",
+            Self::Agreement => "How a payment is committed, and stays committed.",
+            Self::Failures => "Crashes, partitions and slow disks, one at a time.",
             Self::Chain => "What proof of work adds, and what it doesn't.",
             Self::Rules => "Switch one off and watch what goes wrong.",
             Self::Challenges => "Elect S3. Stop the bank. Lose a block on purpose.",
@@ -102,5 +102,6 @@ impl Chapter {
 
 /// Finds an entry by name or title, including those of earlier releases.
 pub fn find(name: &str) -> Option<&'static Entry> {
+    let name = crate::legacy::scenario::lesson_with_former_title(name).unwrap_or(name);
     LIBRARY.iter().chain(archive::ARCHIVE).find(|entry| entry.name == name || entry.title == name)
 }

@@ -6,9 +6,9 @@ use crate::sim::run::OPEN_END;
 use crate::sim::{Config, Run, RunError, Simulation};
 
 /// The warning for a run that started from non-empty disks.
-const DISKS: &str = "# The disks held something when this run began, and a text cannot hold that. \
-                     What follows is done to an empty bank;\n# export the run as a file to keep it \
-                     all.\n";
+const DISKS_WARNING: &str = "# The disks were not empty when this run began, and a scenario \
+    cannot record their contents. It starts from an empty bank;\n# export the run as a file to \
+    keep everything.\n";
 
 /// Writes a run as a scenario: its settings, then each action at its time.
 ///
@@ -21,21 +21,21 @@ pub fn to_text(run: &Run, claim: &str) -> Result<String, RunError> {
     let claim = claim.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut text = format!("# {claim}\n");
     if !run.disks.is_empty() {
-        text += DISKS;
+        text += DISKS_WARNING;
     }
     text += &opening(&run.config, run.seed);
     let disks = run.disks.clone();
     let simulation = Simulation::new(run.config.clone(), run.seed, disks);
     let mut simulation = simulation.map_err(RunError::World)?;
     for stamped in &run.actions {
-        pass(&mut simulation, stamped.at, stamped.after_steps, &mut text)?;
+        advance_to(&mut simulation, stamped.at, stamped.after_steps, &mut text)?;
         let action = stamped.action.clone();
         let words = action.to_string();
         text += &format!("{words}\n");
         simulation.act(action).map_err(|error| RunError::Action(words, error))?;
     }
     let until = if run.until == OPEN_END { end(&simulation, run.steps)? } else { run.until };
-    pass(&mut simulation, until, run.steps, &mut text)?;
+    advance_to(&mut simulation, until, run.steps, &mut text)?;
     Ok(text + "check\n")
 }
 
@@ -51,7 +51,7 @@ fn end(simulation: &Simulation, steps: u64) -> Result<Time, RunError> {
 }
 
 /// Advances the simulation to a time and step count, and writes the matching `run` statement.
-fn pass(
+fn advance_to(
     simulation: &mut Simulation,
     at: Time,
     steps: u64,
@@ -145,5 +145,5 @@ fn opening(config: &Config, seed: u64) -> String {
 }
 
 #[cfg(test)]
-#[path = "text_tests.rs"]
+#[path = "export_tests.rs"]
 mod tests;

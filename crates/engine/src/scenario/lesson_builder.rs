@@ -2,19 +2,20 @@
 //! questions, and grades the challenge's solution.
 
 use super::condition::Condition;
+use super::error::PlayError;
 use super::goal::{Attempt, Goal, Outcome};
 use super::playback::{Answer, Challenge, Moment, Question, Step};
-use super::{Past, Playback, Scenario};
+use super::{Past, Playback, Scenario, ScenarioError};
 use crate::base::Endpoint;
 use crate::sim::Simulation;
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Lesson {
+pub(super) struct LessonBuilder {
     /// The moment at which the cluster finished setting up.
     opened: Option<Moment>,
     steps: Vec<Step>,
     /// The question of the current step.
-    asked: Option<Asked>,
+    asked: Option<OpenQuestion>,
     stage: Stage,
     know: Option<String>,
     challenge: Option<(usize, Challenge)>,
@@ -23,7 +24,7 @@ pub(super) struct Lesson {
 
 /// A question whose right answer is determined when its step ends.
 #[derive(Clone, Debug)]
-struct Asked {
+struct OpenQuestion {
     line: usize,
     text: String,
     answers: Vec<(Answer, Condition)>,
@@ -38,7 +39,7 @@ enum Stage {
     /// The step has begun. The flag says whether time has passed in it.
     Open(bool),
     /// The step ends here, unless more time passes before the next step.
-    Resting(Ending),
+    MaybeEnded(Ending),
     /// The step has ended here.
     Ended(Ending),
 }
@@ -53,7 +54,7 @@ struct Ending {
     instead: String,
 }
 
-impl Lesson {
+impl LessonBuilder {
     /// Starts the lesson, once the cluster is set up.
     pub(super) fn open(&mut self, simulation: &Simulation) {
         *self = Self { opened: Some(Moment::of(simulation)), ..Self::default() };
@@ -73,8 +74,8 @@ impl Lesson {
         });
     }
 
-    pub(super) fn light(&mut self, lit: &[Endpoint]) {
-        self.current().spotlight.extend(lit);
+    pub(super) fn spotlight(&mut self, endpoints: &[Endpoint]) {
+        self.current().spotlight.extend(endpoints);
     }
 
     pub(super) fn caption(&mut self, caption: &str) {
@@ -86,7 +87,7 @@ impl Lesson {
     }
 
     pub(super) fn ask(&mut self, line: usize, question: &str) {
-        self.asked = Some(Asked { line, text: question.to_owned(), answers: Vec::new() });
+        self.asked = Some(OpenQuestion { line, text: question.to_owned(), answers: Vec::new() });
     }
 
     pub(super) fn answer(&mut self, text: &str, condition: &Condition) {
@@ -95,12 +96,12 @@ impl Lesson {
     }
 
     pub(super) fn because(&mut self, reason: &str) {
-        let (answer, _) = self.answers().last_mut().expect("a reason stands below its answer");
+        let (answer, _) = self.answers().last_mut().expect("'because' follows an answer");
         answer.because = Some(reason.to_owned());
     }
 
     fn answers(&mut self) -> &mut Vec<(Answer, Condition)> {
-        &mut self.asked.as_mut().expect("an answer stands below its question").answers
+        &mut self.asked.as_mut().expect("an answer follows a question").answers
     }
 
     pub(super) fn know(&mut self, sentence: &str) {
@@ -108,19 +109,19 @@ impl Lesson {
     }
 
     /// Notes that time is about to pass.
-    pub(super) fn go_on(&mut self) {
-        if matches!(self.stage, Stage::Open(_) | Stage::Resting(_)) {
+    pub(super) fn before_wait(&mut self) {
+        if matches!(self.stage, Stage::Open(_) | Stage::MaybeEnded(_)) {
             self.stage = Stage::Open(true);
         }
     }
 
     /// Notes that an action is about to be taken. After a step's last wait, actions belong to the
     /// next step.
-    pub(super) fn rest(&mut self, simulation: &Simulation, past: &Past) {
+    pub(super) fn before_action(&mut self, simulation: &Simulation, past: &Past) {
         let Stage::Open(has_passed) = self.stage else { return };
         // In a step with actions but no wait, the question is evaluated after the actions.
         if has_passed || self.asked.is_none() {
-            self.stage = Stage::Resting(self.ending(simulation, past));
+            self.stage = Stage::MaybeEnded(self.ending(simulation, past));
         }
     }
 
@@ -129,7 +130,7 @@ impl Lesson {
         self.stage = match std::mem::take(&mut self.stage) {
             Stage::None => Stage::None,
             Stage::Open(_) => Stage::Ended(self.ending(simulation, past)),
-            Stage::Resting(ending) | Stage::Ended(ending) => Stage::Ended(ending),
+            Stage::MaybeEnded(ending) | Stage::Ended(ending) => Stage::Ended(ending),
         };
     }
 
@@ -148,15 +149,15 @@ impl Lesson {
         &mut self,
         simulation: &Simulation,
         past: &Past,
-    ) -> Result<(), (usize, String)> {
+    ) -> Result<(), ScenarioError> {
         self.end(simulation, past);
         let Stage::Ended(ending) = std::mem::take(&mut self.stage) else { return Ok(()) };
         let asked = self.asked.take();
         let step = self.current();
         (step.stop, step.to) = (ending.at, Moment::of(simulation));
-        let Some(Asked { line, text, answers }) = asked else { return Ok(()) };
+        let Some(OpenQuestion { line, text, answers }) = asked else { return Ok(()) };
         let [right] = ending.right[..] else {
-            return Err((line, not_one(&answers, &ending)));
+            return Err(wrong_answer_count(&answers, &ending).at(line));
         };
         let answers = answers.into_iter().map(|(answer, _)| answer).collect();
         step.question = Some(Question { text, answers, right });
@@ -171,39 +172,39 @@ impl Lesson {
 
     /// Returns the goal, so that the statements below it can add to it.
     pub(super) fn goal_mut(&mut self) -> &mut Goal {
-        let (_, challenge) = self.challenge.as_mut().expect("this stands below a goal");
+        let (_, challenge) = self.challenge.as_mut().expect("the statement follows a goal");
         &mut challenge.goal
     }
 
     /// Starts grading the solution.
-    pub(super) fn begin_attempt(&mut self, simulation: &Simulation) -> Result<(), String> {
-        let (_, challenge) = self.challenge.as_ref().expect("a solution stands below a goal");
+    pub(super) fn begin_attempt(&mut self, simulation: &Simulation) -> Result<(), PlayError> {
+        let (_, challenge) = self.challenge.as_ref().expect("a solution follows a goal");
         let Challenge { goal, past, .. } = challenge;
         if goal.reach.holds(simulation.world(), past) {
-            return Err(format!("'{}' is so before anything is done", goal.reach));
+            return Err(PlayError::GoalAlreadyMet(goal.reach.clone()));
         }
         self.attempt = Some(Attempt::begin(goal.clone(), simulation.world()));
         Ok(())
     }
 
     /// Updates the attempt at the goal, if there is one.
-    pub(super) fn look(&mut self, simulation: &Simulation, past: &Past) {
+    pub(super) fn update(&mut self, simulation: &Simulation, past: &Past) {
         if let Some(attempt) = &mut self.attempt {
-            attempt.look(simulation.world(), past);
+            attempt.update(simulation.world(), past);
         }
     }
 
     /// Checks that the solution reached the goal. An error has the goal's line.
-    pub(super) fn grade(&self) -> Result<(), (usize, String)> {
+    pub(super) fn grade(&self) -> Result<(), ScenarioError> {
         let (Some(attempt), Some((line, _))) = (&self.attempt, &self.challenge) else {
             return Ok(());
         };
-        let why = match attempt.outcome() {
+        let error = match attempt.outcome() {
             Outcome::Met(_) => return Ok(()),
-            Outcome::Open => format!("'{}' has not come about.", attempt.goal().reach),
-            Outcome::Failed(why) => why.clone(),
+            Outcome::Open => PlayError::GoalNotReached(attempt.goal().reach.clone()),
+            Outcome::Failed(why) => PlayError::AttemptFailed(why.clone()),
         };
-        Err((*line, format!("the solution does not reach the goal: {why}")))
+        Err(error.at(*line))
     }
 
     pub(super) fn into_playback(self, scenario: &Scenario, simulation: &Simulation) -> Playback {
@@ -233,13 +234,12 @@ impl Lesson {
 }
 
 /// Builds the error for a question that has no right answer, or several.
-fn not_one(answers: &[(Answer, Condition)], ending: &Ending) -> String {
+fn wrong_answer_count(answers: &[(Answer, Condition)], ending: &Ending) -> PlayError {
     let right: Vec<&str> =
         ending.right.iter().map(|place| answers[*place].0.text.as_str()).collect();
-    let which = match right[..] {
-        [] => "none is".to_owned(),
-        _ => format!("right are '{}'", right.join("' and '")),
-    };
-    let instead = &ending.instead;
-    format!("one answer must be right at the end of the step; {which}{instead}")
+    let actual = ending.instead.clone();
+    match right[..] {
+        [] => PlayError::NoRightAnswer { actual },
+        _ => PlayError::SeveralRightAnswers { answers: right.join("' and '"), actual },
+    }
 }

@@ -17,7 +17,7 @@ fn prepared(lines: &str) -> Playback {
 
 fn error(lines: &str) -> String {
     match parsed(lines).and_then(|scenario| prepare_exactly(&scenario)) {
-        Ok(_) => panic!("it is accepted:\n{lines}"),
+        Ok(_) => panic!("the scenario was accepted:\n{lines}"),
         Err(error) => error.to_string(),
     }
 }
@@ -26,52 +26,49 @@ fn error(lines: &str) -> String {
 fn statements_in_the_wrong_place_are_refused() {
     let cluster = "cluster servers=3";
     for (lines, expected) in [
-        (format!("title \"A\"\ntitle \"B\"\n{cluster}"), "line 3, column 1: the title stands once"),
-        (format!("{cluster}\ntitle \"A\""), "line 3, column 1: the title stands once"),
+        (
+            format!("title \"A\"\ntitle \"B\"\n{cluster}"),
+            "line 3, column 1: 'title' must come once",
+        ),
+        (format!("{cluster}\ntitle \"A\""), "line 3, column 1: 'title' must come once"),
         ("title \"A\"".to_owned(), "line 2, column 1: there is no cluster"),
         (
             format!("{cluster}\nrun 1s\nseek seed 1-2 where S1 leads within 1s"),
-            "line 4, column 1: seeds are sought once",
+            "line 4, column 1: 'seek' must come once",
         ),
-        (
-            format!("{cluster}\npredict \"Who?\""),
-            "line 3, column 1: a question stands once in a step",
-        ),
+        (format!("{cluster}\npredict \"Who?\""), "line 3, column 1: 'predict' must come once"),
         (
             format!("{cluster}\nstep \"A.\"\nrun 1s\npredict \"Who?\""),
-            "line 5, column 1: a question stands once",
+            "line 5, column 1: 'predict' must come once",
         ),
         (
             format!("{cluster}\nstep \"A.\"\nanswer \"S1\" if S1 leads"),
-            "line 4, column 1: an answer stands below",
+            "line 4, column 1: 'answer' must come directly after",
         ),
         (
             format!("{cluster}\nstep \"A.\"\npredict \"Who?\"\nanswer \"S1\" if S1 leads\nrun 1s"),
-            "line 6, column 1: a question has two answers at least",
+            "line 6, column 1: a question has at least two answers",
         ),
         (
             format!("{cluster}\nstep \"A.\"\npredict \"Who?\"\nanswer \"S1\" if S1 leads"),
-            "line 4, column 1: a question has two answers at least",
+            "line 4, column 1: a question has at least two answers",
         ),
-        (format!("{cluster}\nlater"), "line 3, column 1: 'later' stands once in a step"),
-        (format!("{cluster}\nspotlight S1"), "line 3, column 1: what is lit stands directly below"),
-        (
-            format!("{cluster}\nknow \"It.\""),
-            "line 3, column 1: what the reader knows stands below",
-        ),
+        (format!("{cluster}\nlater"), "line 3, column 1: 'later' must come once in a step"),
+        (format!("{cluster}\nspotlight S1"), "line 3, column 1: 'spotlight' must come directly"),
+        (format!("{cluster}\nknow \"It.\""), "line 3, column 1: 'know' must come after"),
         (
             format!("{cluster}\nhint \"Try.\""),
-            "line 3, column 1: a hint stands directly below its goal",
+            "line 3, column 1: 'hint' must come directly after 'goal'",
         ),
         (
             format!("{cluster}\nstep \"A.\"\nknow \"It.\"\nrun 1s"),
-            "line 5, column 1: a lesson ends with what the reader knows",
+            "line 5, column 1: 'know' ends a lesson",
         ),
         (
             format!("{cluster}\nforbid crash"),
-            "line 3, column 1: what is forbidden stands directly below its goal",
+            "line 3, column 1: 'forbid' must come directly after 'goal'",
         ),
-        (format!("{cluster}\nsolution"), "line 3, column 1: a solution stands below its goal"),
+        (format!("{cluster}\nsolution"), "line 3, column 1: 'solution' must come directly"),
         (
             format!("{cluster}\ngoal \"Do it.\" reach S2 leads within 1s"),
             "line 3, column 1: a goal needs its solution",
@@ -93,13 +90,13 @@ fn statements_in_the_wrong_place_are_refused() {
 }
 
 #[test]
-fn errors_point_to_the_place_in_a_line_of_a_story() {
+fn errors_in_lesson_statements_give_the_column() {
     for (line, expected) in [
         ("step", "column 5: expected a sentence, in quotes, found the end of the line"),
-        ("step \" \"", "column 6: expected a sentence, not nothing"),
+        ("step \" \"", "column 6: expected a sentence, not empty text"),
         ("step \"A", "column 6: this quote is never closed"),
         ("spotlight", "column 10: expected servers and clients, such as S1 Alice, found the end"),
-        ("know it", "column 6: expected what the reader knows now, in quotes, found 'it'"),
+        ("know it", "column 6: expected the lesson's conclusion, in quotes, found 'it'"),
         ("predict who", "column 9: expected a question, in quotes, found 'who'"),
         ("answer \"S1\" S1 leads", "column 13: expected 'if', found 'S1'"),
         ("goal \"A\" reach S1 leads", "column 24: expected 'within', found the end of the line"),
@@ -111,7 +108,7 @@ fn errors_point_to_the_place_in_a_line_of_a_story() {
         ),
         (
             "forbid more than cut",
-            "column 18: expected how often it may be done, in plain digits, found 'cut'",
+            "column 18: expected the number of times allowed, in plain digits, found 'cut'",
         ),
         (
             "seek seed 9-1 where a leader within 1s",
@@ -120,10 +117,10 @@ fn errors_point_to_the_place_in_a_line_of_a_story() {
         ("seek seed 1-5000 where a leader within 1s", "column 11: at most 1000 seeds are tried"),
         ("seek seed 1-5 where a leader within 61s", "column 37: 61s is too long: at most 60s"),
         ("seek seed 1-5 a leader", "column 15: expected 'where', found 'a'"),
-        ("run 2s in", "column 10: expected how many steps, found the end of the line"),
+        ("run 2s in", "column 10: expected the number of steps, found the end of the line"),
         ("run 2s in 4", "column 12: expected 'steps', found the end of the line"),
         ("expect S1 leads and", "column 20: expected a condition"),
-        ("expect S1 dropped", "column 18: expected a height"),
+        ("expect S1 dropped", "column 18: expected an index"),
     ] {
         let error = parsed(line).expect_err(line).to_string();
         assert!(error.starts_with(&format!("line 2, {expected}")), "{line}: {error}");
@@ -131,11 +128,11 @@ fn errors_point_to_the_place_in_a_line_of_a_story() {
 }
 
 #[test]
-fn and_binds_closer_than_or() {
+fn and_binds_more_tightly_than_or() {
     let text = "expect S1 up and S2 up or not S3 up and S3 down or quiet";
     let scenario = parsed(&format!("cluster\n{text}")).unwrap();
     let Some((_, Statement::Expect(Condition::Any(any)))) = scenario.statements().nth(1) else {
-        panic!("it is a choice: {scenario:?}");
+        panic!("expected an 'or': {scenario:?}");
     };
     assert_eq!(any.len(), 3);
     assert!(matches!(&any[0], Condition::All(all) if all.len() == 2));
@@ -145,7 +142,7 @@ fn and_binds_closer_than_or() {
 }
 
 #[test]
-fn a_story_has_its_steps_and_right_answers() {
+fn a_lesson_has_its_steps_and_right_answers() {
     let playback = prepared(&format!(
         "title \"A name\"\n{CLUSTER}\nstep \"One.\"\nrun 100ms\nstep \"Two.\"\n\
          predict \"Who leads?\"\nanswer \"S1\" if S1 leads\nanswer \"Others\" if not S1 leads\n\
@@ -158,7 +155,7 @@ fn a_story_has_its_steps_and_right_answers() {
     assert_eq!(one.to.at.since(one.from.at), Span::ms(100));
     assert_eq!((one.from.actions, two.to.actions), (1, 2), "the nudge, the crash");
     assert_eq!(two.to, playback.end);
-    assert_eq!(two.question.as_ref().expect("it asks").right, 1);
+    assert_eq!(two.question.as_ref().expect("the step has a question").right, 1);
 
     // Replaying the run up to a moment reproduces that moment.
     let replay = one.to.part_of(&playback.run).replay().unwrap();
@@ -173,7 +170,7 @@ fn replayed(mut replay: crate::sim::Replay) -> Simulation {
 }
 
 #[test]
-fn a_step_has_what_helps_to_read_it() {
+fn a_step_keeps_its_spotlight_caption_and_explanations() {
     let playback = prepared(&format!(
         "{CLUSTER}\nstep \"S1 *leads*.\"\n  spotlight S1 Alice\n  caption \"S1.\"\n  \
          expect S1 leads\npredict \"Who leads?\"\nanswer \"S1\" if S1 leads\n  because \"Yes.\"\n\
@@ -182,16 +179,16 @@ fn a_step_has_what_helps_to_read_it() {
     let [step] = &playback.steps[..] else { panic!("there is one step") };
     assert_eq!(step.spotlight.iter().map(ToString::to_string).collect::<Vec<_>>(), ["S1", "Alice"]);
     assert_eq!(step.caption.as_deref(), Some("S1."));
-    let answers = &step.question.as_ref().expect("it asks").answers;
+    let answers = &step.question.as_ref().expect("the step has a question").answers;
     assert_eq!(
         (answers[0].because.as_deref(), answers[1].because.as_deref()),
         (Some("Yes."), None)
     );
     assert_eq!(playback.know.as_deref(), Some("It leads."));
     let untrue = error(&format!("{CLUSTER}\nstep \"S2 leads.\"\nexpect S2 leads"));
-    assert!(untrue.starts_with("line 4, column 1: 'S2 leads' is not so"), "{untrue}");
-    let stranger = error(&format!("{CLUSTER}\nstep \"One.\"\nspotlight S7"));
-    assert_eq!(stranger, "line 4, column 1: there is no S7 in this cluster");
+    assert!(untrue.starts_with("line 4, column 1: 'S2 leads' does not hold"), "{untrue}");
+    let unknown_server = error(&format!("{CLUSTER}\nstep \"One.\"\nspotlight S7"));
+    assert_eq!(unknown_server, "line 4, column 1: there is no S7 in this cluster");
 }
 
 #[test]
@@ -200,7 +197,7 @@ fn a_step_ends_with_its_last_wait_or_with_later() {
     let steps = |rest: &str| {
         prepared(&format!("{CLUSTER}\nstep \"One.\"\n{question}\n{rest}\nstep \"Two.\"")).steps
     };
-    let right = |steps: &[Step]| steps[0].question.as_ref().expect("it asks").right;
+    let right = |steps: &[Step]| steps[0].question.as_ref().expect("the step has a question").right;
 
     let after = steps("run 100ms\ncrash S1");
     assert_eq!(right(&after), 0, "the crash belongs to the next sentence");
@@ -233,9 +230,12 @@ fn exactly_one_answer_must_be_right() {
     let expected = "line 4, column 1: one answer must be right at the end of the step; none is; S1 leads in term 1";
     assert!(none.starts_with(expected), "{none}");
     let both = error(&ask("answer \"S1\" if S1 leads\nanswer \"Up\" if S1 up"));
-    assert!(both.contains("right are 'S1' and 'Up'"), "{both}");
-    let stranger = error(&ask("answer \"S1\" if S1 leads\nanswer \"S7\" if S7 leads"));
-    assert!(stranger.contains("line 6, column 1: there is no S7 in this cluster"), "{stranger}");
+    assert!(both.contains("'S1' and 'Up' are right"), "{both}");
+    let unknown_server = error(&ask("answer \"S1\" if S1 leads\nanswer \"S7\" if S7 leads"));
+    assert!(
+        unknown_server.contains("line 6, column 1: there is no S7 in this cluster"),
+        "{unknown_server}"
+    );
 }
 
 #[test]
@@ -251,11 +251,11 @@ fn a_solution_must_reach_its_goal_without_forbidden_actions() {
     let attempt = Attempt::begin(challenge.goal.clone(), world.world());
     let allows = |action: &str| attempt.allows(&parse_action(action).unwrap());
     assert!(allows("cut S1 -> S2") && allows("crash S2") && !allows("crash S1"));
-    assert!(met.steps.is_empty(), "nothing is told before");
+    assert!(met.steps.is_empty(), "a challenge has no implicit step");
     assert_eq!(met.run.actions.len(), challenge.from.actions + 1);
 
     for (rest, why) in [
-        ("solution\nrun 3s", "'not S1 leads' has not come about."),
+        ("solution\nrun 3s", "'not S1 leads' has not come true."),
         ("solution\nrun 6s", "Time's up. S1 still leads."),
         ("forbid crash S1\nsolution\ncrash S1\nrun 1s", "'crash S1' isn't allowed here."),
         ("forbid crash\nsolution\ncrash S1\nrun 1s", "'crash S1' isn't allowed here."),
@@ -269,7 +269,7 @@ fn a_solution_must_reach_its_goal_without_forbidden_actions() {
         assert_eq!(error, expected, "{rest}");
     }
     let done = error(&format!("{CLUSTER}\ngoal \"A.\" reach S1 leads within 5s\nsolution\nrun 1s"));
-    assert_eq!(done, "line 4, column 1: 'S1 leads' is so before anything is done");
+    assert_eq!(done, "line 4, column 1: 'S1 leads' already holds before any action");
 }
 
 #[test]
@@ -279,14 +279,14 @@ fn a_goal_can_require_that_a_condition_lasts() {
     prepared(&format!("{CLUSTER}\n{goal}{partition}run 2s"));
     for rest in ["run 1999ms", "run 1s\nheal\nrun until a leader\nrun 100ms"] {
         let error = error(&format!("{CLUSTER}\n{goal}{partition}{rest}"));
-        assert!(error.contains("'no leader' has not come about"), "{error}");
+        assert!(error.contains("'no leader' has not come true"), "{error}");
     }
     let late = error(&format!("{CLUSTER}\n{goal}run 8s\n{partition}run 5s"));
     assert!(late.contains("Time's up. It has to last for 2s."), "{late}");
 }
 
 #[test]
-fn words_that_are_forbidden_are_whole_words() {
+fn forbid_matches_whole_words_only() {
     let forbidden = |words: &str| Forbidden { words: words.to_owned(), at_most: 0 };
     let covers =
         |words: &str, action: &str| forbidden(words).covers(&parse_action(action).unwrap());
@@ -300,28 +300,29 @@ fn words_that_are_forbidden_are_whole_words() {
 
 #[test]
 fn the_seed_that_was_found_gives_the_same_run() {
-    let wish = "S3 leads";
+    let condition = "S3 leads";
     let sought = prepared(&format!(
-        "cluster servers=3\nseek seed 1-50 where {wish} within 2s\nrun until {wish} within 2s"
+        "cluster servers=3\nseek seed 1-50 where {condition} within 2s\nrun until {condition} within 2s"
     ));
     let seed = sought.run.seed;
-    assert!(seed > 1, "the first seed does not do it, or nothing is sought");
-    let plain = prepared(&format!("cluster servers=3 seed={seed}\nrun until {wish} within 2s"));
+    assert!(seed > 1, "the search must skip at least one seed");
+    let plain =
+        prepared(&format!("cluster servers=3 seed={seed}\nrun until {condition} within 2s"));
     assert_eq!(plain.run, sought.run);
     // No earlier seed fits.
     for seed in 1..seed {
-        error(&format!("cluster servers=3 seed={seed}\nrun until {wish} within 2s"));
+        error(&format!("cluster servers=3 seed={seed}\nrun until {condition} within 2s"));
     }
     let none = error("cluster servers=3\nseek seed 1-20 where S1 down within 1s");
-    assert_eq!(none, "line 3, column 1: with no seed from 1 to 20 is 'S1 down' so within 1s");
+    assert_eq!(none, "line 3, column 1: no seed from 1 to 20 makes 'S1 down' hold within 1s");
 }
 
 #[test]
-fn a_wait_of_some_steps_makes_exactly_these() {
+fn run_with_a_step_count_fails_if_the_count_differs() {
     let few = error(&format!("{CLUSTER}\nrun 1ms in 900 steps"));
-    assert!(few.contains("things happen within 1ms, not 900"), "{few}");
+    assert!(few.contains("simulation steps happen within 1ms, not 900"), "{few}");
     let many = error(&format!("{CLUSTER}\nrun 1s in 1 steps"));
-    assert!(many.contains("more than 1 things happen within 1s"), "{many}");
+    assert!(many.contains("more than 1 simulation steps happen within 1s"), "{many}");
 }
 
 #[test]
@@ -347,10 +348,10 @@ fn the_steps_of_a_scenario_can_be_limited() {
 }
 
 /// Prepares a scenario in slices of this many steps.
-fn prepared_in(portion: u64, scenario: &Scenario, limit: u64) -> Result<Playback, ScenarioError> {
+fn prepared_in(slice: u64, scenario: &Scenario, limit: u64) -> Result<Playback, ScenarioError> {
     let mut preparation = Preparation::new(scenario.clone(), limit);
     let mut before = 0.0;
-    while !preparation.advance(portion)? {
+    while !preparation.advance(slice)? {
         let progress = preparation.progress();
         assert!((before..=1.0).contains(&progress), "{before}, then {progress}");
         before = progress;
@@ -359,17 +360,17 @@ fn prepared_in(portion: u64, scenario: &Scenario, limit: u64) -> Result<Playback
 }
 
 #[test]
-fn the_size_of_portions_does_not_change_a_story() {
-    for (entry, portion) in LIBRARY.iter().zip([1, 2, 50, 997].into_iter().cycle()) {
+fn the_slice_size_does_not_change_a_playback() {
+    for (entry, slice) in LIBRARY.iter().zip([1, 2, 50, 997].into_iter().cycle()) {
         let scenario = Scenario::parse(entry.text()).unwrap();
-        let (whole, parts) = (prepare(&scenario), prepared_in(portion, &scenario, u64::MAX));
+        let (whole, parts) = (prepare(&scenario), prepared_in(slice, &scenario, u64::MAX));
         assert!(parts.is_ok(), "{}: {parts:?}", entry.name);
         assert_eq!(format!("{whole:?}"), format!("{parts:?}"), "{}", entry.name);
     }
 }
 
 #[test]
-fn the_size_of_portions_does_not_change_errors() {
+fn the_slice_size_does_not_change_errors() {
     for (lines, limit) in [
         ("cluster servers=3\nrun until S1 leads and S2 leads within 3s", u64::MAX),
         ("cluster servers=3\nrun 1s\nrun 2s in 3 steps", u64::MAX),
@@ -382,8 +383,8 @@ fn the_size_of_portions_does_not_change_errors() {
     ] {
         let scenario = parsed(lines).unwrap();
         let whole = prepare_within(&scenario, limit).expect_err(lines);
-        for portion in [1, 7, 400] {
-            let parts = prepared_in(portion, &scenario, limit).expect_err(lines);
+        for slice in [1, 7, 400] {
+            let parts = prepared_in(slice, &scenario, limit).expect_err(lines);
             assert_eq!(whole, parts, "{lines}");
         }
     }

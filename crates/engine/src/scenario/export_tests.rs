@@ -14,10 +14,10 @@ fn played(text: &str) -> Simulation {
     let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let mut player = None;
     for (line, statement) in scenario.statements() {
-        let outcome = Player::carry_out(&mut player, line, statement);
+        let outcome = Player::play_statement(&mut player, line, statement);
         outcome.unwrap_or_else(|error| panic!("{error}\n{text}"));
     }
-    player.expect("it sets up a cluster").into_simulation()
+    player.expect("the scenario sets up a cluster").into_simulation()
 }
 
 /// Returns a configuration in which every setting differs from its default, so that the export
@@ -53,7 +53,7 @@ fn unusual() -> Config {
 }
 
 #[test]
-fn a_text_keeps_every_setting_and_all_times() {
+fn an_export_keeps_every_setting_and_all_times() {
     let mut simulation = Simulation::new(unusual(), 99, Disks::default()).unwrap();
     for (at, action) in [(0, "crash S2"), (1_234_567, "restart S2"), (1_234_567, "nudge S1")] {
         simulation.run_until(Time(at));
@@ -69,7 +69,7 @@ fn a_text_keeps_every_setting_and_all_times() {
 }
 
 #[test]
-fn actions_keep_their_place_among_steps_of_the_same_time() {
+fn actions_keep_their_order_among_simultaneous_steps() {
     let config = Config {
         network: Settings { delay_min: Span::ms(5), delay_max: Span::ms(5), ..Settings::default() },
         disk_sync: Span::ms(5),
@@ -85,7 +85,7 @@ fn actions_keep_their_place_among_steps_of_the_same_time() {
             simulation.act(action.unwrap()).unwrap();
         }
     }
-    assert_eq!(between, 20, "things happen at one moment");
+    assert_eq!(between, 20, "enough steps are simultaneous");
     let run = simulation.to_run();
     let text = to_text(&run, "Between.").unwrap();
     assert!(text.contains(" steps\n"), "{text}");
@@ -114,7 +114,7 @@ fn digest(simulation: &Simulation) -> crate::base::Hash {
 }
 
 #[test]
-fn the_text_says_if_the_disks_held_anything() {
+fn an_export_warns_if_the_disks_were_not_empty() {
     let mut simulation = Simulation::new(Config::default(), 1, Disks::default()).unwrap();
     simulation.run_until(Time(2_000_000));
     let mut run = simulation.to_run();
@@ -123,17 +123,21 @@ fn the_text_says_if_the_disks_held_anything() {
     run.until = Time::ZERO;
     run.steps = 0;
     let text = to_text(&run, "A claim.").unwrap();
-    assert!(text.contains("# The disks held something when this run began"), "{text}");
-    Scenario::parse(&text).expect("it is a scenario all the same");
+    assert!(text.contains("# The disks were not empty when this run began"), "{text}");
+    Scenario::parse(&text).expect("the warning is only a comment");
 }
 
 #[test]
-fn a_run_with_contradictory_stamps_has_no_text() {
+fn a_run_with_contradictory_timestamps_cannot_be_exported() {
     let simulation = Simulation::new(Config::default(), 1, Disks::default()).unwrap();
     let mut run = simulation.to_run();
     for until in [Time(5_000_000), LATEST] {
         run.until = until;
-        assert_eq!(to_text(&run, "A claim."), Err(RunError::Stamps), "much happens by then");
+        assert_eq!(
+            to_text(&run, "A claim."),
+            Err(RunError::Stamps),
+            "the step count is too low for that time"
+        );
     }
     run.steps = 1_000_000;
     assert_eq!(to_text(&run, "A claim."), Err(RunError::Stamps));

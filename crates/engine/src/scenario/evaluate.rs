@@ -23,14 +23,14 @@ impl Condition {
             Self::Quiet => [Self::AllAnswered, Self::AllAgree]
                 .iter()
                 .all(|condition| condition.holds(world, past)),
-            Self::Members(membership) => farthest(world).is_some_and(|server| {
+            Self::Members(membership) => most_advanced(world).is_some_and(|server| {
                 let raft = server.raft();
                 raft.membership() == membership && raft.membership_index() <= raft.commit()
             }),
-            Self::Total(total) => farthest(world).is_some_and(|server| {
+            Self::Total(total) => most_advanced(world).is_some_and(|server| {
                 server.committed_ledger().balances().values().sum::<u64>() == *total
             }),
-            Self::Balance(account, balance) => farthest(world).is_some_and(|server| {
+            Self::Balance(account, balance) => most_advanced(world).is_some_and(|server| {
                 server.committed_ledger().balance(*account) == Some(*balance)
             }),
             Self::Answered(client) => {
@@ -43,7 +43,7 @@ impl Condition {
                 .iter()
                 .any(|request| request.request.id == *id && fate.holds(request)),
             Self::Broken(property) => past.broken.contains(property),
-            Self::Server(server, standing) => standing.holds(*server, world, past),
+            Self::Server(server, server_state) => server_state.holds(*server, world, past),
         }
     }
 
@@ -60,11 +60,11 @@ impl Condition {
                 }
                 all.concat()
             }
-            Self::Members(_) => match farthest(world) {
+            Self::Members(_) => match most_advanced(world) {
                 Some(server) => format!("; the members are {}", server.raft().membership()),
                 None => "; no server is up".to_owned(),
             },
-            Self::Total(_) | Self::Balance(..) => match farthest(world) {
+            Self::Total(_) | Self::Balance(..) => match most_advanced(world) {
                 Some(server) => format!("; {}", balances(server)),
                 None => "; no server is up".to_owned(),
             },
@@ -87,13 +87,13 @@ impl Condition {
     }
 
     /// Returns the name of a server or client that the condition mentions but the world lacks.
-    pub fn stranger(&self, world: &World) -> Option<String> {
+    pub fn unknown_name(&self, world: &World) -> Option<String> {
         let no_server = |id: &ServerId| world.node(*id).is_none().then(|| id.to_string());
         let no_client = |id: ClientId| world.client(id).is_none().then(|| id.to_string());
         match self {
-            Self::Not(condition) => condition.stranger(world),
+            Self::Not(condition) => condition.unknown_name(world),
             Self::All(conditions) | Self::Any(conditions) => {
-                conditions.iter().find_map(|condition| condition.stranger(world))
+                conditions.iter().find_map(|condition| condition.unknown_name(world))
             }
             Self::Server(id, ServerState::Follows(other) | ServerState::Voted(other)) => {
                 no_server(id).or(no_server(other))
@@ -170,7 +170,7 @@ fn latest_term_has_leader(world: &World) -> bool {
 }
 
 fn all_agree(world: &World) -> bool {
-    let Some(first) = farthest(world) else { return false };
+    let Some(first) = most_advanced(world) else { return false };
     // Non-members need not agree.
     let members = world
         .nodes()
@@ -183,7 +183,7 @@ fn all_agree(world: &World) -> bool {
 }
 
 /// Returns the server that has applied the most blocks.
-pub(super) fn farthest(world: &World) -> Option<&Server> {
+pub(super) fn most_advanced(world: &World) -> Option<&Server> {
     world.nodes().filter_map(|(_, node)| node.server()).max_by_key(|server| server.applied())
 }
 
@@ -200,7 +200,7 @@ fn describe(id: ServerId, server: Option<&Server>) -> String {
     let raft = server.raft();
     let role = match raft.role() {
         Role::Leader => "leads".to_owned(),
-        Role::PreCandidate => "asks whether it would win".to_owned(),
+        Role::PreCandidate => "requests pre-votes".to_owned(),
         Role::Candidate => "campaigns".to_owned(),
         Role::Follower => match raft.leader() {
             Some(leader) => format!("follows {leader}"),

@@ -1,0 +1,60 @@
+//! The ways in which playing a scenario can fail. Callers see them as a [`ScenarioError`], with
+//! the line of the statement.
+
+use super::{Condition, ScenarioError};
+use crate::base::{ServerId, Span};
+
+/// The failure of a statement that parsed correctly.
+///
+/// A field named `actual` is the suffix that [`Condition::instead`] returns.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum PlayError {
+    /// The simulation refused the settings, an action or a disk read, with this message.
+    #[error("{0}")]
+    Refused(String),
+    #[error("a player plays one run")]
+    SecondCluster,
+    #[error("there is no {0} in this cluster")]
+    UnknownName(String),
+    #[error("there is no server {0} in this cluster")]
+    UnknownServer(ServerId),
+    #[error("{server} stores nothing under '{key}'")]
+    MissingKey { server: ServerId, key: String },
+    #[error("'{part}' is not in the value that {server} stores there: {value}")]
+    MissingPart { server: ServerId, part: String, value: String },
+    #[error("'{condition}' does not hold{actual}")]
+    Unmet { condition: Condition, actual: String },
+    #[error("'{condition}' does not hold within {within}{actual}")]
+    TimedOut { condition: Condition, within: Span, actual: String },
+    #[error("only {made} simulation steps happen within {span}, not {expected}")]
+    TooFewSteps { made: u64, expected: u64, span: Span },
+    #[error("more than {expected} simulation steps happen within {span}")]
+    TooManySteps { expected: u64, span: Span },
+    #[error("{leader} does not lead within {within}")]
+    NotElected { leader: ServerId, within: Span },
+    #[error("no seed from {first} to {last} makes '{condition}' hold within {within}")]
+    NoSeed { first: u64, last: u64, condition: Condition, within: Span },
+    #[error("it takes more steps than the page plays at once; `raftbank run` plays it")]
+    StepLimit,
+    #[error("accountability is violated: {0}")]
+    Unaccountable(String),
+    #[error("an invariant is violated: {0}")]
+    Violation(String),
+    #[error("one answer must be right at the end of the step; none is{actual}")]
+    NoRightAnswer { actual: String },
+    #[error("one answer must be right at the end of the step; '{answers}' are right{actual}")]
+    SeveralRightAnswers { answers: String, actual: String },
+    #[error("'{0}' already holds before any action")]
+    GoalAlreadyMet(Condition),
+    #[error("the solution does not reach the goal: '{0}' has not come true.")]
+    GoalNotReached(Condition),
+    #[error("the solution does not reach the goal: {0}")]
+    AttemptFailed(String),
+}
+
+impl PlayError {
+    /// Attaches the line of the statement that failed.
+    pub(super) fn at(self, line: usize) -> ScenarioError {
+        ScenarioError { line, column: 1, message: self.to_string() }
+    }
+}

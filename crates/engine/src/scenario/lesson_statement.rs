@@ -1,0 +1,77 @@
+//! Parses the statements of lessons and challenges: steps, questions, goals and their texts.
+
+use super::ScenarioError;
+use super::condition::condition;
+use super::goal::{forbidden, goal};
+use super::seek::seek;
+use super::statement::Statement;
+use crate::action::cursor::Cursor;
+use crate::base::Endpoint;
+
+/// Parses a lesson statement; `None` if the line is another kind of statement.
+pub(super) fn lesson_statement(
+    cursor: &mut Cursor<'_>,
+) -> Result<Option<Statement>, ScenarioError> {
+    let word = cursor.peek().map(|word| word.text).unwrap_or_default();
+    let keyword_and_text = |cursor: &mut Cursor<'_>, expected: &str| {
+        cursor.word(expected)?;
+        quoted_text(cursor, expected)
+    };
+    Ok(Some(match word {
+        "title" => Statement::Title(keyword_and_text(cursor, "the scenario's name")?),
+        "step" => Statement::Step(keyword_and_text(cursor, "a sentence")?),
+        "caption" => Statement::Caption(keyword_and_text(cursor, "the step in a few words")?),
+        "predict" => Statement::Predict(keyword_and_text(cursor, "a question")?),
+        "because" => {
+            Statement::Because(keyword_and_text(cursor, "why the answer is right or wrong")?)
+        }
+        "know" => Statement::Know(keyword_and_text(cursor, "the lesson's conclusion")?),
+        "hint" => Statement::Hint(keyword_and_text(cursor, "a hint")?),
+        "success" => Statement::Success(keyword_and_text(cursor, "why the solution works")?),
+        "answer" => {
+            let text = keyword_and_text(cursor, "an answer")?;
+            cursor.require("if")?;
+            Statement::Answer { text, condition: condition(cursor)? }
+        }
+        "goal" => {
+            let sentence = keyword_and_text(cursor, "the task")?;
+            Statement::Goal(Box::new(goal(sentence, cursor)?))
+        }
+        _ => return statement_without_text(cursor),
+    }))
+}
+
+fn statement_without_text(cursor: &mut Cursor<'_>) -> Result<Option<Statement>, ScenarioError> {
+    Ok(Some(if cursor.take("spotlight") {
+        Statement::Spotlight(spotlight(cursor)?)
+    } else if cursor.take("later") {
+        Statement::Later
+    } else if cursor.take("seek") {
+        Statement::Seek(seek(cursor)?)
+    } else if cursor.take("forbid") {
+        Statement::Forbid(forbidden(cursor)?)
+    } else if cursor.take("solution") {
+        Statement::Solution
+    } else {
+        return Ok(None);
+    }))
+}
+
+/// Parses non-empty quoted text.
+fn quoted_text(cursor: &mut Cursor<'_>, expected: &str) -> Result<String, ScenarioError> {
+    let at = cursor.at();
+    let quoted_text = cursor.quoted(&format!("{expected}, in quotes"))?;
+    if quoted_text.trim().is_empty() {
+        return Err(cursor.error(at, format!("expected {expected}, not empty text")));
+    }
+    Ok(quoted_text)
+}
+
+fn spotlight(cursor: &mut Cursor<'_>) -> Result<Vec<Endpoint>, ScenarioError> {
+    const EXPECTED: &str = "servers and clients, such as S1 Alice";
+    let mut endpoints = vec![cursor.parse(EXPECTED)?];
+    while cursor.peek().is_some() {
+        endpoints.push(cursor.parse(EXPECTED)?);
+    }
+    Ok(endpoints)
+}
