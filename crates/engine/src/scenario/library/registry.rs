@@ -23,27 +23,27 @@ pub(super) use lessons;
 pub const LIBRARY: &[Entry] = lessons! {
     Tour "":
         "tour": "The two-minute tour",
-            "An election, a payment, a crash, a cut, a power failure: Raft keeps five servers in agreement.",
+            "An election, a payment, a crash, a partition, a power failure: Raft keeps five servers in agreement.",
             "introduction start demo what is raft consensus";
     Idea "idea/":
         "one_bank_five_servers": "One bank, five servers",
             "One computer can fail. Raft keeps copies on several, and keeps them in agreement.",
             "copies replication backup what is raft consensus";
-        "when_is_a_payment_final": "When is a payment final?",
-            "A payment is final once the leader that recorded it has copied it to a majority.",
-            "commit committed quorum durable";
+        "when_is_a_payment_final": "When is a payment committed?",
+            "A payment is committed once the leader that recorded it has replicated it to a majority.",
+            "commit finality quorum durable";
         "why_more_than_half": "Why more than half?",
-            "Any two majorities share a server, so a new majority cannot overlook a final payment.",
+            "Any two majorities share a server, so a new majority cannot overlook a committed payment.",
             "quorum majority overlap intersect";
     Elections "elections/":
         "nobody_is_in_charge": "Nobody is in charge",
-            "A server that hears no leader for a while asks for votes.",
+            "A server that hears from no leader within its election timeout starts an election.",
             "leader election vote heartbeat timeout RequestVote candidate follower";
-        "why_the_timers_are_random": "Why the timers are random",
-            "Without random timers, all servers ask at once, split the vote, and do it again.",
-            "split vote election timeout";
+        "why_the_timers_are_random": "Why election timeouts are random",
+            "Without random election timeouts, all servers start elections at once and split the vote, again and again.",
+            "split vote election timeout timers";
         "terms": "Terms",
-            "A number that only grows tells old leaders from new ones.",
+            "A term is a number that only grows, and distinguishes old leaders from new ones.",
             "epoch generation fencing currentTerm";
         "one_vote_each_on_paper": "One vote per term",
             "A server writes its vote to disk first; one that forgets can elect two leaders.",
@@ -62,13 +62,13 @@ pub const LIBRARY: &[Entry] = lessons! {
             "The leader's chain wins: it finds the last block that a follower shares, and replaces what follows.",
             "log matching conflict overwrite truncate AppendEntries nextIndex matchIndex prevLogIndex prevLogTerm";
         "paid_twice": "Paid twice?",
-            "A retry carries the same number, so it moves the money once.",
+            "A retry carries the same serial number, so it moves the money once.",
             "double spend retry duplicate idempotent exactly once serial number";
         "old_blocks_do_not_count": "Old blocks do not count",
             "Figure 8: a block from an older term can be replaced although a majority has it.",
             "figure 8 commit rule former term";
         "reading_is_harder_than_it_looks": "Reading is harder than it looks",
-            "A leader may have been replaced without knowing it, so it checks before it tells a balance.",
+            "A leader may have been replaced without knowing it, so it checks before it reports a balance.",
             "stale read linearizable readindex balance";
     Failures "failures/":
         "the_leader_crashes": "The leader crashes",
@@ -78,16 +78,16 @@ pub const LIBRARY: &[Entry] = lessons! {
             "A follower that was down gets the blocks it missed while the bank stays open.",
             "restart lag replication";
         "two_leaders_at_once": "Two leaders at once",
-            "Two servers may both think that they lead; only the one with a majority can make a payment final.",
+            "Two servers may both think that they lead; only the one with a majority can commit a payment.",
             "split brain network partition";
         "an_even_split": "An even split",
-            "In an even split of four servers neither half has a majority, so neither can make a payment final.",
+            "In an even split of four servers neither half has a majority, so neither can commit a payment.",
             "partition even number quorum four";
         "the_majority_is_lost": "The majority is lost",
-            "Without a majority nothing becomes final; once it is back, the waiting payment goes through.",
+            "Without a majority nothing is committed; once it is back, the waiting payment goes through.",
             "quorum unavailable cap";
         "a_one_way_link": "A one-way link",
-            "A server that cannot hear the leader unseats it, unless two extensions of Raft protect the leader.",
+            "A server that cannot hear from the leader unseats it, unless two extensions of Raft protect the leader.",
             "asymmetric partition pre-vote check-quorum";
         "a_third_gets_lost": "A third gets lost",
             "With a third of all messages lost, every payment still goes through, once.",
@@ -96,13 +96,13 @@ pub const LIBRARY: &[Entry] = lessons! {
             "A network that fails and heals over and over costs elections and time, never money.",
             "flapping network unstable";
         "a_slow_disk": "A slow disk",
-            "A server says that it has a block only when its disk has it, so slow disks delay every payment.",
+            "A server acknowledges a block only once it is on disk, so slow disks delay every payment.",
             "fsync latency sync";
         "a_full_disk": "A full disk",
             "A server whose disk is full stops, and the others go on.",
             "storage space quota";
         "a_power_cut": "A power cut",
-            "When the power fails everywhere, everything final is still there afterwards.",
+            "When the power fails everywhere, every committed payment is still there afterwards.",
             "outage blackout durable recovery";
         "a_damaged_disk": "A damaged disk",
             "A server that lost a block votes only for a candidate that has it, until it is repaired.",
@@ -118,16 +118,16 @@ pub const LIBRARY: &[Entry] = lessons! {
             "membership change configuration joint consensus learner add remove server";
     Chain "chain/":
         "what_a_hash_holds_together": "What a hash holds together",
-            "Each block names the hash of the one before it, so changing one means redoing all later ones.",
+            "Each block contains the hash of the one before it, so changing one means redoing all later ones.",
             "blockchain tamper fingerprint";
-        "what_the_work_is_for": "What the work is for",
-            "Work makes a chain costly to rewrite, but the elected leader, not the work, decides which chain counts.",
+        "what_the_work_is_for": "What proof of work is for",
+            "Proof of work makes a chain costly to rewrite, but the elected leader, not the work, decides which chain counts.",
             "proof of work mining bitcoin longest chain";
         "tampering": "Tampering",
-            "A server refuses a block that was changed on its way, and one that was changed on its own disk.",
+            "A server refuses a block that was changed in transit, and one that was changed on its own disk.",
             "tamper corrupt attack man in the middle";
         "one_lie_can_lose_a_payment": "One lie can lose a payment",
-            "One server that lies can lose a final payment, but its own signatures convict it.",
+            "One server that lies can lose a committed payment, but its own signatures convict it.",
             "liar byzantine signature malicious";
         "who_signed_what": "Who signed what",
             "A leader that sends out two different chains has signed both, so anybody can prove that it lied.",
@@ -140,10 +140,10 @@ pub const LIBRARY: &[Entry] = lessons! {
             "liar censorship silence omission";
     Rules "rules/":
         "election_restriction": "Vote only for up-to-date chains",
-            "A server that votes without comparing chains can elect a leader that erases a final block.",
+            "A server that votes without comparing chains can elect a leader that erases a committed block.",
             "up to date vote Leader Completeness lastLogTerm";
         "commit_current_term": "Count only blocks of your own term",
-            "A leader that counts the copies of an older term's block calls something final that can still be replaced.",
+            "A leader that counts the copies of an older term's block commits a block that can still be replaced.",
             "figure 8";
         "append_consistency": "A new block must fit",
             "A follower that takes any next block ends up with a chain that nobody else has.",
@@ -151,8 +151,8 @@ pub const LIBRARY: &[Entry] = lessons! {
         "persistent_vote": "Save your vote first",
             "A server that forgets its vote in a crash votes twice in one term, and two are elected.",
             "double vote votedFor";
-        "persistent_log": "Save before you say so",
-            "Servers that confirm a block before it is on disk can lose it in a power cut.",
+        "persistent_log": "Save before you acknowledge",
+            "Servers that acknowledge a block before it is on disk can lose it in a power cut.",
             "fsync durable";
         "step_down": "A higher term wins",
             "An old leader that keeps leading in the new term is a second leader of that term.",
@@ -161,16 +161,16 @@ pub const LIBRARY: &[Entry] = lessons! {
             "A candidate that asks for votes in a term that already has a leader can win that term again.",
             "epoch";
         "read_confirmation": "Ask before you answer",
-            "A leader that does not ask if it still leads can tell a balance that is no longer true.",
+            "A leader that does not ask if it still leads can report a balance that is no longer true.",
             "stale read linearizable";
         "exactly_once": "Pay each request once",
-            "Without a memory for requests, a payment that is asked for twice is paid twice.",
+            "If the bank does not remember requests, a retried payment is paid twice.",
             "double spend duplicate idempotent";
         "receipts_in_log": "A refusal needs a block, too",
             "A refusal that is in no block can be forgotten, and the refused payment can still go through.",
             "refusal overdraft";
         "verification": "Check every block",
-            "A follower that checks nothing takes a block that somebody changed on its way.",
+            "A follower that checks nothing takes a block that somebody changed in transit.",
             "tamper";
         "joint_consensus": "Old and new members must agree",
             "Adding two members in one step leaves room for two majorities that share no server.",
@@ -179,7 +179,7 @@ pub const LIBRARY: &[Entry] = lessons! {
             "A server that starts new terms while it is cut off pushes out a working leader when it returns.",
             "disruptive server pre-vote prevote extension";
         "check_quorum": "No answers, no leader",
-            "A leader that can send but not hear prevents elections, and the bank stands still.",
+            "A leader that can send but not receive prevents elections, and the bank stalls.",
             "lease one-way check-quorum extension";
         "opening_block": "Start with a block of your own",
             "A new leader that writes no block of its own leaves older payments waiting.",
@@ -189,25 +189,25 @@ pub const LIBRARY: &[Entry] = lessons! {
             "Three of five servers are a majority, whichever three they are.",
             "quorum restart";
         "unseat_the_leader": "Unseat the leader",
-            "A leader steps down when it sees a higher term or, with check-quorum, hears no majority.",
+            "A leader steps down when it sees a higher term or, with check-quorum, hears from no majority.",
             "step down isolate";
         "two_leaders": "Two leaders",
             "An old leader that has not heard of the new one still thinks that it leads.",
             "split brain";
         "take_a_block_back": "Take a block back",
-            "A block that is not final can be dropped again.",
+            "A block that is not committed can still be dropped.",
             "overwrite uncommitted";
         "two_cables": "Two cables",
-            "Two cables connect three servers, and three of five are a majority.",
+            "Two links connect three servers, and three of five are a majority.",
             "network majority";
         "stop_the_bank": "Stop the bank",
-            "A majority of four servers is three, so the right four cuts leave the bank without a leader.",
+            "A majority of four servers is three, so cutting the right four links leaves the bank without a leader.",
             "partition no leader";
         "make_s3_the_leader": "Make S3 the leader",
-            "When the leader is gone, the server whose timer runs out first can win the election.",
+            "When the leader is gone, the server that times out first can win the election.",
             "election";
         "get_an_old_balance": "Get an old balance",
-            "A leader that does not ask whether it still leads can tell a balance that is out of date.",
+            "A leader that does not ask whether it still leads can report a balance that is out of date.",
             "stale read";
         "one_term_two_leaders": "One term, two leaders",
             "A server that forgets its vote in a crash can elect two leaders in one term.",
