@@ -9,7 +9,7 @@
 //! does not. After the last action it waits for [`FINAL_WAIT`]. It therefore misses solutions that
 //! must act between such moments, or that take longer.
 //!
-//! By default it searches for single actions. `DEEDS=2 cargo test --release --test integration
+//! By default it searches for single actions. `ACTIONS=2 cargo test --release --test integration
 //! challenges` also searches for pairs, `MOMENTS=1` only for simultaneous actions, and
 //! `CHALLENGE=two_cables` in one challenge.
 
@@ -33,7 +33,7 @@ const TICK: Span = Span::ms(300);
 const SHORT_WAIT: Span = Span::ms(700);
 
 /// The time that the search waits after the last action.
-const PATIENCE: Span = Span::secs(6);
+const FINAL_WAIT: Span = Span::secs(6);
 
 fn scenario(entry: &Entry) -> Scenario {
     let library = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/scenario/library");
@@ -41,7 +41,7 @@ fn scenario(entry: &Entry) -> Scenario {
     Scenario::parse(&text).unwrap_or_else(|error| panic!("{}: {error}", entry.name))
 }
 
-fn each(check: impl Fn(&'static Entry) -> Result<(), String> + Sync) {
+fn check_each(check: impl Fn(&'static Entry) -> Result<(), String> + Sync) {
     let failures: Vec<String> = std::thread::scope(|scope| {
         let wanted = std::env::var("CHALLENGE");
         let is_wanted =
@@ -51,24 +51,27 @@ fn each(check: impl Fn(&'static Entry) -> Result<(), String> + Sync) {
             scope.spawn(move || check(entry).err().map(|why| format!("{}: {why}", entry.name)))
         });
         let checks: Vec<_> = checks.collect();
-        checks.into_iter().filter_map(|check| check.join().expect("it ends")).collect()
+        checks
+            .into_iter()
+            .filter_map(|check| check.join().expect("the check does not panic"))
+            .collect()
     });
     assert!(failures.is_empty(), "{} failed:\n{}", failures.len(), failures.join("\n"));
 }
 
 #[test]
-fn no_deed_of_a_solution_can_be_left_out() {
-    each(|entry| {
+fn no_action_of_a_solution_can_be_omitted() {
+    check_each(|entry| {
         let scenario = scenario(entry);
         let statements: Vec<_> = scenario.statements().collect();
-        let is_deed = |at: &usize| matches!(statements[*at].1, Statement::Act(_));
+        let is_action = |at: &usize| matches!(statements[*at].1, Statement::Act(_));
         let solution = statements.iter().position(|(_, it)| matches!(it, Statement::Solution));
         let solution = solution.ok_or("it has no solution")?;
-        for left_out in (solution..statements.len()).filter(is_deed) {
+        for omitted in (solution..statements.len()).filter(is_action) {
             let mut player: Option<Player> = None;
             for (at, (line, statement)) in statements.iter().enumerate() {
                 let statement = match statement {
-                    _ if at == left_out => continue,
+                    _ if at == omitted => continue,
                     // The awaited condition may never come true now.
                     Statement::RunUntil { condition, within } if at > solution => {
                         let (condition, within) = (condition.clone(), SHORT_WAIT.min(*within));
@@ -76,12 +79,12 @@ fn no_deed_of_a_solution_can_be_left_out() {
                     }
                     statement => *statement,
                 };
-                let _ = Player::carry_out(&mut player, *line, statement);
+                let _ = Player::play_statement(&mut player, *line, statement);
             }
             let mut player = player.ok_or("it sets up no cluster")?;
-            let _ = player.execute(0, &Statement::Run(PATIENCE));
+            let _ = player.execute(0, &Statement::Run(FINAL_WAIT));
             if player.finish().is_ok() {
-                return Err(format!("line {} is not needed", statements[left_out].0));
+                return Err(format!("line {} is not needed", statements[omitted].0));
             }
         }
         Ok(())
@@ -111,10 +114,10 @@ fn following_a_hint_reaches_the_goal() {
 
 /// The reader may have used any server, so the success message may name only those in the goal.
 #[test]
-fn success_does_not_describe_one_solution() {
-    each(|entry| {
-        let told = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
-        let goal = told.challenge.ok_or("it sets no task")?.goal;
+fn success_messages_do_not_assume_one_solution() {
+    check_each(|entry| {
+        let playback = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
+        let goal = playback.challenge.ok_or("it has no goal")?.goal;
         let success = goal.success.ok_or("it has no 'success'")?;
         let mut servers = (1..=9).map(|number| format!("S{number}"));
         let other = servers.find(|it| success.contains(it) && !goal.sentence.contains(it));
@@ -128,102 +131,102 @@ fn no_shorter_solution_is_found() {
         let text = std::env::var(name).ok();
         text.map_or(otherwise, |text| text.parse().unwrap_or_else(|_| panic!("{name} is a number")))
     };
-    let (most, moments) = (number("DEEDS", 1), number("MOMENTS", MOMENTS));
-    each(|entry| {
-        let told = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
-        let challenge = told.challenge.ok_or("it sets no task")?;
-        let mut replay = challenge.from.part_of(&told.run).replay().expect("it can begin");
-        while !replay.advance(1_000).expect("it is exact") {}
+    let (most, moments) = (number("ACTIONS", 1), number("MOMENTS", MOMENTS));
+    check_each(|entry| {
+        let playback = prepare_exactly(&scenario(entry)).map_err(|error| error.to_string())?;
+        let challenge = playback.challenge.ok_or("it has no goal")?;
+        let mut replay = challenge.from.part_of(&playback.run).replay().expect("the run is valid");
+        while !replay.advance(1_000).expect("the run replays") {}
         let simulation = replay.into_simulation();
         let attempt = Attempt::begin(challenge.goal, simulation.world());
-        let begun = Trial { simulation, past: challenge.past, attempt };
+        let start = SearchNode { simulation, past: challenge.past, attempt };
         // Doing nothing must not reach the goal within the time limit.
-        if begun.clone().succeeds_within(begun.attempt.goal().within) {
-            return Err("nothing has to be done".to_owned());
+        if start.clone().succeeds_within(start.attempt.goal().within) {
+            return Err("the goal is reached without any action".to_owned());
         }
-        let shorter =
-            (1..challenge.deeds.min(most + 1)).find_map(|deeds| begun.search(deeds, moments, ""));
-        shorter.map_or(Ok(()), |deeds| Err(format!("this is enough:\n{}", deeds.join("\n"))))
+        let shorter = (1..challenge.deeds.min(most + 1))
+            .find_map(|actions| start.search(actions, moments, ""));
+        shorter.map_or(Ok(()), |actions| Err(format!("this is enough:\n{}", actions.join("\n"))))
     });
 }
 
 /// A node of the search: a simulation and the attempt at its goal.
 #[derive(Clone)]
-struct Trial {
+struct SearchNode {
     simulation: Simulation,
     past: Past,
     attempt: Attempt,
 }
 
-impl Trial {
+impl SearchNode {
     /// Searches for this many actions that reach the goal, and returns them with their times.
     /// Simultaneous actions are tried in only one order.
-    fn search(&self, deeds: usize, moments: usize, before: &str) -> Option<Vec<String>> {
-        let mut trial = self.clone();
+    fn search(&self, actions: usize, moments: usize, before: &str) -> Option<Vec<String>> {
+        let mut node = self.clone();
         for moment in 0..moments {
-            let at = trial.simulation.world().now();
-            for action in possible(trial.simulation.world()) {
+            let at = node.simulation.world().now();
+            for action in available_actions(node.simulation.world()) {
                 let words = action.to_string();
-                let mut next = trial.clone();
+                let mut next = node.clone();
                 if (moment == 0 && *words <= *before)
-                    || !trial.attempt.allows(&action)
+                    || !node.attempt.allows(&action)
                     || next.simulation.act(action).is_err()
                 {
                     continue;
                 }
-                next.look();
-                let rest = match deeds {
-                    1 => next.succeeds_within(PATIENCE).then(Vec::new),
-                    _ => next.search(deeds - 1, moments, &words),
+                next.update();
+                let rest = match actions {
+                    1 => next.succeeds_within(FINAL_WAIT).then(Vec::new),
+                    _ => next.search(actions - 1, moments, &words),
                 };
                 if let Some(rest) = rest {
                     return Some([vec![format!("at {at}: {words}")], rest].concat());
                 }
             }
-            trial.go_to_next_moment();
+            node.go_to_next_moment();
         }
         None
     }
 
     /// Advances until the visible state changes, or for one [`TICK`].
     fn go_to_next_moment(&mut self) {
-        let before = Beat::of(self.simulation.world());
+        let before = VisibleState::of(self.simulation.world());
         let until = self.simulation.world().now() + TICK;
         while self.simulation.step_by(until) {
-            self.look();
-            if Beat::of(self.simulation.world()) != before {
+            self.update();
+            if VisibleState::of(self.simulation.world()) != before {
                 return;
             }
         }
         self.simulation.set_clock(until);
-        self.look();
+        self.update();
     }
 
     /// Advances by at most `span`, and returns whether the goal was reached.
     fn succeeds_within(&mut self, span: Span) -> bool {
         let limit = self.simulation.world().now() + span;
         while *self.attempt.outcome() == Outcome::Open && self.simulation.step_by(limit) {
-            self.look();
+            self.update();
         }
         if *self.attempt.outcome() == Outcome::Open {
             self.simulation.set_clock(limit);
-            self.look();
+            self.update();
         }
         matches!(self.attempt.outcome(), Outcome::Met(_))
     }
 
-    fn look(&mut self) {
-        self.past.look(&self.simulation);
-        self.attempt.look(self.simulation.world(), &self.past);
+    fn update(&mut self) {
+        self.past.update(&self.simulation);
+        self.attempt.update(self.simulation.world(), &self.past);
     }
 }
 
 /// The state that a player can see: each server's role, term, last index and commit index, and each
 /// client's number of pending requests.
 #[derive(PartialEq)]
-struct Beat(Vec<Option<(Role, u64, u64, u64)>>, Vec<usize>);
+struct VisibleState(Vec<Option<(Role, u64, u64, u64)>>, Vec<usize>);
 
-impl Beat {
+impl VisibleState {
     fn of(world: &World) -> Self {
         let servers = world.nodes().map(|(_, node)| {
             let raft = node.server()?.raft();
@@ -235,15 +238,15 @@ impl Beat {
 
 /// Lists the actions that the page has buttons for, omitting link changes that would have no
 /// effect.
-fn possible(world: &World) -> Vec<Action> {
+fn available_actions(world: &World) -> Vec<Action> {
     let cuts: Vec<String> =
         world.channel().cuts().map(|(from, to)| format!("{from} -> {to}")).collect();
     let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
     let mut texts = vec!["heal".to_owned()];
     for one in &servers {
-        let deeds =
+        let actions =
             ["crash", "restart", "stop", "pause", "resume", "isolate", "fill disk", "nudge"];
-        texts.extend(deeds.map(|deed| format!("{deed} {one}")));
+        texts.extend(actions.map(|verb| format!("{verb} {one}")));
         texts.push(format!("transfer leadership {one}"));
         texts.push(format!("Alice: transfer Bob 10 via {one}"));
         texts.push(format!("Bob: balance via {one}"));
@@ -264,5 +267,5 @@ fn possible(world: &World) -> Vec<Action> {
         };
         texts.push(format!("partition {} | {}", side(false), side(true)));
     }
-    texts.iter().map(|text| parse_action(text).expect("it is an action")).collect()
+    texts.iter().map(|text| parse_action(text).expect("the action parses")).collect()
 }

@@ -1,7 +1,7 @@
 //! Plays the tour and every lesson and challenge, and checks their expectations, structure and
 //! length.
 
-mod truth;
+mod content;
 
 use raftbank::base::Revision;
 use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
@@ -15,7 +15,7 @@ const SENTENCE_WORDS: usize = 20;
 const CAPTION_WORDS: usize = 9;
 
 /// The space reserved for the page's own address in a link.
-const ADDRESS: usize = 200;
+const ADDRESS_LENGTH: usize = 200;
 
 /// Returns the folder of the library's files.
 fn library() -> PathBuf {
@@ -28,7 +28,7 @@ fn scenario(entry: &Entry) -> Scenario {
 }
 
 /// Runs a check on every library entry, and reports all failures together.
-fn each(check: impl Fn(&'static Entry, &Scenario) -> Result<(), String>) {
+fn check_each(check: impl Fn(&'static Entry, &Scenario) -> Result<(), String>) {
     let failures: Vec<String> = LIBRARY
         .iter()
         .filter_map(|entry| {
@@ -39,7 +39,7 @@ fn each(check: impl Fn(&'static Entry, &Scenario) -> Result<(), String>) {
     assert!(failures.is_empty(), "{} failed:\n{}", failures.len(), failures.join("\n"));
 }
 
-fn told(scenario: &Scenario) -> Result<PreparedLesson, String> {
+fn prepared(scenario: &Scenario) -> Result<PreparedLesson, String> {
     prepare_lesson(scenario).map_err(|error| error.to_string())
 }
 
@@ -48,24 +48,24 @@ fn told(scenario: &Scenario) -> Result<PreparedLesson, String> {
 /// goal.
 #[test]
 fn every_lesson_is_true_and_complete() {
-    each(|entry, scenario| {
-        let told = told(scenario)?;
-        if told.runs().iter().any(|it| it.run.config.rules.revision != Revision::CURRENT) {
+    check_each(|entry, scenario| {
+        let lesson = prepared(scenario)?;
+        if lesson.runs().iter().any(|it| it.run.config.rules.revision != Revision::CURRENT) {
             return Err("it plays only on an older engine".to_owned());
         }
         let is_challenge = entry.chapter == Chapter::Challenges;
-        if is_challenge != told.challenge().is_some() || is_challenge == told.know().is_some() {
+        if is_challenge != lesson.challenge().is_some() || is_challenge == lesson.know().is_some() {
             return Err("a challenge has a goal; all others end with 'know'".to_owned());
         }
-        if let Some(challenge) = told.challenge()
+        if let Some(challenge) = lesson.challenge()
             && (challenge.goal.hint.is_none() || challenge.goal.success.is_none())
         {
             return Err("it lacks 'hint' or 'success'".to_owned());
         }
-        if !is_challenge && !(2..=8).contains(&told.step_count()) {
-            return Err(format!("it has {} steps", told.step_count()));
+        if !is_challenge && !(2..=8).contains(&lesson.step_count()) {
+            return Err(format!("it has {} steps", lesson.step_count()));
         }
-        for step in told.steps().map(|it| it.step).filter(|_| !is_challenge) {
+        for step in lesson.steps().map(|it| it.step).filter(|_| !is_challenge) {
             let question = step.question.as_ref();
             let mut answers = question.into_iter().flat_map(|question| &question.answers);
             if step.spotlight.is_empty() || step.caption.is_none() {
@@ -75,72 +75,73 @@ fn every_lesson_is_true_and_complete() {
                 return Err(format!("'{}' lacks its 'because'", answer.text));
             }
         }
-        if !is_challenge && told.steps().all(|it| it.step.question.is_none()) {
-            return Err("it asks nothing".to_owned());
+        if !is_challenge && lesson.steps().all(|it| it.step.question.is_none()) {
+            return Err("it has no question".to_owned());
         }
         Ok(())
     });
 }
 
 #[test]
-fn no_sentence_is_long() {
-    each(|entry, scenario| {
-        let mut said = vec![(entry.summary, SENTENCE_WORDS)];
+fn sentences_and_captions_stay_within_their_word_limits() {
+    check_each(|entry, scenario| {
+        let mut texts = vec![(entry.summary, SENTENCE_WORDS)];
         for (_, statement) in scenario.statements() {
             match statement {
                 // Text shown in large type above the diagram is limited as a whole.
                 Statement::Step(words) | Statement::Know(words) => {
-                    said.push((words, SENTENCE_WORDS));
+                    texts.push((words, SENTENCE_WORDS));
                 }
-                Statement::Goal(goal) => said.push((&goal.sentence, SENTENCE_WORDS)),
-                Statement::Caption(words) => said.push((words, CAPTION_WORDS)),
+                Statement::Goal(goal) => texts.push((&goal.sentence, SENTENCE_WORDS)),
+                Statement::Caption(words) => texts.push((words, CAPTION_WORDS)),
                 Statement::Because(words) | Statement::Hint(words) | Statement::Success(words) => {
-                    said.extend(
+                    texts.extend(
                         words.split_inclusive(['.', '?', '!']).map(|it| (it, SENTENCE_WORDS)),
                     );
                 }
                 _ => {}
             }
         }
-        let long = said.iter().find(|(words, most)| words.split_whitespace().count() > *most);
+        let long = texts.iter().find(|(words, most)| words.split_whitespace().count() > *most);
         long.map_or(Ok(()), |(words, most)| Err(format!("more than {most} words: {words}")))
     });
 }
 
 /// A lesson's run, even after a seed search, is an ordinary run that can be exported.
 #[test]
-fn the_text_of_every_run_plays_to_the_same_run() {
-    each(|entry, scenario| {
-        told(scenario)?.runs().iter().try_for_each(|playback| {
+fn every_lesson_run_can_be_exported_and_replayed() {
+    check_each(|entry, scenario| {
+        prepared(scenario)?.runs().iter().try_for_each(|playback| {
             let text = raftbank::scenario::to_text(&playback.run, entry.summary);
             let text = text.map_err(|error| error.to_string())?;
             let again = Scenario::parse(&text).map_err(|error| error.to_string())?;
             let (_, simulation) = play(&again).map_err(|error| error.to_string())?;
             let is_same = simulation.to_run() == playback.run;
-            is_same.then_some(()).ok_or_else(|| "it goes otherwise".to_owned())
+            is_same.then_some(()).ok_or_else(|| "the exported run differs".to_owned())
         })
     });
 }
 
 #[test]
-fn the_link_of_a_lesson_is_the_lesson() {
-    each(|entry, scenario| {
+fn every_lesson_round_trips_through_a_short_link() {
+    check_each(|entry, scenario| {
         let link = link::write_text(entry.text());
         let opened = link::read_text(&link).map_err(|error| error.to_string())?;
         if Scenario::parse(&opened).as_ref() != Ok(scenario) || !link::is_scenario(&opened) {
             return Err("another scenario is opened".to_owned());
         }
-        let is_short = link.len() + ADDRESS < link::SHORT;
-        is_short.then_some(()).ok_or_else(|| format!("its link has {} letters", link.len()))
+        let is_short = link.len() + ADDRESS_LENGTH < link::SHORT;
+        is_short.then_some(()).ok_or_else(|| format!("its link has {} characters", link.len()))
     });
 }
 
 #[test]
-fn the_registry_says_what_the_files_say() {
-    each(|entry, scenario| {
-        let twins = LIBRARY.iter().filter(|it| it.name == entry.name || it.title == entry.title);
-        if twins.count() != 1 {
-            return Err("another has this name or title".to_owned());
+fn the_registry_matches_the_files() {
+    check_each(|entry, scenario| {
+        let duplicates =
+            LIBRARY.iter().filter(|it| it.name == entry.name || it.title == entry.title);
+        if duplicates.count() != 1 {
+            return Err("another entry has this name or title".to_owned());
         }
         if (scenario.title(), scenario.claim.as_str()) != (Some(entry.title), entry.summary) {
             return Err("its title or its first line differs".to_owned());
@@ -155,12 +156,12 @@ fn the_registry_says_what_the_files_say() {
             "it is not in the registry"
         );
     }
-    assert!(LIBRARY.is_sorted_by_key(|entry| entry.chapter), "chapters stand together");
+    assert!(LIBRARY.is_sorted_by_key(|entry| entry.chapter), "each chapter's entries are adjacent");
     assert!(Chapter::ALL.into_iter().all(|chapter| chapter.lessons().next().is_some()));
 }
 
 #[test]
-fn the_documents_link_to_lessons_that_are_there() {
+fn the_docs_link_only_to_existing_lessons() {
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
     let mut links = 0;
     for name in ["lecture.md", "teacher.md"] {

@@ -14,12 +14,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The wait for pending requests after a scenario's last action.
-const PATIENCE: &str = "run until all answered within 60s";
+const FINAL_WAIT: &str = "run until all answered within 60s";
 
 #[test]
 fn every_rule_has_a_scenario_that_needs_it() {
     let needed = Rule::ALL.into_iter().filter(|rule| rule.is_on_by_default());
-    let failures: Vec<String> = needed.filter_map(|rule| prove(rule).err()).collect();
+    let failures: Vec<String> = needed.filter_map(|rule| check_rule(rule).err()).collect();
     assert!(failures.is_empty(), "{} failed:\n\n{}", failures.len(), failures.join("\n\n"));
 }
 
@@ -32,38 +32,44 @@ fn file(rule: Rule) -> PathBuf {
     folder.join(format!("{}.txt", name(rule)))
 }
 
-fn prove(rule: Rule) -> Result<(), String> {
+fn check_rule(rule: Rule) -> Result<(), String> {
     let text = fs::read_to_string(file(rule)).map_err(|error| format!("{rule}: {error}"))?;
     let scenario = Scenario::parse(&text).map_err(|error| format!("{rule}: {error}"))?;
     if scenario.opening().config.rules != Rules::ALL_ON.without(rule) {
-        return Err(format!("{rule}: its scenario must switch off it, and it alone"));
+        return Err(format!("{rule}: its scenario must switch off this rule and no other"));
     }
-    without(rule, &scenario, &text)?;
-    with(rule, &scenario)
+    check_with_rule_off(rule, &scenario, &text)?;
+    check_with_rule_on(rule, &scenario)
 }
 
 /// Checks that the scenario, with the rule off, matches its file.
-fn without(rule: Rule, scenario: &Scenario, text: &str) -> Result<(), String> {
+fn check_with_rule_off(rule: Rule, scenario: &Scenario, text: &str) -> Result<(), String> {
     let (outputs, simulation) =
         play_exactly(scenario).map_err(|error| format!("{rule}: {error}"))?;
-    let broken: Vec<_> = simulation.checkers().violations().map(|it| it.property).collect();
+    let violated: Vec<_> = simulation.checkers().violations().map(|it| it.property).collect();
     match RuleEffect::of(rule) {
-        RuleEffect::Safety(property) if !broken.contains(&property) => {
-            return Err(format!("{rule}: {property} is not broken, but {broken:?}"));
+        RuleEffect::Safety(property) if !violated.contains(&property) => {
+            return Err(format!("{rule}: {property} is not violated, but {violated:?}"));
         }
-        RuleEffect::Liveness(_) if !broken.is_empty() => {
-            return Err(format!("{rule}: only progress should suffer, but {broken:?} are broken"));
+        RuleEffect::Liveness(_) if !violated.is_empty() => {
+            return Err(format!(
+                "{rule}: only liveness should suffer, but {violated:?} are violated"
+            ));
         }
         RuleEffect::Safety(_) | RuleEffect::Liveness(_) | RuleEffect::Accountability => {}
     }
-    if broken.is_empty() == expects_broken(scenario) {
-        return Err(format!("{rule}: what is broken must be named by an 'expect broken'"));
+    if violated.is_empty() == expects_broken(scenario) {
+        return Err(format!("{rule}: a violation must be named by an 'expect broken'"));
     }
     let printed = scenario.print(&outputs);
     if printed != text && std::env::var_os("UPDATE").is_some() {
         return fs::write(file(rule), printed).map_err(|error| format!("{rule}: {error}"));
     }
-    if printed == text { Ok(()) } else { Err(format!("{rule}: it went otherwise:\n{printed}")) }
+    if printed == text {
+        Ok(())
+    } else {
+        Err(format!("{rule}: the transcript differs:\n{printed}"))
+    }
 }
 
 fn expects_broken(scenario: &Scenario) -> bool {
@@ -74,7 +80,7 @@ fn expects_broken(scenario: &Scenario) -> bool {
 ///
 /// The file's waits and expectations may fail now; a failed wait simply takes its full time. For a
 /// liveness rule, at least one expectation of a stall must fail.
-fn with(rule: Rule, scenario: &Scenario) -> Result<(), String> {
+fn check_with_rule_on(rule: Rule, scenario: &Scenario) -> Result<(), String> {
     let mut player: Option<Player> = None;
     let mut unmet = 0;
     for (line, statement) in scenario.statements() {
@@ -91,18 +97,18 @@ fn with(rule: Rule, scenario: &Scenario) -> Result<(), String> {
                 let clean = player.simulation().checkers().is_clean();
                 outcome.or(if clean { Ok(()) } else { Err(()) }).map_err(|()| {
                     let mut violations = player.simulation().checkers().violations();
-                    let first = violations.next().expect("there was one");
-                    format!("{rule}: with the rule on, line {line} breaks {first}")
+                    let first = violations.next().expect("the run is not clean");
+                    format!("{rule}: with the rule on, line {line} violates {first}")
                 })?;
             }
-            (None, _) => unreachable!("a scenario that was read begins with its cluster"),
+            (None, _) => unreachable!("a parsed scenario begins with its cluster"),
         }
     }
     if matches!(RuleEffect::of(rule), RuleEffect::Liveness(_)) && unmet == 0 {
         return Err(format!("{rule}: with the rule on, the clients are left waiting all the same"));
     }
-    let mut player = player.expect("a scenario that was read sets up a cluster");
-    let end = Scenario::parse(&format!("# End.\ncluster\nheal\n{PATIENCE}"))
+    let mut player = player.expect("a parsed scenario sets up a cluster");
+    let end = Scenario::parse(&format!("# End.\ncluster\nheal\n{FINAL_WAIT}"))
         .expect("the last statements can be read");
     for (line, statement) in end.statements().skip(1) {
         player

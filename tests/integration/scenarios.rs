@@ -10,12 +10,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 #[test]
-fn every_scenario_goes_as_its_file_says() {
+fn every_scenario_matches_its_transcript() {
     let files = scenario_files();
     assert!(files.len() >= 5, "only {} scenarios were found", files.len());
     let update = std::env::var_os("UPDATE").is_some();
     let failures: Vec<String> =
-        files.iter().filter_map(|file| played(file, update).err()).collect();
+        files.iter().filter_map(|file| check_file(file, update).err()).collect();
     assert!(failures.is_empty(), "{} failed:\n\n{}", failures.len(), failures.join("\n\n"));
 }
 
@@ -25,9 +25,9 @@ fn every_scenario_goes_as_its_file_says() {
 #[test]
 fn a_server_that_cannot_confirm_balances_starves_nobody() {
     const REMOVED: &str = "members S2-S3-S4\nrun until members S2-S3-S4";
-    const UNHEARD: &str = "cut S1 -> S2";
-    for (servers, fault) in [(4, REMOVED), (3, UNHEARD)] {
-        let asks = "Bob: balance via S1\nrun until Bob answered within 30s\n".repeat(70);
+    const CUT_OFF: &str = "cut S1 -> S2";
+    for (servers, fault) in [(4, REMOVED), (3, CUT_OFF)] {
+        let requests = "Bob: balance via S1\nrun until Bob answered within 30s\n".repeat(70);
         let text = format!(
             "# Alice trusts S1, which led once.\n\
              cluster servers={servers} seed=1 leader=S1\n\
@@ -37,12 +37,12 @@ fn a_server_that_cannot_confirm_balances_starves_nobody() {
              run until S1 follows S2\n\
              run 1s\n\
              {fault}\n\
-             {asks}\
+             {requests}\
              Alice: balance\n\
              run until Alice answered within 2s\n\
              run 10s\n"
         );
-        let scenario = Scenario::parse(&text).expect("it is a scenario");
+        let scenario = Scenario::parse(&text).expect("the scenario parses");
         let (_, simulation) =
             play_exactly(&scenario).unwrap_or_else(|error| panic!("{fault}: {error}"));
         let mut servers = simulation.world().nodes().filter_map(|(_, node)| node.server());
@@ -51,7 +51,7 @@ fn a_server_that_cannot_confirm_balances_starves_nobody() {
 }
 
 /// Plays one file. The error names the file and the position of the failure.
-fn played(file: &Path, update: bool) -> Result<(), String> {
+fn check_file(file: &Path, update: bool) -> Result<(), String> {
     let name = file.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap_or(file).display();
     let text = fs::read_to_string(file).map_err(|error| format!("{name}: {error}"))?;
     let at =
@@ -66,7 +66,7 @@ fn played(file: &Path, update: bool) -> Result<(), String> {
         return fs::write(file, printed).map_err(|error| format!("{name}: {error}"));
     }
     Err(format!(
-        "{name}: it went otherwise (- as the file says, + as it went):\n{}",
+        "{name}: the transcript differs (- expected, + actual):\n{}",
         difference(&text, &printed)
     ))
 }

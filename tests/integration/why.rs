@@ -23,10 +23,10 @@ const RUNS: u64 = 60;
 const MOMENTS: u64 = 20;
 
 #[test]
-fn what_is_answered_is_so() {
-    let mut given = Set::new();
+fn every_answer_is_true() {
+    let mut claim_kinds = Set::new();
     for seed in 0..RUNS {
-        given.extend(look_into(seed, Rules::ALL_ON));
+        claim_kinds.extend(check_run(seed, Rules::ALL_ON));
     }
     // This many runs produce every kind of claim.
     let kinds = [
@@ -46,24 +46,24 @@ fn what_is_answered_is_so() {
         "waits",
         "answered",
     ];
-    assert_eq!(given, kinds.map(str::to_owned).into());
+    assert_eq!(claim_kinds, kinds.map(str::to_owned).into());
 }
 
 /// With a rule off, invariants may be violated, but every question must still get an answer.
 #[test]
-fn whatever_breaks_there_is_an_answer() {
+fn questions_are_answered_with_any_rule_off() {
     for (seed, rule) in Rule::ALL.into_iter().enumerate() {
-        look_into(seed as u64, Rules::ALL_ON.without(rule));
+        check_run(seed as u64, Rules::ALL_ON.without(rule));
     }
 }
 
 /// Checks the answers at random moments of one run. Returns the kinds of claims that occurred.
-fn look_into(seed: u64, rules: Rules) -> Set<String> {
-    let mut given = Set::new();
+fn check_run(seed: u64, rules: Rules) -> Set<String> {
+    let mut claim_kinds = Set::new();
     let run = swarm::sample(seed, rules);
     let pace = (run.steps / MOMENTS).max(1);
     let mut rng = stream(seed, "questions");
-    let mut replay = run.replay().expect("a run that was made can be replayed");
+    let mut replay = run.replay().expect("a sampled run can be replayed");
     loop {
         let is_over = replay
             .advance(rng.random_range(1..=2 * pace))
@@ -72,21 +72,24 @@ fn look_into(seed: u64, rules: Rules) -> Set<String> {
         let mut remedies: Vec<Remedy> = Vec::new();
         for question in questions(simulation.world()) {
             let answer = answer(simulation.world(), simulation.trace(), &question);
-            let claim = serde_json::to_value(&answer.claim).expect("a claim can be written");
-            given.insert(claim["is"].as_str().unwrap_or_default().to_owned());
-            let wrong = wrong(simulation, &answer, rules.all_on());
+            let claim = serde_json::to_value(&answer.claim).expect("a claim can be serialized");
+            claim_kinds.insert(claim["is"].as_str().unwrap_or_default().to_owned());
+            let defect = defect(simulation, &answer, rules.all_on());
             let now = simulation.world().now();
-            assert_eq!(wrong, None, "seed {seed}, at {now}, {question}: {answer:#}");
+            assert_eq!(defect, None, "seed {seed}, at {now}, {question}: {answer:#}");
             for remedy in answer.remedies {
                 if !remedies.contains(&remedy) {
-                    let useless = useless(simulation.world(), &remedy);
-                    assert_eq!(useless, None, "seed {seed}, at {now}, {question}: {remedy:?}");
+                    let useless_remedy = useless_remedy(simulation.world(), &remedy);
+                    assert_eq!(
+                        useless_remedy, None,
+                        "seed {seed}, at {now}, {question}: {remedy:?}"
+                    );
                     remedies.push(remedy);
                 }
             }
         }
         if is_over {
-            return given;
+            return claim_kinds;
         }
     }
 }
@@ -119,35 +122,39 @@ fn questions(world: &World) -> Vec<Question> {
 }
 
 /// Returns the first defect of an answer, if it has one.
-fn wrong(simulation: &Simulation, answer: &Answer, ruled: bool) -> Option<String> {
-    untrue(simulation, &answer.claim)
-        .filter(|_| ruled)
-        .or_else(|| answer.reasons.iter().find_map(|reason| baseless(simulation.trace(), reason)))
-        .or_else(|| blames_what_is_over(simulation.world(), &answer.to_string()))
-        .or_else(|| (!answer.headline.ends_with('.')).then(|| "no sentence".to_owned()))
+fn defect(simulation: &Simulation, answer: &Answer, all_rules_on: bool) -> Option<String> {
+    false_claim(simulation, &answer.claim)
+        .filter(|_| all_rules_on)
+        .or_else(|| {
+            answer.reasons.iter().find_map(|reason| unsupported_reason(simulation.trace(), reason))
+        })
+        .or_else(|| blames_ended_fault(simulation.world(), &answer.to_string()))
+        .or_else(|| {
+            (!answer.headline.ends_with('.')).then(|| "the headline is not a sentence".to_owned())
+        })
 }
 
 /// Finds a network fault that an answer describes as current although none of its kind exists.
-fn blames_what_is_over(world: &World, text: &str) -> Option<String> {
+fn blames_ended_fault(world: &World, text: &str) -> Option<String> {
     let channel = world.channel();
-    let (is_divided, has_cuts) = (channel.groups().is_some(), channel.cuts().next().is_some());
+    let (is_partitioned, has_cuts) = (channel.groups().is_some(), channel.cuts().next().is_some());
     let phrases = [
-        ("a partition lies between", is_divided),
-        ("the link is cut,", is_divided || has_cuts),
-        ("is cut off from", is_divided || has_cuts),
-        ("messages do not reach", is_divided || has_cuts),
-        ("Heal the network", is_divided || has_cuts),
+        ("a partition lies between", is_partitioned),
+        ("the link is cut,", is_partitioned || has_cuts),
+        ("is cut off from", is_partitioned || has_cuts),
+        ("messages do not reach", is_partitioned || has_cuts),
+        ("Heal the network", is_partitioned || has_cuts),
         (" 0 % of", false),
     ];
-    let blamed = phrases.iter().find(|(phrase, is_so)| !is_so && text.contains(phrase));
-    blamed.map(|(phrase, _)| format!("'{phrase}' is not so"))
+    let blamed = phrases.iter().find(|(phrase, is_true)| !is_true && text.contains(phrase));
+    blamed.map(|(phrase, _)| format!("'{phrase}' is false"))
 }
 
-fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
+fn false_claim(simulation: &Simulation, claim: &Claim) -> Option<String> {
     let world = simulation.world();
     let up = || world.nodes().filter_map(|(_, node)| node.server());
     let raft = |id: &ServerId| world.server(*id).map(|server| server.raft());
-    let is_so = match claim {
+    let is_true = match claim {
         Claim::Nothing => true,
         Claim::NoLeader => !up().any(|it| it.raft().role() == Role::Leader),
         Claim::Leads { server, term } => {
@@ -208,10 +215,10 @@ fn untrue(simulation: &Simulation, claim: &Claim) -> Option<String> {
             let missing = world.server(*server).is_some_and(|it| it.block_at(*height).is_none());
             missing && simulation.trace().iter().any(refused)
         }
-        Claim::Waits { request, .. } => status(world, *request) == Some(true),
-        Claim::Answered { request } => status(world, *request) == Some(false),
+        Claim::Waits { request, .. } => is_pending(world, *request) == Some(true),
+        Claim::Answered { request } => is_pending(world, *request) == Some(false),
     };
-    (!is_so).then(|| format!("{claim:?} is not so"))
+    (!is_true).then(|| format!("{claim:?} is false"))
 }
 
 fn knows_committed(world: &World, height: Index, hash: Hash) -> bool {
@@ -230,8 +237,8 @@ fn holders(world: &World, height: Index, hash: Hash) -> Set<ServerId> {
         world.leaders().find(|server| Some(server.raft().term()) == latest && latest == top);
     let complete = servers().max_by_key(|server| server.raft().log().last());
     let members = leader.or(complete).map(|server| server.raft().membership().clone());
-    let founders = || Membership::of(ServerId::first(world.config().members()));
-    let members = members.unwrap_or_else(founders);
+    let initial_members = || Membership::of(ServerId::first(world.config().members()));
+    let members = members.unwrap_or_else(initial_members);
     let holds = |image: &raftbank::disk::Image| {
         let block = image.get(format!("block/{height}").as_str());
         let hash_in = |text: &str| {
@@ -245,25 +252,25 @@ fn holders(world: &World, height: Index, hash: Hash) -> Set<ServerId> {
 }
 
 /// Whether a request is pending; `None` if it is unknown.
-fn status(world: &World, id: RequestId) -> Option<bool> {
+fn is_pending(world: &World, id: RequestId) -> Option<bool> {
     let requests = world.client(id.client)?.requests();
     let state = requests.iter().find(|state| state.request.id == id)?;
     Some(state.status == Status::Pending)
 }
 
 /// Finds a reason that cites an event missing from the trace, or that is not a sentence.
-fn baseless(trace: &Trace, reason: &Reason) -> Option<String> {
+fn unsupported_reason(trace: &Trace, reason: &Reason) -> Option<String> {
     let unknown = reason.moments.iter().find(|moment| trace.get(**moment).is_none());
-    let wrong = match unknown {
-        Some(moment) => Some(format!("{moment:?} is no event of the trace")),
-        None if !reason.text.ends_with('.') => Some(format!("'{}' is no sentence", reason.text)),
+    let defect = match unknown {
+        Some(moment) => Some(format!("{moment:?} is not in the trace")),
+        None if !reason.text.ends_with('.') => Some(format!("'{}' is not a sentence", reason.text)),
         None => None,
     };
-    wrong.or_else(|| reason.because.iter().find_map(|reason| baseless(trace, reason)))
+    defect.or_else(|| reason.because.iter().find_map(|reason| unsupported_reason(trace, reason)))
 }
 
 /// Returns why a remedy cannot be applied or does not help, if so.
-fn useless(world: &World, remedy: &Remedy) -> Option<String> {
+fn useless_remedy(world: &World, remedy: &Remedy) -> Option<String> {
     let mut after = world.clone();
     for action in &remedy.actions {
         if let Err(error) = after.act(action.clone()) {
@@ -284,24 +291,27 @@ fn useless(world: &World, remedy: &Remedy) -> Option<String> {
 
 /// In a long session the trace discards old events, and answers must say so.
 #[test]
-fn what_the_trace_has_forgotten_is_said() {
+fn answers_say_when_the_trace_has_discarded_events() {
     let text = include_str!("../data/why/lost_reply.txt");
-    let scenario = Scenario::parse(text).expect("it is a scenario");
-    let (_, simulation) = play_exactly(&scenario).expect("it can be played");
+    let scenario = Scenario::parse(text).expect("the scenario parses");
+    let (_, simulation) = play_exactly(&scenario).expect("the scenario plays");
     let mut trace = Trace::new(3);
     simulation.trace().iter().for_each(|event| trace.push(event.clone()));
-    assert!(trace.get(EventId(1)).is_none(), "it has forgotten the beginning");
+    assert!(trace.get(EventId(1)).is_none(), "the first events are discarded");
 
     let ask = |question: &str| {
-        let question = question.parse().expect("it is a question");
+        let question = question.parse().expect("the question parses");
         let answer = answer(simulation.world(), &trace, &question);
-        assert_eq!(answer.reasons.iter().find_map(|reason| baseless(&trace, reason)), None);
+        assert_eq!(
+            answer.reasons.iter().find_map(|reason| unsupported_reason(&trace, reason)),
+            None
+        );
         answer
     };
     for question in ["S1", "S1 block 2", "Alice #1", "S2 vote S1"] {
         let forgotten = ask(question).forgotten;
-        let said = forgotten.as_deref().unwrap_or_default();
-        assert!(said.contains("no longer in the trace"), "{question}: {said}");
+        let note = forgotten.as_deref().unwrap_or_default();
+        assert!(note.contains("no longer in the trace"), "{question}: {note}");
     }
-    assert_eq!(ask("no leader").claim, ask("S1").claim, "who leads is seen without a trace");
+    assert_eq!(ask("no leader").claim, ask("S1").claim, "the leader is known without the trace");
 }

@@ -1,7 +1,7 @@
 //! Checks what `expect` lines cannot: that a lesson's text matches its run, and that it teaches
 //! Raft as the paper describes it.
 
-use super::{each, scenario, told};
+use super::{check_each, prepared, scenario};
 use raftbank::base::{Endpoint, Rule, Rules};
 use raftbank::check::{Property, RuleEffect};
 use raftbank::scenario::library::{Chapter, Entry, LIBRARY, find};
@@ -11,7 +11,7 @@ use raftbank::sim::{Action, Simulation};
 /// Returns all of a scenario's text for the reader.
 fn sentences(scenario: &Scenario) -> Vec<&str> {
     use Statement::{Answer, Because, Caption, Goal, Hint, Know, Predict, Step, Success, Title};
-    let said = scenario.statements().filter_map(|(_, statement)| match statement {
+    let texts = scenario.statements().filter_map(|(_, statement)| match statement {
         Title(text) | Step(text) | Caption(text) | Predict(text) | Because(text) | Know(text) => {
             Some(text.as_str())
         }
@@ -19,7 +19,7 @@ fn sentences(scenario: &Scenario) -> Vec<&str> {
         Goal(goal) => Some(&goal.sentence),
         _ => None,
     });
-    said.chain([scenario.claim.as_str()]).collect()
+    texts.chain([scenario.claim.as_str()]).collect()
 }
 
 fn words(sentence: &str) -> impl Iterator<Item = &str> {
@@ -27,17 +27,17 @@ fn words(sentence: &str) -> impl Iterator<Item = &str> {
 }
 
 fn replayed(playback: &Playback) -> Simulation {
-    let mut replay = playback.run.clone().replay().expect("it can begin");
-    while !replay.advance(10_000).expect("it is exact") {}
+    let mut replay = playback.run.clone().replay().expect("the run is valid");
+    while !replay.advance(10_000).expect("the run replays") {}
     replay.into_simulation()
 }
 
-fn broken(playback: &Playback) -> Vec<Property> {
+fn violations(playback: &Playback) -> Vec<Property> {
     replayed(playback).checkers().violations().map(|it| it.property).collect()
 }
 
 /// Returns the rules that are off, apart from the two extensions that the paper's Raft lacks.
-fn lacking(rules: Rules) -> Vec<Rule> {
+fn rules_off(rules: Rules) -> Vec<Rule> {
     rules.off().filter(|rule| ![Rule::PreVote, Rule::CheckQuorum].contains(rule)).collect()
 }
 
@@ -48,19 +48,19 @@ fn rule_of(entry: &Entry) -> Option<Rule> {
 }
 
 #[test]
-fn promises_are_broken_only_without_a_rule_or_by_a_liar() {
-    each(|entry, scenario| {
-        let may_lack = matches!(entry.chapter, Chapter::Rules | Chapter::Challenges)
+fn invariants_are_violated_only_with_a_rule_off_or_a_lying_server() {
+    check_each(|entry, scenario| {
+        let may_switch_rules_off = matches!(entry.chapter, Chapter::Rules | Chapter::Challenges)
             || ["one_vote_each_on_paper", "to_forget_is_to_lie"].contains(&entry.name);
-        for playback in told(scenario)?.runs() {
-            let lacking = lacking(playback.run.config.rules);
+        for playback in prepared(scenario)?.runs() {
+            let rules_off = rules_off(playback.run.config.rules);
             let lies =
                 playback.run.actions.iter().any(|it| matches!(it.action, Action::Lie { .. }));
-            if !lacking.is_empty() && !may_lack {
-                return Err(format!("it switches off {lacking:?}"));
+            if !rules_off.is_empty() && !may_switch_rules_off {
+                return Err(format!("it switches off {rules_off:?}"));
             }
-            if lacking.is_empty() && !lies && !broken(playback).is_empty() {
-                return Err(format!("it breaks {:?}", broken(playback)));
+            if rules_off.is_empty() && !lies && !violations(playback).is_empty() {
+                return Err(format!("it violates {:?}", violations(playback)));
             }
         }
         Ok(())
@@ -71,31 +71,31 @@ fn promises_are_broken_only_without_a_rule_or_by_a_liar() {
 fn every_rule_has_a_lesson_that_plays_without_it_and_then_with_it() {
     for rule in Rule::ALL.into_iter().filter(|rule| rule.is_on_by_default()) {
         let entry = find(&rule.name().replace('-', "_")).expect("the rule has a lesson");
-        let lesson = told(&scenario(entry)).unwrap_or_else(|error| panic!("{rule}: {error}"));
+        let lesson = prepared(&scenario(entry)).unwrap_or_else(|error| panic!("{rule}: {error}"));
         let [off, on] = lesson.runs() else { panic!("{rule}: its lesson must have two runs") };
         let mut config = off.run.config.clone();
         assert!(!config.rules.is_on(rule), "{rule}: the first run lacks it");
         config.rules = config.rules.with(rule);
         assert_eq!((&config, off.run.seed), (&on.run.config, on.run.seed), "{rule}");
-        assert_eq!((lacking(config.rules), broken(on)), (vec![], vec![]), "{rule}");
+        assert_eq!((rules_off(config.rules), violations(on)), (vec![], vec![]), "{rule}");
         match RuleEffect::of(rule) {
-            RuleEffect::Safety(property) => assert!(broken(off).contains(&property), "{rule}"),
+            RuleEffect::Safety(property) => assert!(violations(off).contains(&property), "{rule}"),
             RuleEffect::Liveness(_) | RuleEffect::Accountability => {
-                assert_eq!(broken(off), [], "{rule}")
+                assert_eq!(violations(off), [], "{rule}")
             }
         }
     }
 }
 
 #[test]
-fn a_rule_is_said_to_be_on_only_while_it_is() {
-    each(|entry, scenario| {
-        for shown in told(scenario)?.steps() {
+fn step_texts_match_whether_the_rule_is_on() {
+    check_each(|entry, scenario| {
+        for shown in prepared(scenario)?.steps() {
             let is_off = shown.playback.run.config.rules.off().any(|it| Some(it) == rule_of(entry));
             let caption = shown.step.caption.as_deref().unwrap_or_default();
-            let says = format!("{} {caption}", shown.step.sentence).to_lowercase();
-            if says.contains(if is_off { "with the rule" } else { "rule off" }) {
-                return Err(format!("the picture shows the opposite of '{says}'"));
+            let text = format!("{} {caption}", shown.step.sentence).to_lowercase();
+            if text.contains(if is_off { "with the rule" } else { "rule off" }) {
+                return Err(format!("the run shows the opposite of '{text}'"));
             }
         }
         Ok(())
@@ -104,23 +104,24 @@ fn a_rule_is_said_to_be_on_only_while_it_is() {
 
 #[test]
 fn a_lesson_names_each_extension_that_it_uses() {
-    each(|entry, scenario| {
+    check_each(|entry, scenario| {
         // Challenges use the page's default cluster, with all of its extensions.
         if entry.chapter == Chapter::Challenges {
             return Ok(());
         }
         let text = sentences(scenario).join(" ").to_lowercase();
-        for playback in told(scenario)?.runs() {
+        for playback in prepared(scenario)?.runs() {
             let rules = playback.run.config.rules;
             let simulation = replayed(playback);
             let mut events = simulation.trace().after(Default::default());
-            let hands_over = events.any(|it| it.to_string().contains("hands its leadership over"));
+            let transfers_leadership =
+                events.any(|it| it.to_string().contains("hands its leadership over"));
             let uses = [
                 ("pre-vote", rules.is_on(Rule::PreVote)),
                 // The pre-vote lesson keeps check-quorum on, but never isolates a leader.
                 ("check-quorum", rules.is_on(Rule::CheckQuorum) && entry.name != "pre_vote"),
                 ("signature", rules.is_on(Rule::Signatures)),
-                ("leadership transfer", hands_over),
+                ("leadership transfer", transfers_leadership),
                 ("mining", text.contains("mining")),
                 ("hash", text.contains("hash")),
             ];
@@ -140,14 +141,14 @@ fn no_lesson_repeats_a_known_misconception() {
         ("incomplete", "logs are compared by how up to date they are"),
         ("reloads", "a lesson cannot reload the page"),
     ];
-    each(|_, scenario| {
+    check_each(|_, scenario| {
         for sentence in sentences(scenario) {
             let uses = |banned| words(sentence).any(|word| word.eq_ignore_ascii_case(banned));
             if let Some((_, why)) = BANNED.iter().find(|(banned, _)| uses(banned)) {
                 return Err(format!("{why}: {sentence}"));
             }
         }
-        for shown in told(scenario)?.steps() {
+        for shown in prepared(scenario)?.steps() {
             let Some(question) = &shown.step.question else { continue };
             let right = &question.answers[question.right].text;
             if ["more servers", "majority has", "three copies"].iter().any(|it| right.contains(it))
@@ -161,9 +162,9 @@ fn no_lesson_repeats_a_known_misconception() {
 
 /// The spotlight dims everything else.
 #[test]
-fn whoever_a_sentence_names_is_in_the_spotlight() {
-    each(|_, scenario| {
-        for step in told(scenario)?.steps().map(|it| it.step) {
+fn every_server_and_client_in_a_sentence_is_highlighted() {
+    check_each(|_, scenario| {
+        for step in prepared(scenario)?.steps().map(|it| it.step) {
             let named = words(&step.sentence).filter(|word| word.starts_with(char::is_uppercase));
             let mut named = named.filter_map(|word| word.parse::<Endpoint>().ok());
             if let Some(dimmed) = named.find(|it| !step.spotlight.contains(it)) {
@@ -177,22 +178,22 @@ fn whoever_a_sentence_names_is_in_the_spotlight() {
 /// The reader does not see what happens between two steps, so the second must mention it.
 #[test]
 fn crashes_restarts_and_payments_between_steps_are_announced() {
-    each(|_, scenario| {
-        for playback in told(scenario)?.runs() {
+    check_each(|_, scenario| {
+        for playback in prepared(scenario)?.runs() {
             for pair in playback.steps.windows(2) {
-                let says = &pair[1].sentence;
+                let text = &pair[1].sentence;
                 for stamped in &playback.run.actions[pair[0].stop.actions..pair[1].from.actions] {
                     let who = match &stamped.action {
-                        Action::Crash { .. } if says.contains("power fails") => continue,
+                        Action::Crash { .. } if text.contains("power fails") => continue,
                         Action::Crash { server }
                         | Action::Restart { server }
                         | Action::Stop { server } => server.to_string(),
                         Action::Submit { client, .. } => client.to_string(),
                         _ => continue,
                     };
-                    if !says.contains(&who) {
+                    if !text.contains(&who) {
                         return Err(format!(
-                            "'{}' happens silently before '{says}'",
+                            "'{}' happens silently before '{text}'",
                             stamped.action
                         ));
                     }
@@ -204,8 +205,8 @@ fn crashes_restarts_and_payments_between_steps_are_announced() {
 }
 
 #[test]
-fn a_quoted_hash_is_a_hash_of_the_run_and_the_chain_is_open() {
-    let lesson = told(&scenario(find("what_a_hash_holds_together").unwrap())).unwrap();
+fn quoted_hashes_match_the_run_and_the_chain_view_is_open() {
+    let lesson = prepared(&scenario(find("what_a_hash_holds_together").unwrap())).unwrap();
     let run = &lesson.last_run().run;
     let edits = run.actions.iter().filter_map(|stamped| match &stamped.action {
         Action::Edit { value, .. } => value.as_deref(),
@@ -243,7 +244,7 @@ fn the_course_introduces_the_names_of_the_paper() {
 #[test]
 fn the_first_sentence_says_what_raft_is_for() {
     for entry in &LIBRARY[..2] {
-        let lesson = told(&scenario(entry)).unwrap();
+        let lesson = prepared(&scenario(entry)).unwrap();
         let first = &lesson.runs()[0].steps[0].sentence;
         assert!(["Raft", "agree", "fail"].iter().all(|it| first.contains(it)), "{first}");
     }
