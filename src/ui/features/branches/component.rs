@@ -1,4 +1,5 @@
-//! The two pictures, and what differs, for the column.
+//! Renders a comparison of two branches: both diagrams, and the table of differences in the
+//! sidebar.
 
 use super::{Contrast, short};
 use crate::ui::features::diagram::component::other_picture;
@@ -7,7 +8,7 @@ use crate::ui::widgets::close_button;
 use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
-/// The pictures. What is done is done to the branch that is looked at.
+/// Renders both diagrams. Only the viewed branch's diagram is interactive.
 pub fn pictures(picture: Html, contrast: &Contrast, send: &Callback<Command>) -> Html {
     let other = html! { <div class="stage other" inert=true>{ other_picture() }</div> };
     let mut pictures = [picture, other];

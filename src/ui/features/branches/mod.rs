@@ -1,4 +1,5 @@
-//! Two branches of a run side by side: one clock, two pictures, and in the column what differs.
+//! Side-by-side comparison of two branches of a run: two diagrams on one timeline, and a table of
+//! their differences in the sidebar.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -12,16 +13,16 @@ use crate::ui::features::workspace::ledger::role;
 use crate::ui::model::queries;
 use crate::ui::text::prose::count;
 
-/// How much longer a branch is without a leader for that to be said.
+/// Minimum extra time without a leader that the summary mentions.
 const PAUSE_MIN: Span = Span::ms(10);
 
-/// Two branches side by side.
+/// View model of two branches shown side by side.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Contrast {
     pub branches: [(BranchId, String); 2],
-    /// The place of the one that is looked at.
+    /// Index in `branches` of the viewed branch.
     pub viewed: usize,
-    /// What came of it, in a sentence or two.
+    /// A summary of the differences, in a sentence or two.
     pub says: String,
     pub rows: Vec<ContrastRow>,
 }
@@ -33,7 +34,7 @@ pub struct ContrastRow {
 }
 
 impl Contrast {
-    /// The two branches that are shown, if two are.
+    /// Compares the two displayed branches. Returns `None` if only one is displayed.
     pub fn of(branches: &Branches) -> Option<Self> {
         let mut pair = [branches.viewed(), branches.compared()?];
         shared_sort::sort_by_key(&mut pair, |branch| branch.id());
@@ -44,7 +45,8 @@ impl Contrast {
     }
 }
 
-/// What became of the branch that left the other one: how long nobody led, and how far it is.
+/// Summarizes how the forked branch differs from its parent: time without a leader, and committed
+/// blocks.
 fn says(pair: [&Branch; 2]) -> String {
     let [one, other] = pair;
     let left = |it: &Branch, from: &Branch| it.fork().is_some_and(|fork| fork.parent == from.id());
@@ -71,12 +73,12 @@ fn says(pair: [&Branch; 2]) -> String {
     format!("In “{name}”, the bank had no leader for {ms}\u{a0}ms{longer}. {chain}")
 }
 
-/// What a branch is called after, without the time at which it began.
+/// Strips the fork time from a branch's name.
 pub fn short(name: &str) -> &str {
     name.split(" at ").next().unwrap_or(name)
 }
 
-/// For how long nobody led a branch, from a time up to the moment that is shown.
+/// Returns a branch's total time without a leader, from `since` to the displayed moment.
 fn without_leader(branch: &Branch, since: Time) -> Span {
     let now = branch.shown().world().now();
     let reigns = branch.history().reigns().iter().map(|reign| reign.span);
@@ -98,7 +100,7 @@ fn differ_from(one: &Simulation, other: &Simulation) -> Option<Index> {
     heights.find(|height| one.block(*height) != other.block(*height))
 }
 
-/// Everything that differs, in the words of the column.
+/// Builds a table row for each difference in term, committed blocks, balances and server states.
 fn rows(pair: [&Simulation; 2]) -> Vec<ContrastRow> {
     let worlds = pair.map(Simulation::world);
     let committed = pair.map(|it| it.checkers().committed());

@@ -1,4 +1,4 @@
-//! What the page says of the past and of branches.
+//! Tests of viewing the past and of comparing two branches.
 
 use crate::base::Time;
 use crate::ui::features::branches::Contrast;
@@ -12,7 +12,7 @@ fn crash_the_leader(bank: &mut Bank) {
     act(bank, &format!("crash {leader}"));
 }
 
-/// A bank of three, the leader of which crashed after three of four seconds.
+/// Returns a four-second run of three servers whose leader crashes after three seconds.
 fn bank() -> Bank {
     let mut bank = testing::bank();
     pass(&mut bank, 2_000);

@@ -1,9 +1,9 @@
-//! Logs as they are typed: a text for each entry, which need not be a term yet.
+//! The lab's editable grid of logs. Each cell holds raw text, which may not be a valid term yet.
 
 use raftbank_lab::{Logs, MAX_ENTRIES, MAX_LOGS, ParseError, TermError, parse_log};
 use std::rc::Rc;
 
-/// A row and a column, both from 0.
+/// Zero-based row (server) and column (entry).
 pub type Cell = (usize, usize);
 
 /// The text of every entry, row by row. Cheap to clone.
@@ -19,14 +19,15 @@ impl Cells {
         Self::new(logs.iter().map(|(_, log)| log.iter().map(ToString::to_string).collect()))
     }
 
-    /// From a link. One row or entry too many is kept, so that the error can be shown.
+    /// Parses logs from a link. Keeps one row or entry over the limit, so that the error can be
+    /// shown.
     pub(super) fn from_code(code: &str) -> Self {
         let row =
             |words: Vec<&str>| words.into_iter().take(MAX_ENTRIES + 1).map(str::to_owned).collect();
         Self::new(Logs::split_code(code).into_iter().take(MAX_LOGS + 1).map(row))
     }
 
-    /// Pasted logs. A bad term is kept, to be marked in its cell.
+    /// Parses pasted logs. An invalid term is kept, so that its cell can be highlighted.
     pub fn paste(text: &str) -> Result<Self, ParseError> {
         let rows = Logs::split(text)?;
         let too_long = rows.iter().position(|row| row.len() > MAX_ENTRIES);
@@ -44,7 +45,7 @@ impl Cells {
         &self.0
     }
 
-    /// Empty cells at the end of a row are not entries yet.
+    /// Parses the cells as logs, ignoring empty cells at the end of a row.
     pub fn logs(&self) -> Result<Logs, ParseError> {
         Logs::from_words(&self.0.iter().map(|row| filled(row).to_vec()).collect::<Vec<_>>())
     }
@@ -55,8 +56,8 @@ impl Cells {
         filled(&self.0[row]).get(column).is_some_and(|text| !is_term(text))
     }
 
-    /// Puts what was typed into a cell. A space or a comma begins the next one. Returns the cell in
-    /// which typing goes on.
+    /// Sets a cell's text, spilling into new cells at each space or comma. Returns the cell in
+    /// which typing continues.
     pub fn type_into(&mut self, (row, column): Cell, text: &str) -> Cell {
         let is_separator = |letter: char| letter.is_whitespace() || letter == ',';
         let entries = &mut Rc::make_mut(&mut self.0)[row];
@@ -74,7 +75,7 @@ impl Cells {
         if goes_on { self.next((row, last)) } else { (row, last) }
     }
 
-    /// The cell after this one, which is added if the row ends.
+    /// Returns the next cell in the row, appending one at the end if possible.
     pub fn next(&mut self, (row, column): Cell) -> Cell {
         let entries = &mut Rc::make_mut(&mut self.0)[row];
         if column + 1 == entries.len() && entries.len() < MAX_ENTRIES && !entries[column].is_empty()
@@ -96,7 +97,7 @@ impl Cells {
         Rc::make_mut(&mut self.0)[row].remove(column);
     }
 
-    /// Adds a server with an empty log, or removes the last one.
+    /// Sets the number of servers. New servers have empty logs.
     pub fn resize(&mut self, servers: usize) {
         Rc::make_mut(&mut self.0).resize(servers.clamp(1, MAX_LOGS), Vec::new());
     }
@@ -106,7 +107,7 @@ fn filled(row: &[String]) -> &[String] {
     &row[..row.iter().rposition(|text| !text.is_empty()).map_or(0, |last| last + 1)]
 }
 
-/// The box shows its own "t".
+/// Strips the `t` from a term such as `t2`, because the cell displays its own.
 fn text_of(word: &str) -> String {
     let number =
         word.strip_prefix(['t', 'T']).filter(|it| it.bytes().all(|it| it.is_ascii_digit()));

@@ -1,4 +1,4 @@
-//! The lab's page: the logs on the left, and the question in the column.
+//! The Log lab's root component: the editable logs on the left, and the question in the sidebar.
 
 mod paper;
 mod sidebar;
@@ -15,10 +15,10 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The exercise, as the address has it.
+    /// The URL fragment that encodes the exercise.
     pub fragment: Rc<str>,
     pub top: Html,
-    /// What the column shows instead of the question: the menu, on a phone.
+    /// Content that replaces the question in the sidebar: the menu, on a phone.
     pub column: Option<Html>,
     pub is_sharing: bool,
     pub send: Callback<Command>,
@@ -32,11 +32,11 @@ pub struct LabPage {
     /// Whether the link could be copied.
     copied: Option<bool>,
     prints_answers: bool,
-    /// The selector of the element that gets the focus once it is drawn.
+    /// Selector of the element to focus after the next render.
     focus: Option<&'static str>,
-    /// The cell that gets the focus once it is drawn.
+    /// The cell to focus after the next render.
     caret: Option<Caret>,
-    /// The fragment that was last sent to the address. It comes back as a property.
+    /// The fragment last written to the URL, which comes back as a prop.
     sent: Option<Rc<str>>,
 }
 
@@ -46,7 +46,7 @@ pub enum Message {
     Random,
     Pasting(Option<String>),
     Paste(String),
-    /// Uses the text of the Paste field.
+    /// Loads the logs in the Paste field.
     SubmitPasted,
     Copy,
     Copied(bool),
@@ -76,7 +76,7 @@ impl Component for LabPage {
 
     fn changed(&mut self, context: &Context<Self>, before: &Props) -> bool {
         let fragment = &context.props().fragment;
-        // Keys that came since may have made the logs invalid, so that they have no fragment.
+        // Also compare with `sent`: later keys may have made the logs invalid, leaving no fragment.
         let is_own = self.sent.as_ref() == Some(fragment)
             || self.lab.fragment().as_deref() == Some(fragment);
         if *fragment != before.fragment && !is_own {
@@ -163,7 +163,7 @@ impl Component for LabPage {
 
 impl LabPage {
     fn change(&mut self, change: Change) {
-        // What was pressed is gone afterwards.
+        // These changes remove the clicked button, so move the focus.
         let focus = match change {
             Change::Check => Some("#lab-verdict"),
             Change::Ask(_) | Change::TryAgain | Change::Step(None) => Some("#lab-question"),

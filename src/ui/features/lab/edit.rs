@@ -1,8 +1,8 @@
-//! Edits of the lab's cells, applied in the order in which they were made.
+//! Keyboard editing of the lab's cells, independent of when the browser renders.
 //!
-//! A key such as Space moves the focus to a field that may not be drawn yet. On a slow machine the
-//! next keys still arrive in the old field. While such a move is pending, a [`Caret`] says where
-//! those keys belong, and the old field's text is ignored.
+//! A key such as Space moves the focus to a field that may not be rendered yet. On a slow machine
+//! the next keys still arrive in the old field. While such a move is pending, a [`Caret`] records
+//! where those keys belong, and the old field's text is ignored.
 
 use super::{Cell, Cells};
 use raftbank_lab::MAX_ENTRIES;
@@ -25,14 +25,14 @@ pub enum Edit {
     RemoveServer,
 }
 
-/// The change that an input event made, apart from the text around it.
+/// The change made by an input event, independent of the field's other text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InputKind {
     Inserted(String),
-    /// An input method's whole text so far.
+    /// The full text of an IME composition so far.
     Composed(String),
     Deleted,
-    /// Undo, for example.
+    /// Any other change, such as undo.
     Other,
 }
 
@@ -48,16 +48,16 @@ pub enum Key {
     Erase,
 }
 
-/// The cell that gets the focus once it is drawn. In an empty row, that is the row's button.
+/// The cell to focus after the next render. In an empty row, the add button gets the focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Caret {
     pub cell: Cell,
-    /// True if the next letter replaces the cell's text, and false if it follows the text.
+    /// Whether the cell's text is selected, so that the next character replaces it.
     pub is_selected: bool,
 }
 
 impl Cells {
-    /// Applies an edit, and returns the move of the focus that is pending after it.
+    /// Applies an edit, and returns the focus move that is pending afterwards.
     pub fn edit(&mut self, edit: Edit, pending: Option<Caret>) -> Option<Caret> {
         match (edit, pending) {
             (Edit::Input { kind: InputKind::Inserted(letters), .. }, Some(caret)) => {
@@ -92,7 +92,7 @@ impl Cells {
         }
     }
 
-    /// The text of a cell. An event may name a cell that an earlier one has removed.
+    /// Returns a cell's text, or `None` if an earlier event has removed the cell.
     fn text(&self, (row, column): Cell) -> Option<&str> {
         self.rows().get(row)?.get(column).map(String::as_str)
     }
@@ -142,8 +142,9 @@ mod tests {
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
 
-    /// Types keys into the first cell of `1; 1`, like a browser that draws only after the keys for
-    /// which `draws` holds. `<` is Backspace, and `^` and `v` are arrows.
+    /// Types keys into the first cell of `1; 1`, simulating a browser that renders only after the
+    /// keys for which `renders` is true. `<` is Backspace, and `^` and `v` are the up and down
+    /// arrows.
     fn typed(keys: &str, draws: impl Fn(usize) -> bool) -> Cells {
         let (mut cells, mut pending) = (Cells::paste("1; 1").unwrap(), None);
         let (mut field, mut value) = (Caret { cell: (0, 0), is_selected: true }, "1".to_owned());
@@ -170,7 +171,7 @@ mod tests {
                 }
             };
             pending = cells.edit(edit, pending);
-            // The button of an empty row is no field, so the move to it stays pending here.
+            // An empty row's add button is not a field, so a move to it stays pending.
             let next = pending.unwrap_or(field);
             if let Some(text) = cells.text(next.cell).filter(|_| draws(count)) {
                 (field, value, pending) = (next, text.to_owned(), None);

@@ -1,7 +1,8 @@
-//! The Log lab: a student enters a few logs, answers a question about them, and sees the reasons.
+//! The Log lab: a student enters Raft logs, answers a question about them, and gets an explanation.
 //!
-//! The answers come from `raftbank_lab`. Here are the student's input and choices ([`Lab`]), the
-//! logs as they are typed ([`Cells`]), and each question with its reasons ([`Quiz`]).
+//! `raftbank_lab` computes the answers. This module holds the student's input and choices
+//! ([`Lab`]), the logs as they are typed ([`Cells`]), and each question with its explanations
+//! ([`Quiz`]).
 
 mod cells;
 #[cfg(target_arch = "wasm32")]
@@ -24,14 +25,14 @@ use std::collections::BTreeSet;
 pub struct Lab {
     pub cells: Cells,
     pub question: Question,
-    /// The leader and the follower that were chosen for a repair.
+    /// The leader and follower chosen for the repair question.
     pair: (Option<ServerId>, Option<ServerId>),
-    /// The question about the logs, or what is wrong with them.
+    /// The current question, or the parse error in the logs.
     pub quiz: Result<Quiz, ParseError>,
     pub ticked: BTreeSet<usize>,
-    /// Once the answer is checked: the choice that is explained, and why it is right or wrong.
+    /// The choice being explained and its explanation. Set once the answer is checked.
     pub explained: Option<(usize, Explanation)>,
-    /// The step of the explanation whose logs are shown in the place of the student's.
+    /// Index of the explanation step whose logs are shown instead of the student's.
     pub step: Option<usize>,
 }
 
@@ -40,7 +41,7 @@ pub enum Change {
     Ask(Question),
     Leader(ServerId),
     Follower(ServerId),
-    /// Ticks a choice or, after the check, explains it.
+    /// Toggles a choice, or explains it if the answer is already checked.
     Choose(usize),
     Check,
     TryAgain,
@@ -48,7 +49,8 @@ pub enum Change {
 }
 
 impl Lab {
-    /// The exercise that an address's fragment describes. Bad logs stay as they are, to be marked.
+    /// Opens the exercise in a URL fragment. Invalid entries are kept, so that they can be
+    /// highlighted.
     pub fn open(fragment: &str) -> Self {
         let address = format!("#{fragment}");
         let value = |key| parameter(&address, key).filter(|value| !value.is_empty());
@@ -67,7 +69,7 @@ impl Lab {
         lab
     }
 
-    /// The fragment of the address that opens this exercise, unanswered.
+    /// Returns the URL fragment for this exercise, without the student's answer.
     pub fn fragment(&self) -> Option<String> {
         let quiz = self.quiz.as_ref().ok()?;
         let (code, question) = (quiz.logs.to_code(), self.question.key());
@@ -80,7 +82,7 @@ impl Lab {
         match change {
             Change::Logs(cells) => {
                 self.cells = cells;
-                // An empty cell that is about to be filled changes nothing yet.
+                // Keep the answer if the logs are unchanged, as after adding an empty cell.
                 if self.cells.logs().ok().as_ref() == self.logs() && self.logs().is_some() {
                     return self.step = None;
                 }
@@ -120,7 +122,7 @@ impl Lab {
         self.explanation()?.steps.get(self.step?)
     }
 
-    /// The logs to start a cluster from, and the candidate whose timer runs out first.
+    /// Returns the logs to start a cluster from, and the candidate that should time out first.
     pub fn playable(&self) -> Option<(Logs, Option<ServerId>)> {
         let quiz = self.quiz.as_ref().ok().filter(|it| it.logs.check_consistency().is_ok())?;
         let explained = self.explanation().and_then(|explanation| explanation.candidate);

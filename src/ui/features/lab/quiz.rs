@@ -1,11 +1,11 @@
-//! A question about some logs: its choices, and the reasons for each.
+//! The lab's four kinds of question, with their choices, answers and explanations for given logs.
 
 use crate::base::{Index, ServerId};
 use crate::raft::Position;
 use crate::ui::text::words::{count, sentence};
 use raftbank_lab::{Logs, Occurrence, Repair, RepairError, Round, Safety, words};
 
-/// How many numbers are offered for the rejections of a repair.
+/// Number of choices offered for the repair question.
 const NUMBERS: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ impl Question {
         }
     }
 
-    /// Its name in an address.
+    /// Returns the question's value for the URL parameter `ask`.
     pub(super) fn key(self) -> &'static str {
         match self {
             Self::Election => "election",
@@ -42,7 +42,7 @@ impl Question {
         Self::ALL.into_iter().find(|question| question.key() == key)
     }
 
-    /// True if any number of its choices may be right.
+    /// Whether any number of choices may be correct, rather than exactly one.
     pub fn takes_several(self) -> bool {
         matches!(self, Self::Election | Self::Safety)
     }
@@ -50,21 +50,21 @@ impl Question {
 
 pub struct Quiz {
     pub logs: Logs,
-    /// What exactly is asked, or why nothing can be.
+    /// The detailed question, or the reason why it does not apply to these logs.
     pub prompt: String,
     pub choices: Vec<Choice>,
-    /// The right answer in a sentence.
+    /// The correct answer as a sentence.
     pub answer: String,
-    /// The leader and the follower of a repair.
+    /// The leader and follower, for the repair question.
     pub pair: Option<(ServerId, ServerId)>,
     solution: Solution,
 }
 
 pub struct Choice {
     pub label: String,
-    /// `None` if the lab cannot tell.
+    /// Whether the choice is correct; `None` if the lab cannot tell.
     pub is_true: Option<bool>,
-    /// Shown after the check: `5 votes`, and `it can`.
+    /// Shown after the check, as is `fact`. For example, `5 votes` and `it can`.
     pub detail: String,
     pub fact: &'static str,
 }
@@ -80,14 +80,14 @@ enum Solution {
 #[derive(Default)]
 pub struct Explanation {
     pub reason: String,
-    /// Whose votes stand beside the logs.
+    /// The candidate whose votes are shown beside the logs.
     pub candidate: Option<ServerId>,
-    /// The entries that it speaks of.
+    /// The entries to highlight.
     pub marked: Vec<(ServerId, Index)>,
     pub steps: Vec<Step>,
 }
 
-/// A term of a history or a future, or a message of a repair.
+/// A step of an explanation: one term of a past or future run, or one AppendEntries of a repair.
 pub struct Step {
     pub title: String,
     pub text: String,
@@ -179,7 +179,8 @@ impl Quiz {
         }
     }
 
-    /// Without a valid choice, the first possible leader repairs the follower that takes longest.
+    /// Builds the repair question. Defaults to the first electable leader and the follower that
+    /// needs the most messages.
     fn on_repair(self, (leader, follower): (Option<ServerId>, Option<ServerId>)) -> Self {
         let electable = self.logs.electable();
         let leader = leader.filter(|it| electable.contains(it)).unwrap_or(electable[0]);
@@ -215,7 +216,7 @@ impl Quiz {
         }
     }
 
-    /// Whether an entry is safe, if that is the question.
+    /// Whether an entry is safe; `None` unless this is the safety question.
     pub fn is_safe(&self, entry: Position) -> Option<bool> {
         match &self.solution {
             Solution::Safety(safety, _) => Some(safety.is_safe(entry)),

@@ -1,10 +1,10 @@
-//! What the editor says of a text: where it goes wrong, as a place in the text.
+//! The lesson editor's logic: the starting template, and locating errors in the text.
 
 pub mod reference;
 
 use crate::scenario::{Scenario, ScenarioError};
 
-/// A text to begin with.
+/// The editor's initial text.
 pub const TEMPLATE: &str = "\
 # A payment is made once, even if its leader crashes.
 title \"A crash during a payment\"
@@ -20,18 +20,18 @@ run until all answered
 check
 ";
 
-/// What is wrong with a text, and where.
+/// An error in a lesson's text, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     pub line: usize,
     pub message: String,
-    /// The line's place in the text, in UTF-16 units, as browsers count: from the column that is
-    /// meant to the line's end.
+    /// The range to select, from the error's column to the end of its line, in UTF-16 code units as
+    /// browsers count.
     pub range: (u32, u32),
 }
 
 impl Problem {
-    /// Finds the place of an error in its text.
+    /// Locates an error in `text`.
     pub fn new(text: &str, error: &ScenarioError) -> Self {
         let units = |part: &str| part.encode_utf16().count() as u32;
         let mut before = 0;
@@ -49,7 +49,7 @@ impl Problem {
         Self { line, message: error.to_string(), range: (end, end) }
     }
 
-    /// What can be told of a text without playing it.
+    /// Returns the first parse error, without playing the lesson.
     pub fn at_a_glance(text: &str) -> Option<Self> {
         Scenario::parse(text).err().map(|error| Self::new(text, &error))
     }
@@ -70,7 +70,7 @@ mod tests {
 
     #[test]
     fn a_problem_is_found_where_browsers_count_it() {
-        // The heart takes two UTF-16 units, and is one character of a column.
+        // The heart is two UTF-16 code units, but one column.
         let text = "# A 💛 claim.\ncluster servers=3\nstep \"💛\" now\nrun 2s";
         let problem = Problem::at_a_glance(text).unwrap();
         assert_eq!(problem.line, 3);

@@ -1,7 +1,7 @@
-//! Learn: the course by chapters, how far somebody is in it, and lessons of one's own.
+//! The Learn page: the course's chapters, the user's progress, lesson search and the lesson editor.
 //!
-//! It stands in place of the picture and the column. A lesson that is chosen is played there: see
-//! [`story::reader`](crate::ui::features::sidebar::reader).
+//! The page replaces the diagram and the sidebar. Lessons themselves are played by
+//! [`sidebar::reader`](crate::ui::features::sidebar::reader).
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -19,23 +19,23 @@ use editor::Problem;
 use progress::Progress;
 use std::rc::Rc;
 
-/// What the runtime knows of it. The search and the open chapter are the component's.
+/// The page state owned by the runtime. The component keeps the search text and the open chapter.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Learn {
     pub progress: Progress,
-    /// What is wrong with the lesson that was to be played last.
+    /// The error in the custom lesson that the user last tried to play.
     pub problem: Option<Rc<Problem>>,
-    /// The run so far as text, once somebody asked for it.
+    /// The current run as scenario text, once the user has requested it.
     pub run_text: Option<Rc<str>>,
 }
 
 /// A chapter with its lessons.
 pub struct Row {
     pub chapter: Chapter,
-    /// `Done`, `2 of 10`, `9 lessons`.
+    /// The chapter's progress, such as `Done`, `2 of 10` or `9 lessons`.
     pub says: String,
     pub lessons: Vec<Lesson>,
-    /// True if it holds the lesson to go on with.
+    /// Whether the chapter contains the suggested lesson.
     pub is_here: bool,
 }
 
@@ -47,21 +47,21 @@ pub struct Lesson {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum State {
     New,
-    /// The one to go on with.
+    /// The lesson suggested by [`resume`].
     Here,
     Done,
 }
 
-/// The lesson to go on with.
+/// The lesson to suggest at the top of the page.
 pub struct Resume {
-    /// `Continue`, `Next`, `New here?`.
+    /// The card's label: `Continue`, `Next` or `New here?`.
     pub why: &'static str,
     pub entry: &'static Entry,
-    /// `Step 3 of 5`, or what it shows.
+    /// The card's subtitle, such as `Step 3 of 5` or the chapter's name.
     pub says: String,
 }
 
-/// The lesson to go on with: the one that was left, or the next that is new, or the tour.
+/// Suggests a lesson: the unfinished one, else the next one not done. New users get the tour.
 pub fn resume(progress: &Progress) -> Option<Resume> {
     let Some(latest) = progress.latest() else {
         let says = "An election, a payment, a crash, a cut".to_owned();
@@ -78,7 +78,7 @@ pub fn resume(progress: &Progress) -> Option<Resume> {
     Some(Resume { why: "Next", entry, says: entry.chapter.name().to_owned() })
 }
 
-/// The chapters. The tour is none: it is offered to who is new, and at the foot.
+/// Lists the chapters, except the tour, which has its own buttons.
 pub fn chapters(progress: &Progress) -> Vec<Row> {
     let rows = Chapter::ALL.into_iter().filter(|chapter| *chapter != Chapter::Tour);
     rows.map(|chapter| row(chapter, progress)).collect()
@@ -97,7 +97,7 @@ fn row(chapter: Chapter, progress: &Progress) -> Row {
     Row { chapter, says, lessons, is_here }
 }
 
-/// These lessons, each with how far somebody is.
+/// Pairs each lesson with the user's progress in it.
 fn lessons(all: impl Iterator<Item = &'static Entry>, progress: &Progress) -> Vec<Lesson> {
     let here = resume(progress).map(|resume| resume.entry.name);
     let state = |entry: &Entry| match here == Some(entry.name) {
@@ -108,8 +108,8 @@ fn lessons(all: impl Iterator<Item = &'static Entry>, progress: &Progress) -> Ve
     all.map(|entry| Lesson { entry, state: state(entry) }).collect()
 }
 
-/// The lessons in which every word of a search stands, or another word for it; those in whose titles
-/// all of them stand come first. Before them come the lessons on a term of the paper that it names.
+/// Searches for lessons that contain every word of the query or a synonym. Lessons on a glossary
+/// term in the query rank first, then those that match by title.
 pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
     let wanted = Wanted::new(search);
     let on_term = glossary::lessons_on(search);

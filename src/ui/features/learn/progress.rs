@@ -1,22 +1,22 @@
-//! How far somebody is in the course, as the browser keeps it.
+//! The user's progress through the course, and its text format in localStorage.
 
 use crate::scenario::library::{self, Entry};
 
-/// The lessons that were begun, the latest first.
+/// The lessons that the user has started, most recent first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress(Vec<Begun>);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Begun {
     pub lesson: &'static Entry,
-    /// The step at which it was left, from 0 on, and how many there are.
+    /// The zero-based step at which the user left the lesson, out of `steps`.
     pub step: usize,
     pub steps: usize,
     pub is_done: bool,
 }
 
 impl Progress {
-    /// Takes note of a step that is read. True if that is news.
+    /// Records that the user has reached a step. Returns true if the progress changed.
     pub fn note(
         &mut self,
         lesson: &'static Entry,
@@ -25,7 +25,7 @@ impl Progress {
         is_end: bool,
     ) -> bool {
         let is_done = is_end || self.is_done(lesson);
-        // Who reads it again begins at its beginning.
+        // A finished lesson reopens at its first step.
         let step = if is_end { 0 } else { step };
         let begun = Begun { lesson, step, steps, is_done };
         if self.latest() == Some(begun) {
@@ -48,7 +48,7 @@ impl Progress {
         self.0.first().copied()
     }
 
-    /// A line for each lesson: `terms 2 5 done`.
+    /// Serializes the progress as one line per lesson, such as `terms 2 5 done`.
     pub fn to_text(&self) -> String {
         let line = |Begun { lesson, step, steps, is_done }: &Begun| {
             let done = if *is_done { " done" } else { "" };
@@ -57,7 +57,7 @@ impl Progress {
         self.0.iter().map(line).collect()
     }
 
-    /// Reads the same. Lessons that are no longer there are left out.
+    /// Parses the output of [`Self::to_text`], skipping malformed lines and unknown lessons.
     pub fn parse(text: &str) -> Self {
         let read = |line: &str| {
             let mut words = line.split(' ');

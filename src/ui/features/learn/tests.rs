@@ -1,4 +1,4 @@
-//! The course as somebody sees it who has read some of it.
+//! Tests of the Learn page's view model: suggestions, stored progress and search.
 
 use super::progress::Progress;
 use super::*;
@@ -46,7 +46,7 @@ fn after_a_lesson_comes_the_next_that_is_new() {
     let next = resume(&progress).expect("there is one");
     assert_eq!((next.why, next.entry.chapter), ("Next", Chapter::Elections));
     assert_eq!(chapters(&progress)[0].says, "Done");
-    // What was read stays read while somebody reads it again.
+    // A finished lesson stays done while it is being read again.
     progress.note(entry("why_more_than_half"), 1, 3, false);
     assert_eq!(chapters(&progress)[0].says, "Done");
     assert_eq!(resume(&progress).map(|it| it.why), Some("Continue"));

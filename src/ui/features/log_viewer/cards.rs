@@ -1,4 +1,4 @@
-//! The words beside each server: what it is doing, its full name, and its file.
+//! The text beside each server in the log viewer's diagram: its state, full name and log file.
 
 use super::{cite, harness};
 use crate::base::ServerId;
@@ -11,19 +11,20 @@ use crate::view::ServerView;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
     pub caption: String,
-    /// True if something is undecided or missing.
+    /// Whether the server is a candidate or knows no leader, which highlights the caption.
     pub is_open: bool,
-    /// `27 rounds, no answer logged`.
+    /// A second line, such as `27 rounds, no reply logged`.
     pub remark: Option<String>,
-    /// Its full name, if its label is shorter.
+    /// The server's full name, if its label abbreviates it.
     pub name: Option<String>,
-    /// Its file, if the log has several.
+    /// The server's file, if several are open.
     pub file: Option<String>,
     pub log_end: Option<Position>,
 }
 
 impl Card {
-    /// `moment` has the servers' labels for their names.
+    /// Builds the card of one server. `name` is its full name, since `moment` has only the short
+    /// labels.
     pub fn of(log: &Log, moment: &Moment, place: usize, name: &str) -> Self {
         let (server, facts) = (&moment.view.servers[place], &moment.facts[place]);
         let file = facts.latest.or(facts.last).and_then(|it| log.locate(log.events[it].line));
@@ -47,7 +48,7 @@ impl Card {
         }
     }
 
-    /// All of it in one line, for those who cannot see the picture.
+    /// Joins the card's text into one line for screen readers.
     pub fn summary(&self, label: &str) -> String {
         let more = [&self.remark, &self.name, &self.file].into_iter().flatten();
         more.fold(format!("{label}: {}", self.caption), |text, part| text + ", " + part)
@@ -105,7 +106,7 @@ fn client_remark(log: &Log, facts: &ServerFacts) -> Option<String> {
     }
 }
 
-/// What others say of a server whose role is not known.
+/// Names a follower that treats this server as leader, if the server's own state is unknown.
 fn hearsay(moment: &Moment, server: &ServerView) -> Option<String> {
     let mut followers = moment.view.up().filter(|it| it.leader == Some(Some(server.id)));
     let follower = followers.next().filter(|_| server.status.is_none())?;

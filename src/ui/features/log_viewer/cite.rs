@@ -1,19 +1,19 @@
-//! Says when and where a line was printed.
+//! Formats the timestamp, location and text of log lines, for citing them as evidence.
 
 use crate::base::Time;
 use crate::logs::{Log, Timestamp};
 use crate::ui::text::time::clock;
 
-/// The most characters that are shown of a line.
+/// Maximum number of characters shown of a line.
 const LINE_MAX: usize = 400;
 
-/// So many events are searched for a time, before a line that has none.
+/// Number of earlier events searched for a timestamp when a line has none.
 const SEARCHED: usize = 256;
 
-/// The name of the only file is repeated with each line if it is no longer than this.
+/// Maximum length at which a single file's name is still shown with each line number.
 const NAME_MAX: usize = 16;
 
-/// A time at or after an event, on the clock of the latest line by then that has one.
+/// Converts `at`, a time at or after `event`, to the clock of the latest line with a timestamp.
 pub fn timestamp(log: &Log, event: usize, at: Time) -> Option<Timestamp> {
     let first = event.saturating_sub(SEARCHED).max(log.run_of(event).events.start);
     (first..=event).rev().find_map(|earlier| {
@@ -22,22 +22,22 @@ pub fn timestamp(log: &Log, event: usize, at: Time) -> Option<Timestamp> {
     })
 }
 
-/// The same in words. A log without times has only its own timeline.
+/// Formats [`timestamp`], or the relative time if the log has no timestamps.
 pub fn time_after(log: &Log, event: usize, at: Time) -> String {
     timestamp(log, event, at).map_or_else(|| clock(at), |time| time.to_string())
 }
 
-/// The time of an event as its server printed it.
+/// Formats an event's time as its server printed it.
 pub fn time(log: &Log, event: usize) -> String {
     time_after(log, event, Time(log.events[event].at_us))
 }
 
-/// The same with milliseconds, or nothing if its line has no time.
+/// Formats an event's time with milliseconds. Empty if its line has no timestamp.
 pub fn exact_time(log: &Log, event: usize) -> String {
     log.contexts()[event].time.map(|time| format!("{time:#}")).unwrap_or_default()
 }
 
-/// `etcd-1.log:214`.
+/// Formats a line's location, such as `etcd-1.log:214`.
 pub fn place(log: &Log, line: u32) -> String {
     let is_named = |name: &str| log.files().len() > 1 || (1..=NAME_MAX).contains(&name.len());
     match log.locate(line) {
@@ -54,7 +54,7 @@ pub fn excerpt(text: &str) -> String {
     excerpt
 }
 
-/// A line without colours, as far as it is shown.
+/// Returns a line without ANSI colour codes, truncated for display.
 pub fn line(log: &Log, line: u32) -> String {
     excerpt(&log.plain_line(line).unwrap_or_default())
 }

@@ -1,4 +1,5 @@
-//! The page of logs from elsewhere: first where to put them, then their picture and what they show.
+//! The log viewer's root component. Shows a start screen until files are open, then the cluster
+//! diagram, the views, the timeline and the report in the sidebar.
 
 mod desk;
 mod file;
@@ -29,7 +30,7 @@ use yew::prelude::*;
 const NOT_KEPT: &str =
     "The logs are too large for the browser to keep. After a reload, open them again.";
 
-/// How many lines are searched before the page may draw.
+/// Number of lines searched before yielding to the browser.
 const SEARCHED_AT_ONCE: u32 = 50_000;
 
 #[derive(Properties, PartialEq)]
@@ -39,10 +40,11 @@ pub struct Props {
 
 #[derive(Default)]
 pub struct OwnRaft {
-    /// What is open. Its wording outlasts its files, for the next log of the same program.
+    /// The open files and the user's patterns. The patterns survive closing, for the program's next
+    /// log.
     input: Input,
     log: Option<OwnLog>,
-    /// A log without events, in the place of `log`.
+    /// Set instead of `log` if no line was parsed as an event.
     unread: Option<(Rc<Analysis>, Rc<Column>)>,
     reading: Option<Reading>,
     notice: Option<String>,
@@ -51,23 +53,23 @@ pub struct OwnRaft {
     pane: Pane,
     searches: bool,
     player: Player,
-    /// The helper that is shown, by its place, and whether it was copied.
+    /// Index of the displayed code snippet, and whether it was copied.
     helper: Option<(usize, bool)>,
-    /// The line that was last brought into view, and whether it stood among the key lines.
+    /// The line last scrolled into view, and the value of `key_lines_only` at the time.
     revealed: Option<(u32, bool)>,
-    /// It stays the same, so that the column is not drawn again with each frame.
+    /// Created once, so that the sidebar's props stay equal and it is not re-rendered every frame.
     send: Callback<Message>,
 }
 
 struct Reading {
     input: Input,
     reason: Reason,
-    /// How much is done, from 0 to 1. A log that is read quickly never says.
+    /// Progress from 0 to 1. The worker reports none for a log that it reads quickly.
     done: Option<f64>,
     _worker: Worker,
 }
 
-/// Why files are read.
+/// The trigger for reading the files.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reason {
     Opened,
@@ -77,7 +79,7 @@ enum Reason {
 
 pub enum Message {
     Initial(Initial),
-    /// Lets somebody choose files, beside those that are open or in their place.
+    /// Opens the file picker, to add to the open files or to replace them.
     Pick {
         adds: bool,
     },
@@ -93,15 +95,15 @@ pub enum Message {
     Tab(Option<Tab>),
     Resized(Pane),
     Play(bool),
-    /// The next frame is due, at this time.
+    /// An animation frame, with its timestamp.
     Frame(f64),
-    /// Another speed, by its place among those on offer.
+    /// Sets the playback speed, as an index into the timeline's speeds.
     Speed(usize),
     SearchOn,
 }
 
 impl OwnRaft {
-    /// Has files read. What is open stays until that has succeeded.
+    /// Starts a worker to read the files. The current log stays open until it succeeds.
     fn read(&mut self, input: Input, reason: Reason) {
         self.player.pause();
         (self.reading, self.notice, self.rejection) = (None, None, None);
@@ -125,7 +127,7 @@ impl OwnRaft {
         self.unread = (self.log.is_none())
             .then(|| (analysis.clone(), Rc::new(Column::without_run(&analysis))));
         if let Some(log) = &self.log {
-            // On a phone a view takes the picture's place.
+            // On a phone an open view would cover the diagram.
             let suited = is_wide().then(|| Tab::suited(log));
             let can_go_on = wording::has_questions(log.log(), &input.wording);
             self.tab =
@@ -147,7 +149,7 @@ impl OwnRaft {
         });
     }
 
-    /// Searches another part of the log, and goes on once the page has drawn.
+    /// Searches the next chunk of lines, and schedules the rest for after the next render.
     fn search_on(&mut self, link: &html::Scope<Self>) {
         let Some(log) = &mut self.log else { return self.searches = false };
         self.searches = !log.search.advance(&log.analysis.report.log, SEARCHED_AT_ONCE);
@@ -173,7 +175,7 @@ impl Component for OwnRaft {
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
         let link = context.link();
         match message {
-            // Somebody was quicker than the storage.
+            // The user opened files before the stored ones had loaded.
             Message::Initial(_) if !self.input.files.is_empty() || self.reading.is_some() => {}
             Message::Initial(Initial::Nothing) => {}
             Message::Initial(Initial::Kept(input)) => self.read(input, Reason::Restored),
@@ -192,7 +194,7 @@ impl Component for OwnRaft {
                 self.read(input, Reason::Opened);
             }
             Message::Reword(edit) => {
-                // An earlier edit is only in the reading until that has succeeded.
+                // Build on an earlier edit that the worker is still processing.
                 let earlier = self.reading.as_ref().filter(|it| it.reason == Reason::Reworded);
                 let mut input = earlier.map_or(&self.input, |it| &it.input).clone();
                 edit.apply(&mut input.wording);
@@ -234,7 +236,7 @@ impl Component for OwnRaft {
                     false => self.player.pause(),
                 }
             }
-            // It was on its way when somebody paused.
+            // The frame was requested before playback paused.
             Message::Frame(_) => {}
             Message::Speed(speed) => self.player.speed = speed,
             Message::SearchOn => self.search_on(link),
@@ -288,7 +290,7 @@ impl Component for OwnRaft {
             }
             _ => (desk::desk(link), None),
         };
-        // A quick change of wording leaves the column in place.
+        // Keep the sidebar visible during a quick re-read after a pattern changes.
         let is_slow = |it: &&Reading| it.reason != Reason::Reworded || it.done.is_some();
         html! {
             <div class="own-parts" {ondrop}>

@@ -1,4 +1,5 @@
-//! The clients and the network faults in a log of `raftbank test`, for the diagram.
+//! Extracts client requests and injected network faults from a log written by `raftbank test`, and
+//! adds them to the space-time diagram.
 
 use super::OwnLog;
 use crate::base::{Time, shared_sort};
@@ -10,20 +11,20 @@ use crate::ui::features::workspace::spacetime::{Diagram, Kind, Lane, Mark, MarkK
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// More lanes would leave no room for the servers, so only the clients of a proof get more.
+/// Total number of lanes up to which clients are added. Clients in a proof may exceed it.
 const LANES_MAX: usize = 6;
 
 #[derive(Default)]
 pub(super) struct Harness {
-    /// In the order of the requests.
+    /// Client requests, in order.
     exchanges: Vec<Exchange>,
-    /// Each with the servers that all of its links touch.
+    /// Network faults, each with the servers that all its links have in common.
     faults: Vec<(Fault, Vec<Server>)>,
-    /// The lines in which lost messages were sent, in order, and when they were lost.
+    /// The line that sent each lost message and the time of the loss, sorted by line.
     lost: Vec<(u32, u64)>,
 }
 
-/// A request and its answer, by the positions of their events.
+/// A client request and its response, as event indexes.
 struct Exchange {
     client: u32,
     request: usize,
@@ -31,7 +32,7 @@ struct Exchange {
 }
 
 impl Exchange {
-    /// `read key=0: value 1`.
+    /// Formats the request and the response, such as `read key=0: value 1`.
     fn text(&self, log: &Log) -> String {
         let events = [Some(self.request), self.answer].into_iter().flatten();
         events.map(|event| client_text(log, event)).collect::<Vec<_>>().join(": ")
@@ -86,7 +87,7 @@ impl Harness {
         }
     }
 
-    /// Ends the open faults, and begins one for each kind that these links have.
+    /// Ends the current faults, and starts one for each kind of fault among `links`.
     fn set_links(&mut self, links: &[(Server, Server, FaultKind)], now: Time) {
         const OPEN: Time = Time(u64::MAX);
         while self.faults.pop_if(|(fault, _)| fault.from == now).is_some() {}
@@ -100,7 +101,7 @@ impl Harness {
         }
     }
 
-    /// When the message that was sent in this line was lost.
+    /// Returns when the message sent in this line was lost, if it was.
     pub fn lost_at(&self, line: u32) -> Option<Time> {
         let found = self.lost.binary_search_by_key(&line, |(line, _)| *line).ok()?;
         Some(Time(self.lost[found].1))
@@ -112,7 +113,7 @@ impl OwnLog {
         !self.harness.exchanges.is_empty()
     }
 
-    /// The request that is answered in this line, with the answer.
+    /// Formats the request and response, if this line is a response to a client.
     pub(super) fn answered_in(&self, line: u32) -> Option<String> {
         let answer = Some(self.log().event_of_line(line)?);
         Some(self.harness.exchanges.iter().find(|it| it.answer == answer)?.text(self.log()))
@@ -144,7 +145,8 @@ impl OwnLog {
         shared_sort::sort_by_key(&mut diagram.messages, |message| message.sent);
     }
 
-    /// Those in the proof, and then the latest while there is room.
+    /// Picks the clients that get a lane: those in the proof, then the most recent ones up to
+    /// `room`.
     fn clients(&self, window: &Window, room: usize) -> BTreeSet<u32> {
         let visible = self.harness.exchanges.iter().rev().filter(|exchange| {
             let (from, to) = self.times(exchange);
@@ -204,7 +206,7 @@ impl OwnLog {
     }
 }
 
-/// What a request asks or an answer says: the words behind `000520ms REQUEST c1 -> n0`.
+/// Returns the payload of a request or response: the text after `000520ms REQUEST c1 -> n0`.
 pub(super) fn client_text(log: &Log, event: usize) -> String {
     let line = log.plain_line(log.events[event].line).unwrap_or_default();
     let behind = line.split_once("-> ").and_then(|(_, rest)| rest.split_once(' '));

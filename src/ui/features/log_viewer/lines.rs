@@ -1,20 +1,20 @@
-//! The lines that the text shows: those around the moment, or those that somebody looks for, a part of
-//! the log at a time.
+//! The rows of the log viewer's text view: the lines around the current event, or the matches of an
+//! incremental search.
 
 use super::{OwnLog, cite};
 use crate::logs::Log;
 use crate::ui::text::word_search::Wanted;
 use std::collections::BTreeSet;
 
-/// How many lines are shown that have the words.
+/// Maximum number of matching lines shown.
 pub const SHOWN_MAX: usize = 200;
 
-/// What somebody looks for, and what was found so far.
+/// An incremental search through the log's lines.
 #[derive(Default)]
 pub struct Search {
     pub text: String,
     seen: u32,
-    /// The first lines that have the words.
+    /// The first [`SHOWN_MAX`] matching lines.
     pub found: Vec<u32>,
     pub count: usize,
 }
@@ -28,7 +28,7 @@ impl Search {
         !self.text.trim().is_empty()
     }
 
-    /// Looks at this many more lines. True if that was all.
+    /// Searches up to `lines` more lines. Returns true when the search is complete.
     pub fn advance(&mut self, log: &Log, lines: u32) -> bool {
         let (wanted, last) = (Wanted::new(&self.text), log.line_count() as u32);
         let until = if self.is_on() { self.seen.saturating_add(lines).min(last) } else { 0 };
@@ -45,24 +45,24 @@ impl Search {
     }
 }
 
-/// How many lines are shown before and after one that was chosen.
+/// Number of lines shown before and after the current one.
 const AROUND: u32 = 40;
 
-/// A line of the log, as the text shows it.
+/// A row of the text view.
 pub struct Row {
     pub line: u32,
-    /// Empty unless the text is the line's message alone.
+    /// The timestamp, if `text` is only the line's message. Otherwise empty.
     pub time: String,
     pub place: String,
     pub text: String,
-    /// Its class: it `breaks` the promise, or is `cited` in the column.
+    /// CSS class: `breaks` for the line of the violation, `cited` for evidence in the sidebar.
     pub role: Option<&'static str>,
     pub is_current: bool,
     pub ends_file: bool,
 }
 
 impl OwnLog {
-    /// Goes to the next line that was found; after the last one, to the first.
+    /// Selects the next match, wrapping around after the last.
     pub fn next_found(&mut self) {
         let (found, at) = (&self.search.found, self.line.unwrap_or_default());
         let next = found.iter().find(|line| **line > at).or(found.first()).copied();

@@ -1,9 +1,9 @@
-//! Your own Raft: logs from elsewhere, played in the picture, with a diagnosis and what they broke.
+//! The log viewer: replays log files from any Raft cluster, with a diagnosis and any violations.
 //!
-//! It has the page to itself while it is open, and knows nothing of the bank. A worker reads and judges
-//! the files (`raftbank_log_worker`), so nothing here may call a parser of [`crate::logs`]: that
-//! would link it into the page. An [`OwnLog`] holds the result, and the run, the moment, the line and
-//! the broken promise that somebody looks at.
+//! It takes over the whole page and is independent of the bank. A Web Worker
+//! (`raftbank_log_worker`) parses and checks the files. Nothing here may call a parser in
+//! [`crate::logs`], because that would link it into the page. A [`LoadedLog`] holds the worker's
+//! result and the user's position in it.
 
 mod cards;
 pub mod cite;
@@ -31,10 +31,10 @@ use harness::Harness;
 use sidebar::{Column, Focus};
 use std::rc::Rc;
 
-/// A log of a Raft that forgets its votes.
+/// A sample log of a Raft implementation that does not persist its votes.
 pub const EXAMPLE: &str = include_str!("../../../../docs/log-samples/example.log");
 
-/// What prints such lines: a language, and the few lines to copy.
+/// Snippets that print log lines in Raftbank's format, as pairs of language and source code.
 pub const HELPERS: [(&str, &str); 4] = [
     ("Go", include_str!("../../../../docs/log-samples/say.go")),
     ("Rust", include_str!("../../../../docs/log-samples/say.rs")),
@@ -42,7 +42,7 @@ pub const HELPERS: [(&str, &str); 4] = [
     ("Python", include_str!("../../../../docs/log-samples/say.py")),
 ];
 
-/// The lines that are explained to whoever has no log yet.
+/// Sample lines with their meanings, shown while no log is open.
 pub const LINES: [(&str, &str); 8] = [
     ("000412 VOTE S1 -> S2 term=4", "S1 asks S2 for its vote"),
     ("000424 GRANT S2 -> S1 term=4", "S2 gives it"),
@@ -54,51 +54,51 @@ pub const LINES: [(&str, &str); 8] = [
     ("000688 START S1 term=4", "it is back"),
 ];
 
-/// The shortest stretch that is shown until somebody zooms.
+/// Minimum time range shown before the user zooms.
 const USUAL_MIN: Span = Span::ms(40);
 
-/// Of a longer run, the diagram shows about so many events until somebody zooms.
+/// Approximate maximum number of events shown before the user zooms.
 const USUAL_EVENTS_MAX: usize = 2_000;
 
-/// The part of the width that a proof takes.
+/// Fraction of the diagram's width that a violation's proof initially fills.
 const PROOF_PART: f64 = 0.6;
 
 pub struct OwnLog {
     pub analysis: Rc<Analysis>,
     pub column: Rc<Column>,
-    /// The kinds of messages that are hidden, by their place in [`Kind::ALL`].
+    /// Whether each kind of message is hidden, in the order of [`Kind::ALL`].
     pub hidden: [bool; Kind::ALL.len()],
     pub search: Search,
-    /// True if the text shows only the lines that were read as events, merged by time.
+    /// Whether the text view shows only lines that were parsed as events, merged by time.
     pub key_lines_only: bool,
-    /// The run that is shown, by its position in [`Log::run_details`].
+    /// Index of the displayed run in [`Log::run_details`].
     run: usize,
     replay: Replay,
     harness: Harness,
-    /// The short names of the replay's servers.
+    /// Short names of the replay's servers.
     labels: Vec<String>,
-    /// The broken promise that is shown, by its place among the findings.
+    /// Index of the displayed violation in the report's findings.
     finding: Option<usize>,
-    /// The run of each finding.
+    /// Run index of each finding.
     finding_runs: Vec<usize>,
-    /// The line that was chosen, if any.
+    /// The line that the user selected, if any.
     line: Option<u32>,
     pub now: Time,
-    /// The last event by then that is looked at, by its place.
+    /// Index of the current event: the last one applied at `now`.
     at: usize,
-    /// How much is shown until somebody zooms: all of a short run that broke nothing.
+    /// Time range shown before the user zooms. `None` shows all of a short run without violations.
     usual: Option<Span>,
     view: View,
     timing: view_model::Timing,
     film: Film,
     pub film_labels: Rc<[Label]>,
-    /// The events in the order of their lines.
+    /// Event indexes, sorted by line number.
     by_line: Vec<u32>,
 }
 
 impl OwnLog {
-    /// The run that matters most, at its first broken promise or else at its end. `None` if the log
-    /// has no events.
+    /// Opens the most relevant run at its first violation, or else at its end. Returns `None` if
+    /// the log has no events.
     pub fn new(analysis: Rc<Analysis>) -> Option<Self> {
         let (run, log) = (analysis.main_run()?, &analysis.report.log);
         let mut by_line: Vec<u32> = (0..log.events.len() as u32).collect();
@@ -144,12 +144,12 @@ impl OwnLog {
         self.log().run_details().partition_point(|run| run.events.end <= event)
     }
 
-    /// The full names of the servers that are shown.
+    /// Returns the full names of the displayed servers.
     fn names(&self) -> Vec<&str> {
         self.replay.servers().map(|server| self.log().name_in(self.run(), server)).collect()
     }
 
-    /// A server's place in the picture, if it has one.
+    /// Returns a server's position among the displayed ones.
     fn lane(&self, server: Server) -> Option<u8> {
         self.replay.servers().position(|it| it == server).map(|place| place as u8)
     }
@@ -159,7 +159,7 @@ impl OwnLog {
         self.lane(server).map_or_else(full, |lane| &self.labels[usize::from(lane)])
     }
 
-    /// The cluster now, with the servers' short names.
+    /// Returns the cluster's state at the current event, with short server names.
     pub fn moment(&self) -> Moment {
         let mut moment = self.replay.moment(self.log(), self.at + 1, self.now.0);
         let servers = moment.view.servers.iter_mut().zip(&self.labels);
@@ -175,14 +175,14 @@ impl OwnLog {
         self.analysis.test_failures.iter().find(|it| Some(it.test) == self.run().test)
     }
 
-    /// The line at which a promise is broken or the test fails, and all lines that prove it.
+    /// Returns the line of the current violation or test failure, and all lines that prove it.
     fn proof(&self) -> Option<(u32, &[u32])> {
         let finding = self.finding().map(|it| (it.line, &it.proof[..]));
         let failure = self.test_failure().map(|it| &it.proof[..]);
         finding.or_else(|| Some((*failure?.last()?, failure?)))
     }
 
-    /// True for the chosen line, or without one for the lines of the proof.
+    /// Whether this is the selected line or, if none is selected, part of the proof.
     fn is_selected(&self, line: u32) -> bool {
         match self.line {
             Some(chosen) => line == chosen,
@@ -190,7 +190,7 @@ impl OwnLog {
         }
     }
 
-    /// Shows a run at its first broken promise, or else at its end.
+    /// Shows a run at its first violation, or else at its end.
     pub fn show_run(&mut self, run: usize) {
         if run >= self.log().run_details().len() {
             return;
@@ -198,7 +198,7 @@ impl OwnLog {
         self.enter(run, self.finding_runs.iter().position(|it| *it == run));
     }
 
-    /// Goes to the next broken promise, and from the last one to the first.
+    /// Shows the next violation, wrapping around after the last.
     pub fn next_finding(&mut self) {
         let next = self.finding.map_or(0, |place| place + 1);
         if let Some(place) = next.checked_rem(self.finding_runs.len()) {
@@ -237,19 +237,20 @@ impl OwnLog {
         let (begin, end) = self.span();
         let first = proof.iter().map(|line| self.time_of(*line)).min().unwrap_or(begin);
         let span = self.now.since(first.min(self.now)).0 as f64 / PROOF_PART;
-        // A skeleton's log has only requests, which need no room for travelling.
+        // A starter implementation logs only client requests, so no space is needed for message
+        // latency.
         let has_messages = !self.analysis.report.diagram.messages.is_empty();
         let least = if self.has_clients() && !has_messages { Span::ms(2) } else { USUAL_MIN };
         self.usual = Some(Span(span as u64).max(least).min(end.since(begin).max(Span(1))));
     }
 
-    /// Chooses a line, in the text or in the diagram.
+    /// Selects a line, after a click in the text or the diagram.
     pub fn choose(&mut self, line: u32) {
         self.go_to(self.event_of(line));
         self.line = Some(line);
     }
 
-    /// Goes to an event of any run. If it is in sight, the diagram stays.
+    /// Jumps to an event in any run. The diagram does not scroll if the event is already visible.
     pub fn go_to(&mut self, event: usize) {
         match self.run_of(event) {
             run if run == self.run => {
@@ -265,7 +266,7 @@ impl OwnLog {
         (self.at, self.now) = (place, Time(self.log().events[place].at_us));
     }
 
-    /// The line that the text shows in its middle.
+    /// Returns the line that the text view is centred on.
     pub fn current_line(&self) -> u32 {
         self.line.unwrap_or(self.log().events[self.at].line)
     }
@@ -281,7 +282,7 @@ impl OwnLog {
             Target::Moment(time) => self.seek(Seek::To(time)),
             Target::Request(_) => return,
         }
-        // The picture does not move under the pointer.
+        // Pin the window, so that the diagram does not move under the pointer.
         self.view = View::Fixed { window, at: self.now };
     }
 
@@ -295,12 +296,12 @@ impl OwnLog {
         (self.film.begin, self.film.scale)
     }
 
-    /// When a line was printed, or the last one before it that says what happened.
+    /// Returns the time of a line's event, or of the nearest earlier line that has one.
     fn time_of(&self, line: u32) -> Time {
         Time(self.log().events[self.event_of(line)].at_us)
     }
 
-    /// The event of a line, or of the last one before it that has any.
+    /// Returns the index of a line's event, or that of the nearest earlier line that has one.
     fn event_of(&self, line: u32) -> usize {
         let events = &self.log().events;
         let after = self.by_line.partition_point(|place| events[*place as usize].line <= line);

@@ -1,12 +1,12 @@
-//! Short names for servers, which fit into their shapes.
+//! Abbreviates server names from log files to labels that fit inside the diagram's nodes.
 
-/// The most characters of a label.
+/// Maximum number of characters in a label.
 const LABEL_MAX: usize = 6;
 
-/// The fewest digits that stand for a hexadecimal ID.
+/// Minimum number of digits kept of a hexadecimal ID.
 const PREFIX_MIN: usize = 4;
 
-/// A label for each name. Different names get different labels.
+/// Returns a label for each name. Distinct names get distinct labels.
 pub fn labels(names: &[&str]) -> Vec<String> {
     let candidates: Vec<String> = names.iter().map(|name| shorten(name, names)).collect();
     let label = |(place, label): (usize, &String)| {
@@ -17,7 +17,7 @@ pub fn labels(names: &[&str]) -> Vec<String> {
     candidates.iter().enumerate().map(label).collect()
 }
 
-/// A sentence with the labels in the place of hexadecimal IDs. Other names say more than their labels.
+/// Replaces hexadecimal IDs in `text` by their labels. Other names are more informative in full.
 pub fn abbreviate(text: &str, names: &[&str], labels: &[String]) -> String {
     let ids = names.iter().zip(labels).filter(|(name, _)| is_id(name));
     ids.fold(text.to_owned(), |text, (name, label)| text.replace(name, label))
@@ -42,7 +42,7 @@ fn shorten(name: &str, names: &[&str]) -> String {
         !others().any(|other| words(other).get(*place).map(|it| it.1) == Some(own[*place].1))
     };
     let label = match (0..own.len()).rfind(is_unique) {
-        // A number alone says little: `.12` is the end of an address, and `ul-2` that of a host.
+        // Give a short number some context: `.12` for an IP address, `ul-2` for a host name.
         Some(place) if own[place].1.len() < 3 => {
             let (start, word) = own[place];
             let before = &name[..start + word.len()];
@@ -56,7 +56,7 @@ fn shorten(name: &str, names: &[&str]) -> String {
     (skipped > 0).then_some('…').into_iter().chain(cut).collect()
 }
 
-/// The runs of letters and digits, each with its offset.
+/// Splits a name into alphanumeric words, each with its byte offset.
 fn words(name: &str) -> Vec<(usize, &str)> {
     let mut offset = 0;
     let parts = name.split_inclusive(|it: char| !it.is_alphanumeric()).map(|part| {

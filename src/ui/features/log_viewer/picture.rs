@@ -1,7 +1,7 @@
-//! The cluster at one moment, in the shapes of the bank's picture. What is unknown is hatched.
+//! Draws the log viewer's cluster diagram, reusing the bank's shapes. Unknown state is hatched.
 //!
-//! Where there is room, servers stand in rows of two with a [`Card`] on their outer sides. A crowd, or a
-//! phone, gets the bank's ring with its short captions.
+//! If there is space, servers are arranged in rows of two, each with a [`Card`] on its outer side.
+//! Large clusters and phones get the bank's ring layout with short captions.
 
 use super::OwnLog;
 use super::cards::Card;
@@ -17,11 +17,11 @@ use crate::ui::widgets::geometry::Point;
 use crate::view::LogView;
 use std::f64::consts::PI;
 
-/// The narrowest pane, and the lowest row, that have room for cards.
+/// Minimum pane width and row height for showing cards, in pixels.
 const WIDTH_MIN: f64 = 600.0;
 const ROW_MIN: f64 = 52.0;
 
-/// How high a line of a card is, and its last entry.
+/// Heights in pixels of a card's text line and of its last log entry.
 const LINE: f64 = 18.0;
 const ENTRY: f64 = 38.0;
 
@@ -29,7 +29,7 @@ const EDGE: f64 = 12.0;
 
 pub struct Cluster {
     pub svg: String,
-    /// A line for each server.
+    /// A description of each server for screen readers.
     pub summaries: Vec<String>,
     pub has_unknowns: bool,
 }
@@ -69,13 +69,14 @@ impl OwnLog {
     }
 }
 
-/// The servers' shapes. Their entries are left to the cards and the Ledger, which can say "unknown".
+/// Lays out the servers without their log entries. The cards and the Ledger view show those,
+/// because they can mark an entry as unknown.
 fn picture(moment: &Moment, pane: Pane) -> Picture {
     let mut view = moment.view.clone();
     view.servers.iter_mut().for_each(|it| (it.log, it.commit) = (LogView::default(), None));
     let look = ViewState { pane, ..ViewState::default() };
     let mut picture = Picture::draw(&view, None, &look, &Emphasis::default(), None);
-    // Common ground would say that the servers reach each other.
+    // A group's background would claim that its servers reach each other, which logs cannot prove.
     picture.groups.clear();
     for (place, (server, facts)) in view.servers.iter().zip(&moment.facts).enumerate() {
         let mark = &mut picture.servers[place];
@@ -103,7 +104,8 @@ fn place_of(id: ServerId) -> usize {
     usize::from(id.number()) - 1
 }
 
-/// Puts the servers clockwise into rows, if there is room for cards. Returns the height of a row.
+/// Arranges the servers clockwise in rows and returns the row height, or `None` if cards do not
+/// fit.
 fn arrange(picture: &mut Picture, pane: Pane) -> Option<f64> {
     let (width, height) = (f64::from(pane.width), f64::from(pane.height) - 2.0 * EDGE);
     let count = picture.servers.len();
@@ -136,8 +138,8 @@ fn arrange(picture: &mut Picture, pane: Pane) -> Option<f64> {
     Some(row)
 }
 
-/// A dotted line to each server that a candidate has asked without an answer, and up to the arrow of a
-/// link that is cut.
+/// Draws a dotted line for each unanswered vote request, and a line up to the arrow of each faulty
+/// link.
 fn requests(moment: &Moment, picture: &Picture) -> String {
     let (spots, rim) = (&picture.layout.servers, 1.2 * picture.layout.sizes.radius);
     let asked = moment.facts.iter().enumerate().flat_map(|(place, facts)| {
@@ -155,7 +157,7 @@ fn requests(moment: &Moment, picture: &Picture) -> String {
     format!("<path class=\"asked\" d=\"{}\"/>", asked.map(line).collect::<String>())
 }
 
-/// A card `gap` beside its server, with as many lines as its row has room for.
+/// Draws a card at distance `gap` from its server, with as many lines as fit into the row.
 fn draw_card(
     card: &Card,
     at: Point,
@@ -202,7 +204,7 @@ fn fitted(text: &str, length: usize) -> String {
     }
 }
 
-/// The end of a server's log, at a card's left or right edge.
+/// Draws a server's last log entry, aligned to the card's left or right edge.
 fn last_entry(end: Option<Position>, is_left: bool, y: f64) -> String {
     const LABEL: f64 = 64.0;
     let digits = end.map_or(0, |end| end.term.checked_ilog10().unwrap_or(0) + 1);

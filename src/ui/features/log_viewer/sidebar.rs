@@ -1,5 +1,5 @@
-//! What the column says of a log: the tester's verdict, a broken promise or the diagnosis, the
-//! evidence, and what could be checked.
+//! View model of the log viewer's sidebar: the test verdict, a violation or the diagnosis, the
+//! evidence, and which invariants could be checked.
 
 use super::{cite, names};
 use crate::base::shared_sort;
@@ -8,10 +8,10 @@ use crate::logs::{
 };
 use crate::ui::text::words::{count, list, thousands};
 
-/// The most runs that are offered. Those in trouble come first.
+/// Maximum number of runs in the drop-down. Runs with problems are listed first.
 const RUNS_MAX: usize = 5_000;
 
-/// The most that is shown of each longer list.
+/// Limits on the length of the sidebar's other lists.
 const SUSPICIONS_MAX: usize = 3;
 const TESTER_LINES_MAX: usize = 4;
 const FAULTS_MAX: usize = 3;
@@ -19,16 +19,16 @@ const NOTICES_MAX: usize = 20;
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Column {
-    /// `3 etcd logs`.
+    /// A summary of the open files, such as `3 etcd logs`.
     pub about: String,
-    /// The runs to choose from, by their positions. Empty if there is only one.
+    /// Index and name of each selectable run. Empty if there is only one.
     pub runs: Vec<(usize, String)>,
     pub run: Option<usize>,
     pub tester: Option<Tester>,
     pub outcome: Option<(Outcome, String)>,
     pub says: String,
     pub sections: Vec<Section>,
-    /// True if there is a broken promise besides the one that is shown.
+    /// Whether there is a violation besides the displayed one.
     pub has_other_finding: bool,
     pub notices: Vec<String>,
     pub checked: Vec<Check>,
@@ -53,7 +53,7 @@ pub struct Section {
 #[derive(Debug, PartialEq, Eq)]
 pub struct Evidence {
     pub text: String,
-    /// True if the text is the line itself.
+    /// Whether `text` quotes the log line verbatim.
     pub is_quote: bool,
     pub source: Option<Source>,
 }
@@ -63,7 +63,7 @@ pub struct Source {
     pub event: usize,
     pub time: String,
     pub place: String,
-    /// How the line was read.
+    /// The log reader's interpretation of the line.
     pub reading: String,
 }
 
@@ -72,23 +72,23 @@ pub struct Check {
     pub name: &'static str,
     pub meaning: &'static str,
     pub is_broken: bool,
-    /// What the log would need, if its author can change what it prints.
+    /// Hints on what to log to make this checkable. Empty for logs of production systems.
     pub needs: Vec<String>,
 }
 
-/// The run that is looked at, and its broken promise by its position among the findings.
+/// The displayed run and violation, with the context needed to describe them.
 pub(super) struct Focus<'a> {
     pub run: usize,
     pub finding: Option<usize>,
     pub failure: Option<&'a TestFailure>,
-    /// The run of each finding.
+    /// Run index of each finding.
     pub finding_runs: &'a [usize],
     pub names: &'a [&'a str],
     pub labels: &'a [String],
 }
 
 impl Column {
-    /// What can be said without a run. For a log without events, that is all.
+    /// Builds the parts that do not depend on a run. For a log without events, there are no others.
     pub fn without_run(analysis: &Analysis) -> Self {
         let log = &analysis.report.log;
         let is_production = log.formats().iter().any(|format| format.is_production());
@@ -124,7 +124,7 @@ impl Column {
             ..Self::without_run(analysis)
         };
         if let Some(tester) = column.tester.as_mut().filter(|_| focus.failure.is_some()) {
-            // The heading says it.
+            // The headline already states the failure.
             tester.lines.clear();
         }
         if let Some(place) = focus.finding {
@@ -163,7 +163,7 @@ impl Column {
         }
     }
 
-    /// Faults that `raftbank test` has injected need no looking into.
+    /// Adds the diagnosis. Omits advice on next steps if `raftbank test` injected the faults.
     fn add_diagnosis(&mut self, log: &Log, diagnosis: &Diagnosis, is_injected: bool) {
         let evidence = |statements: &[Statement]| {
             let evidence = statements.iter().map(|statement| Evidence {
@@ -185,7 +185,7 @@ impl Column {
         self.add("What happened", headline, evidence(&diagnosis.account));
     }
 
-    /// Calls servers what the picture calls them. Quoted lines stay as they are.
+    /// Replaces server IDs by the diagram's labels, except in quoted lines.
     fn abbreviate(&mut self, focus: &Focus) {
         let shorten =
             |text: &mut String| *text = names::abbreviate(text, focus.names, focus.labels);
@@ -251,7 +251,7 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     named.collect()
 }
 
-/// The verdict on the run's own test if that failed, or else on the first test that did.
+/// Returns the verdict of the first failed test, preferring the displayed run's own test.
 fn tester(log: &Log, own: Option<usize>) -> Option<Tester> {
     let has_failed = |test: &&Test| test.passed == Some(false);
     let failures = log.tests().iter().filter(has_failed).count();

@@ -21,14 +21,15 @@ fn open(text: &str) -> OwnLog {
     OwnLog::new(analyze(&[("raft.log", text)])).expect("it has events")
 }
 
-/// The label above the headline, and the lines of the first section.
+/// Returns the label above the headline, and the line numbers cited in the first section.
 fn told(log: &OwnLog) -> (&str, Vec<u32>) {
     let sources = log.column.sections[0].evidence.iter().filter_map(|it| it.source.as_ref());
     let label = log.column.outcome.as_ref().map_or("", |(_, label)| label);
     (label, sources.map(|it| log.log().events[it.event].line).collect())
 }
 
-/// Two members of etcd. The leader's file ends, and the other asks for pre-votes in vain.
+/// Returns the logs of two etcd members: the leader's file ends, and the other's pre-votes go
+/// unanswered.
 fn outage() -> OwnLog {
     let (a, b, c) = ("a1b2c3d4e5f60718", "b7e1f00d12345678", "c0ffee0011223344");
     let line =
@@ -299,7 +300,8 @@ fn a_long_log_is_drawn_as_far_as_it_is_seen() {
     assert!(diagram.draw(room, None).paths.len() < 20, "what is drawn alike is one path");
 }
 
-/// n2 leads, is cut off at 350 ms, and answers a read after n0 has taken a write.
+/// In this log the leader n2 is isolated at 350 ms, and serves a read after n0 has accepted a
+/// write.
 #[test]
 fn a_tests_failure_is_shown_with_its_clients_and_faults() {
     let log = open(include_str!("../../../../tests/data/tester/stale_read.log"));

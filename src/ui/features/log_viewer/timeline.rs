@@ -1,4 +1,5 @@
-//! The film of a run: over its whole length who led, what was committed, and what was broken.
+//! The log viewer's timeline: leader periods, commits, crashes and violations of one run, with
+//! seeking and playback.
 
 use super::{OwnLog, cite};
 use crate::base::{Span, Time, shared_sort};
@@ -11,28 +12,29 @@ use std::rc::Rc;
 
 const REIGNS_MAX: usize = 400;
 
-/// How near to each other two ticks, or two signs, may stand.
+/// Minimum distance between two ticks or markers, as a fraction of the timeline.
 const NEAR: f64 = 0.004;
 
-/// From these parts of the film on, a reign has room for more than its leader's name.
+/// Fractions of the timeline from which a leader's bar is labelled `S1 leads` and `S1 leads term
+/// 2`.
 const NAMED_SHORT: f64 = 0.13;
 const NAMED_IN_FULL: f64 = 0.2;
 
-/// So many times are written below the film.
+/// Number of time labels below the timeline.
 const TIMES: u64 = 5;
 
-/// At the first speed a run takes about this long to play, in milliseconds.
+/// Target duration of playback at the initial speed, in milliseconds.
 const PLAYING_MS: u64 = 60_000;
 
 impl OwnLog {
-    /// The film, with its head at the moment that is looked at.
+    /// Returns the timeline with its playhead at the current time.
     pub fn film(&self) -> Film {
         let says = format!("{} of {}", self.printed(self.now), self.printed(self.film.scale));
         let head = self.part(self.now.0);
         Film { head, says, ..self.film.clone() }
     }
 
-    /// The present time as the latest server printed it, and its unit or zone.
+    /// Returns the current time as the latest line's server printed it, and its unit or time zone.
     pub fn clock(&self) -> (String, String) {
         let text = cite::time_after(self.log(), self.at, self.now);
         let is_utc =
@@ -41,7 +43,7 @@ impl OwnLog {
         (time.to_owned(), unit.to_owned())
     }
 
-    /// The speed that suits the run's length, by its place among those on offer.
+    /// Returns the index of the playback speed that suits the run's length.
     pub fn speed(&self) -> usize {
         nearest_speed(self.film.scale.since(self.film.begin).0 / PLAYING_MS).max(SPEED_DEFAULT)
     }
@@ -50,7 +52,7 @@ impl OwnLog {
         cite::time_after(self.log(), self.event_at(at), at)
     }
 
-    /// The run's last event by a time, or its first.
+    /// Returns the run's last event at or before `at`, or else its first event.
     fn event_at(&self, at: Time) -> usize {
         let events = self.run().events.clone();
         let later = self.log().events[events.clone()].partition_point(|it| it.at_us <= at.0);
@@ -62,14 +64,13 @@ impl OwnLog {
         (events[run.start].at_us, events[run.end - 1].at_us)
     }
 
-    /// Where a time stands on the film, from 0 to 1.
+    /// Returns a time's position on the timeline, from 0 to 1.
     fn part(&self, at_us: u64) -> f64 {
         let (begin, end) = self.times_us();
         (at_us.saturating_sub(begin) as f64 / (end - begin).max(1) as f64).min(1.0)
     }
 
-    /// Goes somewhere on the film: to a time, from event to event, or from one broken promise to
-    /// another.
+    /// Moves to a time, to an adjacent event, or to an adjacent violation.
     pub fn seek(&mut self, seek: Seek) {
         let events = self.run().events.clone();
         let place = match seek {
@@ -92,14 +93,15 @@ impl OwnLog {
         self.go_to(place.clamp(events.start, events.end - 1));
     }
 
-    /// Goes to the beginning if the film has ended.
+    /// Rewinds to the start if playback has reached the end.
     pub fn rewind_at_end(&mut self) {
         if self.at + 1 == self.run().events.end {
             self.seek(Seek::To(self.film.begin));
         }
     }
 
-    /// Lets the film go on by so much, with the text and the picture. False at its end.
+    /// Advances playback by `span`, with the text and the diagram following. Returns false at the
+    /// end.
     pub fn play(&mut self, span: Span) -> bool {
         self.view = View::Latest(self.axis().window.span());
         self.now = Time(self.now.0.saturating_add(span.0)).min(self.film.scale);
@@ -147,7 +149,8 @@ impl OwnLog {
         (film, lengths.chain(times).collect())
     }
 
-    /// The diagnosis has one leader at a time. Where two led a term, each server's own word counts.
+    /// Builds the leader bars. The diagnosis assumes one leader at a time, so if a term had two,
+    /// this uses each server's own log lines instead.
     fn reigns(&self, is_own: &dyn Fn(u32) -> bool) -> Vec<LeaderSpan> {
         let reign = |(leader, term): (Server, u32), from_us, until_us| {
             let (from, until, label) =
@@ -174,7 +177,8 @@ impl OwnLog {
     }
 }
 
-/// Of many reigns, those that are too short to be seen are joined, so that they leave no false gap.
+/// Merges bars too short to see if there are very many, so that they do not look like a leaderless
+/// gap.
 fn joined(mut reigns: Vec<LeaderSpan>) -> Vec<LeaderSpan> {
     if reigns.len() > REIGNS_MAX {
         reigns.dedup_by(|next, kept| {

@@ -1,4 +1,5 @@
-//! The diagram of a log. Only what the axis shows is made, however long the log is.
+//! Builds the space-time diagram of a parsed log. Only the visible time range is built, so the cost
+//! does not depend on the log's length.
 
 use super::{OwnLog, cite};
 use crate::base::{Span, Time, shared_sort};
@@ -9,16 +10,17 @@ use crate::ui::features::workspace::spacetime::{
     self, Diagram, Kind, Lane, Mark, MarkKind, Message, Spell,
 };
 
-/// The most messages that are looked at for a stretch. Beyond, only those of the chosen lines are.
+/// Maximum number of messages in the visible range. Above it, only selected ones are shown.
 const MESSAGES_MAX: usize = 12_000;
 
-/// How long a message takes of which the log does not say, if it says so of no other.
+/// Default message latency, used when the log gives none.
 const TRAVEL: Span = Span::ms(10);
 
 pub(super) struct Timing {
     usual: Span,
     longest: Span,
-    /// Who got heartbeats, and when. An answer of then is an answer to one.
+    /// Receiver and arrival time of each heartbeat. A reply sent at that time acknowledges the
+    /// heartbeat.
     beats: Vec<(u8, u64)>,
 }
 
@@ -90,7 +92,8 @@ impl OwnLog {
         let is_crowded = last - first > MESSAGES_MAX;
         let is_told = |point: Option<Point>| point.is_some_and(|it| self.is_selected(it.line));
         let messages = all[first..last].iter().filter_map(|it| {
-            // A leader's line is also where the votes for it were counted.
+            // Votes count as received at the winner's line, so a proof with that line must not
+            // select them.
             let is_selected = is_told(it.sent) || (self.line.is_some() && is_told(it.received));
             if is_crowded && !is_selected {
                 return None;
@@ -127,7 +130,7 @@ impl OwnLog {
         lanes.collect()
     }
 
-    /// Where the promise is broken that is told of, and what proves it.
+    /// Builds the annotations for the current violation and its proof.
     fn marks(&self) -> Vec<Mark> {
         let Some((last, proof)) = self.proof() else { return Vec::new() };
         let mark = |line: u32, kind, text| {
@@ -148,7 +151,7 @@ impl OwnLog {
         proof.chain(mark(last, MarkKind::BrokenPromise, broken)).collect()
     }
 
-    /// What a server did, in a few words, unless the picture shows it anyway.
+    /// Returns a short label for an event, or `None` if the diagram already shows it.
     fn words(&self, event: &Event) -> Option<String> {
         let name = |server| self.label(server);
         let does = match event.what {
@@ -171,7 +174,7 @@ fn time(point: Point) -> Time {
     Time(point.at_us)
 }
 
-/// Where the log has not said what a server is, its lane has a gap.
+/// Converts a role interval. Returns `None` for an unknown role, which leaves a gap in the lane.
 fn spell(stretch: &Stretch, to: Time) -> Option<Spell> {
     let role = match stretch.role {
         Role::Unknown => return None,

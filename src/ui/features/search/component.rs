@@ -1,4 +1,4 @@
-//! A search in the column.
+//! Renders *Find a failure* in the sidebar: its progress, or the actions that lead to the failure.
 
 use super::{Meter, Step, View};
 use crate::base::Time;
@@ -10,7 +10,7 @@ use crate::ui::widgets::press::press;
 use crate::ui::widgets::{Icon, close_button};
 use yew::prelude::*;
 
-/// `now` is the moment that is shown.
+/// Renders the panel. The last step at or before `now` is highlighted.
 pub fn column(view: &View, now: Time, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Search(SearchCommand::Close)));
     html! {

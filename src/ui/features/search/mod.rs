@@ -1,9 +1,9 @@
-//! *Find a failure*: the swarm searches the visitor's settings for a broken promise.
+//! *Find a failure*: runs random fault schedules with the user's settings until an invariant is
+//! violated.
 //!
-//! A Web Worker runs [`work`] and posts [`Message`]s, so the page keeps its frame rate. A [`Search`]
-//! holds what they said, and makes the [`View`] for the column. A failure is replayed twice, as it
-//! was found and with all rules on. Each replay opens as a guest, with a tab beside the visitor's
-//! own run.
+//! A Web Worker runs [`work`] and posts [`Message`]s, so the page keeps its frame rate. A
+//! [`Search`] tracks them and builds the sidebar's [`View`]. A failure is replayed twice: as found,
+//! and with all rules on. Each replay opens as an imported run, in a tab beside the user's own.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -26,27 +26,27 @@ use crate::ui::model::command::SearchTab;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// How many seeds one search tries.
+/// Number of seeds that one search tries.
 pub const RUNS: u64 = 2_000;
 
-/// What the worker posts.
+/// A message from the worker to the page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
     Status(Status),
-    /// The seed that failed, its actions before shrinking, and the shrunk run as JSON.
+    /// The failing seed, its number of actions before shrinking, and the shrunk run as JSON.
     Found(u64, usize, String),
 }
 
-/// How a search stands while it has no failure to show.
+/// State of a search that has no failure to show.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Status {
-    /// The runs tried so far.
+    /// Holds the number of runs tried so far.
     Searching(u64),
-    /// The actions that are left, and the percentage of the work that is done.
+    /// Holds the number of actions left, and the progress in percent.
     Shrinking(usize, u64),
-    /// No run failed. So many were cut short.
+    /// No run failed. Holds the number of runs that were stopped early for taking too long.
     Nothing(u64),
-    /// The engine's error.
+    /// The engine returned this error.
     Bug(String),
     /// The worker could not be loaded, or the browser ended it.
     NoWorker,
@@ -68,7 +68,7 @@ impl Status {
     }
 }
 
-/// Answers a [`Search::request`]. The last message is the result.
+/// Runs the search described by a [`Search::request`]. The last message posted is the result.
 pub fn work(request: &str, post: &mut dyn FnMut(Message)) {
     let bug = |error: &dyn ToString| Message::Status(Status::Bug(error.to_string()));
     let Run { config, seed, .. } = match Run::from_json(request) {
@@ -92,7 +92,7 @@ pub fn work(request: &str, post: &mut dyn FnMut(Message)) {
     });
 }
 
-/// The settings that a world has now.
+/// Returns a world's configuration with its current network settings.
 pub fn settings(world: &World) -> Config {
     Config { network: *world.channel().settings(), ..world.config().clone() }
 }
@@ -101,17 +101,17 @@ pub struct Search {
     pub config: Config,
     pub first_seed: u64,
     pub status: Status,
-    /// The real time from its start to its latest status.
+    /// Wall-clock time from the start to the latest status.
     pub elapsed_ms: f64,
     pub failure: Option<Failure>,
 }
 
-/// A failure that was found, ready to be shown.
+/// A failure that the search found, replayed for display.
 pub struct Failure {
     found: Replayed,
-    /// The same actions with all rules on, unless they were all on anyway.
+    /// The same actions with all rules on. `None` if no rule was off.
     retried: Option<Replayed>,
-    /// True once the visitor has asked for that.
+    /// Whether the user has opened `retried`.
     has_retry_tab: bool,
 }
 
@@ -126,7 +126,7 @@ impl Search {
         Self { config, first_seed, status: Status::Searching(0), elapsed_ms: 0.0, failure: None }
     }
 
-    /// What the worker is asked: an empty run with the settings and the first seed.
+    /// Builds the worker's request: an empty run with the settings and the first seed, as JSON.
     pub fn request(&self) -> String {
         let run = Run {
             version: VERSION,
@@ -168,7 +168,7 @@ impl Search {
 }
 
 impl Failure {
-    /// The replay of a tab. From now on that tab is among the [`Failure::tabs`].
+    /// Returns a tab's replay, and adds the tab to [`Failure::tabs`].
     pub fn open(&mut self, tab: SearchTab) -> Option<&Replayed> {
         self.has_retry_tab |= tab == SearchTab::Retry;
         self.get(tab)
@@ -190,7 +190,8 @@ impl Failure {
 }
 
 impl Replayed {
-    /// False once somebody has acted in this world or changed its rules: the view is then untrue.
+    /// Whether the view still applies to `world`. An action or a rule change by the user
+    /// invalidates it.
     pub fn describes(&self, world: &World) -> bool {
         let own = self.history.tip().world();
         (own.seed(), own.config(), own.actions()) == (world.seed(), world.config(), world.actions())

@@ -1,26 +1,26 @@
-//! Repeats the actions of a failure at the same times, with all rules on.
+//! Replays a failing run's actions at the same times with all rules on, to see if it still fails.
 
 use crate::base::Time;
 use crate::sim::history::History;
 use crate::sim::{ActError, Run, Simulation, Stamped};
 
-/// The replay goes on for so many election timeouts after the time of the failure, which might
-/// otherwise just come a little later.
+/// Number of election timeouts to keep running past the original failure, which might merely be
+/// delayed.
 const TIMEOUTS_AFTER: u64 = 2;
 
-/// The most steps of a replay. Only extreme settings take as many.
+/// Limit on simulation steps, which only extreme settings reach.
 const STEPS_MAX: u64 = 100_000;
 
 pub struct Retry {
     pub(super) history: History,
     pub(super) actions: Vec<Stamped>,
-    /// What came of each action so far.
+    /// The result of each action applied so far.
     pub(super) results: Vec<Result<(), ActError>>,
     until: Time,
 }
 
 impl Retry {
-    /// Nothing if no rule is off in this run.
+    /// Prepares the replay, or returns `None` if the run already has all rules on.
     pub fn of(run: &Run) -> Option<Self> {
         let mut config = run.config.clone();
         config.rules = config.rules.off().fold(config.rules, |rules, rule| rules.with(rule));
@@ -32,7 +32,7 @@ impl Retry {
         Some(Self { history, actions: run.actions.clone(), results: Vec::new(), until })
     }
 
-    /// Makes one step or takes one action; true at the end.
+    /// Runs one simulation step or applies one action. Returns true when the replay is complete.
     pub fn advance(&mut self) -> bool {
         if self.history.tip().world().steps() >= STEPS_MAX {
             return true;

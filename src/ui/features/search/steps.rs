@@ -1,4 +1,5 @@
-//! The actions of a run in plain words, each with what followed it.
+//! Describes a failing run as a list of steps: each action, and the election or commit that
+//! followed.
 
 use crate::base::random::percent;
 use crate::base::{Span, Time};
@@ -10,17 +11,17 @@ use crate::ui::model::queries::messages;
 use crate::ui::text::prose::{NBSP, block};
 use crate::ui::text::words::{capital, list};
 
-/// A line of the list.
+/// An item in the list of steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub at: Time,
     pub says: String,
-    /// Its details and what followed, as sentences.
+    /// Sentences on the action's details and consequences.
     pub about: String,
     pub is_skipped: bool,
 }
 
-/// `results` says what came of each action. Those beyond its end were not reached.
+/// Describes each action. `results` holds their outcomes; actions beyond its end were not reached.
 pub fn steps(
     history: &History,
     actions: &[Stamped],
@@ -34,7 +35,7 @@ pub fn steps(
                 parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
             }
             Some(Err(error)) => {
-                // What follows the semicolon is advice for somebody who acts by hand.
+                // Drop the advice after the semicolon, which is meant for interactive use.
                 let error = error.to_string();
                 format!("Not possible now: {}.", error.split(';').next().unwrap_or_default())
             }
@@ -46,7 +47,7 @@ pub fn steps(
     actions.iter().enumerate().map(step).collect()
 }
 
-/// What the action's name leaves out.
+/// Describes the details that an action's title omits.
 fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<String> {
     match action.kind() {
         ActionKind::Crash { server }
@@ -82,7 +83,7 @@ fn milliseconds(span: Span) -> String {
     format!("{}{NBSP}ms", span.0 / 1000)
 }
 
-/// `A heartbeat from S1 to S2`.
+/// Describes a message, such as `A heartbeat from S1 to S2`.
 fn name(history: &History, message: MessageId) -> Option<String> {
     let mut passages = history.tip().trace().iter().filter_map(|event| event.what.passage());
     let passage = passages.find(|passage| passage.message == message)?;
@@ -90,7 +91,7 @@ fn name(history: &History, message: MessageId) -> Option<String> {
     Some(format!("{} from {} to {}", capital(&what), passage.from, passage.to))
 }
 
-/// The last election and the last commit before the next action, in their order.
+/// Describes the last election and the last commit between two actions, in chronological order.
 fn sequel(history: &History, from: Time, until: Time) -> Option<String> {
     let (mut elected, mut committed) = (None, None);
     for mark in history.marks().iter().filter(|mark| from < mark.at && mark.at <= until) {

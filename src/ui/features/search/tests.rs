@@ -9,7 +9,7 @@ fn without(rules: &[Rule]) -> Config {
     Config { rules, ..Config::default() }
 }
 
-/// Gives a search this run as its failure, as the runtime does.
+/// Replays `run` and records it as the search's failure, as the runtime does.
 fn finish(search: &mut Search, seed: u64, actions_before: usize, run: Run) {
     let mut retry = Retry::of(&run);
     while !retry.as_mut().is_none_or(Retry::advance) {}
@@ -84,7 +84,7 @@ fn steps_say_who_led_what_followed_and_what_was_not_possible() {
 
 #[test]
 fn a_promise_that_breaks_with_the_rule_on_is_reported() {
-    // No rule keeps a leader from lying.
+    // No rule protects against Byzantine servers.
     let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::PreVote);
     let config = Config { servers: 3, difficulty: 0, rules, ..Config::default() };
     let mut simulation = begun(config.clone(), 1);

@@ -1,4 +1,4 @@
-//! What the column says of a search.
+//! View model of *Find a failure*: the sidebar's text and buttons for each state of a search.
 
 use super::steps::{Step, steps};
 use super::{RUNS, Retry, Search, Status};
@@ -11,23 +11,23 @@ use crate::ui::model::queries::invariants;
 use crate::ui::text::prose::{NBSP, by, count, moment, number};
 use crate::ui::text::words::{capital, thousands};
 
-/// After so many runs their rate is steady enough for an estimate.
+/// Number of runs after which the rate is steady enough to estimate the remaining time.
 const ESTIMATE_AFTER_RUNS: u64 = 50;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct View {
     pub says: String,
     pub rules_off: Vec<Rule>,
-    /// What the switch does, if exactly one rule is off.
+    /// The command that switches the rule back on, if exactly one is off.
     pub switch_on: Option<Command>,
     pub meter: Option<Meter>,
     pub text: String,
-    /// The heading of the steps.
+    /// Heading above the steps.
     pub heading: String,
     pub steps: Vec<Step>,
-    /// The broken promise, as the last line of the steps.
+    /// The violation, shown after the last step.
     pub broken: Option<Step>,
-    /// In small letters.
+    /// Fine print at the bottom.
     pub note: String,
     pub foot: Foot,
 }
@@ -40,7 +40,7 @@ pub struct Meter {
 }
 
 impl Search {
-    /// The view while there is no failure to show.
+    /// Builds the view of a search that is running or has ended without a failure.
     pub fn view(&self) -> View {
         let rules = self.config.rules;
         let view = self.view_with_rules(|rule| Command::Rules(rules.with(rule)));
@@ -127,7 +127,7 @@ impl Search {
         let retry = SearchCommand::Open(SearchTab::Retry);
         let view = self.view_with_rules(|_| Command::Search(retry));
         let (end, world) = (history.tip(), history.tip().world());
-        // Other promises may have broken on the way. The run was cut at this one.
+        // Earlier violations may exist. Prefer the one at which the run was stopped.
         let violation = violation::first(end).filter(|it| it.at == world.now());
         let violation = violation.or_else(|| end.checkers().violations().max_by_key(|it| it.event));
         let actions = world.actions();

@@ -1,4 +1,4 @@
-//! The panel in the column, and what others will see in the picture's pane.
+//! Renders the Share panel in the sidebar, and the preview that covers the cluster diagram.
 
 use super::{Form, Link, LinkReady, Preview, Share, ShareEdit, ShareOptions, Theme, bytes};
 use crate::sim::run::{MAX_CAPTION, MAX_NAME};
@@ -71,7 +71,7 @@ pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
     }
 }
 
-/// A row of choices, the first of which needs no title.
+/// Renders a titled row of mutually exclusive options.
 fn choice<T: Copy + PartialEq + 'static>(
     name: &'static str,
     all: &[(T, &'static str)],
@@ -97,12 +97,12 @@ fn titled(name: &'static str, inside: Html) -> Html {
     }
 }
 
-/// Sends a field's text after every letter.
+/// Returns a callback that sends a field's text on every keystroke.
 fn typed(set: Set<String>, send: &Callback<Command>) -> Callback<InputEvent> {
     send.reform(move |event: InputEvent| Command::EditShare(set(value_of(&event))))
 }
 
-/// Name, caption, the moment at which it opens, and the link or the file.
+/// Renders the form for a run: name, caption, opening moment, and the link or the file.
 fn run(share: &Share, send: &Callback<Command>) -> Html {
     let options = &share.options;
     let times: Vec<_> = share.openings.iter().map(|(_, at)| *at).collect();
@@ -133,7 +133,7 @@ fn run(share: &Share, send: &Callback<Command>) -> Html {
     }
 }
 
-/// Where a lesson's link opens, and whether a challenge's holds its solution.
+/// Renders a lesson's options: the step to open at, or whether to include a challenge's solution.
 fn lesson(share: &Share, send: &Callback<Command>) -> Html {
     let (Some(lesson), options) = (&share.lesson, &share.options) else { return Html::default() };
     html! {
@@ -163,7 +163,7 @@ fn paper_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
     }
 }
 
-/// How far the link is, or what is made of it.
+/// Renders `view` once the link is ready, and a progress message until then.
 fn made(share: &Share, view: impl FnOnce(&LinkReady) -> Html) -> Html {
     let says = match &share.link {
         Link::Ready(ready) => return view(ready),
@@ -219,7 +219,7 @@ fn file(share: &Share, send: &Callback<Command>) -> Html {
 struct SizeProps {
     name: &'static str,
     value: u32,
-    /// The least and the greatest value.
+    /// Minimum and maximum value.
     range: (u32, u32),
     on_change: Callback<u32>,
 }
@@ -308,7 +308,7 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
     }
 }
 
-/// What others will see, over the picture. Nobody can press anything in it.
+/// Renders a non-interactive preview of what recipients will see.
 pub fn preview(share: &Share, film: &Film, send: &Callback<Command>) -> Html {
     let Some(preview) = &share.preview else { return Html::default() };
     let lines = html! { <p class="greek"><i></i><i></i><i></i></p> };

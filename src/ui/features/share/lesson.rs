@@ -1,4 +1,4 @@
-//! What there is to share of a lesson or a challenge: itself, one of its steps, or a solution.
+//! Sharing a lesson or challenge: the link can point to its start, one of its steps, or a solution.
 
 use super::ShareOptions;
 use crate::scenario::Submission;
@@ -6,14 +6,14 @@ use crate::ui::features::sidebar::reader::Reader;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonShare {
-    /// Its name, if it is the course's. Otherwise the link holds its text.
+    /// The name of a built-in lesson. For a custom lesson, the link holds the full text instead.
     pub name: Option<&'static str>,
-    /// The number of the step that is read, unless that is the first.
+    /// The one-based number of the current step, unless it is the first.
     pub step: Option<usize>,
     pub is_challenge: bool,
-    /// The solution that is shown, the reader's own or one from a link.
+    /// The displayed solution: the user's own, or one from a link.
     pub solution: Option<Submission>,
-    /// Of a challenge that is not the course's.
+    /// Fingerprint of a custom challenge.
     pub fingerprint: Option<String>,
 }
 
@@ -29,17 +29,17 @@ impl LessonShare {
         }
     }
 
-    /// The step that the link names.
+    /// Returns the step to include in the link.
     pub fn linked_step(&self, options: &ShareOptions) -> Option<usize> {
         self.step.filter(|_| options.opens_at_step)
     }
 
-    /// The solution that the link holds.
+    /// Returns the solution to include in the link.
     pub fn linked_solution(&self, options: &ShareOptions) -> Option<&Submission> {
         self.solution.as_ref().filter(|_| options.has_solution)
     }
 
-    /// What whoever opens the link gets.
+    /// Tells the user what recipients of the link will get.
     pub fn says(&self, options: &ShareOptions) -> String {
         let gets = match (self.linked_solution(options), self.linked_step(options)) {
             (Some(_), _) => "sees this solution replayed and graded again".to_owned(),

@@ -1,6 +1,7 @@
-//! Share: the run as a link, as a frame for another page, or as a file, and the moment as a picture.
+//! The Share panel: exports the run as a link, an embedded frame or a file, or a moment as an
+//! image.
 //!
-//! The clock picks the moment that others see first. The picture's pane shows what they will see.
+//! The timeline's position sets where a shared run opens. A preview replaces the cluster diagram.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -28,40 +29,41 @@ use crate::ui::text::words::{escaped, thousands};
 use lesson::LessonShare;
 use std::rc::Rc;
 
-/// What the column and the picture's pane show.
+/// View model of the Share panel and its preview.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Share {
     pub options: ShareOptions,
     pub link: Link,
-    /// True once what the form offers was copied.
+    /// Whether the link, embed code or image has been copied.
     pub is_copied: bool,
-    /// A lesson is shown: a link leads to the lesson itself.
+    /// Set while a lesson is open, in which case the link points to the lesson.
     pub lesson: Option<LessonShare>,
-    /// The moments at which the run can open, with the time at which the clock stands then.
+    /// Named moments at which the shared run can open, with their times.
     pub openings: Vec<(&'static str, Time)>,
-    /// The one at which the clock stands, by its place.
+    /// Index of the opening that matches the displayed time, if any.
     pub opening: Option<usize>,
-    /// The moment that is shown: `2.841 s`.
+    /// The displayed time, such as `2.841 s`.
     pub moment: String,
-    /// A phone has no room for it.
+    /// The preview. `None` on a phone, which has no space for it.
     pub preview: Option<Preview>,
 }
 
-/// The run on its way into a link.
+/// Progress of encoding the run as a link.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Link {
-    /// Time passes: the link is made once it stands still.
+    /// The simulation is running. The link is built once it pauses.
     Waiting,
-    /// The run is replayed, to seal it; so much of it is done, from 0 to 1.
+    /// The run is being replayed to compute its seal (replay checksum). Holds the progress from 0
+    /// to 1.
     Sealing(f64),
     Ready(LinkReady),
 }
 
-/// A link, if the run is short enough for one.
+/// The finished link. `address` is `None` if the run is too long for a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkReady {
     pub address: Option<String>,
-    /// How many characters it has, or would have.
+    /// Length of the URL, even if it is too long.
     pub characters: usize,
     pub file_bytes: usize,
 }
@@ -73,19 +75,19 @@ pub struct Preview {
     pub height: u32,
     pub picture: Rc<str>,
     pub has_clock: bool,
-    /// The story beside the picture, and how wide it is.
+    /// The sidebar's content and width, if the preview includes it.
     pub story: Option<(Rc<Voice>, u32)>,
 }
 
 impl LinkReady {
-    /// The link that shares a run, or the lesson that it belongs to.
+    /// Wraps the URL of a run or of its lesson, discarding it if it is too long.
     pub fn at(link: String, run: &Run) -> Self {
         let characters = link.len();
         let address = Some(link).filter(|_| characters <= LONGEST);
         Self { address, characters, file_bytes: run.to_json().len() }
     }
 
-    /// What there is to say of the link's length.
+    /// Tells the user how long the link is, and whether apps may truncate it.
     pub fn says(&self) -> String {
         let characters = thousands(self.characters as u64);
         match self.address {
@@ -102,12 +104,12 @@ impl LinkReady {
         }
     }
 
-    /// The HTML of a frame that shows the run in another page.
+    /// Builds the `<iframe>` code that embeds the run in another page.
     pub fn frame(&self, options: &ShareOptions) -> Option<String> {
         let link = self.address.as_ref()?;
         let ShareOptions { beside, height, frame_theme, .. } = options;
         let mut source = address::write(link, Wanted::of(link), Display::Embed);
-        // A lesson's step or solution follows the link's first pair.
+        // Keep the parameters after the first, which hold a lesson's step or solution.
         let fragment = &link[address::base(link).len()..];
         source += fragment.find('&').map_or("", |rest| &fragment[rest..]);
         source += &format!("&with={}", beside.word());
@@ -124,9 +126,9 @@ impl LinkReady {
     }
 }
 
-/// What a file of a run is called: by its name, and with the rules that it goes without.
+/// Builds a run's file name from its name and the rules that are switched off.
 pub fn file_name(name: Option<&str>, rules: Rules) -> String {
-    // Other letters keep their case: the tables of all of Unicode weigh more than this page's pictures.
+    // Lower-case ASCII only, because the Unicode case tables would add too much to the download.
     let is_kept = |it: char| it.is_ascii_alphanumeric() || (!it.is_ascii() && !it.is_whitespace());
     let letters = name.unwrap_or("run").chars().map(|it| it.to_ascii_lowercase());
     let plain: String = letters.map(|it| if is_kept(it) { it } else { '-' }).collect();
@@ -141,7 +143,7 @@ pub fn file_name(name: Option<&str>, rules: Rules) -> String {
     }
 }
 
-/// The window's title: what is shown, and the rules that it goes without.
+/// Builds the window title from the run's name and the rules that are switched off.
 pub fn window_title(name: Option<&str>, rules: Rules) -> String {
     let off: Vec<&str> = rules.off().map(|rule| rule.name()).collect();
     let mark = match off.as_slice() {
@@ -155,7 +157,7 @@ pub fn window_title(name: Option<&str>, rules: Rules) -> String {
     }
 }
 
-/// A file's size: `1,250 bytes`, `123 KB`.
+/// Formats a file size, such as `1,250 bytes` or `123 KB`.
 pub fn bytes(count: usize) -> String {
     match count {
         0..10_000 => format!("{} bytes", thousands(count as u64)),
@@ -164,17 +166,17 @@ pub fn bytes(count: usize) -> String {
     }
 }
 
-/// How high the preview's clock is, and how wide its story.
+/// Height of the preview's timeline and width of its sidebar, in CSS pixels.
 const CLOCK: u32 = 64;
 const STORY: u32 = 308;
 
-/// What a page needs around a frame, and what the pane needs around a preview, in CSS pixels.
+/// Margins in CSS pixels around an embedded frame in its mock page, and around the whole preview.
 const AROUND_FRAME: (u32, u32) = (48, 168);
 const AROUND: (u32, u32) = (64, 96);
 
 impl Share {
-    /// What there is to share of the moment that is shown. `says` is the column's sentence for it,
-    /// and `pane` the room for a preview, if there is any.
+    /// Builds the view model for the displayed moment. `headline` is the sidebar's, and `pane` is
+    /// the space for a preview, if there is any.
     pub fn of(
         options: &ShareOptions,
         link: Link,
@@ -197,7 +199,7 @@ impl Share {
         }
     }
 
-    /// The same while a lesson is shown.
+    /// Adapts the panel to share a lesson.
     pub fn in_lesson(mut self, lesson: LessonShare) -> Self {
         let who = if lesson.is_challenge { "Challenge" } else { "Lesson" };
         self.lesson = Some(lesson);
@@ -209,7 +211,7 @@ impl Share {
     }
 }
 
-/// The moments to open at that have a name: the start, the last fault, and now.
+/// Lists the named moments at which a run can open: the start, the last fault and now.
 fn openings(branches: &Branches) -> Vec<(&'static str, Time)> {
     let tip = branches.viewed().history().tip().world();
     let fault = tip.actions().iter().rev().find_map(|done: &Stamped| {
@@ -220,7 +222,7 @@ fn openings(branches: &Branches) -> Vec<(&'static str, Time)> {
             }
             _ => return None,
         };
-        // It has happened by then.
+        // Open just after the fault, so that it has taken effect.
         Some((name, done.at + Span::us(1)))
     });
     let mut openings = vec![("At the start", Time::ZERO)];
@@ -261,7 +263,7 @@ impl Preview {
         Self { title: title.to_owned(), width, height, picture, has_clock, story }
     }
 
-    /// A picture at its true shape.
+    /// Builds the preview of an exported image, scaled to fit with its aspect ratio.
     fn of_picture(
         options: &ShareOptions,
         shown: &Simulation,
@@ -284,7 +286,7 @@ impl Preview {
 }
 
 impl ShareOptions {
-    /// The picture that was chosen; `says` may be its caption.
+    /// Builds the figure to export, with `headline` as its caption if captions are on.
     pub fn figure(&self, says: &str) -> Figure {
         let Shape { width, height, laid_out, .. } = SHAPES[self.shape];
         let pane = Pane::new(width, height).enlarged(laid_out);

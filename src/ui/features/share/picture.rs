@@ -1,7 +1,7 @@
-//! The picture as a file that needs no stylesheet: a drawing, or a photograph of it.
+//! Exports the cluster diagram as a standalone SVG or PNG file.
 //!
-//! The stylesheet is applied once more, out of sight, and every element is given the styles that the
-//! browser computed for it.
+//! An exported file cannot use the stylesheet. The figure is therefore rendered off screen, and the
+//! styles that the browser computes for each element are written into its attributes.
 
 use super::{SHAPES, Shape, ShareOptions};
 use crate::ui::platform::browser::window;
@@ -17,7 +17,7 @@ use web_sys::{
 const STYLES: &str = "fill fill-opacity stroke stroke-width stroke-opacity stroke-dasharray \
     stroke-dashoffset stroke-linecap stroke-linejoin paint-order font-size font-weight text-anchor";
 
-/// A figure as a drawing (SVG) that stands by itself.
+/// Converts a figure's markup to a standalone SVG document.
 pub fn drawing(figure: &str, options: &ShareOptions, title: &str) -> Option<String> {
     let document = window().document()?;
     let page = document.create_element("div").ok()?;
@@ -36,7 +36,7 @@ fn dressed(page: &Element, options: &ShareOptions, title: &str) -> Option<String
     let styles = computed(page)?;
     let style = |name: &str| escaped(&styles.get_property_value(name).unwrap_or_default());
     let Shape { width, height, .. } = SHAPES[options.shape];
-    // The one name that HTML has and XML has not.
+    // `&nbsp;` is the only entity in serialized HTML that XML lacks.
     let inside = copy.inner_html().replace("&nbsp;", "&#160;");
     Some(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{}\" width=\"{width}\" height=\"{height}\" \
@@ -65,7 +65,7 @@ pub async fn photograph(drawing: String) -> Result<Blob, JsValue> {
     JsFuture::from(blob).await?.dyn_into()
 }
 
-/// Copies a photograph of a drawing.
+/// Copies an SVG document to the clipboard as a PNG.
 pub async fn copy(drawing: String) -> Result<(), JsValue> {
     if !crate::ui::platform::browser::navigator_has("clipboard") {
         return Err("there is no clipboard".into());
@@ -73,7 +73,7 @@ pub async fn copy(drawing: String) -> Result<(), JsValue> {
     let blob = photograph(drawing).await?;
     let forms = Object::new();
     Reflect::set(&forms, &"image/png".into(), &blob)?;
-    // Not every browser has it.
+    // Look `ClipboardItem` up dynamically, because some browsers lack it.
     let item: Function = Reflect::get(&window(), &"ClipboardItem".into())?.dyn_into()?;
     let item = Reflect::construct(&item, &Array::of1(&forms))?;
     JsFuture::from(window().navigator().clipboard().write(&Array::of1(&item))).await?;
@@ -92,7 +92,7 @@ fn dress_children(original: &Element, copy: &Element, above: &CssStyleDeclaratio
     }
 }
 
-/// Gives a copy the styles that differ from those above it: all of them are inherited.
+/// Writes the styles that differ from the parent's into `copy`. All of [`STYLES`] are inherited.
 fn set_display_class(original: &Element, copy: &Element, above: &CssStyleDeclaration) {
     let Some(styles) = computed(original) else { return };
     let style = |name: &str| styles.get_property_value(name).unwrap_or_default();

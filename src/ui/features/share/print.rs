@@ -1,4 +1,5 @@
-//! What is printed: a moment, with what led to it, or a lesson, as a worksheet or with its answers.
+//! View model for printing: either a moment of the run with the events that led to it, or a lesson
+//! as a worksheet or with its answers.
 
 use crate::scenario::{LessonStep, PreparedLesson};
 use crate::sim::history::{Branches, Mark, MarkKind};
@@ -14,26 +15,26 @@ use std::rc::Rc;
 
 const TOLD: usize = 10;
 
-/// The picture's size. A page is as wide as that, whatever its paper.
+/// Layout size of the diagram. It is scaled to the page's width, whatever the paper size.
 const PANE: Pane = Pane::new(960, 620);
 
-/// The size of a lesson's pictures, which stand beside what is said of them.
+/// Layout size of a lesson's diagrams, which are printed beside their text.
 const SMALL_PANE: Pane = Pane::new(600, 390);
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Paper {
-    /// The moment and the run: `At 2.841 s, seed 42`; or the lesson's title.
+    /// The page header: `At 2.841 s, seed 42`, or the lesson's title.
     pub about: String,
     pub says: String,
     pub scenes: Vec<PrintContext>,
-    /// When, and what happened, the earliest first.
+    /// Time and description of the events that led to this moment, oldest first.
     pub led_here: Vec<(String, String)>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PrintContext {
     pub picture: Rc<str>,
-    /// `Step 2 of 5`.
+    /// The step's label, such as `Step 2 of 5`.
     pub step: String,
     pub says: String,
     pub asks: Option<Quiz>,
@@ -43,12 +44,13 @@ pub struct PrintContext {
 pub struct Quiz {
     pub question: String,
     pub answers: Vec<String>,
-    /// The index of the right answer, and why. A worksheet has neither.
+    /// Index of the correct answer, and its explanation. `None` on a worksheet.
     pub solution: Option<(usize, String)>,
 }
 
 impl Paper {
-    /// The moment that is shown. What is selected is explained, or else what the story says.
+    /// Builds the printout of the displayed moment. It explains the selection if there is one, and
+    /// otherwise repeats the sidebar's `headline`.
     pub fn of(
         branches: &Branches,
         look: &ViewState,
@@ -74,8 +76,8 @@ impl Paper {
         }
     }
 
-    /// A lesson with all its steps and answers, or as a worksheet. That leaves out the conclusion and
-    /// the steps that only tell what came of a question. A challenge is not printed as a lesson.
+    /// Builds the printout of a lesson. A worksheet omits the answers, the conclusion and the steps
+    /// that reveal them. Returns `None` for a challenge.
     pub fn of_lesson(lesson: &PreparedLesson, has_answers: bool) -> Option<Self> {
         if lesson.challenge().is_some() {
             return None;
@@ -99,7 +101,7 @@ impl Paper {
     }
 }
 
-/// A step where its sentence is read, or with answers where its question is decided.
+/// Draws a step at its start, or at its end if the answer to its question is printed.
 fn scene(
     LessonStep { step, playback, .. }: LessonStep<'_>,
     has_answers: bool,
@@ -131,7 +133,7 @@ fn told(cause: &Cause) -> (String, String) {
     (when, cause.text.clone())
 }
 
-/// What happened last before the moment that is shown.
+/// Lists the last timeline events before the displayed moment.
 fn marks(branches: &Branches) -> Vec<(String, String)> {
     let turn = branches.shown().world().turn();
     let marks = branches.viewed().history().marks().iter().rev();

@@ -1,4 +1,4 @@
-//! What is shared, held against runs.
+//! Tests of share links, embed code, previews, file names and printouts.
 
 use super::print::Paper;
 use super::*;
@@ -15,7 +15,7 @@ fn simulation() -> Simulation {
     Simulation::new(Config::default(), 42, Disks::default()).expect("the settings are valid")
 }
 
-/// A bank whose network was cut after two of three seconds.
+/// Returns a three-second run in which S2 is isolated after two seconds.
 fn bank() -> Bank {
     let mut bank = of_history(History::new(simulation()));
     pass(&mut bank, 2_000);

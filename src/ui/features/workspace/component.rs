@@ -1,4 +1,4 @@
-//! The dock: its row of views, and those that are open.
+//! The workspace component: a resizable panel with a tab bar and the open views.
 
 pub mod keys;
 
@@ -21,7 +21,7 @@ use crate::ui::widgets::{Icon, icon_button};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// `says` is the sentence of the column.
+/// Renders the workspace. `headline` is the sidebar's, repeated here on narrow screens.
 pub fn dock(watch: &Watch, views: &[ViewModel], says: &str, send: &Callback<Command>) -> Html {
     let open = watch.dock.open.shown();
     let close = press(send, Command::Work(false));
@@ -37,7 +37,7 @@ pub fn dock(watch: &Watch, views: &[ViewModel], says: &str, send: &Callback<Comm
             <div class={classes!("panes", (open.len() > 1).then_some("both"))}>
                 { for open.iter().zip(views).map(|(tab, view)| pane(*tab, view, send)) }
             </div>
-            // On a phone the workspace covers the column.
+            // On a phone the workspace covers the sidebar.
             if watch.form == ScreenSize::Narrow {
                 <p class="of-selection">{ says }{ " " }<button type="button" class="why" onclick={close}>{ "Read more" }</button></p>
             }
@@ -45,7 +45,7 @@ pub fn dock(watch: &Watch, views: &[ViewModel], says: &str, send: &Callback<Comm
     }
 }
 
-/// One tab. The arrow keys, Home and End go from tab to tab.
+/// Renders one tab. The arrow keys, Home and End move between tabs.
 fn view_tab(tab: Tab, shown: &[Tab], send: &Callback<Command>) -> Html {
     let (_, label, name, about) = Tab::ENTRIES[tab as usize];
     let is_open = shown.contains(&tab);
@@ -104,7 +104,7 @@ fn drawn(view: &ViewModel, send: &Callback<Command>) -> Html {
     axis::component::view(key, picture, "Whole run", Html::default(), on_axis)
 }
 
-/// The heights that are shown, with the ways to others if there are any.
+/// Renders the range of visible block indexes, with buttons to page through the rest.
 pub fn heights(tab: Tab, heights: &Heights, send: &Callback<Command>) -> Html {
     let Heights { first, last, newest, .. } = *heights;
     if last < first {
@@ -124,8 +124,8 @@ pub fn heights(tab: Tab, heights: &Heights, send: &Callback<Command>) -> Html {
     }
 }
 
-/// What is drawn anew only when it changes: it has hundreds of elements, of which hardly any changes
-/// while others do.
+/// A view that is re-rendered only when its model changes. These have hundreds of elements and stay
+/// the same in most frames.
 #[derive(Clone, PartialEq)]
 enum EventKind {
     Ledger(Rc<ledger::Ledger>),
@@ -157,15 +157,15 @@ fn Kept(KeptProps { what, send }: &KeptProps) -> Html {
     }
 }
 
-/// Where the browser keeps the dock's height in pixels.
+/// localStorage key of the workspace's height in pixels.
 const HEIGHT_KEY: &str = "raftbank-dock-height";
 
-/// The least height in pixels. The most is a part of the window, which the stylesheet knows.
+/// Minimum height in pixels. The stylesheet sets the maximum, relative to the window.
 const HEIGHT_MIN: i32 = 240;
 
 const STEP: i32 = 24;
 
-/// The dock's upper edge: dragged, it makes the dock higher or lower.
+/// The workspace's top edge, which the user drags to resize it.
 #[component]
 fn Edge() -> Html {
     let height =
@@ -175,7 +175,7 @@ fn Edge() -> Html {
             browser::set_root_property("--dock", &format!("{height}px"));
         }
     });
-    // By how much the dock grows, from its height and where its top is.
+    // `by` maps the workspace's current top coordinate to the change in height.
     let resize = {
         let height = height.setter();
         move |by: &dyn Fn(f64) -> i32| {

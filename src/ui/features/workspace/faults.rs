@@ -1,4 +1,5 @@
-//! Who led, and what was wrong meanwhile. All views along time show it, and all draw it alike.
+//! Leader periods and faults in the visible time range, drawn the same way by all views with a time
+//! axis.
 
 use crate::base::{ServerId, Time};
 use crate::sim::history::{Branches, Role, Stretch};
@@ -12,7 +13,7 @@ pub struct Faults {
     pub faults: Vec<Fault>,
 }
 
-/// A stretch in which a server had one role.
+/// A time interval in which a server had one role and term.
 #[derive(Clone, Copy, Debug)]
 pub struct Spell {
     pub role: Role,
@@ -38,9 +39,9 @@ pub struct Fault {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
-    /// The network was cut somewhere.
+    /// The network was partitioned, or a link was cut.
     Cut,
-    /// The network, or a link, was slower or lost more than usual.
+    /// The network or a link had more delay or loss than the default.
     Slow,
     Down,
     Paused,
@@ -54,7 +55,7 @@ impl FaultKind {
     }
 }
 
-/// How high the bar of a reign is at most.
+/// Maximum height in pixels of a leader's bar.
 const BAR: f64 = 18.0;
 
 impl Faults {
@@ -66,7 +67,8 @@ impl Faults {
         FaultKind::ALL.into_iter().filter(|kind| self.of_kind(*kind).next().is_some())
     }
 
-    /// Draws a row for each leader and each kind of fault. Answers where the next row begins.
+    /// Draws a row for each leader and each kind of fault. Returns the y coordinate below the last
+    /// row.
     pub fn draw_rows(&self, drawing: &mut Drawing, plot: &Plot, top: f64) -> f64 {
         let mut y = top + BAR / 2.0;
         let mut leaders: Vec<&str> = Vec::new();
@@ -90,7 +92,7 @@ impl Faults {
         y - BAR / 2.0 + 6.0
     }
 
-    /// Draws the faults of one kind at one height, with the kind's name before them.
+    /// Draws the faults of one kind as a row at `y`, labelled with the kind's name.
     pub fn draw_kind(&self, drawing: &mut Drawing, plot: &Plot, y: f64, kind: FaultKind) {
         let name = Words::name(plot.left - 16.0, y + 4.0, kind.name());
         drawing.write(Words { size: 12.0, ink: Ink::OPEN, ..name });
@@ -107,7 +109,8 @@ impl Faults {
         }
     }
 
-    /// Shades a chart where something was wrong, and draws a line below it for each reign.
+    /// Shades a chart's background during faults, and underlines each leader period in its term's
+    /// colour.
     pub fn draw_behind(&self, drawing: &mut Drawing, plot: &Plot) {
         for (from, to) in self.faults.iter().filter_map(|it| plot.stretch(it.from, it.to)) {
             let shade = Style::fill(Ink::OPEN_SOFT).pale(0.5);
@@ -123,7 +126,7 @@ impl Faults {
 }
 
 impl Spell {
-    /// Draws the bar of a server that leads, with its middle and its height.
+    /// Draws a leader's bar, centred on `y`.
     pub fn draw_bar(&self, drawing: &mut Drawing, plot: &Plot, (y, height): (f64, f64)) {
         if let Some((from, to)) = plot.stretch(self.from, self.to) {
             let mut bar = drawing.path(Style::fill(Ink::of_term(self.term)));
@@ -131,7 +134,7 @@ impl Spell {
         }
     }
 
-    /// Writes on the bar which term it is, if there is room, over whatever is drawn there.
+    /// Labels a leader's bar with its term if the label fits, covering anything drawn there.
     pub fn name_bar(&self, drawing: &mut Drawing, plot: &Plot, (y, height): (f64, f64)) {
         let Some((from, to)) = plot.stretch(self.from, self.to) else { return };
         let words = format!("leads term {}", self.term);
@@ -145,7 +148,7 @@ impl Spell {
     }
 }
 
-/// What a server was in a window, in order.
+/// Returns a server's roles within a time window, in order.
 pub fn spells(
     branches: &Branches,
     server: ServerId,
@@ -163,7 +166,7 @@ pub fn spells(
 }
 
 impl Faults {
-    /// Those that can be seen in a window.
+    /// Collects the leader periods and faults that overlap a time window.
     pub fn of(branches: &Branches, window: &Window) -> Self {
         let run = branches.viewed().history();
         let end = run.tip().world().now();

@@ -1,11 +1,12 @@
-//! The workspace: instruments around one clock, in a dock under the picture.
+//! The workspace: a tabbed panel below the cluster diagram, with detailed views of the run.
 //!
-//! Each view has a folder: its model, the model's making from the run, and its component. To add a
-//! view, add a folder, a [`Tab`], and its line in [`Tab::ENTRIES`] and in [`ViewModel::of`]. One or two
-//! views are open at a time, and only those are made, so that the others cost nothing.
+//! Each view has a folder with its view model, the code that builds it from the run, and its
+//! component. To add a view, add a folder, a [`Tab`], and an entry in [`Tab::ENTRIES`] and in
+//! [`ViewModel::of`]. One or two views are open at a time, and only their models are built.
 //!
-//! The views share the page's one selection ([`ViewState::selection`](crate::ui::model::selection::ViewState)), and the stretch
-//! of time that they show ([`axis`]).
+//! The views share the page's selection
+//! ([`ViewState::selection`](crate::ui::model::selection::ViewState)) and the visible time range
+//! ([`axis`]).
 
 pub mod axis;
 pub mod chain;
@@ -62,7 +63,8 @@ impl ViewModel {
         }
     }
 
-    /// The stretch of time that it shows, if that is not the whole run.
+    /// Returns the visible time range, or `None` if the view shows the whole run or has no time
+    /// axis.
     pub fn window(&self) -> Option<axis::Window> {
         let axis = match self {
             Self::SpaceTime(diagram) => diagram.axis(),

@@ -1,4 +1,4 @@
-//! A small bank with its history, for the tests of what the page shows of a run.
+//! Test fixtures for view models: small simulated clusters with a history that tests can branch.
 
 use crate::base::{ServerId, Span, Time};
 use crate::disk::MemoryDisk;
@@ -8,7 +8,7 @@ use crate::sim::{Action, Config, Disks, Mirror, Simulation};
 use crate::ui::model::queries::leader_id;
 use std::ops::Deref;
 
-/// Branches that can be driven.
+/// A run that tests can advance and act on. Dereferences to its [`Branches`].
 pub struct Bank {
     branches: Branches,
     mirror: Mirror<MemoryDisk>,
@@ -26,7 +26,7 @@ pub fn bank() -> Bank {
     bank_of(3)
 }
 
-/// So many servers and two clients.
+/// Creates a cluster with this many servers and two clients.
 pub fn bank_of(servers: u8) -> Bank {
     let config = Config { servers, clients: 2, ..Config::default() };
     let simulation = Simulation::new(config, 42, Disks::default()).expect("it is valid");
@@ -37,7 +37,7 @@ pub fn of_history(history: History) -> Bank {
     Bank { branches: Branches::new(history), mirror: Mirror::new(MemoryDisk::new()) }
 }
 
-/// The bank at the end of a scenario.
+/// Plays a scenario and returns the run at its end.
 pub fn played(text: &str) -> Bank {
     let scenario = Scenario::parse(text).expect("it can be read");
     let (_, simulation) = play_exactly(&scenario).expect("it can be played");
@@ -46,7 +46,7 @@ pub fn played(text: &str) -> Bank {
     of_history(replay.into_history())
 }
 
-/// Lets so many milliseconds pass.
+/// Advances simulated time by `ms` milliseconds.
 pub fn pass(bank: &mut Bank, ms: u64) {
     let until = bank.shown().world().now() + Span::ms(ms);
     while bank.branches.step_by(until, &mut bank.mirror) {}
@@ -54,7 +54,7 @@ pub fn pass(bank: &mut Bank, ms: u64) {
 }
 
 impl Bank {
-    /// Looks at a time of a branch.
+    /// Displays a branch at the given time.
     pub fn look_at(&mut self, id: BranchId, time: Time) {
         let branch = self.get(id).expect("it is there");
         let mut seek = branch.seek(Moment::Time(time));
@@ -62,7 +62,7 @@ impl Bank {
         self.branches.look_at(id, seek.into_simulation());
     }
 
-    /// Shows another branch beside the one that is looked at.
+    /// Shows another branch side by side with the viewed one.
     pub fn compare(&mut self, id: BranchId) {
         self.branches.compare(Some(id)).expect("it is another");
     }
@@ -76,8 +76,8 @@ pub fn act(bank: &mut Bank, action: &str) {
     bank.act(parse_action(action).expect("it is an action"));
 }
 
-/// A bank whose leader was cut off with two blocks that only it has, and the others went on without
-/// it.
+/// Returns a run in which an isolated old leader has two uncommitted blocks while the majority has
+/// moved on, and that old leader's ID.
 pub fn divided() -> (Bank, ServerId) {
     let mut bank = bank();
     pass(&mut bank, 2_000);

@@ -1,4 +1,4 @@
-//! The exercise on paper: the logs and all four questions, with answers or with room for them.
+//! The lab's printable worksheet: the logs and all four questions, with answers or space for them.
 
 use super::table;
 use crate::base::ServerId;
@@ -9,12 +9,12 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub logs: Option<Logs>,
-    /// The leader and the follower that were chosen for a repair.
+    /// The leader and follower chosen for the repair question.
     pub pair: (Option<ServerId>, Option<ServerId>),
     pub with_answers: bool,
 }
 
-/// A component, so that the four questions are solved again only when the exercise changes.
+/// Renders the worksheet. As a component, it solves the questions again only when its props change.
 #[component]
 pub fn Worksheet(&Props { ref logs, pair, with_answers }: &Props) -> Html {
     let Some(logs) = logs else {
@@ -22,7 +22,7 @@ pub fn Worksheet(&Props { ref logs, pair, with_answers }: &Props) -> Html {
     };
     let ask = |question: Question| {
         let quiz = Quiz::new(logs.clone(), question, pair);
-        // Why a question has no answer would give away another answer.
+        // The prompt of an unanswerable question would give away another question's answer.
         let prompt = (with_answers || !quiz.choices.is_empty()).then(|| quiz.prompt.clone());
         html! {
             <li>

@@ -1,4 +1,5 @@
-//! The question, the student's answer, and the reasons.
+//! Renders the lab's sidebar: the question, the student's answer, the explanation and the Share
+//! panel.
 
 use super::{LabPage, Message};
 use crate::base::ServerId;
@@ -143,7 +144,7 @@ fn select(
     let onchange = link.batch_callback(move |event: Event| {
         Some(Message::Change(change(ServerId::of_bank(&value_of(&event)).ok()?)))
     });
-    // An option that somebody has chosen ignores its attribute from then on, so it is replaced.
+    // After user input an option ignores its `selected` attribute, so the key forces a new element.
     let option = |server: ServerId| {
         html! {
             <option key={format!("{server}{chosen}")} selected={server == chosen}>{ server.to_string() }</option>

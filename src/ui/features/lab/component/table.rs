@@ -1,4 +1,4 @@
-//! The logs under one ruler, with each server's vote beside its log.
+//! Renders the lab's table of logs, aligned by index, with each server's vote beside its log.
 
 use super::{LabPage, Message};
 use crate::base::{Index, ServerId, Term};
@@ -14,10 +14,10 @@ use std::cmp::Ordering;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// How many indexes a phone shows beside the votes.
+/// Number of indexes that fit beside the votes on a phone.
 const NARROW_COLUMNS: usize = 7;
 
-/// Finds a cell's field, or the button that adds to its row.
+/// Returns the CSS selector of a cell's field, or of the row's add button if the row is empty.
 pub fn selector(cells: &Cells, (row, column): Cell) -> String {
     match cells.rows().get(row).map(Vec::len) {
         Some(0) | None => format!("#lab-add-{row}"),
@@ -90,7 +90,7 @@ pub fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
     }
 }
 
-/// Logs that cannot be edited.
+/// Renders read-only logs.
 pub fn fixed(logs: &Logs, leader: Option<ServerId>, marked: &[(ServerId, Index)]) -> Html {
     let columns = logs.longest() + 1;
     let row = |(server, log): (ServerId, &[Term])| {
@@ -230,7 +230,7 @@ fn key_edit(cell: Cell, event: &KeyboardEvent) -> Option<Edit> {
     Some(Edit::Key(cell, key))
 }
 
-/// Several logs that are pasted into one cell replace all logs.
+/// Handles a paste of several logs into one cell by replacing all logs.
 fn paste_logs(event: Event) -> Option<Message> {
     let text = browser::pasted_text(&event)
         .filter(|text| !Logs::split(text).is_ok_and(|logs| logs.len() <= 1))?;

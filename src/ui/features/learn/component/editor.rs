@@ -1,4 +1,5 @@
-//! The editor for lessons of one's own. This browser keeps what is written.
+//! The lesson editor: a text area with live syntax checking and a language reference. The draft is
+//! saved in localStorage.
 
 use crate::ui::features::learn::Learn;
 use crate::ui::features::learn::editor::reference::{SECTIONS, Section};
@@ -10,7 +11,7 @@ use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Where the browser keeps the text, and the one that it replaced. No keys of the bank's.
+/// localStorage keys of the draft and of the draft before it, separate from the bank's keys.
 const DRAFT: &str = "raftbank-draft";
 const EARLIER: &str = "raftbank-draft-before";
 
@@ -26,10 +27,10 @@ pub fn Editor(props: &Props) -> Html {
     let Props { learn, send, on_back } = props;
     let draft = use_state(|| browser::kept(DRAFT).unwrap_or_else(|| TEMPLATE.to_owned()));
     let (area, margin) = (use_node_ref(), use_node_ref());
-    // A problem with playing it is shown until the text is changed.
+    // An error from playing the lesson is shown until the text changes.
     let is_changed = use_state_eq(|| true);
     let copied = use_state_eq(|| None::<bool>);
-    // The run's text takes the draft's place, which can be brought back.
+    // Replace the draft with the run's text. The user can restore the old draft.
     use_effect_with(learn.run_text.clone(), {
         let draft = draft.clone();
         move |text| {
@@ -144,7 +145,7 @@ fn reference(section: &Section, is_open: bool) -> Html {
     }
 }
 
-/// Puts another text in the draft's place, which is kept beside it.
+/// Replaces the draft, and saves the old one so that it can be restored.
 fn replace(draft: &UseStateHandle<String>, text: &str) {
     if **draft != TEMPLATE {
         browser::keep(EARLIER, draft);
@@ -153,7 +154,7 @@ fn replace(draft: &UseStateHandle<String>, text: &str) {
     draft.set(text.to_owned());
 }
 
-/// Puts the caret where a problem is.
+/// Selects the text at which an error occurs.
 fn point(area: &NodeRef, problem: &Problem) {
     if let Some(area) = area.cast::<HtmlTextAreaElement>() {
         let (from, to) = problem.range;

@@ -1,4 +1,4 @@
-//! Learn as elements of the page.
+//! Renders the Learn page: the suggested lesson, the search field and the list of chapters.
 
 mod editor;
 mod sketch;
@@ -23,14 +23,14 @@ pub struct Props {
     pub send: Callback<Command>,
 }
 
-/// The course, or the editor for lessons of one's own.
+/// Shows the course, or the lesson editor while the user is writing.
 #[component]
 pub fn LearnPage(props: &Props) -> Html {
     let Props { learn, send } = props;
     let search = use_state(String::new);
-    // The chapter that somebody opened or closed; until then the one to go on with is open.
+    // The expanded chapter. Until the user picks one, it is that of the suggested lesson.
     let open = use_state(|| None::<usize>);
-    // Whoever's lesson could not be played goes on writing it.
+    // Return to the editor if the user's lesson failed to play.
     let writes = use_state(|| learn.problem.is_some());
     use_effect_with(learn.run_text.clone(), {
         let writes = writes.setter();
@@ -101,7 +101,7 @@ pub fn LearnPage(props: &Props) -> Html {
     }
 }
 
-/// What is found of a search, if there is one.
+/// Returns the matching lessons, or `None` if the search field is blank.
 fn looked_up(learn: &Learn, search: &str) -> Option<Vec<Lesson>> {
     (!search.trim().is_empty()).then(|| found(&learn.progress, search))
 }
@@ -138,7 +138,7 @@ fn chapter(
     }
 }
 
-/// What the paper's terms in a search mean, and the Log lab if the search fits it.
+/// Renders cards for the glossary terms that match a search, and for the Log lab if it matches.
 fn definitions(search: &str, send: &Callback<Command>) -> Html {
     let terms = glossary::look_up(search).into_iter();
     let terms = terms.map(|it| (it.paper, it.meaning, Command::Show(Some(Panel::Glossary))));
@@ -167,7 +167,7 @@ fn results(found: &[Lesson], has_other: bool, send: &Callback<Command>) -> Html 
     }
 }
 
-/// A lesson, with what it shows if there is room.
+/// Renders a button that opens a lesson, optionally with its summary.
 fn link(lesson: &Lesson, tells: bool, send: &Callback<Command>) -> Html {
     let (class, state) = match lesson.state {
         State::New => ("", ""),

@@ -1,4 +1,4 @@
-//! The chapters' small pictures, drawn in the signs of the cluster's own.
+//! Small SVG icons for the course's chapters, in the style of the cluster diagram.
 
 use crate::scenario::library::Chapter;
 use yew::prelude::*;

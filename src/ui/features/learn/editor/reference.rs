@@ -1,11 +1,11 @@
-//! The language of lessons, by example. Tests parse every example, and look here for every word that
-//! the parser's error messages offer.
+//! The lesson editor's reference for the scenario language, by example. Tests check that every
+//! example parses, and that every keyword suggested by the parser's errors has an example.
 
 pub struct Section {
     pub name: &'static str,
-    /// What an example needs before it to be a whole line.
+    /// Text that must precede an example to make it a complete line.
     pub prefix: &'static str,
-    /// Examples that belong together, one a line, and what they mean.
+    /// Pairs of related examples, one per line, and their meaning.
     pub rows: &'static [(&'static str, &'static str)],
 }
 
@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn every_word_that_the_parser_offers_has_an_example() {
-        // The words of the error messages themselves.
+        // Words in the error messages that are not keywords.
         const PROSE: &str = "expected an action client colon such as condition the like what server \
                              does account s opening became of request";
         let words = |text: &str| -> Vec<String> {

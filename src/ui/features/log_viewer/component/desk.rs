@@ -1,4 +1,4 @@
-//! What stands there while no log is open: where to put one, and what it may consist of.
+//! The log viewer's start screen: a paste field, a guide to the log format, and the progress bar.
 
 use super::{Message, OwnRaft, Reading, file};
 use crate::ui::features::log_viewer::{EXAMPLE, HELPERS, LINES};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 pub fn desk(link: &Scope<OwnRaft>) -> Html {
     let onpaste = link.batch_callback(|event: Event| {
-        // A log may be longer than a field can bear.
+        // Intercept the paste, because a log may be too long for a text field.
         let text = browser::pasted_text(&event)?;
         event.prevent_default();
         let copied = browser::files(browser::pasted(&event)?.files());

@@ -1,4 +1,5 @@
-//! The files of a log: kept by the browser, and read by a worker. See `www/js/own_log.js`.
+//! Bindings to `www/js/own_log.js`, which stores the open log files in the browser and runs the
+//! worker that analyses them.
 
 use crate::logs::Analysis;
 use js_sys::{Array, Function, Promise, Uint8Array};
@@ -36,20 +37,20 @@ extern "C" {
     fn is_new(this: &First) -> bool;
 }
 
-/// All that is needed to read a log.
+/// The worker's input: the log files and the user's words and patterns.
 #[derive(Clone, Default)]
 pub struct Input {
     pub files: Vec<File>,
     pub wording: Wording,
 }
 
-/// What the page opens by itself.
+/// The input to open when the viewer starts.
 pub enum Initial {
     Nothing,
     Kept(Input),
-    /// From `raftbank check --open`.
+    /// Files served by `raftbank check --open`.
     Fetched(Input),
-    /// Why those could not be fetched.
+    /// Fetching those files failed with this message.
     Failed(String),
 }
 
@@ -67,13 +68,14 @@ pub async fn initial() -> Initial {
 }
 
 impl Input {
-    /// Keeps it in the place of the one before. False if the browser refuses.
+    /// Stores this input in the browser, replacing the previous one. Returns false if that fails.
     pub async fn keep(&self) -> bool {
         let (files, wording) = (self.files.iter().collect(), self.wording.to_json());
         JsFuture::from(STORE.with(|store| store.write(&files, &wording))).await.is_ok()
     }
 
-    /// Adds the files that it does not have yet. Two servers' files may have one name.
+    /// Adds files that are not open yet. Names alone cannot tell, since two servers' files may
+    /// share one.
     pub fn add(&mut self, files: Vec<File>) {
         let identity = |file: &File| (file.name(), file.size(), file.last_modified());
         for file in files {
@@ -89,12 +91,12 @@ pub fn of_text(text: &str, name: &str) -> Option<Vec<File>> {
 }
 
 pub enum News {
-    /// How much is done, from 0 to 1.
+    /// Progress from 0 to 1.
     Progress(f64),
     Done(Result<Box<Analysis>, Failure>),
 }
 
-/// A running worker. Dropping it ends the worker.
+/// A running Web Worker, which is terminated on drop.
 pub struct Worker {
     terminate: Function,
     _listener: Closure<dyn Fn(JsValue)>,

@@ -1,4 +1,4 @@
-//! A log with events: its picture, the dock below that, and its film.
+//! Renders an open log: the cluster diagram, the tabbed views below it, and the timeline.
 
 use super::player::Player;
 use super::{Message, OwnRaft};
@@ -51,7 +51,7 @@ impl Tab {
         (Self::Unread, "Unread lines"),
     ];
 
-    /// Where a log says the most at first sight.
+    /// Picks the most informative tab for a newly opened log.
     pub fn suited(log: &OwnLog) -> Self {
         let lacks_meanings =
             log.analysis.outcome == Outcome::CannotTell && !log.log().unread_shapes().is_empty();
@@ -66,23 +66,23 @@ impl Tab {
     }
 }
 
-/// The size of a diagram that is saved, in pixels. With many lanes it gets higher.
+/// Size in pixels of an exported diagram. It grows taller if there are many lanes.
 const SAVED: Room = Room { width: 1280.0, height: 640.0 };
 
-/// What changes a log that is looked at.
+/// An update to apply to the open log.
 pub type Change = Box<dyn FnOnce(&mut OwnLog)>;
 
 fn change<E: 'static>(link: &Scope<OwnRaft>, act: fn(&mut OwnLog, E)) -> Callback<E> {
     link.callback(move |event: E| Message::Log(Box::new(move |log| act(log, event))))
 }
 
-/// Saves the picture. A browser that refuses says so itself.
+/// Downloads the space-time diagram as SVG. If the browser blocks that, it tells the user itself.
 fn save(log: &mut OwnLog, _: MouseEvent) {
     let drawing = svg(&log.diagram().draw(SAVED, None), &log.column.says);
     let _ = browser::download(&format!("{}.svg", log.column.about), &drawing);
 }
 
-/// The film of the whole log, and the time at which it stands.
+/// Renders the playback controls, the clock and the timeline.
 pub fn timeline(log: &OwnLog, player: &Player, shows_window: bool, link: &Scope<OwnRaft>) -> Html {
     let send = change(link, OwnLog::seek);
     let seek = |seek| send.reform(move |_: MouseEvent| seek);
@@ -137,7 +137,7 @@ fn Stage(StageProps { resized, children }: &StageProps) -> Html {
     html! { <section ref={frame} id="cluster" class="stage" aria-label="Cluster of the logs">{ children }</section> }
 }
 
-/// The tabs, and the view of the open one. `unread` is the view of the unread lines, if there are any.
+/// Renders the tab bar and the open view. `unread` is the Unread lines view, if that tab applies.
 pub fn dock(log: &OwnLog, open: Option<Tab>, unread: Option<Html>, link: &Scope<OwnRaft>) -> Html {
     let tabs: Vec<_> =
         Tab::ALL.into_iter().filter(|it| it.0 != Tab::Unread || unread.is_some()).collect();
@@ -229,7 +229,7 @@ fn Entries(EntriesProps { view }: &EntriesProps) -> Html {
     }
 }
 
-/// The lines, below a field that looks for words in the whole log. Enter goes to the next line found.
+/// Renders the log's text below a search field. Enter jumps to the next match.
 fn text(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
     let oninput = change(link, |log, event: InputEvent| {
         log.search = Search::new(value_of(&event));
@@ -276,7 +276,7 @@ fn text(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
     }
 }
 
-/// The lines are one stop for the Tab key. The arrow keys go from one to the next.
+/// Moves to the previous or next line on an arrow key. The list is a single tab stop.
 fn neighbour(event: KeyboardEvent) -> Option<Message> {
     let item = event.target_dyn_into::<web_sys::Element>()?.parent_element()?;
     let item = match event.key().as_str() {

@@ -1,4 +1,4 @@
-//! Plays the film of a log.
+//! Playback state of the log viewer: the speed and the animation-frame loop.
 
 use super::{Message, OwnRaft};
 use crate::base::Span;
@@ -6,16 +6,16 @@ use crate::ui::features::timeline::{SPEED_DEFAULT, SPEEDS};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use yew::html::Scope;
 
-/// The longest time that passes with one frame, in milliseconds. A frame comes late if the tab was
+/// Maximum real time in milliseconds that one frame accounts for. Frames are late if the tab was
 /// hidden.
 const FRAME_MS_MAX: f64 = 100.0;
 
 pub struct Player {
-    /// The speed's place among [`SPEEDS`].
+    /// Index into [`SPEEDS`].
     pub speed: usize,
-    /// The next frame, while it plays.
+    /// The pending frame request while playing. Dropping it cancels the request.
     next: Option<AnimationFrame>,
-    /// When the last one came, in milliseconds.
+    /// Timestamp of the previous frame, in milliseconds.
     last: Option<f64>,
 }
 
@@ -40,7 +40,7 @@ impl Player {
         (self.next, self.last) = (None, None);
     }
 
-    /// How much of the log passes with the frame that came at this time.
+    /// Returns the log time to advance for a frame with this timestamp.
     pub fn passed(&mut self, at: f64) -> Span {
         let before = self.last.replace(at).unwrap_or(at);
         let ms = (at - before).clamp(0.0, FRAME_MS_MAX);

@@ -1,4 +1,4 @@
-//! The column beside a log. It is drawn again only when the run or the broken promise changes.
+//! Renders the log viewer's sidebar. It is re-rendered only when the run or the violation changes.
 
 use super::Message;
 use crate::logs::Outcome;
@@ -19,7 +19,7 @@ pub struct Props {
 
 #[component]
 pub fn Report(Props { column, send }: &Props) -> Html {
-    // Once somebody has chosen an option, a list no longer follows its attributes.
+    // After user input a `<select>` ignores the `selected` attribute, so set its value directly.
     let list = use_node_ref();
     use_effect_with((list.clone(), column.run), |(list, run)| {
         if let Some((list, run)) = list.cast::<HtmlSelectElement>().zip(*run) {

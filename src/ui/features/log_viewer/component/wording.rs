@@ -1,4 +1,5 @@
-//! The lines that were not understood, and the words and patterns that give them a meaning.
+//! The Unread lines view: lists lines that the log reader did not recognize, and lets the user
+//! define words and patterns (a [`Wording`]) that parse them.
 
 use crate::logs::{KINDS, Log};
 use crate::ui::features::log_viewer::cite;
@@ -7,10 +8,10 @@ use crate::ui::widgets::press::value_of;
 use raftbank_log_worker::Wording;
 use yew::prelude::*;
 
-/// The most words, and the most shapes, that are asked about.
+/// Maximum number of unknown words, and of unknown line shapes, that are listed.
 const ASKED_MAX: usize = 8;
 
-/// A pattern that the worker refused, and why.
+/// A pattern that the worker rejected, and the reason.
 pub type Rejection = Option<(String, String)>;
 
 pub fn has_questions(log: &Log, wording: &Wording) -> bool {
@@ -19,9 +20,9 @@ pub fn has_questions(log: &Log, wording: &Wording) -> bool {
         || *wording != Wording::default()
 }
 
-/// A change of the wording.
+/// An edit to the user's words and patterns.
 pub enum Edit {
-    /// Gives a word a kind, or removes it if the kind is empty.
+    /// Maps a word to a kind of event, or removes the mapping if `kind` is empty.
     Word { word: String, kind: String },
     /// Replaces a pattern. Without `old` it adds one, and without `new` it removes one.
     Pattern { old: Option<String>, new: Option<String> },
@@ -79,7 +80,7 @@ pub fn view(log: &Log, wording: &Wording, rejection: &Rejection, send: &Callback
     }
 }
 
-/// A word, and the kinds of lines that it may stand for.
+/// Renders a word with a drop-down of the event kinds that it may stand for.
 fn choice(word: &str, chosen: &str, about: String, send: &Callback<(String, String)>) -> Html {
     let onchange = {
         let word = word.to_owned();
@@ -111,11 +112,11 @@ struct Props {
     about: AttrValue,
     #[prop_or_default]
     example: AttrValue,
-    /// Empty for a shape that has no meaning yet.
+    /// The event kind. Empty for a line shape that has no pattern yet.
     kind: AttrValue,
     template: AttrValue,
     rejection: Rejection,
-    /// Gets the pattern, or `None` to remove it.
+    /// Called with the pattern, or with `None` to remove it.
     apply: Callback<Option<String>>,
 }
 

@@ -1,4 +1,5 @@
-//! Shows a picture along time. Pointers, fingers and keys zoom and pan it, and press what is in it.
+//! The component for views with a time axis. Handles zooming, panning and selection by mouse, touch
+//! and keyboard.
 
 use super::drawing::{Drawing, Picture, Room, Target};
 use super::svg::on_page;
@@ -12,17 +13,18 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How much a key or a button zooms, and how much a key pans.
+/// Zoom factor of one key or button press, and the fraction of the window that one key press pans.
 const ZOOM: f64 = 0.6;
 const PAN: f64 = 0.2;
 
-/// How far a pointer must go, in pixels, to drag and not to press.
+/// Pointer movement in pixels from which a click counts as a drag.
 const DRAG_MIN: f64 = 4.0;
 
-/// The least distance between two fingers that counts, in pixels.
+/// Lower bound in pixels on the distance between two fingers, which keeps the pinch factor finite.
 const APART_MIN: f64 = 16.0;
 
-/// A picture below its key, which is also its filter, and buttons that zoom.
+/// Renders a view below a toolbar with its legend and zoom buttons. `show_all` labels the button
+/// that shows everything, and `extra` holds further buttons.
 pub fn view(
     key: Html,
     picture: Rc<dyn Picture>,
@@ -48,7 +50,7 @@ pub fn view(
     }
 }
 
-/// A sign of the key, with its class and its path, before its meaning.
+/// Renders a legend entry: an icon with this CSS class and SVG path, followed by its name.
 pub fn sign(class: impl Into<Classes>, d: &'static str, name: impl Into<AttrValue>) -> Html {
     html! {
         <><svg viewBox="0 0 14 14" aria-hidden="true"><path class={class} {d} /></svg>{ name.into() }</>
@@ -78,7 +80,7 @@ fn PictureView(props: &Props) -> Html {
             room.set((Room { width: width / scale, height: height / scale }, scale));
         }
     });
-    // What the pointer or the keyboard is at.
+    // The hovered or keyboard-focused target.
     let focus = use_state_eq(|| None::<Target>);
     let grip = use_mut_ref(Grip::default);
     let (room, scale) = *room;
@@ -104,7 +106,7 @@ fn PictureView(props: &Props) -> Html {
     }
 }
 
-/// How large the reader wants text, compared with what is usual.
+/// Returns the user's root font size relative to the default of 16 px.
 fn text_scale() -> f64 {
     let root = window().document().and_then(|document| document.document_element());
     let style = root.and_then(|root| window().get_computed_style(&root).ok()?);
@@ -157,8 +159,8 @@ impl Hands {
         target.into_iter().for_each(|target| self.send.emit(AxisCommand::Press(target)));
     }
 
-    /// The wheel pans to the side, and zooms while Ctrl is held, which is also what a browser makes of
-    /// two fingers on a touchpad. Else the pane scrolls.
+    /// Pans on horizontal scrolling, and zooms while Ctrl is held, which is also how browsers
+    /// report a touchpad pinch. Vertical scrolling is left to the pane.
     fn wheel(&self, event: &WheelEvent) {
         let (x, width) = self.place(event);
         let (dx, dy) = (event.delta_x(), event.delta_y());
@@ -175,7 +177,7 @@ impl Hands {
         event.prevent_default();
     }
 
-    /// How far from a plot's left edge a pointer is, and how wide the plot is.
+    /// Returns the pointer's offset from the left edge of the nearest plot, and that plot's width.
     fn place(&self, event: &MouseEvent) -> (f64, f64) {
         let (x, y) = self.at(event);
         let plot = self.drawing.plot_at(x, y);
@@ -198,7 +200,7 @@ impl Hands {
             "pointerdown" if event.button() == 0 => grip.press(id, x),
             "pointermove" if grip.is_down(id) => {
                 if let Some(view) = grip.drag(id, (x, width), self.picture.axis()) {
-                    // What goes on outside still belongs to the drag.
+                    // Capture the pointer, so that the drag continues outside the element.
                     let drawing = event.target_dyn_into::<Element>();
                     let _ = drawing.map(|it| it.set_pointer_capture(id));
                     drop(grip);
@@ -219,11 +221,11 @@ impl Hands {
     }
 }
 
-/// Pointers that are down: one pans, two zoom.
+/// State of a drag: one pointer pans, two pinch to zoom.
 #[derive(Default)]
 struct Grip {
     fingers: Vec<Finger>,
-    /// The axis when the fingers were where they started.
+    /// The axis at the start of the gesture.
     axis: Option<Axis>,
     has_dragged: bool,
 }
@@ -247,7 +249,7 @@ impl Grip {
         self.begin_anew();
     }
 
-    /// True if the pointer pressed and did not drag.
+    /// Removes a pointer. Returns true if it was a click rather than a drag.
     fn release(&mut self, id: i32) -> bool {
         let was_down = self.is_down(id);
         self.fingers.retain(|finger| finger.id != id);
@@ -260,7 +262,7 @@ impl Grip {
         self.fingers.iter_mut().for_each(|finger| finger.start = finger.now);
     }
 
-    /// The view after a pointer went on. What is under the fingers stays there.
+    /// Moves a pointer and returns the new view, in which the time under each pointer is unchanged.
     fn drag(&mut self, id: i32, (x, width): (f64, f64), axis: &Axis) -> Option<View> {
         let axis = *self.axis.get_or_insert(*axis);
         let finger = self.fingers.iter_mut().find(|finger| finger.id == id)?;

@@ -1,7 +1,7 @@
-//! What a view along time looks like: lines, words, and places that can be pressed.
+//! Drawing primitives for the views with a time axis: paths, text labels and clickable areas.
 //!
-//! All that is drawn alike is one path in the words of SVG's `d`: so thousands of messages cost the
-//! browser some ten elements. Lengths are CSS pixels at the usual text size.
+//! Shapes with the same style share one SVG path (its `d` attribute), so thousands of messages cost
+//! the browser about ten elements. Lengths are CSS pixels at the default font size.
 
 pub use crate::ui::model::workspace::axis::Target;
 
@@ -14,7 +14,7 @@ pub trait Picture {
     fn axis(&self) -> &Axis;
     fn title(&self) -> &'static str;
     fn draw(&self, room: Room, focus: Option<Target>) -> Drawing;
-    /// What a target is, in words.
+    /// Describes a target, for its tooltip and for screen readers.
     fn name_of(&self, target: Target) -> Option<String>;
 }
 
@@ -24,7 +24,7 @@ pub struct Room {
     pub height: f64,
 }
 
-/// Where words stand from their place.
+/// Horizontal alignment of a label relative to its `x`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Align {
     #[default]
@@ -42,7 +42,7 @@ impl Align {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Words {
     pub x: f64,
-    /// Their baseline.
+    /// The baseline.
     pub y: f64,
     pub text: String,
     pub ink: Ink,
@@ -52,7 +52,7 @@ pub struct Words {
     pub align: Align,
 }
 
-/// The width of a letter, as a part of the text's size.
+/// Estimates a character's width as a fraction of the font size.
 fn letter_width(letter: char) -> f64 {
     match letter {
         'i' | 'j' | 'l' | 't' | 'f' | 'r' | 'I' | ' ' | '.' | ',' | ':' | '-' => 0.32,
@@ -80,12 +80,12 @@ impl Words {
         Self { size: 13.0, ..Self::new(x, y, text, Ink::INK).bold().aligned(Align::End) }
     }
 
-    /// Set off from the lines that they stand on.
+    /// Adds an outline in the background colour, which keeps the text legible on top of lines.
     pub fn on_lines(self) -> Self {
         Self { has_halo: true, ..self }
     }
 
-    /// About how wide they are. System fonts differ, so there is some spare room.
+    /// Estimates the rendered width, with some margin because system fonts differ.
     pub fn width(&self) -> f64 {
         let spare = if self.is_bold { 1.08 } else { 1.02 };
         self.text.chars().map(letter_width).sum::<f64>() * self.size * spare
@@ -95,14 +95,14 @@ impl Words {
         self.x - [0.0, 0.5, 1.0][self.align as usize] * self.width()
     }
 
-    /// True if they stand on others.
+    /// Whether two labels overlap.
     pub fn covers(&self, other: &Self) -> bool {
         let is_apart = |a: &Self, b: &Self| a.left() + a.width() <= b.left();
         (self.y - other.y).abs() < self.size && !is_apart(self, other) && !is_apart(other, self)
     }
 }
 
-/// Where a target is: a way, or a place if both ends are the same.
+/// The clickable area of a target: a line segment, or a point if both ends are equal.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
     pub target: Target,
@@ -110,7 +110,7 @@ pub struct Spot {
     pub to: (f64, f64),
 }
 
-/// How near a pointer must come to a spot.
+/// Distance in pixels within which a pointer hits a [`HitArea`].
 const REACH: f64 = 10.0;
 
 impl Spot {
@@ -123,7 +123,7 @@ impl Spot {
     }
 }
 
-/// A rectangle in which time passes from left to right.
+/// A rectangle whose x axis spans the time range `window`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Plot {
     pub window: Window,
@@ -138,7 +138,7 @@ impl Plot {
         self.left + self.window.place(time) * (self.right - self.left)
     }
 
-    /// The part of a stretch that can be seen; nothing if that is none of it.
+    /// Returns the x range of a time interval, clipped to the plot, or `None` if it is not visible.
     pub fn stretch(&self, from: Time, to: Time) -> Option<(f64, f64)> {
         let (from, to) = (self.x(from).max(self.left), self.x(to).min(self.right));
         (to > from).then_some((from, to))
@@ -153,7 +153,7 @@ pub struct Drawing {
     pub paths: Vec<(Style, String)>,
     pub words: Vec<Words>,
     pub spots: Vec<Spot>,
-    /// The first path of the layer that is being drawn.
+    /// Index in `paths` at which the current layer starts.
     layer: usize,
 }
 
@@ -162,12 +162,12 @@ impl Drawing {
         Self { width, height, ..Self::default() }
     }
 
-    /// What is drawn from now on covers what was drawn before.
+    /// Starts a new layer, drawn on top of the previous ones.
     pub fn next_layer(&mut self) {
         self.layer = self.paths.len();
     }
 
-    /// The path of this layer that is drawn like this.
+    /// Returns a pen for the current layer's path with this style, creating the path if needed.
     pub fn path(&mut self, style: Style) -> Pen<'_> {
         let own = self.paths[self.layer..].iter().position(|(other, _)| *other == style);
         let place = own.map_or(self.paths.len(), |place| self.layer + place);
@@ -185,7 +185,7 @@ impl Drawing {
         self.spots.push(Spot { target, from, to });
     }
 
-    /// Writes words if they fit between two places and cover no others.
+    /// Adds a label if it fits between two x coordinates and overlaps no other label.
     pub fn write_if_free(&mut self, words: Words, (from, to): (f64, f64)) {
         let fits = words.left() >= from && words.left() + words.width() <= to;
         if fits && !self.words.iter().any(|other| other.covers(&words)) {
@@ -193,7 +193,7 @@ impl Drawing {
         }
     }
 
-    /// Adds a plot with its ticks above it, and a line at each.
+    /// Adds a plot, with time labels above it and a vertical grid line at each.
     pub fn add_plot(&mut self, plot: Plot) {
         for (at, words) in plot.window.ticks(((plot.right - plot.left) / 90.0).max(1.0) as u32) {
             let x = plot.x(at);
@@ -204,7 +204,7 @@ impl Drawing {
         self.plots.push(plot);
     }
 
-    /// The line at the moment that the page shows.
+    /// Draws the playhead: a vertical line at the displayed time.
     pub fn add_head(&mut self, plot: &Plot, axis: &Axis) {
         if axis.window.holds(axis.horizon.moment) {
             let x = plot.x(axis.horizon.moment);
@@ -225,8 +225,8 @@ impl Drawing {
         }
     }
 
-    /// What is at a place: the nearest spot, or else the moment, above the rows or in a picture that
-    /// has no spots.
+    /// Returns the target at a point: the nearest hit area in reach. Falls back to the time at `x`
+    /// if the point is above the plot or the drawing has no hit areas.
     pub fn target_at(&self, x: f64, y: f64) -> Option<Target> {
         let near = self.spots.iter().map(|spot| (spot.distance((x, y)), spot.target));
         let near = near.filter(|(away, _)| *away < REACH).min_by(|a, b| a.0.total_cmp(&b.0));
@@ -237,7 +237,7 @@ impl Drawing {
         near.map(|(_, target)| target).or(moment)
     }
 
-    /// The plot at a place, or the one nearest to it.
+    /// Returns the plot nearest to a point.
     pub fn plot_at(&self, x: f64, y: f64) -> Plot {
         let away = |plot: &&Plot| {
             (x - x.clamp(plot.left, plot.right)).hypot(y - y.clamp(plot.top, plot.bottom))
@@ -245,7 +245,8 @@ impl Drawing {
         self.plots.iter().min_by(|a, b| away(a).total_cmp(&away(b))).copied().unwrap_or_default()
     }
 
-    /// The next target to the right or to the left of one; without one, the first or the last.
+    /// Returns the target to the right or left of `from`, or the first or last one if `from` is
+    /// `None`.
     pub fn next_target(&self, from: Option<Target>, forward: bool) -> Option<Target> {
         if self.spots.is_empty() {
             return self.next_moment(from, forward);
@@ -262,7 +263,7 @@ impl Drawing {
         order.get(next).map(|spot| spot.target)
     }
 
-    /// A fiftieth of the width further on, or back.
+    /// Steps forward or back by 2% of the visible time range.
     fn next_moment(&self, from: Option<Target>, forward: bool) -> Option<Target> {
         let window = self.plots.first()?.window;
         let part = match from {
@@ -273,13 +274,13 @@ impl Drawing {
     }
 }
 
-/// Signs as paths from their middle.
+/// Marker shapes, as SVG path data relative to their centre.
 pub const SQUARE: &str = "m-4.5-4.5h9v9h-9z";
 pub const DIAMOND: &str = "m0-6 6 6-6 6-6-6z";
 pub const TRIANGLE: &str = "m0-6 5.7 10.2h-11.4z";
 pub const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
 
-/// Draws on one path.
+/// Appends shapes to one SVG path.
 pub struct Pen<'a>(&'a mut String);
 
 impl Pen<'_> {
@@ -309,7 +310,7 @@ impl Pen<'_> {
         self.0.push('Z');
     }
 
-    /// A sign around a place.
+    /// Draws a marker shape, such as [`DIAMOND`], centred on a point.
     pub fn sign(&mut self, at: (f64, f64), sign: &str) {
         self.point('M', at);
         self.0.push_str(sign);

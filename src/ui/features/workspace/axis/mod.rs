@@ -1,7 +1,7 @@
-//! Draws the views along time.
+//! Rendering shared by the views with a time axis: Space-time, History and Charts.
 //!
-//! What the views look like is a [`Drawing`](drawing::Drawing), which is written as SVG. One component
-//! shows them and handles pointers, fingers and keys.
+//! Each view produces a [`Drawing`](drawing::Drawing), which [`svg`] serializes. One component
+//! displays the result and handles mouse, touch and keyboard input.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;

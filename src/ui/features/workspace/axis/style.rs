@@ -1,7 +1,6 @@
-//! How the parts of a picture are drawn: colours by their meaning, widths, dashes.
+//! Colours and line styles of a [`Drawing`](super::drawing::Drawing).
 
-/// A colour: its property in the stylesheet, and what it is on a light page, for pictures that leave
-/// the page.
+/// A theme colour: its CSS custom property, and its value in the light theme for exported files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ink(pub &'static str, pub &'static str);
 
@@ -30,7 +29,7 @@ impl Ink {
         Self("var(--t5)", "#4c61a3"),
     ];
 
-    /// A term's colour. There are six tints, round and round.
+    /// Returns a term's colour, cycling through six.
     pub fn of_term(term: u64) -> Self {
         Self::TERMS[(term % 6) as usize]
     }
@@ -41,7 +40,7 @@ pub struct Style {
     pub fill: Option<Ink>,
     pub stroke: Option<Ink>,
     pub width: f64,
-    /// How long the dashes are and the gaps between them: `4 3`.
+    /// The SVG `stroke-dasharray`, such as `4 3`. Empty for a solid line.
     pub dash: &'static str,
     pub opacity: f64,
 }
@@ -72,7 +71,7 @@ impl Style {
 mod tests {
     use super::*;
 
-    /// What leaves the page has the colours that the page has in light.
+    /// Exported files must use the same colours as the page's light theme.
     #[test]
     fn colours_are_those_of_the_stylesheet() {
         let sheet = include_str!("../../../../../www/css/tokens.css");

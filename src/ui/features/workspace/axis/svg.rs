@@ -1,4 +1,5 @@
-//! A drawing as SVG: on the page in its colours, or as a file of its own in those of the light page.
+//! Serializes a [`Drawing`] as SVG: inline with the page's theme, or as a standalone file with the
+//! light theme.
 
 use super::drawing::{Drawing, Words};
 use super::style::{Ink, Style};
@@ -20,7 +21,7 @@ pub fn svg(drawing: &Drawing, title: &str) -> String {
     )
 }
 
-/// The elements of a drawing on the page.
+/// Serializes a drawing's elements for use inside the page, with colours as CSS variables.
 pub fn on_page(drawing: &Drawing) -> String {
     inside(drawing, |ink| ink.0)
 }

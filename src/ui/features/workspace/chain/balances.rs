@@ -1,4 +1,4 @@
-//! The accounts after a block.
+//! The Chain view's table of account balances after a given block.
 
 use crate::bank::Outcome;
 use crate::base::{AccountId, Index, Map};
@@ -7,7 +7,7 @@ use crate::ui::model::queries::logs::Logs;
 use crate::ui::model::queries::most_advanced;
 use crate::ui::model::tamper::{Tampering, execute};
 
-/// The accounts after a block: as agreed, and on a disk that somebody edits.
+/// Balances after a block: one row for the agreed chain, and one for a disk that is being edited.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Balances {
     pub height: u64,
@@ -17,15 +17,15 @@ pub struct Balances {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// `On S5's disk`.
+    /// The row's heading, such as `On S5's disk`.
     pub name: String,
     /// Each balance, and whether it differs from the agreed one.
     pub balances: Vec<(u64, bool)>,
     pub total: u64,
 }
 
-/// The balances after a block, or after the last committed one. There are none for a block that is
-/// pruned or while no server is up.
+/// Computes the balances after block `index`, or after the last committed block. The table is empty
+/// if the block is pruned or no server is up.
 pub fn after(
     logs: &Logs,
     height: Option<Index>,
@@ -53,7 +53,7 @@ fn row(name: String, balances: &Map<AccountId, u64>, agreed: &Map<AccountId, u64
     Row { name, balances: each.collect(), total: balances.values().sum() }
 }
 
-/// What is committed, with later payments taken back, or those made that are not committed yet.
+/// Starts from a server's applied state, and reverts or applies blocks until it reaches `index`.
 fn agreed_after(logs: &Logs, height: Index) -> Option<Map<AccountId, u64>> {
     let server = logs.reference.or_else(|| most_advanced(logs.world))?;
     let applied = server.applied();
@@ -67,7 +67,7 @@ fn agreed_after(logs: &Logs, height: Index) -> Option<Map<AccountId, u64>> {
     Some(balances)
 }
 
-/// Makes the payments of a block that took effect, or takes them back.
+/// Applies a block's successful payments, or reverts them.
 fn pay(balances: &mut Map<AccountId, u64>, block: &Block, back: bool) {
     for (payment, _) in block.receipts().filter(|(_, outcome)| *outcome == Outcome::Applied) {
         let (from, to) = (payment.from(), payment.to);
@@ -81,7 +81,7 @@ fn pay(balances: &mut Map<AccountId, u64>, block: &Block, back: bool) {
     }
 }
 
-/// The accounts after a block of the edited disk, if it comes after the edit.
+/// Computes the balances on the edited disk, or `None` for a block before the edited one.
 fn edited_after(logs: &Logs, edit: &Tampering, height: Index) -> Option<Map<AccountId, u64>> {
     (height >= edit.height()).then_some(())?;
     let mut ledger = edit.before.1.clone();

@@ -1,5 +1,5 @@
-//! Chain on the page: the search, the chains, the balances and the dropped blocks. Each chain is one
-//! stop for the Tab key; the arrow keys select its blocks.
+//! Renders the Chain view: search field, chains, balances and dropped blocks. Each chain is a
+//! single tab stop, and the arrow keys select its blocks.
 
 use super::balances::Balances;
 use super::draw;

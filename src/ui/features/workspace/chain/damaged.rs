@@ -1,4 +1,4 @@
-//! The chain on a disk that was changed, so that its server refuses to start.
+//! The Chain view's row for a server that refuses to start because its disk fails verification.
 
 use super::{ChainBlock, Row};
 use crate::base::Index;
@@ -7,7 +7,7 @@ use crate::trace::StopReason;
 use crate::ui::features::workspace::heights::Heights;
 use crate::ui::model::queries::logs::{Held, Log, Logs};
 
-/// The blocks of the first server that cannot read its disk, marked from where they stop fitting.
+/// Builds the row for the first such server, marking every block from the first invalid one on.
 pub fn row(logs: &Logs, heights: &Heights) -> Option<Row> {
     let refuses = |log: &&Log| {
         let down = logs.world.node(log.id).and_then(|node| node.down());

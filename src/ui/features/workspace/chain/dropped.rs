@@ -1,4 +1,5 @@
-//! Blocks in whose place the chain has others: those that were dropped, and those that may be.
+//! The Chain view's list of forks: blocks that a server dropped, or that conflict with the agreed
+//! chain and may still be dropped.
 
 use super::{ChainBlock, Selected};
 use crate::base::{Index, ServerId, Set, Term};
@@ -8,30 +9,30 @@ use crate::ui::model::queries::logs::{Held, Logs};
 use crate::ui::text::words::list;
 use crate::why::will_or_may;
 
-/// How far the end of a log is searched for such blocks.
+/// Number of blocks at the end of each log that are checked for conflicts.
 const DEPTH_MAX: u64 = 64;
 
-/// How many branches are shown, and how many blocks of each: the newest.
+/// Limits on the forks shown and on the blocks shown per fork. The newest are kept.
 const BRANCHES_MAX: usize = 6;
 const BLOCKS_MAX: usize = 6;
 
-/// Blocks that follow each other beside the chain.
+/// A fork: consecutive blocks outside the agreed chain, with a sentence on their fate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
     pub blocks: Vec<ChainBlock>,
     pub note: String,
 }
 
-/// A block beside the chain.
+/// A block outside the agreed chain, with the servers that still store it and those that lost it.
 struct Dropped {
     block: Block,
     holders: Vec<ServerId>,
     lost: Set<ServerId>,
-    /// True if a crash took it, before it was on a disk.
+    /// Whether it was lost in a crash before it reached the disk.
     by_crash: bool,
 }
 
-/// All branches, the newest first, without those of a server whose disk has a row of its own.
+/// Collects the forks, newest first. Skips the log of `excluded`, which has a row of its own.
 pub fn branches(
     branches: &Branches,
     logs: &Logs,
@@ -67,8 +68,8 @@ pub fn branches(
     chains.map(|chain| branch(logs, chain, selected, &leader_of)).collect()
 }
 
-/// Adds the ends of logs that have left the chain. Below the block where one meets it, both are
-/// the same.
+/// Adds the blocks at the end of each log that conflict with the agreed chain. By Log Matching, the
+/// scan can stop at the first block that agrees.
 fn add_held(logs: &Logs, apart: Option<ServerId>, found: &mut Vec<Dropped>) {
     for log in logs.all.iter().filter(|log| Some(log.id) != apart) {
         let lowest = log.base.0.max(log.last.0.saturating_sub(DEPTH_MAX));
@@ -76,7 +77,7 @@ fn add_held(logs: &Logs, apart: Option<ServerId>, found: &mut Vec<Dropped>) {
             let Held::Block(block) = logs.at(log, height) else { continue };
             match logs.agreed(height) {
                 Some(agreed) if agreed == block => break,
-                // Nothing is agreed here, and this server may be the next leader.
+                // The agreed chain ends before this index, and this server may be the next leader.
                 None => {}
                 Some(_) => entry(found, &block).holders.push(log.id),
             }
@@ -84,7 +85,7 @@ fn add_held(logs: &Logs, apart: Option<ServerId>, found: &mut Vec<Dropped>) {
     }
 }
 
-/// The entry of a block. They stand in the order of their heights.
+/// Finds or inserts a block's entry, keeping `found` sorted by index.
 fn entry<'a>(found: &'a mut Vec<Dropped>, block: &Block) -> &'a mut Dropped {
     let key = |block: &Block| (block.height(), block.hash());
     let place = found.partition_point(|it| key(&it.block) < key(block));
@@ -112,7 +113,8 @@ fn branch(
     Branch { blocks: blocks.collect(), note: note(logs, chain, leader_of) }
 }
 
-/// `Mined by S2 in term 1. S4's blocks 8 and 9 took their place.`
+/// Describes a fork's origin and fate: `Mined by S2 in term 1. S4's blocks 8 and 9 took their
+/// place.`
 fn note(logs: &Logs, chain: &[Dropped], leader_of: &dyn Fn(Term) -> Option<ServerId>) -> String {
     let Some(first) = chain.first() else { return String::new() };
     let term = first.block.term();

@@ -1,5 +1,7 @@
-//! Chain: the chain that the servers agree on, below it the one on a disk that somebody edits or that
-//! has another block, the accounts after any block, and the blocks that were dropped.
+//! The Chain view: the chain that the servers agree on, the balances after any block, and dropped
+//! blocks. An edited, damaged or diverged disk gets an extra row below the agreed chain.
+//!
+//! A block's `height` is its index in the Raft log.
 
 pub mod balances;
 #[cfg(target_arch = "wasm32")]
@@ -33,19 +35,20 @@ use dropped::Branch;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chain {
     pub heights: Heights,
-    /// The agreed chain, and the one on a disk that somebody edits or whose selected block differs.
+    /// The agreed chain, followed by any disk that is edited, damaged or differs at the selected
+    /// block.
     pub rows: Vec<Row>,
     pub balances: Balances,
     pub dropped: Vec<Branch>,
     pub answer: String,
 }
 
-/// One chain, as far as it is in sight.
+/// The visible part of one chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// `On S5's disk`.
+    /// The row's heading, such as `On S5's disk`.
     pub name: String,
-    /// `edited, not written yet`.
+    /// A remark after the heading, such as `edited, not written yet`.
     pub note: &'static str,
     pub blocks: Vec<ChainBlock>,
 }
@@ -56,20 +59,20 @@ pub struct ChainBlock {
     pub term: u64,
     pub hash: Hash,
     pub payments: usize,
-    /// A server that has it, if one still does.
+    /// A server that still stores the block, if any.
     pub holder: Option<ServerId>,
-    /// Its class: one that is not known to be committed is `p`, one that was changed and no longer
-    /// fits `wrong`, one that follows a block that is gone `loose`.
+    /// CSS class: `p` if not known to be committed, `wrong` if an edit invalidated its hash,
+    /// `loose` if it follows such a block, and otherwise empty.
     pub state: &'static str,
-    /// What is odd about it, if anything: `no longer fits`.
+    /// A remark on the block, such as `mined again`. Usually empty.
     pub note: String,
     pub is_selected: bool,
 }
 
-/// The block that is selected: a server's, at a height.
+/// The selected block, as a server and an index in its log.
 type Selected = Option<(ServerId, Index)>;
 
-/// The chains at the moment that is looked at.
+/// Builds the view model for the displayed moment.
 pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
     let pane = watch.dock.chain;
     let logs = Logs::with_commits(branches.shown());
@@ -91,7 +94,7 @@ pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
     let differs = differs.and_then(|selected| differing_row(&logs, &heights, selected));
     let apart =
         edit.map(|edit| edit.server).or(selected.filter(|_| differs.is_some()).map(|it| it.0));
-    // A block that is edited is marked where it is edited.
+    // While a block is being edited, highlight it in the edited row only.
     let agreed = selected.filter(|(server, _)| edit.is_none_or(|edit| edit.server != *server));
     let on_disk = edited.or_else(|| damaged::row(&logs, &heights));
     Chain {
@@ -106,7 +109,8 @@ pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
     }
 }
 
-/// The lowest block that is kept, and the leader's last one. Without a leader, the last committed one.
+/// Returns the lowest index that is still stored, and the leader's last index. Without a leader,
+/// the second is the commit index.
 fn ends(simulation: &Simulation, logs: &Logs) -> (u64, u64) {
     let newest = logs
         .reference
@@ -114,7 +118,7 @@ fn ends(simulation: &Simulation, logs: &Logs) -> (u64, u64) {
     (logs.lowest().0.max(1), newest.0)
 }
 
-/// A server that has this block: the wanted one, the leader, or any.
+/// Finds a server that stores this block, preferring `wanted` and then the leader.
 fn holder(logs: &Logs, block: &Block, wanted: Option<ServerId>) -> Option<ServerId> {
     let has = |id: &ServerId| {
         let log = logs.get(*id);
@@ -139,7 +143,7 @@ fn agreed_row(view: &ClusterView, logs: &Logs, heights: &Heights, selected: Sele
     Row { name: "The agreed chain".to_owned(), note, blocks }
 }
 
-/// The log of the selected block's server, if the agreed chain has another block there.
+/// Builds a row for the selected block's server, if that block is not in the agreed chain.
 fn differing_row(
     logs: &Logs,
     heights: &Heights,
@@ -158,7 +162,7 @@ fn differing_row(
     (!is_agreed(&own)).then(|| Row { name, note, blocks: blocks.collect() })
 }
 
-/// The chain on the disk that somebody edits.
+/// Builds a row for the disk that the user is editing.
 fn edited_row(logs: &Logs, edit: &Tampering, heights: &Heights, selected: Selected) -> Option<Row> {
     let (server, log) = (edit.server, logs.get(edit.server)?);
     let links = edit.links(logs);
@@ -201,7 +205,7 @@ impl ChainBlock {
         }
     }
 
-    /// Selects it. A block that nobody has any more is explained instead.
+    /// Returns the command that selects this block, or explains it if no server stores it any more.
     pub fn select(&self) -> Command {
         match self.holder {
             Some(server) => Command::Select(Some(Selection::Block(server, Index(self.height)))),
@@ -211,7 +215,7 @@ impl ChainBlock {
 }
 
 impl Row {
-    /// The block that a key leads to from the selected one.
+    /// Returns the command that moves the selection for an arrow key, Home or End.
     pub fn after_key(&self, key: &str, heights: &Heights) -> Option<Command> {
         let selected = self.blocks.iter().find(|block| block.is_selected);
         let from = selected.or(self.blocks.last())?;
@@ -227,7 +231,7 @@ impl Row {
     }
 }
 
-/// A block's width and height, and the way from one to the next, in CSS pixels.
+/// A block's width and height, and the distance between neighbours' left edges, in CSS pixels.
 const BLOCK: (u64, u64) = (130, 62);
 const STEP: u64 = 146;
 
@@ -235,12 +239,12 @@ pub fn columns(width: u32) -> u64 {
     ((u64::from(width) + STEP - BLOCK.0) / STEP).max(1)
 }
 
-/// The blocks of a row. Those of all rows stand below each other.
+/// Draws a row as SVG. Blocks with the same index line up across rows.
 pub fn draw(chain: &Chain, place: usize, row: &Row) -> String {
     let mut svg = String::new();
     let left = |height: u64| 1 + (height - chain.heights.first) * STEP;
     let x = |block: &ChainBlock| left(block.height);
-    // All rows share the ruler above the first.
+    // Only the first row gets the index labels.
     for height in chain.heights.iter().filter(|_| place == 0) {
         let mut blocks = chain.rows.iter().flat_map(|row| &row.blocks);
         let is_selected = blocks.any(|block| block.is_selected && block.height == height);

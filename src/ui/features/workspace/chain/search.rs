@@ -1,4 +1,4 @@
-//! Finding a block: by a payment in it, its height or its hash.
+//! The Chain view's search: finds a block by its index, its hash or a payment in it.
 
 pub use crate::ui::model::workspace::Search;
 
@@ -9,13 +9,14 @@ use crate::chain::Block;
 use crate::sim::history::Branches;
 use crate::ui::model::queries::logs::Logs;
 
-/// How far back the chain is searched.
+/// Number of most recent blocks that are searched.
 const BLOCKS_MAX: u64 = 10_000;
 
-/// How many digits of a hash are needed. Fewer are a height.
+/// Minimum length of a hash prefix. Shorter numbers match only an index.
 const DIGITS_MIN: usize = 4;
 
-/// Finds the newest block that fits a text. If that was found last, finds the one before.
+/// Finds the newest block that matches `text`. Repeating the `last` query moves on to the next
+/// match.
 pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<ChainBlock>) {
     let text = text.trim().to_ascii_lowercase();
     if text.is_empty() {
@@ -46,12 +47,12 @@ fn fits(block: &Block, text: &str) -> bool {
     let text = text.trim_start_matches("block ");
     text == block.height().to_string()
         || is_hash(text, &block.hash().to_string())
-        // A number alone is a height.
+        // A bare number is an index, not an amount.
         || text.parse::<u64>().is_err()
             && block.body().transactions.iter().any(|payment| is_payment(payment, text))
 }
 
-/// True if a text names a payment: `alice #3`, or some words of `alice pays to bob 10` in order.
+/// Whether `text` matches a payment: `alice #3`, or some words of `alice pays to bob 10` in order.
 fn is_payment(payment: &Transaction, text: &str) -> bool {
     let phrase = format!("{} pays to {} {}", payment.from(), payment.to, payment.amount);
     let phrase = phrase.to_ascii_lowercase();

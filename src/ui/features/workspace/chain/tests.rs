@@ -1,4 +1,4 @@
-//! The chains, the balances, the dropped blocks and searches, in short runs.
+//! Snapshot tests of the Chain view model and its search.
 
 use super::{Chain, ChainBlock, Search, chain, search};
 use crate::base::Index;
@@ -81,7 +81,7 @@ fn an_edited_disk_stands_below_the_agreed_chain() {
     "#]].assert_eq(&told(&chain(&bank, &watch)));
 }
 
-/// Finds something twice.
+/// Runs the same search twice and formats both results.
 fn find(bank: &Bank, text: &str) -> String {
     let (first, one) = search::find(bank, text, &Search::default());
     let (second, other) = search::find(bank, text, &first);

@@ -1,4 +1,5 @@
-//! Charts: how long payments take, how much is done, and what that costs, on one axis of time.
+//! The Charts view: latency, throughput, messages, mining time and disk usage on a shared time
+//! axis.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -28,12 +29,12 @@ pub struct Charts {
 pub struct Chart {
     pub title: &'static str,
     pub about: &'static str,
-    /// What stands after a value: ` ms`.
+    /// Suffix of the values, such as ` ms`.
     pub unit: &'static str,
     pub points: Vec<Point>,
 }
 
-/// What was measured in one stretch of time; nothing if there was nothing to measure.
+/// The measurement for one time interval. `value` is `None` if there was nothing to measure.
 #[derive(Clone, Copy, Debug)]
 pub struct Point {
     pub from: Time,
@@ -47,31 +48,31 @@ impl Chart {
         self.points.get(next.checked_sub(1)?).filter(|point| time <= point.to)?.value
     }
 
-    /// The same in words; a dash if there is nothing.
+    /// Formats the value at `time` with its unit, or a dash if there is none.
     pub fn words_at(&self, time: Time) -> String {
         self.at(time).map_or("–".to_owned(), |value| format!("{}{}", value.round(), self.unit))
     }
 
-    /// The same as a fact: `18 payments a second`.
+    /// Formats the value at `time` as a phrase, such as `18 payments per second`.
     pub fn fact_at(&self, time: Time) -> String {
         match self.at(time) {
             None => "nothing to measure".to_owned(),
-            // Which of them it is goes without saying here.
+            // These titles already say what is measured.
             Some(_) if matches!(self.title, "Latency" | "Disk") => self.words_at(time),
             Some(_) => format!("{} {}", self.words_at(time), self.about),
         }
     }
 }
 
-/// The least time that a point stands for: a rate over less would jump about.
+/// Shortest interval of a point. Rates over shorter intervals are too noisy.
 const STEP_LEAST: Span = Span::ms(400);
 
-/// The room, in pixels, that a chart's title leaves for its value.
+/// Width in pixels reserved for the current value, to the right of a chart's title.
 const VALUE: f64 = 36.0;
 
 const POINTS_MAX: u64 = 128;
 
-/// The shortest stretch that is shown, so that there are some points in it.
+/// Shortest visible time range, so that a chart always has several points.
 const SHORTEST: Span = Span::secs(4);
 
 pub fn charts(branches: &Branches, watch: &Watch) -> Charts {
@@ -101,7 +102,7 @@ pub fn charts(branches: &Branches, watch: &Watch) -> Charts {
             (mined > 0).then(|| it.bucket.mining.as_ms() / f64::from(mined))
         }),
         chart("Disk", "the fullest", " KB", &|it| {
-            // What is kept has two bytes a letter, as the browser counts it.
+            // Browsers count two bytes per character against the storage quota.
             it.bucket.disk.iter().max().map(|letters| f64::from(*letters) * 2.0 / 1000.0)
         }),
     ];
@@ -125,7 +126,7 @@ impl Step {
     }
 }
 
-/// The steps of a window, each made of whole buckets.
+/// Merges the metrics' buckets into one step per chart point in the window.
 fn steps(metrics: &Metrics, window: &Window, end: Time) -> Vec<Step> {
     let mut long = metrics.width();
     while long < STEP_LEAST || window.span().0 / long.0 >= POINTS_MAX {
@@ -146,7 +147,8 @@ fn steps(metrics: &Metrics, window: &Window, end: Time) -> Vec<Step> {
         let from = Time(place * long.0);
         let to = (from + long).min(end);
         match steps.last_mut() {
-            // One that has only just begun would tell of no rate.
+            // A step that has only just begun is too short for a rate, so merge it into the last
+            // one.
             Some(last) if to.since(from).0 * 2 < long.0 => {
                 last.bucket.add(&bucket);
                 last.to = to;
@@ -159,12 +161,12 @@ fn steps(metrics: &Metrics, window: &Window, end: Time) -> Vec<Step> {
 
 const GAP: f64 = 31.0;
 
-/// What a chart needs besides its plot: its title above, the times below.
+/// Heights in pixels of a chart's title, its time labels, and its plot at the least.
 const TITLE: f64 = 30.0;
 const TIMES: f64 = 30.0;
 
 const PLOT: f64 = 62.0;
-/// The room for the values beside a plot.
+/// Width in pixels of the y-axis labels.
 const AXIS: f64 = 40.0;
 
 impl Picture for Charts {
@@ -244,7 +246,7 @@ impl Charts {
     }
 }
 
-/// A line through the middles of the stretches. It stops where nothing was measured.
+/// Draws a line through the midpoints of the intervals, with gaps where nothing was measured.
 fn draw_curve(drawing: &mut Drawing, plot: &Plot, points: &[Point], y: &dyn Fn(f64) -> f64) {
     let middle = |point: &Point| Time(point.from.0.midpoint(point.to.0));
     let seen: Vec<&Point> = points.iter().filter(|it| plot.window.holds(middle(it))).collect();
@@ -259,7 +261,7 @@ fn draw_curve(drawing: &mut Drawing, plot: &Plot, points: &[Point], y: &dyn Fn(f
     }
 }
 
-/// A round number that is not below, and whose half is round, too.
+/// Rounds up to a y-axis maximum whose half is also a round number.
 fn top_value(value: f64) -> f64 {
     let mut power = 1.0;
     while power * 10.0 < value {

@@ -21,7 +21,7 @@ fn a_bank_under_load_and_without_a_leader() {
         7.000 s: Latency –, Committed 0, Waiting 32, Messages 40, Mining –, Disk 67 KB
         9.000 s: Latency –, Committed –, Waiting –, Messages –, Mining –, Disk –"#]]
     .assert_eq(&[at(100), at(3000), at(7000), at(9000)].join("\n"));
-    // A line stops where nothing was measured, and a reign ends when it ended.
+    // Latency has no points during the partition, and the leader spans match the history.
     let latency = &charts.charts[0].points;
     assert!(latency.iter().any(|point| point.value.is_some()));
     let after = latency.iter().filter(|point| point.from >= Time(5_600_000));

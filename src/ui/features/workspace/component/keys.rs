@@ -1,4 +1,4 @@
-//! The keys of the views along time, which are their filters, too.
+//! Legends of the views with a time axis. The legend of message kinds doubles as a filter.
 
 use crate::ui::features::workspace::Ask;
 use crate::ui::features::workspace::axis::component::sign;
@@ -10,7 +10,7 @@ use crate::ui::model::queries::term_tint;
 use crate::ui::model::selection::Selection;
 use yew::prelude::*;
 
-/// Kinds of messages, each with its name. A press hides a kind, or shows it again.
+/// Renders a toggle button for each kind of message, which hides or shows that kind.
 pub fn kinds(
     kinds: &[(Kind, &'static str)],
     hidden: &[bool; Kind::ALL.len()],
@@ -32,7 +32,7 @@ pub fn kinds(
     kinds.iter().map(button).collect()
 }
 
-/// The key of the history, which begins with the verdict.
+/// Renders the History view's legend, which starts with the linearizability verdict.
 pub fn verdict(verdict: &Verdict, send: &Callback<Command>) -> Html {
     html! {
         <>
@@ -65,10 +65,10 @@ fn says(verdict: &Verdict, send: &Callback<Command>) -> Html {
     }
 }
 
-/// How many reigns the key has at most: the newest.
+/// Number of most recent leaders listed in the legend.
 const REIGNS_MAX: usize = 4;
 
-/// The key of the charts: who led, and where something was wrong.
+/// Renders the Charts view's legend: the kinds of fault and the leaders in the visible range.
 pub fn faults(faults: &Faults) -> Html {
     let wrong: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
     let older = faults.reigns.len().saturating_sub(REIGNS_MAX);

@@ -1,4 +1,4 @@
-//! The requests, and the way of one of them as bars on one axis.
+//! Renders the Follow view: the list of requests, and the waterfall chart of the followed one.
 
 use super::{Bar, Follow, FollowState, Item, Row, Way};
 use crate::ui::features::workspace::Ask;

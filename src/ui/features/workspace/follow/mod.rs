@@ -1,7 +1,8 @@
-//! One request's way through the bank, on a true scale of time.
+//! The Follow view: a waterfall chart of one client request, drawn to scale.
 //!
-//! A row is a part of the way: to the leader, in line, being mined, to each server's disk, and back
-//! to the client. All bars have one axis, so that one sees what waited for what.
+//! Each row is a phase: travelling to the leader, waiting in the mempool, mining, replication to
+//! each server's disk, and the reply. All bars share one time axis, which shows what waited for
+//! what.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -14,7 +15,7 @@ pub use crate::ui::model::workspace::FollowState;
 use crate::bank::RequestId;
 
 pub struct Follow {
-    /// The newest comes first.
+    /// Recent requests, newest first.
     pub requests: Vec<Item>,
     pub way: Option<Way>,
     pub state: FollowState,
@@ -22,50 +23,49 @@ pub struct Follow {
 
 pub struct Item {
     pub id: RequestId,
-    /// `pays Bob 4`.
+    /// The operation, such as `pays Bob 4`.
     pub what: String,
-    /// `118 ms`, `46 ms so far`.
+    /// The latency, such as `118 ms` or `46 ms so far`.
     pub took: String,
     pub waits: bool,
     pub is_followed: bool,
 }
 
-/// The way of the request that is followed.
+/// The chart of the followed request. Positions are fractions of the axis, from 0 to 1.
 pub struct Way {
-    /// `Where the 118 ms of Alice’s payment went`.
+    /// Accessible name, such as `Where the 118 ms of Alice’s payment went`.
     pub title: String,
-    /// Places on the axis, from 0 to 1, each with the time since the request was made.
+    /// Axis ticks, each labelled with the time since the request was submitted.
     pub ticks: Vec<(f64, String)>,
     pub rows: Vec<Row>,
-    /// Where its block was committed, and by whom.
+    /// Position of the commit, and a label with the number of servers that had the block by then.
     pub committed: Option<(f64, String)>,
-    /// Where the present moment is, while the request waits.
+    /// Position of the current time, while the request is pending.
     pub now: Option<f64>,
     pub term: u64,
-    /// The index of its block, once that is mined.
+    /// Index of the request's block, once it is mined.
     pub index: Option<u64>,
 }
 
-/// A part of the way.
+/// One phase of the request.
 #[derive(Default)]
 pub struct Row {
-    /// `S2 mines block 8`.
+    /// The phase's label, such as `S2 mines block 8`.
     pub name: String,
     pub took: Option<String>,
     pub bars: Vec<Bar>,
-    /// What is written behind the bars.
+    /// Text shown after the bars.
     pub note: Option<String>,
-    /// True if what was sent never arrived.
+    /// Whether the message was lost.
     pub is_lost: bool,
-    /// The event that it begins with.
+    /// ID of the event that starts the phase.
     pub event: Option<u64>,
 }
 
-/// A bar from one place of the axis to another.
+/// A bar between two positions on the axis.
 pub struct Bar {
-    /// What went on meanwhile, as the stylesheet calls it: a request is `asked` and `answered`, `mining`
-    /// or `waiting`; a block is `sent` or `lost`, written to `disk`, and the leader told that it is
-    /// `stored`.
+    /// CSS class of the activity. For a request: `asked`, `waiting`, `mining` or `answered`. For a
+    /// block: `sent`, `lost`, `disk` (being written) or `stored` (acknowledgement in flight).
     pub kind: &'static str,
     pub from: f64,
     pub to: f64,

@@ -4,7 +4,7 @@ use crate::ui::features::workspace::testing::{Bank, act, bank_of, pass};
 use crate::ui::model::queries::leader_id;
 use expect_test::{Expect, expect};
 
-/// Five servers with a leader.
+/// Returns a five-server cluster that has elected a leader.
 fn begin() -> Bank {
     let mut bank = bank_of(5);
     pass(&mut bank, 1_000);

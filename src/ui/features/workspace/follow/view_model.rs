@@ -1,4 +1,4 @@
-//! A request's way, from the run.
+//! Builds the Follow view model from the simulation's trace.
 
 use super::{Bar, Follow, FollowState, Item, Row, Way};
 use crate::bank::{Operation, RequestId};
@@ -18,7 +18,7 @@ use crate::why::{Copy, Followed, Leg, follow, took};
 
 const LISTED: usize = 24;
 
-/// How many ticks there are at most, without the one at the beginning.
+/// Maximum number of axis ticks, not counting the one at zero.
 const TICKS_MAX: u32 = 7;
 
 pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
@@ -44,7 +44,7 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
             is_followed: place == followed,
         }
     };
-    // One that was chosen long ago stays in the list.
+    // The followed request stays in the list, however old it is.
     let listed = requests.iter().enumerate();
     let listed = listed.filter(|(place, _)| *place < LISTED || *place == followed);
     Follow {
@@ -87,7 +87,7 @@ fn way(simulation: &Simulation, request: &RequestState, is_zoomed: bool) -> Opti
     })
 }
 
-/// A round time, without digits that say nothing.
+/// Formats a tick's time without trailing zeros.
 fn round(span: Span) -> String {
     match span.0 {
         0 => "0".to_owned(),
@@ -103,18 +103,19 @@ struct Maker<'a> {
     trace: &'a Trace,
     id: RequestId,
     followed: &'a Followed,
-    /// The part of the way in which the block is copied, from when it was mined.
+    /// The replication phase, which starts when the block is mined.
     copying: Option<&'a Leg>,
-    /// The scale that all bars share.
+    /// The time range of the axis.
     window: Window,
 }
 
 impl Maker<'_> {
-    /// From the request to its answer, and to the last copy; or only the time of the copies.
+    /// Returns the time range to show: from submission to the reply or the last acknowledgement, or
+    /// only the replication phase if zoomed.
     fn stretch(&self, is_zoomed: bool) -> Window {
         let Window { from: zero, to: end } = self.window;
         let heard = self.followed.copies.iter().filter_map(|copy| copy.heard.or(copy.durable));
-        // A copy that comes much later is another story, and would flatten this one.
+        // Ignore a much later acknowledgement, which would squeeze all other bars.
         let latest = end + end.since(zero);
         let copied = heard.map(|(_, at)| at).filter(|at| *at <= latest).max();
         let mined = self.copying.and_then(|leg| self.time(leg, 0));
@@ -125,12 +126,13 @@ impl Maker<'_> {
         Window { from, to: to.max(from + Span::us(1)) }
     }
 
-    /// Four digits are finer than any screen, and the same on every machine.
+    /// Returns a time's position on the axis. Four decimals are finer than any screen, and the same
+    /// on every machine.
     fn place(&self, at: Time) -> f64 {
         (self.window.place(at).clamp(0.0, 1.0) * 1e4).round() / 1e4
     }
 
-    /// A bar, if it lies on the axis. One without an end goes on.
+    /// Builds a bar if it overlaps the axis. A bar without an end extends to the current time.
     fn bar(&self, kind: &'static str, from: Time, to: Option<Time>) -> Option<Bar> {
         let to = to.unwrap_or(self.world.now()).max(from);
         let is_there = from < self.window.to && to > self.window.from;
@@ -158,7 +160,7 @@ impl Maker<'_> {
         rows
     }
 
-    /// What happened at a moment of a part.
+    /// Returns the event that starts (0) or ends (1) a phase.
     fn what(&self, leg: &Leg, place: usize) -> Option<&EventKind> {
         self.trace.get(*leg.moments.get(place)?).map(|event| &event.what)
     }
@@ -167,7 +169,7 @@ impl Maker<'_> {
         self.trace.get(*leg.moments.get(place)?).map(|event| event.at)
     }
 
-    /// The term of its block, and how many tries it took to mine it.
+    /// Returns the request's block, and the number of hashes it took to mine.
     fn mined(&self) -> Option<(&Block, u64)> {
         match self.what(self.copying?, 0)? {
             EventKind::Server(_, Fact::Mined { block, attempts }) => Some((block, *attempts)),
@@ -207,7 +209,7 @@ impl Maker<'_> {
             _ => ("waiting", format!("{client} waits"), Some(leg.text.clone())),
         };
         let from = self.time(leg, 0);
-        // A part that ended where it began has one moment alone.
+        // A phase of zero length has only one event.
         let to = if leg.under_way { None } else { self.time(leg, 1).or(from) };
         Some(Row {
             name,
@@ -219,7 +221,7 @@ impl Maker<'_> {
         })
     }
 
-    /// A server's copy: on its way there, to the disk, and the news of it on its way back.
+    /// Builds the row for replication to one server: AppendEntries, disk write and acknowledgement.
     fn copy(&self, copy: &Copy) -> Row {
         let is_miner = self.followed.block.is_some_and(|(miner, ..)| miner == copy.server);
         let at = |moment: Option<(EventId, Time)>| moment.map(|(_, at)| at);
@@ -247,7 +249,7 @@ impl Maker<'_> {
         }
     }
 
-    /// When the leader knew of each copy that counts.
+    /// Returns, for each voter, when the leader learned that it stores the block.
     fn counted(&self) -> Map<ServerId, Time> {
         let voters = members(self.world);
         let miner = self.followed.block.map(|(miner, ..)| miner);
@@ -259,7 +261,8 @@ impl Maker<'_> {
         known.collect()
     }
 
-    /// What the block waits for, while it has too few copies.
+    /// Builds a row that shows how many acknowledgements are missing, while the block lacks a
+    /// majority.
     fn missing(&self, leg: &Leg) -> Option<Row> {
         let counted = self.counted();
         let missing = Tally::of(&members(self.world), |id| counted.contains_key(&id)).missing();
@@ -275,7 +278,8 @@ impl Maker<'_> {
         })
     }
 
-    /// When the leader knew that a majority has the block.
+    /// Returns when the leader learned that a majority stores the block, and a label for that
+    /// moment.
     fn committed(&self) -> Option<(Time, String)> {
         let at = self.time(self.copying.filter(|leg| !leg.under_way)?, 1)?;
         let copies = self.counted().into_values().filter(|known| *known <= at).count();

@@ -1,4 +1,4 @@
-//! What the history looks like.
+//! Draws the History view: a row of bars per client, below the leader periods and faults.
 
 use super::{Client, History, Kind, Operation};
 use crate::ui::features::workspace::axis::Axis;
@@ -42,7 +42,7 @@ impl Picture for History {
         let mut drawing = Drawing::new(room.width, 0.0);
         let window = self.axis.window;
         let mut plot = Plot { window, left, right: room.width - 10.0, top: TOP, bottom: TOP };
-        // The rows come first: how many there are decides how high the picture is.
+        // Lay out the rows first, because their number determines the drawing's height.
         let top = self.faults.draw_rows(&mut drawing, &plot, TOP + 6.0);
         let rows: usize = self.clients.iter().map(|client| client.rows).sum();
         let gaps = 6.0 * self.clients.len() as f64;

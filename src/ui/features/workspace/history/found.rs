@@ -1,4 +1,4 @@
-//! What the trace knows of the operations in a window.
+//! Extracts client operations from the trace, with their request, linearization and response times.
 
 use crate::bank::{Operation, RequestId, Verdict};
 use crate::base::{Index, Time};
@@ -9,10 +9,10 @@ use crate::sim::Simulation;
 use crate::trace::{Event, EventKind};
 use crate::ui::features::workspace::axis::Window;
 
-/// How many events before a window are searched for operations that reach into it.
+/// Number of events before the window that are scanned for operations that overlap it.
 const LOOKED_BACK: usize = 4_000;
 
-/// How many events after it are searched for their answers.
+/// Number of events after the window that are scanned for responses.
 const LOOKED_AHEAD: usize = 3_000;
 
 #[derive(Clone, Copy, Debug)]
@@ -25,7 +25,7 @@ pub struct Found {
 }
 
 impl Found {
-    /// What was asked and answered: `pay Bob 4`, or `pays Bob 4` after a name.
+    /// Describes the operation and its result. `pay` is the verb for a transfer: `pay` or `pays`.
     pub fn words(&self, pay: &str) -> String {
         let words = match (self.operation, self.answered) {
             (Some(Operation::Transfer { to, amount }), _) => format!("{pay} {to} {amount}"),
@@ -51,7 +51,7 @@ impl Found {
     }
 }
 
-/// The operations in a window and near it: for each client, in the order of their numbers.
+/// Returns the operations in and near a window: one list per client, sorted by sequence number.
 pub fn find(simulation: &Simulation, window: &Window) -> Vec<Vec<Found>> {
     let clients = simulation.world().clients().count();
     let mut search = Search { found: vec![Vec::new(); clients], commits: Vec::new() };
@@ -66,7 +66,7 @@ pub fn find(simulation: &Simulation, window: &Window) -> Vec<Vec<Found>> {
         }
         search.hear(event);
     }
-    // What clients still wait for, however long ago they asked.
+    // Add pending requests, which may be older than the scanned events.
     let waiting = simulation.world().clients().flat_map(|client| client.requests());
     for state in waiting.filter(|it| it.status == Status::Pending && it.submitted_at <= window.to) {
         search.asked(state.request.id, state.request.operation, state.submitted_at);
@@ -77,12 +77,12 @@ pub fn find(simulation: &Simulation, window: &Window) -> Vec<Vec<Found>> {
 
 struct Search {
     found: Vec<Vec<Found>>,
-    /// When each height was first known to be committed.
+    /// The time at which each index was first applied.
     commits: Vec<(Index, Time)>,
 }
 
 impl Search {
-    /// A client's operations, and where one of them is or belongs.
+    /// Returns the client's operations, and the result of a binary search for `id` among them.
     fn place(&mut self, id: RequestId) -> (&mut Vec<Found>, Result<usize, usize>) {
         let own = &mut self.found[usize::from(id.client.number() - 1)];
         let place = own.binary_search_by_key(&id.seq, |one| one.id.seq);
@@ -117,8 +117,8 @@ impl Search {
         }
     }
 
-    /// The first server that applies a block shows that it is committed. Later ones, and those
-    /// that come back, only say so again.
+    /// Records a commit the first time any server applies the block. Other servers and restarts
+    /// apply it again later, which is ignored.
     fn applied(&mut self, block: &Block, at: Time) {
         let height = block.height();
         if self.commits.last().is_some_and(|(known, _)| *known >= height) {
@@ -128,16 +128,15 @@ impl Search {
         for transaction in &block.body().transactions {
             let (own, place) = self.place(transaction.id);
             let one = place.ok().map(|place| &mut own[place]);
-            // What was answered before took effect before: this is an old block.
+            // If the operation is already answered, this is an old block being applied again.
             if let Some(one) = one.filter(|one| one.answered.is_none()) {
                 one.effect = one.effect.or(Some(at));
             }
         }
     }
 
-    /// A balance check takes effect at a moment at which the height that it was answered from was
-    /// the latest: anywhere between, so in the middle of what is possible. An answer that is too
-    /// old has none.
+    /// Assigns each read a linearization point: the middle of the interval in which it was pending
+    /// and the index that it saw was the latest. A stale read has no such interval and gets none.
     fn place_reads(&mut self) {
         let Self { found, commits } = self;
         for one in found.iter_mut().flatten() {

@@ -1,8 +1,8 @@
-//! History: what clients asked and were answered, and whether that is the history of one bank.
+//! The History view: the clients' operations over time, and whether they are linearizable.
 //!
-//! A row of bars for each client. A bar lasts from the question to the answer, and in it stands the
-//! moment at which it took effect: when its block was committed or, for a balance, a moment at which
-//! that was the balance. Linearizable means that there is such a moment in each.
+//! Each operation is a bar from request to response, with a marker at its linearization point. For
+//! a payment that is the commit of its block; for a read, a moment at which the returned balance
+//! was current. The history is linearizable if every bar contains such a point.
 
 mod draw;
 pub mod found;
@@ -36,9 +36,9 @@ pub struct History {
 #[derive(Debug)]
 pub enum Verdict {
     Untested,
-    /// So many answers fit one order.
+    /// All responses so far fit one sequential order. Holds their number.
     Linearizable(u64),
-    /// This answer fits none.
+    /// The first response that fits no sequential order.
     Broken {
         what: String,
         event: u64,
@@ -48,7 +48,7 @@ pub enum Verdict {
 
 pub struct Client {
     pub name: String,
-    /// How many rows its operations need where they overlap.
+    /// Number of rows needed to draw its concurrent operations without overlap.
     pub rows: usize,
     pub operations: Vec<Operation>,
 }
@@ -58,7 +58,7 @@ pub struct Operation {
     pub found: Found,
     pub row: usize,
     pub asked: Time,
-    /// When it was answered, or the end of the run.
+    /// Time of the response, or the end of the run if there is none.
     pub ends: Time,
     pub kind: Kind,
 }
@@ -68,9 +68,10 @@ pub enum Kind {
     Paid,
     Read,
     Unanswered,
-    /// Its answer is the first that fits no order.
+    /// The first response that violates linearizability.
     Wrong,
-    /// It was answered before, from a later block than the wrong one.
+    /// Evidence of the violation: it completed before the wrong operation began, yet saw a later
+    /// block.
     Witness,
 }
 
@@ -105,7 +106,7 @@ pub fn history(branches: &Branches, watch: &Watch) -> History {
     }
 }
 
-/// The operations of one client that can be seen, each in the first row that is free when it is asked.
+/// Lays out one client's visible operations, each in the first row that is free when it starts.
 fn operations(
     own: &[Found],
     window: &Window,
@@ -141,8 +142,8 @@ fn verdict(simulation: &Simulation) -> Verdict {
     }
 }
 
-/// The operation that makes another impossible: it was answered, from a later height, before that
-/// one was asked.
+/// Finds an operation that proves `wrong` stale: one that was answered from a higher index before
+/// `wrong` was submitted.
 fn witness(found: &[Vec<Found>], wrong: RequestId) -> Option<RequestId> {
     let all = || found.iter().flatten();
     let wrong = all().find(|one| one.id == wrong)?;

@@ -1,5 +1,5 @@
-//! Ledger on the page: the key, the heights, and the picture. It is one stop for the Tab key; the
-//! arrow keys select blocks.
+//! Renders the Ledger view: legend, paging buttons and the grid of logs. The grid is a single tab
+//! stop, and the arrow keys select blocks.
 
 use super::{Ledger, Line};
 use crate::base::Index;

@@ -1,7 +1,8 @@
-//! Ledger: all servers' logs, one below the other, aligned by height, as SVG.
+//! The Ledger view: every server's Raft log as a row of blocks, aligned by index and drawn as SVG.
 //!
-//! Blocks keep their size whatever the pane's is: less room means fewer blocks. What belongs to a
-//! height stays as it is while new blocks come, so that the browser has little to do.
+//! Blocks have a fixed size, so a smaller pane shows fewer of them. A cell's markup does not change
+//! when new blocks arrive, which keeps DOM updates small. `height` means log index in released
+//! names.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -25,48 +26,48 @@ use crate::view::{ClusterView, ServerView, Slot, Status};
 #[derive(Debug, PartialEq)]
 pub struct Ledger {
     pub heights: Heights,
-    /// The servers, each with the last height of its log.
+    /// Each server with its last log index.
     pub logs: Vec<(ServerId, u64)>,
-    /// A place among them, and a height.
+    /// The selected block, as a position in `logs` and a log index.
     pub selected: Option<(usize, u64)>,
-    /// The heights with the selected column, then a line for each server.
+    /// The header with the indexes, then one line per server.
     pub lines: Vec<Line>,
     pub high: u64,
 }
 
 #[derive(Debug, PartialEq)]
 pub struct Line {
-    /// What does not move with the blocks.
+    /// SVG that does not scroll with the blocks.
     pub fixed: String,
-    /// What brings the cells into the pane.
+    /// The SVG transform that scrolls the cells into view.
     pub shift: String,
-    /// For each height what stands there.
+    /// The log index and SVG of each cell.
     pub cells: Vec<(u64, String)>,
-    /// What lies on top of the cells: the leader's matchIndex and nextIndex for this log.
+    /// SVG drawn over the cells: the leader's matchIndex and nextIndex for this server.
     pub pointers: String,
-    /// True if the spotlight is on other servers.
+    /// Whether a lesson's spotlight is on other servers.
     pub is_dimmed: bool,
 }
 
-/// How narrow a pane is that has no room for words beside the servers.
+/// Pane width in pixels below which the status text beside each server is omitted.
 const NARROW: u32 = 560;
 
-/// The room that `matchIndex 123, nextIndex 124` needs.
+/// Width in pixels of the text `matchIndex 123, nextIndex 124`.
 const PROGRESS_WIDTH: u64 = 190;
 
 struct Layout {
     left: u64,
-    /// From one block to the next.
+    /// Horizontal distance between the left edges of neighbouring blocks.
     step: u64,
     /// A block's width and height.
     block: (u64, u64),
     top: u64,
-    /// From one row to the next.
+    /// Vertical distance between rows.
     row: u64,
     has_words: bool,
 }
 
-/// The lowest rows that have room for leaders in full size.
+/// Minimum row height for drawing the leader's hexagon at full size.
 const HIGH: u64 = 40;
 
 const ROOMY: Layout =
@@ -80,7 +81,7 @@ const PHONE: Layout =
 
 impl Layout {
     fn of((width, height): (u32, u32), rows: usize) -> &'static Self {
-        // The last row may lack what is empty below its words.
+        // The last row's bottom padding may be cut off.
         let has_room = |of: &&Self| u64::from(height) + 12 >= of.top + of.row * rows as u64;
         match width < NARROW {
             true => &PHONE,
@@ -88,9 +89,9 @@ impl Layout {
         }
     }
 
-    /// How many blocks of a log fit into a pane.
+    /// Returns how many blocks fit into a pane of this width.
     fn columns(&self, width: u32) -> u64 {
-        // The place after the newest block tells what is sent next.
+        // Leave space after the newest block for the nextIndex arrow.
         let next = self.step * 3 / 4;
         (u64::from(width) + 4).saturating_sub(self.left + next).max(self.step) / self.step
     }
@@ -108,7 +109,7 @@ pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection
     Ledger::paint(&Painter::new(&view, pane, selection, checked))
 }
 
-/// The index at which the receiver of an AppendEntries compares its log with the leader's.
+/// Returns the prevLogIndex of a message, if it is an AppendEntries.
 fn prev_log_index(simulation: &Simulation, message: MessageId) -> Option<u64> {
     let in_flight = simulation.world().flight(message).map(|flight| &flight.packet);
     let mut passages = simulation.trace().iter().rev().filter_map(|event| event.what.passage());
@@ -124,9 +125,9 @@ struct Painter<'a> {
     width: u64,
     heights: Heights,
     selected: Option<(usize, u64)>,
-    /// The highlighted index: that of the selected block, or the one that the selected message checks.
+    /// The highlighted index: the selected block's, or the selected message's prevLogIndex.
     column: Option<u64>,
-    /// True if the view is of a parsed log, in which an entry that is not listed may exist.
+    /// Whether the view comes from parsed log files, where an unlisted entry may still exist.
     is_partial: bool,
 }
 
@@ -158,13 +159,13 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Where a block is drawn: it stays there while newer blocks come. The browser's coordinates are
-    /// not exact enough for the length of any chain.
+    /// Returns a block's x within the scrolled group, which stays the same as new blocks arrive.
+    /// The origin moves every 1,000 blocks, because browsers lose precision at large coordinates.
     fn x(&self, height: u64) -> u64 {
         (height - self.heights.first / 1000 * 1000) * self.layout.step
     }
 
-    /// Where it lies in the pane.
+    /// Returns a block's x within the pane.
     fn x_in(&self, height: u64) -> u64 {
         self.layout.left + (height - self.heights.first) * self.layout.step
     }
@@ -189,7 +190,7 @@ impl<'a> Painter<'a> {
                 "<rect class=\"column\" x=\"{x}\" width=\"{width}\" height=\"{high}\" rx=\"6\"/>"
             )
         });
-        // The place after the newest block has a number too: nextIndex may point there.
+        // Also number the slot after the newest block, where nextIndex may point.
         let cells = self.heights.iter().chain([self.heights.last + 1]).map(|height| {
             let x = self.x(height) + width / 2;
             (height, index_text(height, x as f64, y as f64, 12.0, selected == Some(height)))
@@ -245,7 +246,7 @@ impl<'a> Painter<'a> {
         svg + "</g>"
     }
 
-    /// Below the blocks: up to where they are committed.
+    /// Draws the line under a log that extends to its commit index.
     fn committed(&self, server: &ServerView, below: u64) -> String {
         let Layout { left, row, block: (width, height), .. } = self.layout;
         let committed = server.commit.unwrap_or_default().0.min(self.heights.last);
@@ -256,14 +257,14 @@ impl<'a> Painter<'a> {
         format!("<path class=\"upto\" d=\"M{left} {y}H{right}\"/>")
     }
 
-    /// The leader's matchIndex and nextIndex for a server.
+    /// Returns the leader's matchIndex and nextIndex for a server.
     fn progress(&self, server: &ServerView) -> Option<(u64, u64)> {
         let (matched, next) = self.view.leader()?.progress.get(&server.id)?;
         Some((matched.0, next.0))
     }
 
-    /// A dot at the end of the block at matchIndex, an arrow in the place of nextIndex, and both in words
-    /// where there is room.
+    /// Draws a dot after the block at matchIndex, an arrow at nextIndex, and both values as text if
+    /// there is space.
     fn pointers(&self, server: &ServerView, top: u64) -> String {
         let Some((matched, next)) = self.progress(server) else { return String::new() };
         let (Layout { step, block: (width, height), .. }, heights) = (self.layout, self.heights);
@@ -274,7 +275,7 @@ impl<'a> Painter<'a> {
             svg += &format!("<circle class=\"matched\" cx=\"{x}\" cy=\"{y}\" r=\"4.5\"/>");
         }
         if in_sight.contains(&next) {
-            // In a block it stands beside the term.
+            // Inside a block, the arrow goes beside the term.
             let is_taken = server.log.last >= Some(Index(next)) && next <= heights.last;
             let x = self.x_in(next) + if is_taken { width - 18 } else { width / 2 - 10 };
             svg += &format!("<path class=\"pointer\" d=\"M{x} {y}h12m-4.5-4.5 4.5 4.5-4.5 4.5\"/>");
@@ -286,12 +287,12 @@ impl<'a> Painter<'a> {
         svg
     }
 
-    /// What a log has at a height, if it has anything there. A block of the leader's that is another
-    /// one has the sign for that.
+    /// Draws a server's entry at an index, if it has one. A ≠ marks a conflict with the leader's
+    /// log.
     fn cell(&self, (place, y): (usize, u64), server: &ServerView, at: u64) -> Option<String> {
         let (view, index) = (self.view, Index(at));
         let entry = server.log.entry(index);
-        // A disk does not say what its server would know.
+        // A stopped server has no commit index, so fall back on the cluster's.
         let is_committed =
             |entry| server.commit.map_or(view.is_committed(index, entry), |it| index <= it);
         let (class, is, shown) = match server.log.slot(index) {
@@ -357,7 +358,7 @@ fn named((matched, next): (u64, u64)) -> String {
     format!("matchIndex {matched}, nextIndex {next}")
 }
 
-/// What a server does, in two or three words.
+/// Describes a server's state in two or three words.
 pub fn role(world: &World, id: ServerId) -> String {
     let view = world.view();
     view.server(id).map(|server| activity(&view, server)).unwrap_or_default()
@@ -380,7 +381,7 @@ fn activity(view: &ClusterView, server: &ServerView) -> String {
     words.to_owned()
 }
 
-/// A diamond for each payment. More than have room are one, and their number.
+/// Draws a diamond per payment, or one diamond and the count if there are more than `room`.
 pub fn gems(svg: &mut String, x: u64, y: u64, count: usize, room: usize) {
     let shown = if count > room { 1 } else { count as u64 };
     let gems = (0..shown).map(|place| format!("M{} {}l4 4-4 4-4-4z", x + place * 10, y - 4));
@@ -391,12 +392,13 @@ pub fn gems(svg: &mut String, x: u64, y: u64, count: usize, room: usize) {
 }
 
 impl Ledger {
-    /// The logs of any cluster.
+    /// Draws the logs of any cluster view.
     pub fn draw(view: &ClusterView, pane: BlocksPane, selection: Option<Selection>) -> Self {
         Self::paint(&Painter::new(view, pane, selection, None))
     }
 
-    /// The newest entries of a parsed log's cluster, with those that it does not list as unknown.
+    /// Draws the newest entries of a cluster parsed from log files. Unlisted entries appear as
+    /// unknown.
     pub fn draw_partial(view: &ClusterView, size: (u32, u32)) -> Self {
         let pane = BlocksPane { size, ..BlocksPane::default() };
         let mut painter = Painter { is_partial: true, ..Painter::new(view, pane, None, None) };
@@ -417,7 +419,7 @@ impl Ledger {
         Self { lines, logs, heights, selected, high }
     }
 
-    /// Dims the logs outside the spotlight, unless that is on clients alone.
+    /// Dims the logs outside a lesson's spotlight, unless the spotlight is on clients only.
     pub fn with_spotlight(mut self, emphasis: &Emphasis) -> Self {
         let is_on_server = emphasis.lit.iter().any(|it| matches!(it, Endpoint::Server(_)));
         for (line, (id, _)) in self.lines.iter_mut().skip(1).zip(&self.logs) {
@@ -426,7 +428,7 @@ impl Ledger {
         self
     }
 
-    /// The block that a key leads to from the selected one.
+    /// Returns the block to select after an arrow key, Home or End.
     pub fn after_key(&self, key: &str) -> Option<Selection> {
         let newest = self.heights.newest;
         let (row, height) = self.selected.unwrap_or((0, newest + 1));

@@ -1,4 +1,4 @@
-//! The logs side by side, in short runs.
+//! Tests of the Ledger view model: labels, layout and keyboard navigation.
 
 use super::{BlocksPane, Layout, Ledger, ledger};
 use crate::base::{Index, ServerId};
@@ -10,7 +10,8 @@ fn of(bank: &Bank, selection: Option<Selection>) -> Ledger {
     ledger(bank, BlocksPane::default(), selection)
 }
 
-/// What stands beside and below each log, then what is said of its last blocks.
+/// Compares each log's status text, and the accessible names of its last three blocks, with a
+/// snapshot.
 fn check(bank: &Bank, expected: Expect) {
     let mut told = String::new();
     for line in &of(bank, None).lines[1..] {

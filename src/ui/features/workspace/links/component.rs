@@ -1,4 +1,4 @@
-//! The matrix of links, and the messages on their way.
+//! Renders the Links view: the matrix of links and the list of messages in flight.
 
 use super::{Cell, Flying, Links, Matrix};
 use crate::channel::DropReason;
@@ -17,7 +17,7 @@ pub fn links_view(links: &Links, matrix: Html, send: &Callback<Command>) -> Html
     html! { <div class="links">{ matrix }{ messages(links, send) }</div> }
 }
 
-/// A press selects a link; on the link that is selected, it cuts or mends it.
+/// Renders the matrix. A click selects a link, and a second click cuts or restores it.
 pub fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
     let onclick = on((links.clone(), send.clone()), move |(links, send), event: MouseEvent| {
         let Some((row, column)) = place(&event) else { return };
@@ -38,7 +38,7 @@ pub fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
             browser::focus(&format!("link-{row}-{column}"));
         }
     });
-    // One of the links is a stop for the Tab key; the arrow keys go on from there.
+    // Only one cell is a tab stop. The arrow keys reach the others.
     let cells = links.rows.iter().flatten();
     let selected = cells.enumerate().find(|(_, it)| it.as_ref().is_some_and(|it| it.is_selected));
     let stop = selected.map_or(1, |(place, _)| place);

@@ -1,4 +1,4 @@
-//! Who reaches whom, in a matrix of links from the rows to the columns, and what is on its way.
+//! The Links view: a sender-by-receiver matrix of network links, and the messages in flight.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -17,7 +17,7 @@ use crate::ui::text::link::{loss, ms};
 use crate::why::took;
 use std::rc::Rc;
 
-/// How many ends there may be at most for the clients to be among them.
+/// Maximum size of the matrix with clients included. Larger clusters show servers only.
 const ENDS_MAX: usize = 9;
 
 const LISTED: usize = 8;
@@ -25,31 +25,31 @@ const LISTED: usize = 8;
 pub struct Links {
     pub matrix: Rc<Matrix>,
     pub messages: Vec<Flying>,
-    /// How many messages are on their way beside those.
+    /// Number of messages in flight that are not listed.
     pub more: usize,
-    /// By how much a press holds a message back.
+    /// Delay that the Delay button adds to a message.
     pub hold_back: Span,
-    /// The term whose tint the messages have.
+    /// The term whose colour the messages are drawn in.
     pub term: u64,
 }
 
 #[derive(Debug, PartialEq)]
 pub struct Matrix {
-    /// Who sends and receives, in the order of rows and columns.
+    /// The endpoints, in the order of the rows (senders) and columns (receivers).
     pub ends: Vec<Endpoint>,
-    /// A cell for each two ends that have a link.
+    /// The cells, with `None` where two endpoints have no link.
     pub rows: Vec<Vec<Option<Cell>>>,
 }
 
 #[derive(Debug, PartialEq)]
 pub struct Cell {
-    /// Why no message passes, if that is so.
+    /// The reason why the link drops all messages, if it does.
     pub cut: Option<DropReason>,
-    /// `10–30`, in milliseconds.
+    /// Delay range in milliseconds, such as `10–30`.
     pub delay: String,
-    /// In percent, if it loses anything.
+    /// Loss rate in percent, unless it is zero.
     pub loss: Option<String>,
-    /// True if its delay or its loss is not the network's.
+    /// Whether the link overrides the network's default settings.
     pub is_own: bool,
     pub is_selected: bool,
 }
@@ -57,11 +57,11 @@ pub struct Cell {
 pub struct Flying {
     pub id: MessageId,
     pub sign: Sign,
-    /// `S1 to S2`.
+    /// Sender and receiver, such as `S1 to S2`.
     pub way: String,
-    /// `block 8`.
+    /// The message's content, such as `block 8`.
     pub name: String,
-    /// `arrives in 9 ms`.
+    /// Expected arrival, such as `arrives in 9 ms`.
     pub arrives: String,
     pub is_selected: bool,
 }
@@ -72,7 +72,7 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
         Some(Selection::Link(one, other)) => (one, other) == (flight.from, flight.to),
         _ => false,
     };
-    // What is selected comes first, and heartbeats last.
+    // List selected messages first and heartbeats last.
     let order = |(id, flight): (MessageId, &Flight)| {
         (!is_selected(id, flight), sign(world, flight) == Sign::Heartbeat, id)
     };
@@ -90,7 +90,7 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
     }
 }
 
-/// Clients have no links among each other, and are left out where there are many servers.
+/// Builds the matrix. Clients have no links to each other, and are omitted in large clusters.
 fn matrix(world: &World, selection: Option<Selection>) -> Matrix {
     let mut ends: Vec<Endpoint> = world.nodes().map(|(id, _)| Endpoint::Server(id)).collect();
     let clients = client_ids(world);
@@ -125,7 +125,7 @@ fn flying(world: &World, id: MessageId, flight: &Flight, is_selected: bool) -> O
         sign,
         way: format!("{from} to {to}"),
         name: match flight.packet.kind() {
-            // It is no news that the follower has the block.
+            // This reply acknowledges a heartbeat, not a new block.
             PacketKind::AppendReply if sign == Sign::Heartbeat => "answer".to_owned(),
             _ => messages::name(&flight.packet),
         },
@@ -138,7 +138,7 @@ fn flying(world: &World, id: MessageId, flight: &Flight, is_selected: bool) -> O
 }
 
 impl Cell {
-    /// What is said of it after its ends: `10–30 ms, 5% lost`.
+    /// Describes the link's state, such as `10–30 ms, 5% lost`.
     pub fn says(&self) -> String {
         match self.cut {
             Some(DropReason::Partition) => "in different groups".to_owned(),
@@ -156,7 +156,7 @@ impl Matrix {
         self.rows.get(row)?.get(column)?.as_ref()
     }
 
-    /// The next link in the direction of an arrow key.
+    /// Returns the next cell that has a link, in the direction of an arrow key.
     pub fn next(&self, (mut row, mut column): (usize, usize), key: &str) -> Option<(usize, usize)> {
         loop {
             match key {

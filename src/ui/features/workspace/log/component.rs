@@ -1,4 +1,4 @@
-//! The log: a field to find something, and the lines.
+//! Renders the Log view: a search field, a download menu and the list of events.
 
 use super::{Before, Line, Log};
 use crate::base::ServerId;
@@ -17,7 +17,7 @@ pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
     let ask = |edit| Command::Dock(Ask::Query(edit));
     let oninput = send.reform(move |event: InputEvent| ask(QueryEdit::Text(value_of(&event))));
     let (everything, older) = (ask(QueryEdit::ToggleEverything), ask(QueryEdit::AddPage));
-    // One listener for all lines: they come and go.
+    // Use one listener for the whole list, because lines are added and removed constantly.
     let onclick = on(send.clone(), move |send, event: MouseEvent| {
         let event = browser::hit_value(&event, "button");
         if let Some(event) = event.and_then(|event| event.parse().ok()) {
@@ -56,7 +56,7 @@ fn before(log: &Log, older: Callback<MouseEvent>) -> Html {
     html! { <li class="before">{ says }</li> }
 }
 
-/// The lines. The newest is a stop for the Tab key; the arrow keys go on from there.
+/// Renders the lines. Only the newest is a tab stop, and the arrow keys reach the others.
 pub fn lines(log: &Log) -> Html {
     let newest = log.lines.last().map(|line| line.event);
     let line = |line: &Line| {
@@ -90,7 +90,7 @@ fn go(event: KeyboardEvent) {
     }
 }
 
-/// What can be saved: what passed through the channel, and each server's log and disk.
+/// Renders the download menu: the channel's log, and each server's log and persisted state.
 fn downloads(servers: &[ServerId], send: &Callback<Command>) -> Html {
     let save = |what: Download, words: &'static str, name: String| {
         let onclick = press(send, Command::Download(what));

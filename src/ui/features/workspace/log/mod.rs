@@ -1,4 +1,4 @@
-//! The log: what happened, a line an event, found by its words.
+//! The Log view: a searchable list of the run's events, one line each.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -21,41 +21,41 @@ use crate::ui::text::word_search::Wanted;
 use crate::why;
 use words::told;
 
-/// How many lines a page has, and how many events are searched for them at most.
+/// Lines per page, and the maximum number of events scanned to fill a page.
 const PAGE: usize = 80;
 const SEARCHED: usize = 5_000;
 
 #[derive(Debug, Default, PartialEq)]
 pub struct Log {
-    /// The oldest comes first.
+    /// Matching events, oldest first.
     pub lines: Vec<Line>,
     pub before: Before,
     pub query: Query,
     pub servers: Vec<ServerId>,
 }
 
-/// What there is before the first line.
+/// Availability of events older than the first line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Before {
     #[default]
     Nothing,
-    /// Perhaps more lines.
+    /// Another page may hold more lines.
     Older,
-    /// Events that are no longer in memory.
+    /// Older events are no longer in memory.
     Forgotten,
 }
 
 #[derive(Debug, PartialEq)]
 pub struct Line {
     pub event: u64,
-    /// Its time in seconds: `2.310`.
+    /// Time in seconds, such as `2.310`.
     pub time: String,
     pub who: String,
     pub what: String,
-    /// True for what leaves something open: votes and cuts.
+    /// Whether the line is highlighted as an election or network change.
     pub is_open: bool,
     pub is_selected: bool,
-    /// True if somebody went to its moment.
+    /// Whether the user jumped to this event.
     pub is_here: bool,
 }
 
@@ -101,7 +101,7 @@ pub fn log(simulation: &Simulation, watch: &Watch) -> Log {
     log
 }
 
-/// True if an event tells of what is selected, which may be the block with this hash.
+/// Whether an event involves the selection. `selected` is the selected block's hash, if any.
 fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool {
     let what = &event.what;
     let block = match what {
@@ -124,7 +124,7 @@ fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool
     }
 }
 
-/// True if somebody does, sends or gets this.
+/// Whether an endpoint is the event's actor, sender or receiver.
 fn concerns(what: &EventKind, end: Endpoint) -> bool {
     match what {
         EventKind::Client(client, _) => Endpoint::Client(*client) == end,
@@ -137,11 +137,11 @@ fn concerns(what: &EventKind, end: Endpoint) -> bool {
 
 fn matters(trace: &Trace, event: &Event) -> bool {
     match &event.what {
-        // The client tells of it.
+        // A submission is already listed as the client's event.
         EventKind::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
         EventKind::Tampered(_) | EventKind::Crashed { .. } | EventKind::Stopped(..) => true,
         EventKind::Server(_, Fact::Appended(_)) => is_from_leader(trace, event),
-        // Who asks for votes has its own.
+        // A candidate's vote for itself is implied.
         EventKind::Server(id, Fact::Voted(_, candidate)) => id != candidate,
         EventKind::Server(_, Fact::Committed(_)) => !is_from_leader(trace, event),
         EventKind::Server(_, fact) => !matches!(
@@ -161,7 +161,7 @@ fn matters(trace: &Trace, event: &Event) -> bool {
     }
 }
 
-/// True if a server did it because of what the leader sent.
+/// Whether an event was caused by an AppendEntries.
 fn is_from_leader(trace: &Trace, event: &Event) -> bool {
     let cause = event.cause.and_then(|cause| trace.get(cause));
     let way = cause.and_then(|cause| cause.what.passage());

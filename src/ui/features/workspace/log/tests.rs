@@ -5,7 +5,7 @@ use crate::ui::model::queries::leader_id;
 use crate::ui::model::selection::{Selection, Watch};
 use expect_test::expect;
 
-/// Three servers that have elected a leader, been cut in two and paid something.
+/// Returns a three-server run with an election, a payment, a crash, a restart and a partition.
 fn begin() -> Bank {
     let mut bank = bank();
     for (ms, action) in [

@@ -1,6 +1,7 @@
-//! An event in words: who, and what happened.
+//! Describes trace events for the Log view.
 //!
-//! The trace has a text of its own, of which digests are made; this one is for people.
+//! An event's own `Display` text is hashed into digests and cannot change, so the page words events
+//! here.
 
 use crate::bank::{Operation, Refusal, Reply, Request, Verdict};
 use crate::base::Term;
@@ -13,7 +14,7 @@ use crate::ui::text::time::exact;
 use crate::ui::text::words::{count, list, thousands};
 use std::fmt::Display;
 
-/// Who did something, and what: `S1`, `leads term 1`.
+/// Returns an event's actor and description, such as `S1` and `leads term 1`.
 pub fn told(event: &Event) -> (String, String) {
     let (who, what): (&dyn Display, String) = match &event.what {
         EventKind::Acted(action) if event.cause.is_some() => (&"By itself", deed(action)),
@@ -168,7 +169,7 @@ fn of_client(told: &client::Event) -> String {
     }
 }
 
-/// What a client is told; `who` had too little, if that is why.
+/// Describes the reply to request `seq`. `payer` names the account if funds were insufficient.
 fn answer(seq: u64, verdict: &Verdict, who: &str) -> String {
     match verdict {
         Verdict::Committed { height } => format!("#{seq} is committed in block {height}"),

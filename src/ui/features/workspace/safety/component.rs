@@ -1,4 +1,4 @@
-//! The promises in three columns.
+//! Renders the Safety view: a summary line, and the invariants in three columns.
 
 use super::{Promise, Safety};
 use crate::ui::model::command::Command;

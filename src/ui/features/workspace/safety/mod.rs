@@ -1,4 +1,4 @@
-//! The promises, and whether they hold: only what was put to the test counts.
+//! The Safety view: each invariant, and whether it holds, is violated or is still untested.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -7,7 +7,7 @@ use crate::check::Property;
 use crate::sim::Simulation;
 use crate::ui::model::selection::Selection;
 
-/// The promises by what they are about.
+/// The invariants, grouped by topic.
 const GROUPS: [(&str, &[Property]); 3] = [
     (
         "Elections and logs",
@@ -55,7 +55,7 @@ pub struct Safety {
 pub struct Promise {
     pub property: Property,
     pub checked: u64,
-    /// `holds`, `untested` or `broken`.
+    /// CSS class of the result: `holds`, `untested` or `broken` (violated).
     pub state: &'static str,
     pub is_selected: bool,
 }

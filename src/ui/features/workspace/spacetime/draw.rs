@@ -1,4 +1,4 @@
-//! What the diagram looks like.
+//! Draws the space-time diagram: lanes, leader bars, messages and annotations.
 
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, Spell};
 use crate::ui::features::workspace::axis::Axis;
@@ -10,15 +10,15 @@ use crate::ui::features::workspace::axis::style::{Ink, Style};
 use crate::ui::features::workspace::faults::FaultKind;
 use crate::ui::text::time::exact;
 
-/// Half of the room that each row has, before all are stretched or pressed to fit.
+/// Half the height in pixels of each kind of row, before scaling to fit the pane.
 const SERVER: f64 = 20.0;
 const CLIENT: f64 = 16.0;
 const FAULT: f64 = 6.0;
 
-/// A cross where a server goes down.
+/// SVG path of the cross that marks a crash.
 const CRASH: &str = "m-5-5 10 10m0-10-10 10";
 
-/// The room above and below the lanes.
+/// Margins in pixels above and below the lanes.
 const TOP: f64 = 24.0;
 const BOTTOM: f64 = 8.0;
 
@@ -27,10 +27,10 @@ struct Rows {
     lanes: Vec<f64>,
     cut: Option<f64>,
     slow: Option<f64>,
-    /// How much they are stretched.
+    /// Vertical scale factor of the rows.
     factor: f64,
     now: f64,
-    /// What is selected proves a broken promise.
+    /// Whether the selected messages are evidence of a violation.
     accuses: bool,
     bottom: f64,
 }
@@ -80,7 +80,7 @@ impl Picture for Diagram {
             }
         }
         let messages = self.drawn();
-        // What belongs to the selection stands out, or else all but heartbeats.
+        // Emphasize the selected messages, or all but heartbeats if none is selected.
         let is_loud: fn(&Message) -> bool = match messages.iter().any(|it| it.is_selected) {
             true => |it| it.is_selected,
             false => |it| it.kind != Kind::Heartbeat,
@@ -109,7 +109,7 @@ impl Picture for Diagram {
             let words = Words::new((left + right) / 2.0, rows.bottom - 2.0, words, Ink::SOFT);
             drawing.write_if_free(words.aligned(Align::Middle), (left, right));
         }
-        // A broken promise that is told of has a line of its own.
+        // A selected violation has its own vertical line, which replaces the playhead.
         if !self.marks.iter().any(|it| it.kind == MarkKind::BrokenPromise && it.is_selected) {
             drawing.add_head(&plot, &self.axis);
         }
@@ -119,7 +119,7 @@ impl Picture for Diagram {
 }
 
 impl Diagram {
-    /// Rows fill the height, as long as they can be told apart.
+    /// Lays out the rows to fill `height`, within limits that keep them legible.
     fn rows(&self, height: f64) -> Rows {
         let shows = |kind: FaultKind| self.faults.kinds().any(|it| it == kind);
         let (has_cut, is_slow) = (shows(FaultKind::Cut), shows(FaultKind::Slow));
@@ -147,7 +147,7 @@ impl Diagram {
         rows
     }
 
-    /// The stretches in which servers led, with the height and the thickness of their bars.
+    /// Returns each leader period with the y coordinate and thickness of its bar.
     fn reigns<'a>(&'a self, rows: &'a Rows) -> impl Iterator<Item = ((f64, f64), &'a Spell)> + 'a {
         let height = (18.0 * rows.factor).clamp(13.0, 24.0);
         let lanes = self.lanes.iter().zip(&rows.lanes);
@@ -196,7 +196,7 @@ fn draw_spell(drawing: &mut Drawing, plot: &Plot, spell: &Spell, y: f64) {
             }
             label(drawing, "down");
         }
-        // It is drawn over the messages.
+        // Leader bars are drawn later, on top of the messages.
         Role::Leader => {}
     }
 }
@@ -210,7 +210,7 @@ impl Rows {
         let start = (plot.x(it.sent), self.lane(it.from));
         let whole = (plot.x(it.ends), self.lane(it.to));
         let end = if it.is_lost { self.lost_at(start, whole) } else { whole };
-        // Nobody knows how far a message will come that is still on its way.
+        // Draw a message in flight only up to the current time, because it may still be lost.
         let edges = (plot.left, plot.right.min(self.now));
         let Some((from, to)) = clipped(start, end, edges) else { return };
         let term = Ink::of_term(it.term);
@@ -241,13 +241,13 @@ impl Rows {
         }
     }
 
-    /// Where a message was lost: at the cut, or short of its receiver.
+    /// Returns where a lost message's line ends: at the partition row, or short of the receiver.
     fn lost_at(&self, from: (f64, f64), to: (f64, f64)) -> (f64, f64) {
         let crosses = |y: &f64| (from.1 < *y) == (*y < to.1);
         let height = to.1 - from.1;
         let y = self.cut.filter(crosses).unwrap_or(from.1 + 0.7 * height);
         let part = (y - from.1) / if height == 0.0 { 1.0 } else { height };
-        // The channel drops many at once. They are drawn as if they had been on their way.
+        // Many messages are dropped as they are sent. Slant their lines as if they had travelled.
         let wide = (to.0 - from.0).max(height.abs() * 0.15);
         (from.0 + wide * part, y)
     }
@@ -272,7 +272,7 @@ impl Rows {
         }
         let Some((from, to)) = plot.stretch(mark.from, mark.to) else { return };
         let ink = if mark.is_selected { Ink::ACCENT } else { Ink::MONEY };
-        // The dashes of several requests fall on the same places.
+        // Snap to the dash period, so that the dashes of overlapping requests coincide.
         let start = (from / 7.0).ceil() * 7.0;
         drawing.path(Style::line(ink, 3.0).dashed("3 4")).line((start, y), (to.max(start), y));
         if mark.from >= plot.window.from {
@@ -284,7 +284,7 @@ impl Rows {
     }
 }
 
-/// The part of a line between two edges.
+/// Clips a line to the x range from `left` to `right`.
 fn clipped(
     from: (f64, f64),
     to: (f64, f64),

@@ -1,8 +1,8 @@
-//! Space-time: servers and clients as lanes, messages as slanted lines between them.
+//! The Space-time view: a Lamport diagram with a lane per server and client, and messages as
+//! slanted lines between the lanes.
 //!
-//! A [`Diagram`] holds plain data: lanes, messages, marks. It knows nothing of the simulation, so
-//! that it can show the log of any Raft. Only what the axis shows is looked for and drawn, however
-//! much the diagram holds.
+//! A [`Diagram`] is plain data that does not depend on the simulation, so the log viewer can use it
+//! too. Only the visible time range is searched and drawn, however much the diagram holds.
 
 mod draw;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -21,29 +21,31 @@ use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::faults::Faults;
 use std::rc::Rc;
 
-/// The most messages that are drawn at once. Beyond, heartbeats are left out, then all.
+/// Maximum number of messages drawn. Above it, heartbeats are omitted first, then all unselected
+/// ones.
 const MESSAGES_MAX: usize = 3_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Diagram {
     pub axis: Axis,
-    /// From above: servers, then clients.
+    /// Lanes from top to bottom: servers, then clients.
     pub lanes: Vec<Lane>,
-    /// In the order in which they were sent.
+    /// Messages, sorted by the time they were sent.
     pub messages: Vec<Message>,
-    /// The longest time that any of them took.
+    /// The longest latency among the messages.
     pub longest: Span,
     pub marks: Vec<Mark>,
     pub faults: Faults,
-    /// How many lanes stand above the cut, while there is one.
+    /// Number of lanes above the row that shows partitions.
     pub above_cut: usize,
-    /// The kinds of messages that are hidden, by their place in [`Kind::ALL`].
+    /// Whether each kind of message is hidden, in the order of [`Kind::ALL`].
     pub hidden: [bool; Kind::ALL.len()],
-    /// True if too much happened to look for messages.
+    /// Whether the time range has too many events to search for messages.
     pub is_crowded: bool,
-    /// True if what is selected proves a broken promise.
+    /// Whether the selected messages are evidence of a violation.
     pub accuses: bool,
-    /// The log that it was made from, if it is not of a run. Its lines name what is in the diagram.
+    /// The parsed log behind the diagram, whose lines serve as tooltips. `None` for a simulated
+    /// run.
     pub source: Option<Rc<Analysis>>,
 }
 
@@ -52,22 +54,22 @@ pub struct Lane {
     pub name: String,
     pub is_client: bool,
     pub is_selected: bool,
-    /// What a server was, in order. A gap means that nobody knows.
+    /// The server's roles over time, in order. In a gap the role is unknown.
     pub spells: Vec<Spell>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Message {
-    /// The event of its sending, or its line in a log.
+    /// ID of the send event, or the line number in a parsed log.
     pub id: u64,
-    /// The places of its sender's and its receiver's lanes.
+    /// Lane indexes of the sender and the receiver.
     pub from: u8,
     pub to: u8,
     pub sent: Time,
-    /// When it arrived, was lost, or is going to arrive.
+    /// Time at which it arrived, was lost, or will arrive.
     pub ends: Time,
     pub is_lost: bool,
-    /// True if nobody knows when it arrived, or whether it did. Then it ends without a mark.
+    /// Whether its arrival is unknown. It is then drawn without an end marker.
     pub is_loose: bool,
     pub kind: Kind,
     pub is_reply: bool,
@@ -94,8 +96,8 @@ pub enum MarkKind {
 }
 
 impl Diagram {
-    /// The messages of which a part can be seen, the hidden ones left out. They are looked for from
-    /// the first that can still have been on its way.
+    /// Returns the messages that overlap the visible range and are not hidden. A binary search
+    /// skips those sent too early to be still in flight.
     fn visible(&self) -> impl Iterator<Item = &Message> + Clone {
         let window = self.axis.window;
         let first = self.messages.partition_point(|it| it.sent + self.longest < window.from);
@@ -103,8 +105,7 @@ impl Diagram {
         near.filter(move |it| it.ends >= window.from && !self.hidden[it.kind as usize])
     }
 
-    /// Those that are drawn: if there are too many, heartbeats are left out, then all that are not
-    /// selected.
+    /// Returns the messages to draw, thinned out to at most [`MESSAGES_MAX`].
     fn drawn(&self) -> Vec<&Message> {
         let mut drawn: Vec<&Message> = self.visible().take(MESSAGES_MAX + 1).collect();
         if drawn.len() > MESSAGES_MAX {

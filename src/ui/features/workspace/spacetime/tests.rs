@@ -38,7 +38,7 @@ fn told(diagram: &Diagram) -> String {
     text
 }
 
-/// A bank in which much has gone wrong within two seconds.
+/// Returns a two-second run with a crash, a pause, a partition and a pending payment.
 fn troubled() -> Bank {
     let mut bank = bank();
     pass(&mut bank, 1000);
@@ -93,7 +93,7 @@ fn a_message_leads_to_what_it_carries_and_the_selection_stands_out() {
     assert!(kinds.iter().all(|(kind, _)| *kind != Kind::Heartbeat), "{kinds:?}");
 }
 
-/// A part of the run shows the same messages as the whole, however it is cut.
+/// Any window must show the same messages as that part of the whole run.
 #[test]
 fn a_part_shows_what_the_whole_shows() {
     let bank = troubled();

@@ -1,4 +1,4 @@
-//! The diagram of a run, from its trace and its history.
+//! Builds the space-time diagram of a simulated run from its trace and history.
 
 use super::{Diagram, Kind, Lane, Mark, MarkKind, Message};
 use crate::base::{Endpoint, Span, Time, shared_sort};
@@ -17,13 +17,13 @@ use crate::ui::model::selection::{Selection, Watch};
 
 const USUAL: Span = Span::ms(600);
 
-/// The most events of a stretch that are searched for messages.
+/// Maximum number of events in the visible range for which messages are still collected.
 const EVENTS_MAX: u64 = 20_000;
 
-/// How long before a window the search begins: most messages of then arrive in it.
+/// Time before the window at which the scan starts, to catch messages that arrive inside it.
 const LEAD: Span = Span::ms(100);
 
-/// How many events after a window are searched for the ends of messages.
+/// Number of events after the window that are scanned for arrivals and losses.
 const LOOKED_AHEAD: usize = 3_000;
 
 pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
@@ -69,7 +69,8 @@ pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
     }
 }
 
-/// What a message carries: a request, a block, or nothing but itself.
+/// Returns the selection for a click on a message: its request, its last block, or else the
+/// message.
 fn carried(passage: &Envelope) -> Selection {
     let block = match (&*passage.packet, passage.from) {
         (Packet::Request(request) | Packet::Relay { request, .. }, _) => {
@@ -105,8 +106,8 @@ fn lanes(
     servers.chain(clients).collect()
 }
 
-/// How many lanes stand above the cut: those of S1's group if they stand together, or else all
-/// servers'.
+/// Returns the number of lanes above the partition row: the size of S1's group if its lanes are
+/// adjacent, or else the number of servers.
 fn above_cut(simulation: &Simulation) -> usize {
     let groups = crate::ui::model::queries::groups(simulation.world());
     let first = groups.iter().find(|group| group.iter().any(|id| id.number() == 1));
@@ -115,7 +116,7 @@ fn above_cut(simulation: &Simulation) -> usize {
     together.map_or(simulation.world().nodes().count(), Vec::len)
 }
 
-/// The lane of a server or a client. Both are numbered from 1 on, without gaps.
+/// Returns an endpoint's lane index. Servers and clients are each numbered from 1 without gaps.
 fn lane(simulation: &Simulation, end: Endpoint) -> u8 {
     match end {
         Endpoint::Server(id) => id.number() - 1,
@@ -123,7 +124,7 @@ fn lane(simulation: &Simulation, end: Endpoint) -> u8 {
     }
 }
 
-/// What clients asked, and the promises that were broken.
+/// Builds the annotations for client requests and invariant violations.
 fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>) -> Vec<Mark> {
     let end = simulation.world().now();
     let mut marks = Vec::new();
@@ -159,7 +160,7 @@ fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>)
 struct Search<'a> {
     simulation: &'a Simulation,
     selection: Option<Selection>,
-    /// The numbers of those that were found where they were sent, and so in order.
+    /// IDs of the messages in `found`. They are sorted, because they are added when sent.
     numbers: Vec<MessageId>,
     found: Vec<Message>,
 }
@@ -191,7 +192,7 @@ impl Search<'_> {
         self.found.append(&mut earlier);
     }
 
-    /// Takes note of a message's end. False if it ends one that was not found.
+    /// Records a message's arrival or loss. Returns false if the scan did not see it being sent.
     fn end(&mut self, event: &Event) -> bool {
         let (EventKind::Arrived(passage) | EventKind::Dropped(passage, _)) = &event.what else {
             return true;
@@ -202,7 +203,7 @@ impl Search<'_> {
         true
     }
 
-    /// A message that ends in the window and was sent long before.
+    /// Builds a message that ends inside the window but was sent before the scan began.
     fn sent_before(&self, end: &Event) -> Option<Message> {
         let sent = self.simulation.trace().get(end.cause?)?;
         let message = self.message(sent, sent.what.passage()?);
@@ -239,7 +240,8 @@ impl Search<'_> {
         }
     }
 
-    /// The message that an answer answers. It may have had to wait for the disk.
+    /// Finds the request that caused a reply. A disk write may lie between them in the causal
+    /// chain.
     fn question(&self, answer: &Event) -> Option<&Envelope> {
         let mut cause = answer.cause;
         for _ in 0..3 {
