@@ -1,6 +1,6 @@
 //! The items of `ui::branches` in release 0.1.1.
 
-pub use crate::ui::features::branches::{Contrast, ContrastRow, short};
+pub use crate::ui::features::branches::{ComparisonRow as ContrastRow, Contrast, short};
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {

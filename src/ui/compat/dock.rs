@@ -3,7 +3,9 @@
 pub use crate::ui::features::workspace::{Ask, Open, Tab, ViewModel, Watch};
 
 pub mod axis {
-    pub use crate::ui::features::workspace::axis::{Horizon, Window, round_step, source};
+    pub use crate::ui::features::workspace::axis::{
+        Axis, AxisCommand, Horizon, View, Window, round_step, source,
+    };
 
     #[cfg(target_arch = "wasm32")]
     pub mod component {
@@ -12,24 +14,27 @@ pub mod axis {
 
     pub mod drawing {
         pub use crate::ui::features::workspace::axis::drawing::{
-            CROSS, DIAMOND, Drawing, Pen, Picture, Plot, Room, SQUARE, TRIANGLE, Target,
+            Align, CROSS, DIAMOND, Drawing, HitArea as Spot, Label as Words, Pen, Picture, Plot,
+            Room, SQUARE, TRIANGLE, Target,
         };
     }
 
     pub mod style {
-        pub use crate::ui::features::workspace::axis::style::{Ink, Style};
+        pub use crate::ui::features::workspace::axis::style::{Colour as Ink, Style};
     }
 
     pub mod svg {
-        pub use crate::ui::features::workspace::axis::svg::{on_page, svg};
+        pub use crate::ui::features::workspace::axis::svg::{inline_svg as on_page, svg};
     }
 }
 
 pub mod chain {
-    pub use crate::ui::features::workspace::chain::{Chain, Search, chain, columns};
+    pub use crate::ui::features::workspace::chain::{
+        Chain, ChainBlock, Row, Search, chain, columns, draw,
+    };
 
     pub mod balances {
-        pub use crate::ui::features::workspace::chain::balances::Balances;
+        pub use crate::ui::features::workspace::chain::balances::{Balances, Row, after};
     }
 
     #[cfg(target_arch = "wasm32")]
@@ -38,16 +43,16 @@ pub mod chain {
     }
 
     pub mod dropped {
-        pub use crate::ui::features::workspace::chain::dropped::Branch;
+        pub use crate::ui::features::workspace::chain::dropped::{Branch, branches};
     }
 
     pub mod search {
-        pub use crate::ui::features::workspace::chain::search::Search;
+        pub use crate::ui::features::workspace::chain::search::{Search, find};
     }
 }
 
 pub mod charts {
-    pub use crate::ui::features::workspace::charts::{Charts, Point, charts};
+    pub use crate::ui::features::workspace::charts::{Chart, Charts, Point, charts};
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -55,16 +60,20 @@ pub mod component {
     pub use crate::ui::features::workspace::component::{dock, heights};
 
     pub mod keys {
-        pub use crate::ui::features::workspace::component::keys::{faults, kinds, verdict};
+        pub use crate::ui::features::workspace::component::legend::{faults, kinds, verdict};
     }
 }
 
 pub mod faults {
-    pub use crate::ui::features::workspace::faults::{FaultKind, Faults, spells};
+    pub use crate::ui::features::workspace::faults::{
+        Fault, FaultKind, Faults, LeaderSpan as Reign, RoleSpan as Spell, role_spans as spells,
+    };
 }
 
 pub mod follow {
-    pub use crate::ui::features::workspace::follow::{Follow, FollowState};
+    pub use crate::ui::features::workspace::follow::{
+        Bar, Follow, FollowState, RequestItem as Item, Row, Waterfall as Way,
+    };
 
     #[cfg(target_arch = "wasm32")]
     pub mod component {
@@ -77,19 +86,27 @@ pub mod follow {
 }
 
 pub mod heights {
-    pub use crate::ui::features::workspace::heights::{BlocksPane, block_id};
+    pub use crate::ui::features::workspace::heights::{
+        BlocksPane, Heights, Position, block_at, block_id,
+    };
 }
 
 pub mod history {
-    pub use crate::ui::features::workspace::history::History;
+    pub use crate::ui::features::workspace::history::{
+        Client, History, Kind, Operation, Verdict, history,
+    };
 
     pub mod found {
-        pub use crate::ui::features::workspace::history::found::{Found, find};
+        pub use crate::ui::features::workspace::history::operations::{
+            TracedOperation as Found, find,
+        };
     }
 }
 
 pub mod ledger {
-    pub use crate::ui::features::workspace::ledger::{Ledger, gems, ledger, role};
+    pub use crate::ui::features::workspace::ledger::{
+        Ledger, Line, draw_payments as gems, ledger, role,
+    };
 
     #[cfg(target_arch = "wasm32")]
     pub mod component {
@@ -98,7 +115,9 @@ pub mod ledger {
 }
 
 pub mod links {
-    pub use crate::ui::features::workspace::links::Links;
+    pub use crate::ui::features::workspace::links::{
+        Cell, InFlightMessage as Flying, Links, Matrix, links,
+    };
 
     #[cfg(target_arch = "wasm32")]
     pub mod component {
@@ -107,7 +126,7 @@ pub mod links {
 }
 
 pub mod log {
-    pub use crate::ui::features::workspace::log::Query;
+    pub use crate::ui::features::workspace::log::{Before, Line, Log, Query, log};
 
     #[cfg(target_arch = "wasm32")]
     pub mod component {
@@ -116,7 +135,7 @@ pub mod log {
 }
 
 pub mod safety {
-    pub use crate::ui::features::workspace::safety::Safety;
+    pub use crate::ui::features::workspace::safety::{InvariantRow as Promise, Safety};
 
     #[cfg(target_arch = "wasm32")]
     pub mod component {
@@ -125,9 +144,43 @@ pub mod safety {
 }
 
 pub mod spacetime {
-    pub use crate::ui::features::workspace::spacetime::{Diagram, Lane, Message, Role, Spell};
+    pub use crate::ui::features::workspace::spacetime::{
+        Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan as Spell,
+    };
 
     pub mod make {
         pub use crate::ui::features::workspace::spacetime::view_model::{diagram, selection_of};
+    }
+}
+
+impl crate::ui::features::workspace::axis::drawing::Label {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `with_halo`")]
+    pub fn on_lines(self) -> Self {
+        self.with_halo()
+    }
+}
+
+impl crate::ui::features::workspace::axis::drawing::Drawing {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `add_playhead`")]
+    pub fn add_head(&mut self, plot: &axis::drawing::Plot, axis: &axis::Axis) {
+        self.add_playhead(plot, axis)
+    }
+}
+
+impl crate::ui::features::workspace::history::operations::TracedOperation {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `describe`")]
+    pub fn words(&self, pay: &str) -> String {
+        self.describe(pay)
+    }
+}
+
+impl crate::ui::features::workspace::links::Cell {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `description`")]
+    pub fn says(&self) -> String {
+        self.description()
     }
 }

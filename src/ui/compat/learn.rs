@@ -1,10 +1,10 @@
 //! The items of `ui::learn` in release 0.1.1.
 
-pub use crate::ui::features::learn::{Learn, chapters, found};
+pub use crate::ui::features::learn::{Learn, Lesson, Resume, Row, State, chapters, found, resume};
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::learn::component::Props;
+    pub use crate::ui::features::learn::component::{LearnPage, Props};
 }
 
 pub mod editor {
@@ -12,5 +12,13 @@ pub mod editor {
 }
 
 pub mod progress {
-    pub use crate::ui::features::learn::progress::{Begun, Progress};
+    pub use crate::ui::features::learn::progress::{LessonProgress as Begun, Progress};
+}
+
+impl crate::ui::features::learn::editor::Problem {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `check_syntax`")]
+    pub fn at_a_glance(text: &str) -> Option<Self> {
+        Self::check_syntax(text)
+    }
 }

@@ -1,10 +1,19 @@
 //! The items of `ui::own_raft` in release 0.1.1.
 
 pub use crate::ui::features::log_viewer::{
-    EXAMPLE, HELPERS, LINES, OwnLog, Row, SHOWN_MAX, Search,
+    EXAMPLE, LoadedLog as OwnLog, PRINT_SNIPPETS as HELPERS, Row, SAMPLE_LINES as LINES, SHOWN_MAX,
+    Search,
 };
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::log_viewer::component::Props;
+    pub use crate::ui::features::log_viewer::component::{Message, OwnRaft, Props};
+}
+
+impl crate::ui::features::log_viewer::LoadedLog {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `timeline`")]
+    pub fn film(&self) -> crate::ui::features::timeline::Film {
+        self.timeline()
+    }
 }

@@ -1,7 +1,8 @@
 //! The items of `ui::share` in release 0.1.1.
 
 pub use crate::ui::features::share::{
-    Form, LinkReady, SHAPES, Shape, Share, ShareOptions, Theme, bytes, file_name, window_title,
+    Form, Link, LinkReady, Preview, SHAPES, Shape, Share, ShareOptions, Theme, bytes, file_name,
+    window_title,
 };
 
 #[cfg(target_arch = "wasm32")]
@@ -10,7 +11,7 @@ pub mod component {
 }
 
 pub mod options {
-    pub use crate::ui::features::share::options::{Form, Shape, ShareOptions, Theme};
+    pub use crate::ui::features::share::options::{Form, SHAPES, Shape, ShareOptions, Theme};
 }
 
 pub mod paper {
@@ -20,4 +21,12 @@ pub mod paper {
 #[cfg(target_arch = "wasm32")]
 pub mod picture {
     pub use crate::ui::features::share::picture::{copy, drawing, photograph};
+}
+
+impl crate::ui::features::share::LinkReady {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `length_note`")]
+    pub fn says(&self) -> String {
+        self.length_note()
+    }
 }

@@ -9,35 +9,36 @@ use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
 /// Renders both diagrams. Only the viewed branch's diagram is interactive.
-pub fn pictures(picture: Html, contrast: &Contrast, send: &Callback<Command>) -> Html {
+// RENAME: diagrams
+pub fn pictures(diagram: Html, comparison: &Contrast, send: &Callback<Command>) -> Html {
     let other = html! { <div class="stage other" inert=true>{ other_picture() }</div> };
-    let mut pictures = [picture, other];
-    if contrast.viewed == 1 {
-        pictures.reverse();
+    let mut pair = [diagram, other];
+    if comparison.viewed == 1 {
+        pair.reverse();
     }
-    let sections = contrast.branches.iter().zip(pictures).map(|((branch, name), picture)| {
-        let go_on = press(send, Command::Travel(Travel::GoOn(*branch)));
+    let sections = comparison.branches.iter().zip(pair).map(|((branch, name), diagram)| {
+        let continue_here = press(send, Command::Travel(Travel::GoOn(*branch)));
         html! {
             <section key={format!("{branch:?}")} aria-label={name.clone()}>
-                <h2>{ name }<button class="button" onclick={go_on}>{ "Go on with this one" }</button></h2>
-                { picture }
+                <h2>{ name }<button class="button" onclick={continue_here}>{ "Continue this branch" }</button></h2>
+                { diagram }
             </section>
         }
     });
     html! { <div class="pair">{ for sections }</div> }
 }
 
-pub fn differences(contrast: &Contrast, send: &Callback<Command>) -> Html {
+pub fn differences(comparison: &Contrast, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Travel(Travel::Compare(None))));
     html! {
         <>
             <p class="who"><b>{ "Side by side" }</b>{ close }</p>
-            <h1 class="say">{ &contrast.says }</h1>
-            if !contrast.rows.is_empty() {
+            <h1 class="say">{ &comparison.says }</h1>
+            if !comparison.rows.is_empty() {
                 <table class="differ">
-                    <thead><tr><th scope="col">{ "What differs" }</th>{ for contrast.branches.iter().map(|(_, name)| html! { <th scope="col">{ short(name).to_owned() }</th> }) }</tr></thead>
+                    <thead><tr><th scope="col">{ "What differs" }</th>{ for comparison.branches.iter().map(|(_, name)| html! { <th scope="col">{ short(name).to_owned() }</th> }) }</tr></thead>
                     <tbody>
-                        { for contrast.rows.iter().map(|row| html! {
+                        { for comparison.rows.iter().map(|row| html! {
                             <tr key={row.what.clone()}><th scope="row">{ &row.what }</th>{ for row.values.iter().map(|value| html! { <td>{ value }</td> }) }</tr>
                         }) }
                     </tbody>

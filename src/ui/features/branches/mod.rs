@@ -11,24 +11,26 @@ use crate::sim::history::{Branch, BranchId, Branches};
 use crate::sim::{Simulation, World};
 use crate::ui::features::workspace::ledger::role;
 use crate::ui::model::queries;
-use crate::ui::text::prose::count;
+use raftbank_text::count;
 
 /// Minimum extra time without a leader that the summary mentions.
-const PAUSE_MIN: Span = Span::ms(10);
+const LEADERLESS_MIN: Span = Span::ms(10);
 
 /// View model of two branches shown side by side.
 #[derive(Clone, Debug, PartialEq)]
+// RENAME: Comparison
 pub struct Contrast {
     pub branches: [(BranchId, String); 2],
     /// Index in `branches` of the viewed branch.
     pub viewed: usize,
     /// A summary of the differences, in a sentence or two.
     pub says: String,
-    pub rows: Vec<ContrastRow>,
+    pub rows: Vec<ComparisonRow>,
 }
 
+/// A quantity that differs, with its value in each branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ContrastRow {
+pub struct ComparisonRow {
     pub what: String,
     pub values: [String; 2],
 }
@@ -40,14 +42,20 @@ impl Contrast {
         shared_sort::sort_by_key(&mut pair, |branch| branch.id());
         let viewed = usize::from(pair[1].id() == branches.viewed().id());
         let rows = rows(pair.map(Branch::shown));
-        let says = if rows.is_empty() { "Nothing differs yet.".to_owned() } else { says(pair) };
-        Some(Self { branches: pair.map(|it| (it.id(), it.name().to_owned())), viewed, says, rows })
+        let summary =
+            if rows.is_empty() { "Nothing differs yet.".to_owned() } else { summarize(pair) };
+        Some(Self {
+            branches: pair.map(|it| (it.id(), it.name().to_owned())),
+            viewed,
+            says: summary,
+            rows,
+        })
     }
 }
 
 /// Summarizes how the forked branch differs from its parent: time without a leader, and committed
 /// blocks.
-fn says(pair: [&Branch; 2]) -> String {
+fn summarize(pair: [&Branch; 2]) -> String {
     let [one, other] = pair;
     let left = |it: &Branch, from: &Branch| it.fork().is_some_and(|fork| fork.parent == from.id());
     let (new, old) = if left(one, other) { (one, other) } else { (other, one) };
@@ -55,12 +63,12 @@ fn says(pair: [&Branch; 2]) -> String {
     let pause = without_leader(new, since).0.saturating_sub(without_leader(old, since).0);
     let [ahead, behind] =
         [new, old].map(|it| it.shown().checkers().committed().height().0 as usize);
-    let is_long = Span(pause) >= PAUSE_MIN;
+    let is_long = Span(pause) >= LEADERLESS_MIN;
     let it = if is_long { "It".to_owned() } else { format!("“{name}”") };
     let chain = match (ahead.saturating_sub(behind), behind.saturating_sub(ahead)) {
-        (0, 0) => match differ_from(new.shown(), old.shown()) {
-            Some(height) => format!("The final blocks differ from block\u{a0}{height} on."),
-            None => "Both have the same final blocks.".to_owned(),
+        (0, 0) => match first_difference(new.shown(), old.shown()) {
+            Some(index) => format!("The committed blocks differ from block\u{a0}{index} on."),
+            None => "Both have the same committed blocks.".to_owned(),
         },
         (0, behind) => format!("{it} is {} behind.", count(behind, "block")),
         (ahead, _) => format!("{it} is {} ahead.", count(ahead, "block")),
@@ -81,34 +89,34 @@ pub fn short(name: &str) -> &str {
 /// Returns a branch's total time without a leader, from `since` to the displayed moment.
 fn without_leader(branch: &Branch, since: Time) -> Span {
     let now = branch.shown().world().now();
-    let reigns = branch.history().reigns().iter().map(|reign| reign.span);
-    let mut reigns: Vec<(Time, Time)> =
-        reigns.map(|it| (it.from.max(since), it.until.unwrap_or(now).min(now))).collect();
-    shared_sort::sort(&mut reigns);
+    let periods = branch.history().reigns().iter().map(|period| period.span);
+    let mut periods: Vec<(Time, Time)> =
+        periods.map(|it| (it.from.max(since), it.until.unwrap_or(now).min(now))).collect();
+    shared_sort::sort(&mut periods);
     let (mut led_until, mut gaps) = (since, 0);
-    for (from, until) in reigns.into_iter().chain([(now, now)]) {
+    for (from, until) in periods.into_iter().chain([(now, now)]) {
         gaps += from.min(now).0.saturating_sub(led_until.0);
         led_until = led_until.max(until);
     }
     Span(gaps)
 }
 
-fn differ_from(one: &Simulation, other: &Simulation) -> Option<Index> {
+fn first_difference(one: &Simulation, other: &Simulation) -> Option<Index> {
     let (one, other) = (one.checkers().committed(), other.checkers().committed());
     let low = one.base().max(other.base()).0;
-    let mut heights = (low..=one.height().min(other.height()).0).map(Index);
-    heights.find(|height| one.block(*height) != other.block(*height))
+    let mut indexes = (low..=one.height().min(other.height()).0).map(Index);
+    indexes.find(|index| one.block(*index) != other.block(*index))
 }
 
 /// Builds a table row for each difference in term, committed blocks, balances and server states.
-fn rows(pair: [&Simulation; 2]) -> Vec<ContrastRow> {
+fn rows(pair: [&Simulation; 2]) -> Vec<ComparisonRow> {
     let worlds = pair.map(Simulation::world);
     let committed = pair.map(|it| it.checkers().committed());
-    let row = |what: &str, values: [String; 2]| ContrastRow { what: what.to_owned(), values };
+    let row = |what: &str, values: [String; 2]| ComparisonRow { what: what.to_owned(), values };
     let term = |it: &World| it.view().latest_term().map_or("–".to_owned(), |it| it.to_string());
     let mut rows = vec![
         row("Term", worlds.map(term)),
-        row("Final blocks", committed.map(|it| it.height().to_string())),
+        row("Committed blocks", committed.map(|it| it.height().to_string())),
     ];
     for client in queries::client_ids(worlds[0]) {
         let holds = committed.map(|it| it.balance_at(client.account(), it.height()));

@@ -8,7 +8,7 @@ use crate::ui::model::script_state::state;
 use expect_test::expect;
 
 fn crash_the_leader(bank: &mut Bank) {
-    let leader = leader_id(bank.shown().world()).expect("somebody leads");
+    let leader = leader_id(bank.shown().world()).expect("there is a leader");
     act(bank, &format!("crash {leader}"));
 }
 
@@ -24,7 +24,7 @@ fn bank() -> Bank {
 }
 
 #[test]
-fn a_script_is_told_that_it_looks_at_the_past() {
+fn script_state_reports_the_viewed_past_time() {
     let mut bank = bank();
     let main = bank.live().id();
     bank.look_at(main, Time(1_204_000));
@@ -33,28 +33,28 @@ fn a_script_is_told_that_it_looks_at_the_past() {
 }
 
 #[test]
-fn differences_are_found_and_nothing_else() {
+fn only_differing_values_are_listed() {
     let mut bank = bank();
     let main = bank.live().id();
     bank.look_at(main, Time(1_500_000));
     act(&mut bank, "Alice: transfer Bob 30");
     pass(&mut bank, 2_500);
     bank.compare(main);
-    let contrast = Contrast::of(&bank).expect("two are shown");
+    let comparison = Contrast::of(&bank).expect("two are shown");
     let row = |what: &str| {
-        let row = contrast.rows.iter().find(|row| row.what == what);
+        let row = comparison.rows.iter().find(|row| row.what == what);
         row.map(|row| row.values.each_ref().map(String::as_str))
     };
     assert_eq!(row("Bob"), Some(["105", "130"]));
     assert_eq!(row("Carol"), None, "she is not in a bank of two");
-    assert!(contrast.rows.iter().all(|row| row.values[0] != row.values[1]));
-    let crashed = contrast.rows.iter().filter(|row| row.values[0] == "crashed");
+    assert!(comparison.rows.iter().all(|row| row.values[0] != row.values[1]));
+    let crashed = comparison.rows.iter().filter(|row| row.values[0] == "crashed");
     assert_eq!(crashed.count(), 1);
-    expect!["“Branch 2” is one block behind."].assert_eq(&contrast.says);
+    expect!["“Branch 2” is 1 block behind."].assert_eq(&comparison.says);
 }
 
 #[test]
-fn a_crash_costs_a_pause_and_blocks() {
+fn the_summary_reports_time_without_a_leader() {
     let mut bank = bank();
     let main = bank.live().id();
     bank.look_at(main, Time(1_900_000));
@@ -62,9 +62,9 @@ fn a_crash_costs_a_pause_and_blocks() {
     pass(&mut bank, 800);
     bank.compare(main);
     bank.look_at(main, Time(2_700_000));
-    let contrast = Contrast::of(&bank).expect("two are shown");
+    let comparison = Contrast::of(&bank).expect("two are shown");
     expect![
-        "In “Branch 2”, the bank had no leader for 368 ms. The final blocks differ from block 2 on."
+        "In “Branch 2”, the bank had no leader for 368 ms. The committed blocks differ from block 2 on."
     ]
-    .assert_eq(&contrast.says);
+    .assert_eq(&comparison.says);
 }

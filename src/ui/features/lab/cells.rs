@@ -66,13 +66,13 @@ impl Cells {
             return (row, column);
         }
         let mut words: Vec<String> = parse_log(text).into_iter().map(text_of).collect();
-        let goes_on = !words.is_empty() && text.ends_with(is_separator);
+        let ends_with_separator = !words.is_empty() && text.ends_with(is_separator);
         words.resize(words.len().max(1), String::new());
         let last = column + words.len() - 1;
         entries.splice(column..=column, words);
         entries.truncate(MAX_ENTRIES + 1);
         let last = last.min(entries.len() - 1);
-        if goes_on { self.next((row, last)) } else { (row, last) }
+        if ends_with_separator { self.next((row, last)) } else { (row, last) }
     }
 
     /// Returns the next cell in the row, appending one at the end if possible.

@@ -1,15 +1,15 @@
 //! The Log lab's root component: the editable logs on the left, and the question in the sidebar.
 
-mod paper;
 mod sidebar;
 mod table;
+mod worksheet;
 
 use super::{Caret, Cells, Change, Edit, Lab};
 use crate::ui::model::command::Command;
 use crate::ui::platform::{address, browser};
-use crate::ui::text::words::sentence;
 use crate::ui::widgets::press::value_of;
 use raftbank_lab::Logs;
+use raftbank_text::sentence;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -155,7 +155,7 @@ impl Component for LabPage {
                         { column.clone().unwrap_or_else(|| sidebar::view(self, context)) }
                     </section>
                 </main>
-                <paper::Worksheet logs={self.lab.logs().cloned()} pair={self.lab.pair} with_answers={self.prints_answers} />
+                <worksheet::Worksheet logs={self.lab.logs().cloned()} pair={self.lab.pair} with_answers={self.prints_answers} />
             </>
         }
     }

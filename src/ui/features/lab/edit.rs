@@ -7,6 +7,7 @@
 use super::{Cell, Cells};
 use raftbank_lab::MAX_ENTRIES;
 
+/// An input event in the grid of logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
     /// The browser changed the text of a cell's field to `value`.
@@ -145,7 +146,7 @@ mod tests {
     /// Types keys into the first cell of `1; 1`, simulating a browser that renders only after the
     /// keys for which `renders` is true. `<` is Backspace, and `^` and `v` are the up and down
     /// arrows.
-    fn typed(keys: &str, draws: impl Fn(usize) -> bool) -> Cells {
+    fn typed(keys: &str, renders: impl Fn(usize) -> bool) -> Cells {
         let (mut cells, mut pending) = (Cells::paste("1; 1").unwrap(), None);
         let (mut field, mut value) = (Caret { cell: (0, 0), is_selected: true }, "1".to_owned());
         for (count, key) in keys.chars().enumerate() {
@@ -173,7 +174,7 @@ mod tests {
             pending = cells.edit(edit, pending);
             // An empty row's add button is not a field, so a move to it stays pending.
             let next = pending.unwrap_or(field);
-            if let Some(text) = cells.text(next.cell).filter(|_| draws(count)) {
+            if let Some(text) = cells.text(next.cell).filter(|_| renders(count)) {
                 (field, value, pending) = (next, text.to_owned(), None);
             }
         }
@@ -181,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_reach_their_cells_before_those_are_drawn() {
+    fn keys_reach_cells_that_are_not_rendered_yet() {
         let cells = typed("1 1 2 2 13<2 <<3\n4 5", |_| false);
         assert_eq!(cells.logs().unwrap().to_code(), "1.1.2.2.3-4.5");
     }
@@ -200,11 +201,11 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
         #[test]
-        fn the_result_does_not_depend_on_when_the_page_is_drawn(
+        fn the_result_does_not_depend_on_render_timing(
             keys in "[12x  <\n^v]{0,60}",
-            draws in any::<u64>(),
+            renders in any::<u64>(),
         ) {
-            prop_assert_eq!(typed(&keys, |count| draws >> count & 1 == 1), typed(&keys, |_| true));
+            prop_assert_eq!(typed(&keys, |count| renders >> count & 1 == 1), typed(&keys, |_| true));
         }
     }
 }

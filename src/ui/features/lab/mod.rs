@@ -22,6 +22,7 @@ use crate::ui::platform::address;
 use raftbank_lab::{Logs, ParseError};
 use std::collections::BTreeSet;
 
+/// The state of an exercise.
 pub struct Lab {
     pub cells: Cells,
     pub question: Question,
@@ -36,6 +37,7 @@ pub struct Lab {
     pub step: Option<usize>,
 }
 
+/// A user action in the lab.
 pub enum Change {
     Logs(Cells),
     Ask(Question),
@@ -65,7 +67,7 @@ impl Lab {
             explained: None,
             step: None,
         };
-        lab.ask_again();
+        lab.rebuild_quiz();
         lab
     }
 
@@ -95,7 +97,7 @@ impl Lab {
             Change::Check => return self.explain(self.first_mistake().unwrap_or_default()),
             Change::Step(step) => return self.step = step,
         }
-        self.ask_again();
+        self.rebuild_quiz();
     }
 
     pub fn logs(&self) -> Option<&Logs> {
@@ -129,7 +131,7 @@ impl Lab {
         Some((quiz.logs.clone(), explained.or(quiz.pair.map(|(leader, _)| leader))))
     }
 
-    fn ask_again(&mut self) {
+    fn rebuild_quiz(&mut self) {
         self.quiz = self.cells.logs().map(|logs| Quiz::new(logs, self.question, self.pair));
         (self.ticked, self.explained, self.step) = (BTreeSet::new(), None, None);
     }
@@ -137,7 +139,7 @@ impl Lab {
     fn choose(&mut self, choice: usize) {
         if self.explained.is_some() {
             self.explain(choice);
-        } else if !self.question.takes_several() {
+        } else if !self.question.is_multi_select() {
             self.ticked.insert(choice);
             self.explain(choice);
         } else if !self.ticked.remove(&choice) {

@@ -2,11 +2,11 @@
 
 use crate::base::{Index, ServerId};
 use crate::raft::Position;
-use crate::ui::text::words::{count, sentence};
 use raftbank_lab::{Logs, Occurrence, Repair, RepairError, Round, Safety, words};
+use raftbank_text::{count, sentence};
 
 /// Number of choices offered for the repair question.
-const NUMBERS: usize = 4;
+const REPAIR_CHOICES: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Question {
@@ -43,11 +43,12 @@ impl Question {
     }
 
     /// Whether any number of choices may be correct, rather than exactly one.
-    pub fn takes_several(self) -> bool {
+    pub fn is_multi_select(self) -> bool {
         matches!(self, Self::Election | Self::Safety)
     }
 }
 
+/// A question applied to specific logs, with its solution.
 pub struct Quiz {
     pub logs: Logs,
     /// The detailed question, or the reason why it does not apply to these logs.
@@ -77,6 +78,7 @@ enum Solution {
     Repair(Repair),
 }
 
+/// The reason why a choice is right or wrong.
 #[derive(Default)]
 pub struct Explanation {
     pub reason: String,
@@ -188,25 +190,25 @@ impl Quiz {
         let repairs = followers.map(|server| Repair::of(&self.logs, leader, server));
         let best = |repair: &Repair| (Some(repair.follower) == follower, repair.exchanges.len());
         let repair = match repairs.collect::<Result<Vec<_>, _>>() {
-            Ok(repairs) => repairs.into_iter().max_by_key(best).ok_or_else(|| {
-                "A single server has no follower to repair. Add another one.".to_owned()
-            }),
-            Err(RepairError::Inconsistent(why)) => Err(words::no_answer(&why)),
-            Err(error) => Err(sentence(&error.to_string())),
+            Ok(repairs) => repairs.into_iter().max_by_key(best),
+            Err(RepairError::Inconsistent(why)) => {
+                return Self { prompt: words::no_answer(&why), ..self };
+            }
+            Err(error) => return Self { prompt: sentence(&error.to_string()), ..self },
         };
-        let repair = match repair {
-            Ok(repair) => repair,
-            Err(prompt) => return Self { prompt, ..self },
+        let Some(repair) = repair else {
+            let prompt = "A single server has no follower to repair. Add another one.".to_owned();
+            return Self { prompt, ..self };
         };
         let (follower, rejections) = (repair.follower, repair.rejections());
-        let least = rejections - rejections % NUMBERS;
+        let least = rejections - rejections % REPAIR_CHOICES;
         Self {
             prompt: format!(
                 "{leader} has just won, and goes back one entry after each rejection. How many \
                  AppendEntries does {follower} reject?"
             ),
             choices: one_of(
-                (least..least + NUMBERS).map(|it| it.to_string()),
+                (least..least + REPAIR_CHOICES).map(|it| it.to_string()),
                 Some(rejections - least),
             ),
             answer: words::rejections(&repair),
@@ -265,9 +267,9 @@ impl Quiz {
 }
 
 fn one_of(labels: impl IntoIterator<Item = String>, right: Option<usize>) -> Vec<Choice> {
-    let choice = |(place, label)| Choice {
+    let choice = |(index, label)| Choice {
         label,
-        is_true: right.map(|it| it == place),
+        is_true: right.map(|it| it == index),
         detail: String::new(),
         fact: "",
     };

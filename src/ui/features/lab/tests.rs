@@ -1,3 +1,5 @@
+//! Tests of the Log lab's state: answering questions, editing logs and sharing them by URL.
+
 use super::{Cells, Change, Lab, Question};
 use crate::base::ServerId;
 
@@ -67,7 +69,7 @@ fn bad_input_stays_in_its_cell() {
 }
 
 #[test]
-fn a_space_goes_on_to_the_next_cell() {
+fn a_space_moves_to_the_next_cell() {
     let mut cells = Cells::paste("1").unwrap();
     assert_eq!(cells.type_into((0, 0), "1 "), (0, 1));
     assert_eq!(cells.type_into((0, 1), " "), (0, 1));

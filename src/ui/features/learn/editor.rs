@@ -50,7 +50,7 @@ impl Problem {
     }
 
     /// Returns the first parse error, without playing the lesson.
-    pub fn at_a_glance(text: &str) -> Option<Self> {
+    pub fn check_syntax(text: &str) -> Option<Self> {
         Scenario::parse(text).err().map(|error| Self::new(text, &error))
     }
 }
@@ -65,14 +65,14 @@ mod tests {
         let lesson = crate::scenario::prepare_lesson(&scenario).unwrap();
         assert_eq!(lesson.title(), "A crash during a payment");
         assert!(TEMPLATE.contains(&format!(" revision={}\n", crate::base::Revision::CURRENT)));
-        assert_eq!(Problem::at_a_glance(TEMPLATE), None);
+        assert_eq!(Problem::check_syntax(TEMPLATE), None);
     }
 
     #[test]
-    fn a_problem_is_found_where_browsers_count_it() {
+    fn error_ranges_are_in_utf16_code_units() {
         // The heart is two UTF-16 code units, but one column.
         let text = "# A 💛 claim.\ncluster servers=3\nstep \"💛\" now\nrun 2s";
-        let problem = Problem::at_a_glance(text).unwrap();
+        let problem = Problem::check_syntax(text).unwrap();
         assert_eq!(problem.line, 3);
         assert!(
             problem.message.starts_with("line 3, column 10: expected the end of the line"),
@@ -86,9 +86,9 @@ mod tests {
 
     #[test]
     fn a_problem_beyond_the_last_line_is_at_its_end() {
-        let problem = Problem::at_a_glance("").unwrap();
+        let problem = Problem::check_syntax("").unwrap();
         assert_eq!((problem.line, problem.range), (1, (0, 0)));
         let text = "# A claim.\ncluster servers=3\ngoal \"A.\" reach S1 leads within 1s";
-        assert_eq!(Problem::at_a_glance(text).unwrap().line, 3);
+        assert_eq!(Problem::check_syntax(text).unwrap().line, 3);
     }
 }

@@ -64,17 +64,21 @@ pub struct Resume {
 /// Suggests a lesson: the unfinished one, else the next one not done. New users get the tour.
 pub fn resume(progress: &Progress) -> Option<Resume> {
     let Some(latest) = progress.latest() else {
-        let says = "An election, a payment, a crash, a cut".to_owned();
-        return Some(Resume { why: "New here?", entry: library::find(library::TOUR)?, says });
+        let subtitle = "An election, a payment, a crash, a partition".to_owned();
+        return Some(Resume {
+            why: "New here?",
+            entry: library::find(library::TOUR)?,
+            says: subtitle,
+        });
     };
     if latest.step > 0 || !latest.is_done {
-        let says = format!("Step {} of {}", latest.step + 1, latest.steps);
-        let says = if latest.steps > 0 { says } else { "Challenge".to_owned() };
-        return Some(Resume { why: "Continue", entry: latest.lesson, says });
+        let subtitle = format!("Step {} of {}", latest.step + 1, latest.steps);
+        let subtitle = if latest.steps > 0 { subtitle } else { "Challenge".to_owned() };
+        return Some(Resume { why: "Continue", entry: latest.lesson, says: subtitle });
     }
-    let place = LIBRARY.iter().position(|entry| entry.name == latest.lesson.name)?;
+    let position = LIBRARY.iter().position(|entry| entry.name == latest.lesson.name)?;
     let is_new = |entry: &&Entry| !progress.is_done(entry);
-    let entry = LIBRARY[place..].iter().chain(&LIBRARY[..place]).find(is_new)?;
+    let entry = LIBRARY[position..].iter().chain(&LIBRARY[..position]).find(is_new)?;
     Some(Resume { why: "Next", entry, says: entry.chapter.name().to_owned() })
 }
 
@@ -87,14 +91,14 @@ pub fn chapters(progress: &Progress) -> Vec<Row> {
 fn row(chapter: Chapter, progress: &Progress) -> Row {
     let lessons = lessons(chapter.lessons(), progress);
     let done = lessons.iter().filter(|lesson| progress.is_done(lesson.entry)).count();
-    let says = match (done, lessons.len()) {
+    let subtitle = match (done, lessons.len()) {
         (0, all) if chapter == Chapter::Challenges => format!("{all} challenges"),
         (0, all) => format!("{all} lessons"),
         (done, all) if done == all => "Done".to_owned(),
         (done, all) => format!("{done} of {all}"),
     };
     let is_here = lessons.iter().any(|lesson| lesson.state == State::Here);
-    Row { chapter, says, lessons, is_here }
+    Row { chapter, says: subtitle, lessons, is_here }
 }
 
 /// Pairs each lesson with the user's progress in it.
@@ -115,15 +119,15 @@ pub fn found(progress: &Progress, search: &str) -> Vec<Lesson> {
     let on_term = glossary::lessons_on(search);
     let ranked = LIBRARY.iter().filter_map(|entry| {
         let also = [entry.words, " ", entry.chapter.name()].concat();
-        let place = on_term.iter().position(|it| it.name == entry.name);
+        let position = on_term.iter().position(|it| it.name == entry.name);
         let by_words = || Some(on_term.len() + rank([entry.title, entry.summary, &also], &wanted)?);
-        Some((place.or_else(by_words)?, entry))
+        Some((position.or_else(by_words)?, entry))
     });
     let mut found: Vec<(usize, &Entry)> = ranked.collect();
     shared_sort::sort_by_key(&mut found, |(rank, _)| *rank);
     lessons(found.into_iter().map(|(_, entry)| entry), progress)
 }
 
-pub fn finds_lab(search: &str) -> bool {
+pub fn matches_lab(search: &str) -> bool {
     rank(["Log lab", "", glossary::LAB_KEYWORDS], &Wanted::new(search)).is_some()
 }

@@ -4,10 +4,11 @@ use crate::scenario::library::{self, Entry};
 
 /// The lessons that the user has started, most recent first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Progress(Vec<Begun>);
+pub struct Progress(Vec<LessonProgress>);
 
+/// The user's progress in one lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Begun {
+pub struct LessonProgress {
     pub lesson: &'static Entry,
     /// The zero-based step at which the user left the lesson, out of `steps`.
     pub step: usize,
@@ -27,30 +28,30 @@ impl Progress {
         let is_done = is_end || self.is_done(lesson);
         // A finished lesson reopens at its first step.
         let step = if is_end { 0 } else { step };
-        let begun = Begun { lesson, step, steps, is_done };
-        if self.latest() == Some(begun) {
+        let record = LessonProgress { lesson, step, steps, is_done };
+        if self.latest() == Some(record) {
             return false;
         }
-        self.0.retain(|begun| begun.lesson.name != lesson.name);
-        self.0.insert(0, begun);
+        self.0.retain(|record| record.lesson.name != lesson.name);
+        self.0.insert(0, record);
         true
     }
 
-    pub fn of(&self, lesson: &Entry) -> Option<Begun> {
-        self.0.iter().copied().find(|begun| begun.lesson.name == lesson.name)
+    pub fn of(&self, lesson: &Entry) -> Option<LessonProgress> {
+        self.0.iter().copied().find(|record| record.lesson.name == lesson.name)
     }
 
     pub fn is_done(&self, lesson: &Entry) -> bool {
-        self.of(lesson).is_some_and(|begun| begun.is_done)
+        self.of(lesson).is_some_and(|record| record.is_done)
     }
 
-    pub fn latest(&self) -> Option<Begun> {
+    pub fn latest(&self) -> Option<LessonProgress> {
         self.0.first().copied()
     }
 
     /// Serializes the progress as one line per lesson, such as `terms 2 5 done`.
     pub fn to_text(&self) -> String {
-        let line = |Begun { lesson, step, steps, is_done }: &Begun| {
+        let line = |LessonProgress { lesson, step, steps, is_done }: &LessonProgress| {
             let done = if *is_done { " done" } else { "" };
             format!("{} {step} {steps}{done}\n", lesson.name)
         };
@@ -63,7 +64,7 @@ impl Progress {
             let mut words = line.split(' ');
             let lesson = library::find(words.next()?)?;
             let (step, steps) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
-            Some(Begun { lesson, step, steps, is_done: words.next() == Some("done") })
+            Some(LessonProgress { lesson, step, steps, is_done: words.next() == Some("done") })
         };
         Self(text.lines().filter_map(read).collect())
     }

@@ -7,7 +7,7 @@ use crate::scenario::{Scenario, prepare_lesson};
 use crate::ui::features::sidebar::reader::{Reader, Source};
 
 fn entry(name: &str) -> &'static Entry {
-    find(name).expect("it is in the library")
+    find(name).expect("the lesson is in the library")
 }
 
 fn titles(search: &str) -> Vec<&'static str> {
@@ -15,7 +15,7 @@ fn titles(search: &str) -> Vec<&'static str> {
 }
 
 #[test]
-fn who_is_new_is_offered_the_tour_and_all_chapters() {
+fn a_new_user_is_offered_the_tour_and_all_chapters() {
     let progress = Progress::default();
     assert_eq!(resume(&progress).map(|it| it.entry.name), Some(TOUR));
     let rows = chapters(&progress);
@@ -25,12 +25,12 @@ fn who_is_new_is_offered_the_tour_and_all_chapters() {
 }
 
 #[test]
-fn a_lesson_that_was_left_is_the_one_to_go_on_with() {
+fn an_unfinished_lesson_is_suggested() {
     let mut progress = Progress::default();
     let lesson = entry("two_leaders_at_once");
     assert!(progress.note(lesson, 2, 4, false));
-    assert!(!progress.note(lesson, 2, 4, false), "that is no news");
-    let resumed = resume(&progress).expect("there is one");
+    assert!(!progress.note(lesson, 2, 4, false), "the same step changes nothing");
+    let resumed = resume(&progress).expect("a lesson is suggested");
     assert_eq!((resumed.why, resumed.says.as_str()), ("Continue", "Step 3 of 4"));
     let rows = chapters(&progress);
     let here: Vec<_> = rows.iter().filter(|row| row.is_here).map(|row| row.chapter).collect();
@@ -38,12 +38,12 @@ fn a_lesson_that_was_left_is_the_one_to_go_on_with() {
 }
 
 #[test]
-fn after_a_lesson_comes_the_next_that_is_new() {
+fn after_a_finished_lesson_the_next_new_one_is_suggested() {
     let mut progress = Progress::default();
     for lesson in Chapter::Idea.lessons() {
         progress.note(lesson, 0, 3, true);
     }
-    let next = resume(&progress).expect("there is one");
+    let next = resume(&progress).expect("a lesson is suggested");
     assert_eq!((next.why, next.entry.chapter), ("Next", Chapter::Elections));
     assert_eq!(chapters(&progress)[0].says, "Done");
     // A finished lesson stays done while it is being read again.
@@ -53,7 +53,7 @@ fn after_a_lesson_comes_the_next_that_is_new() {
 }
 
 #[test]
-fn progress_is_read_as_it_was_written() {
+fn progress_round_trips_and_skips_bad_lines() {
     let mut progress = Progress::default();
     progress.note(entry("terms"), 0, 5, true);
     progress.note(entry("a_full_disk"), 2, 3, false);
@@ -63,16 +63,16 @@ fn progress_is_read_as_it_was_written() {
 }
 
 #[test]
-fn progress_from_a_lesson_with_other_steps_still_opens() {
+fn a_stored_step_beyond_the_lessons_end_still_opens() {
     for lesson in LIBRARY.iter().filter(|it| it.chapter == Chapter::Idea) {
         let scenario = Scenario::parse(lesson.text()).unwrap();
         let prepared = Rc::new(prepare_lesson(&scenario).unwrap());
         for (stored, opens) in [(1, 1), (40, prepared.step_count())] {
             let progress = Progress::parse(&format!("{} {stored} 41 done\n", lesson.name));
-            let begun = progress.of(lesson).expect("it is kept");
-            assert!(begun.is_done);
+            let record = progress.of(lesson).expect("the progress is stored");
+            assert!(record.is_done);
             assert_eq!(
-                Reader::new(prepared.clone(), Source::Course(lesson), begun.step).place(),
+                Reader::new(prepared.clone(), Source::Course(lesson), record.step).place(),
                 opens
             );
         }
@@ -96,7 +96,7 @@ fn lessons_are_found_by_the_names_in_the_paper() {
 }
 
 #[test]
-fn lessons_are_found_by_the_words_of_the_field_and_of_the_street() {
+fn lessons_are_found_by_technical_and_everyday_terms() {
     assert_eq!(titles("FIGURE 8")[0], "Old blocks do not count");
     assert_eq!(titles("leader crashes")[0], "The leader crashes");
     assert_eq!(titles("split brain")[0], "Two leaders at once");

@@ -5,9 +5,10 @@ use crate::base::ServerId;
 use crate::logs::{Detail, Log, Moment, Position, ServerFacts};
 use crate::raft::Role;
 use crate::ui::text::prose::number;
-use crate::ui::text::words::list;
 use crate::view::ServerView;
+use raftbank_text::list_or_nobody;
 
+/// The lines of text beside one server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
     pub caption: String,
@@ -25,18 +26,17 @@ pub struct Card {
 impl Card {
     /// Builds the card of one server. `name` is its full name, since `moment` has only the short
     /// labels.
-    pub fn of(log: &Log, moment: &Moment, place: usize, name: &str) -> Self {
-        let (server, facts) = (&moment.view.servers[place], &moment.facts[place]);
+    pub fn of(log: &Log, moment: &Moment, position: usize, name: &str) -> Self {
+        let (server, facts) = (&moment.view.servers[position], &moment.facts[position]);
         let file = facts.latest.or(facts.last).and_then(|it| log.locate(log.events[it].line));
-        let labels =
-            |ids: &[ServerId]| list(&ids.iter().map(|id| label(moment, *id)).collect::<Vec<_>>());
+        let labels = |ids: &[ServerId]| list_or_nobody(ids.iter().map(|id| label(moment, *id)));
         let is_candidate = server.role == Some(Role::Candidate);
         let remark = if is_candidate && facts.unanswered_rounds > 1 {
-            Some(format!("{} rounds, no answer logged", facts.unanswered_rounds))
+            Some(format!("{} rounds, no reply logged", facts.unanswered_rounds))
         } else if !facts.unreachable.is_empty() {
             Some(format!("cannot reach {}", labels(&facts.unreachable)))
         } else {
-            hearsay(moment, server).or_else(|| client_remark(log, facts))
+            leader_by_followers(moment, server).or_else(|| client_remark(log, facts))
         };
         Self {
             caption: caption(log, moment, server, facts),
@@ -107,8 +107,8 @@ fn client_remark(log: &Log, facts: &ServerFacts) -> Option<String> {
 }
 
 /// Names a follower that treats this server as leader, if the server's own state is unknown.
-fn hearsay(moment: &Moment, server: &ServerView) -> Option<String> {
+fn leader_by_followers(moment: &Moment, server: &ServerView) -> Option<String> {
     let mut followers = moment.view.up().filter(|it| it.leader == Some(Some(server.id)));
     let follower = followers.next().filter(|_| server.status.is_none())?;
-    Some(format!("{} takes it for the leader", follower.name))
+    Some(format!("{} treats it as the leader", follower.name))
 }

@@ -8,14 +8,14 @@ use crate::ui::text::time::clock;
 const LINE_MAX: usize = 400;
 
 /// Number of earlier events searched for a timestamp when a line has none.
-const SEARCHED: usize = 256;
+const TIMESTAMP_LOOK_BACK: usize = 256;
 
 /// Maximum length at which a single file's name is still shown with each line number.
 const NAME_MAX: usize = 16;
 
 /// Converts `at`, a time at or after `event`, to the clock of the latest line with a timestamp.
 pub fn timestamp(log: &Log, event: usize, at: Time) -> Option<Timestamp> {
-    let first = event.saturating_sub(SEARCHED).max(log.run_of(event).events.start);
+    let first = event.saturating_sub(TIMESTAMP_LOOK_BACK).max(log.run_of(event).events.start);
     (first..=event).rev().find_map(|earlier| {
         let later_us = at.0.saturating_sub(log.events[earlier].at_us);
         Some(log.contexts()[earlier].time?.offset(later_us.try_into().ok()?))
@@ -38,7 +38,7 @@ pub fn exact_time(log: &Log, event: usize) -> String {
 }
 
 /// Formats a line's location, such as `etcd-1.log:214`.
-pub fn place(log: &Log, line: u32) -> String {
+pub fn location(log: &Log, line: u32) -> String {
     let is_named = |name: &str| log.files().len() > 1 || (1..=NAME_MAX).contains(&name.len());
     match log.locate(line) {
         Some((file, number)) if is_named(&file.name) => format!("{}:{number}", file.name),

@@ -1,22 +1,22 @@
 //! The log viewer's root component. Shows a start screen until files are open, then the cluster
 //! diagram, the views, the timeline and the report in the sidebar.
 
-mod desk;
 mod file;
 mod log;
 mod player;
 mod sidebar;
+mod start;
 mod wording;
 
-use super::OwnLog;
-use super::sidebar::Column;
+use super::LoadedLog;
+use super::sidebar::Sidebar;
 use crate::logs::Analysis;
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Pane;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
 use crate::ui::platform::screen_size::ScreenSize;
-use file::{Initial, Input, News, Worker};
+use file::{Initial, Input, Worker, WorkerMessage};
 use gloo_timers::future::TimeoutFuture;
 use log::Tab;
 use player::Player;
@@ -27,40 +27,43 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
-const NOT_KEPT: &str =
+const NOT_STORED: &str =
     "The logs are too large for the browser to keep. After a reload, open them again.";
 
 /// Number of lines searched before yielding to the browser.
-const SEARCHED_AT_ONCE: u32 = 50_000;
+const SEARCH_CHUNK_LINES: u32 = 50_000;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub send: Callback<Command>,
 }
 
+/// The log viewer page.
 #[derive(Default)]
+// RENAME: LogViewer
 pub struct OwnRaft {
     /// The open files and the user's patterns. The patterns survive closing, for the program's next
     /// log.
     input: Input,
-    log: Option<OwnLog>,
+    log: Option<LoadedLog>,
     /// Set instead of `log` if no line was parsed as an event.
-    unread: Option<(Rc<Analysis>, Rc<Column>)>,
+    unread: Option<(Rc<Analysis>, Rc<Sidebar>)>,
     reading: Option<Reading>,
     notice: Option<String>,
     rejection: wording::Rejection,
     tab: Option<Tab>,
     pane: Pane,
-    searches: bool,
+    is_searching: bool,
     player: Player,
     /// Index of the displayed code snippet, and whether it was copied.
-    helper: Option<(usize, bool)>,
+    snippet: Option<(usize, bool)>,
     /// The line last scrolled into view, and the value of `key_lines_only` at the time.
     revealed: Option<(u32, bool)>,
     /// Created once, so that the sidebar's props stay equal and it is not re-rendered every frame.
     send: Callback<Message>,
 }
 
+/// A worker's analysis in progress.
 struct Reading {
     input: Input,
     reason: Reason,
@@ -86,11 +89,11 @@ pub enum Message {
     Open(Vec<File>),
     Add(Vec<File>),
     Reword(wording::Edit),
-    Worker(News),
+    Worker(WorkerMessage),
     Cancel,
     Close,
-    NotKept,
-    Helper(Option<(usize, bool)>),
+    NotStored,
+    Snippet(Option<(usize, bool)>),
     Log(log::Change),
     Tab(Option<Tab>),
     Resized(Pane),
@@ -99,7 +102,7 @@ pub enum Message {
     Frame(f64),
     /// Sets the playback speed, as an index into the timeline's speeds.
     Speed(usize),
-    SearchOn,
+    ContinueSearch,
 }
 
 impl OwnRaft {
@@ -108,7 +111,7 @@ impl OwnRaft {
         self.player.pause();
         (self.reading, self.notice, self.rejection) = (None, None, None);
         let send = self.send.clone();
-        match Worker::start(&input, move |news| send.emit(Message::Worker(news))) {
+        match Worker::start(&input, move |message| send.emit(Message::Worker(message))) {
             Ok(_worker) => self.reading = Some(Reading { input, reason, done: None, _worker }),
             Err(failure) => self.notice = Some(failure.to_string()),
         }
@@ -123,15 +126,18 @@ impl OwnRaft {
             }
             Err(failure) => return self.notice = Some(failure.to_string()),
         };
-        self.log = OwnLog::new(analysis.clone());
+        self.log = LoadedLog::new(analysis.clone());
         self.unread = (self.log.is_none())
-            .then(|| (analysis.clone(), Rc::new(Column::without_run(&analysis))));
+            .then(|| (analysis.clone(), Rc::new(Sidebar::without_run(&analysis))));
         if let Some(log) = &self.log {
             // On a phone an open view would cover the diagram.
-            let suited = is_wide().then(|| Tab::suited(log));
-            let can_go_on = wording::has_questions(log.log(), &input.wording);
-            self.tab =
-                if reason == Reason::Reworded && can_go_on { Some(Tab::Unread) } else { suited };
+            let initial = is_wide().then(|| Tab::initial(log));
+            let has_more_unread = wording::has_unread_or_patterns(log.log(), &input.wording);
+            self.tab = if reason == Reason::Reworded && has_more_unread {
+                Some(Tab::Unread)
+            } else {
+                initial
+            };
             self.player.speed = log.speed();
         }
         (self.input, self.revealed) = (input, None);
@@ -144,20 +150,20 @@ impl OwnRaft {
         let (input, send) = (self.input.clone(), self.send.clone());
         spawn_local(async move {
             if !input.keep().await && !input.files.is_empty() {
-                send.emit(Message::NotKept);
+                send.emit(Message::NotStored);
             }
         });
     }
 
     /// Searches the next chunk of lines, and schedules the rest for after the next render.
-    fn search_on(&mut self, link: &html::Scope<Self>) {
-        let Some(log) = &mut self.log else { return self.searches = false };
-        self.searches = !log.search.advance(&log.analysis.report.log, SEARCHED_AT_ONCE);
-        if self.searches {
+    fn continue_search(&mut self, link: &html::Scope<Self>) {
+        let Some(log) = &mut self.log else { return self.is_searching = false };
+        self.is_searching = !log.search.advance(&log.analysis.report.log, SEARCH_CHUNK_LINES);
+        if self.is_searching {
             let link = link.clone();
             spawn_local(async move {
                 TimeoutFuture::new(0).await;
-                link.send_message(Message::SearchOn);
+                link.send_message(Message::ContinueSearch);
             });
         }
     }
@@ -178,7 +184,7 @@ impl Component for OwnRaft {
             // The user opened files before the stored ones had loaded.
             Message::Initial(_) if !self.input.files.is_empty() || self.reading.is_some() => {}
             Message::Initial(Initial::Nothing) => {}
-            Message::Initial(Initial::Kept(input)) => self.read(input, Reason::Restored),
+            Message::Initial(Initial::Stored(input)) => self.read(input, Reason::Restored),
             Message::Initial(Initial::Fetched(input)) => self.read(input, Reason::Opened),
             Message::Initial(Initial::Failed(why)) => self.notice = Some(why),
             Message::Pick { adds } => {
@@ -200,10 +206,10 @@ impl Component for OwnRaft {
                 edit.apply(&mut input.wording);
                 self.read(input, Reason::Reworded);
             }
-            Message::Worker(News::Progress(done)) => {
+            Message::Worker(WorkerMessage::Progress(done)) => {
                 self.reading.iter_mut().for_each(|reading| reading.done = Some(done));
             }
-            Message::Worker(News::Done(result)) => self.finish(result),
+            Message::Worker(WorkerMessage::Done(result)) => self.finish(result),
             Message::Cancel => self.reading = None,
             Message::Close => {
                 self.player.pause();
@@ -211,35 +217,35 @@ impl Component for OwnRaft {
                 self.input.files.clear();
                 self.keep();
             }
-            Message::NotKept => self.notice = Some(NOT_KEPT.to_owned()),
+            Message::NotStored => self.notice = Some(NOT_STORED.to_owned()),
             Message::Tab(tab) => (self.tab, self.revealed) = (tab, None),
             Message::Resized(pane) => self.pane = pane,
-            Message::Helper(helper) => self.helper = helper,
+            Message::Snippet(snippet) => self.snippet = snippet,
             Message::Log(change) => {
                 self.player.pause();
                 if let Some(log) = &mut self.log {
                     change(log);
                 }
-                if !self.searches {
-                    self.search_on(link);
+                if !self.is_searching {
+                    self.continue_search(link);
                 }
             }
             Message::Play(true) => {
-                self.log.iter_mut().for_each(OwnLog::rewind_at_end);
-                self.player.go_on(link);
+                self.log.iter_mut().for_each(LoadedLog::rewind_at_end);
+                self.player.request_frame(link);
             }
             Message::Play(false) => self.player.pause(),
             Message::Frame(at) if self.player.is_playing() => {
                 let passed = self.player.passed(at);
                 match self.log.as_mut().is_some_and(|log| log.play(passed)) {
-                    true => self.player.go_on(link),
+                    true => self.player.request_frame(link),
                     false => self.player.pause(),
                 }
             }
             // The frame was requested before playback paused.
             Message::Frame(_) => {}
             Message::Speed(speed) => self.player.speed = speed,
-            Message::SearchOn => self.search_on(link),
+            Message::ContinueSearch => self.continue_search(link),
         }
         true
     }
@@ -267,43 +273,44 @@ impl Component for OwnRaft {
             let (log, reword) = (&analysis.report.log, link.callback(Message::Reword));
             wording::view(log, &self.input.wording, &self.rejection, &reword)
         };
-        let (main, column) = match (&self.log, &self.unread) {
+        let (main, sidebar) = match (&self.log, &self.unread) {
             (Some(log), _) => {
-                let has_questions = wording::has_questions(log.log(), &self.input.wording);
+                let has_unread_or_patterns =
+                    wording::has_unread_or_patterns(log.log(), &self.input.wording);
                 let is_open = self.tab == Some(Tab::Unread);
-                let unread = has_questions
+                let unread = has_unread_or_patterns
                     .then(|| if is_open { unread(&log.analysis) } else { Html::default() });
                 let main = html! {
                     <>
-                        { log::picture(log, self.pane, link) }
-                        { log::dock(log, self.tab, unread, link) }
+                        { log::cluster(log, self.pane, link) }
+                        { log::views(log, self.tab, unread, link) }
                         { log::timeline(log, &self.player, self.tab == Some(Tab::SpaceTime), link) }
                     </>
                 };
-                (main, Some(&log.column))
+                (main, Some(&log.sidebar))
             }
-            (_, Some((analysis, column))) => {
+            (_, Some((analysis, sidebar))) => {
                 let main = html! {
                     <section id="cluster" class="unread" aria-label="Unread lines" tabindex="0"><h2>{ "Unread lines" }</h2>{ unread(analysis) }</section>
                 };
-                (main, Some(column))
+                (main, Some(sidebar))
             }
-            _ => (desk::desk(link), None),
+            _ => (start::paste_area(link), None),
         };
         // Keep the sidebar visible during a quick re-read after a pattern changes.
         let is_slow = |it: &&Reading| it.reason != Reason::Reworded || it.done.is_some();
         html! {
             <div class="own-parts" {ondrop}>
-                <section class={classes!("story", column.is_some().then_some("report"))} aria-label="Story">
+                <section class={classes!("story", sidebar.is_some().then_some("report"))} aria-label="Story">
                     if let Some(notice) = &self.notice {
                         <p class="notice" role="alert">{ notice }</p>
                     }
                     if let Some(reading) = self.reading.as_ref().filter(is_slow) {
-                        { desk::progress(reading, link) }
-                    } else if let Some(column) = column {
-                        <Report column={column.clone()} send={&self.send} />
+                        { start::progress(reading, link) }
+                    } else if let Some(sidebar) = sidebar {
+                        <Report sidebar={sidebar.clone()} send={&self.send} />
                     } else {
-                        { desk::welcome(self, context) }
+                        { start::welcome(self, context) }
                     }
                 </section>
                 { main }

@@ -1,7 +1,7 @@
 //! Extracts client requests and injected network faults from a log written by `raftbank test`, and
 //! adds them to the space-time diagram.
 
-use super::OwnLog;
+use super::LoadedLog;
 use crate::base::{Time, shared_sort};
 use crate::logs::{Detail, EventKind, Log, Server};
 use crate::ui::features::workspace::axis::Window;
@@ -14,6 +14,7 @@ use std::ops::Range;
 /// Total number of lanes up to which clients are added. Clients in a proof may exceed it.
 const LANES_MAX: usize = 6;
 
+/// The events that the test harness, rather than a server, contributed to a run.
 #[derive(Default)]
 pub(super) struct Harness {
     /// Client requests, in order.
@@ -108,7 +109,7 @@ impl Harness {
     }
 }
 
-impl OwnLog {
+impl LoadedLog {
     pub fn has_clients(&self) -> bool {
         !self.harness.exchanges.is_empty()
     }
@@ -145,17 +146,17 @@ impl OwnLog {
         shared_sort::sort_by_key(&mut diagram.messages, |message| message.sent);
     }
 
-    /// Picks the clients that get a lane: those in the proof, then the most recent ones up to
-    /// `room`.
-    fn clients(&self, window: &Window, room: usize) -> BTreeSet<u32> {
+    /// Picks the clients that get a lane: those in the proof, then the most recent ones, up to
+    /// `max`.
+    fn clients(&self, window: &Window, max: usize) -> BTreeSet<u32> {
         let visible = self.harness.exchanges.iter().rev().filter(|exchange| {
             let (from, to) = self.times(exchange);
             window.sees(from, to)
         });
-        let proving = visible.clone().filter(|it| self.is_chosen(it.request));
+        let proving = visible.clone().filter(|it| self.is_event_selected(it.request));
         let mut clients: BTreeSet<u32> = proving.take(LANES_MAX).map(|it| it.client).collect();
         for exchange in visible {
-            if clients.len() < room {
+            if clients.len() < max {
                 clients.insert(exchange.client);
             }
         }
@@ -167,7 +168,7 @@ impl OwnLog {
         (time(exchange.request), time(exchange.answer.unwrap_or(exchange.request)))
     }
 
-    fn is_chosen(&self, event: usize) -> bool {
+    fn is_event_selected(&self, event: usize) -> bool {
         self.is_selected(self.log().events[event].line)
     }
 
@@ -188,10 +189,11 @@ impl OwnLog {
                 kind: Kind::Payment,
                 is_reply,
                 term: 0,
-                is_selected: self.is_chosen(position),
+                is_selected: self.is_event_selected(position),
             });
         }
-        let ((from, to), is_selected) = (self.times(exchange), self.is_chosen(exchange.request));
+        let ((from, to), is_selected) =
+            (self.times(exchange), self.is_event_selected(exchange.request));
         let target = Target::Event(log.events[exchange.request].line.into());
         diagram.marks.push(Mark {
             lane,

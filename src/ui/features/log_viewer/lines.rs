@@ -1,7 +1,7 @@
 //! The rows of the log viewer's text view: the lines around the current event, or the matches of an
 //! incremental search.
 
-use super::{OwnLog, cite};
+use super::{LoadedLog, cite};
 use crate::logs::Log;
 use crate::ui::text::word_search::Wanted;
 use std::collections::BTreeSet;
@@ -46,14 +46,14 @@ impl Search {
 }
 
 /// Number of lines shown before and after the current one.
-const AROUND: u32 = 40;
+const CONTEXT_LINES: u32 = 40;
 
 /// A row of the text view.
 pub struct Row {
     pub line: u32,
     /// The timestamp, if `text` is only the line's message. Otherwise empty.
     pub time: String,
-    pub place: String,
+    pub location: String,
     pub text: String,
     /// CSS class: `breaks` for the line of the violation, `cited` for evidence in the sidebar.
     pub role: Option<&'static str>,
@@ -61,7 +61,7 @@ pub struct Row {
     pub ends_file: bool,
 }
 
-impl OwnLog {
+impl LoadedLog {
     /// Selects the next match, wrapping around after the last.
     pub fn next_found(&mut self) {
         let (found, at) = (&self.search.found, self.line.unwrap_or_default());
@@ -75,21 +75,21 @@ impl OwnLog {
             self.search.found.iter().map(|line| (*line, None)).collect()
         } else if self.key_lines_only {
             let (run, mut seen) = (&self.run().events, BTreeSet::new());
-            let first = self.at.saturating_sub(AROUND as usize).max(run.start);
-            let events = first..(self.at + 1 + AROUND as usize).min(run.end);
+            let first = self.at.saturating_sub(CONTEXT_LINES as usize).max(run.start);
+            let events = first..(self.at + 1 + CONTEXT_LINES as usize).min(run.end);
             let lines = events.map(|event| (log.events[event].line, Some(event)));
             lines.filter(|(line, _)| seen.insert(*line)).collect()
         } else {
-            let last = (current + AROUND).min(log.line_count() as u32);
-            (current.saturating_sub(AROUND).max(1)..=last).map(|line| (line, None)).collect()
+            let last = (current + CONTEXT_LINES).min(log.line_count() as u32);
+            (current.saturating_sub(CONTEXT_LINES).max(1)..=last).map(|line| (line, None)).collect()
         };
-        let evidence = self.column.sections.iter().flat_map(|section| &section.evidence);
+        let evidence = self.sidebar.sections.iter().flat_map(|section| &section.evidence);
         let cited: BTreeSet<u32> =
             evidence.filter_map(|it| Some(log.events[it.source.as_ref()?.event].line)).collect();
         let row = |(line, event): (u32, Option<usize>)| Row {
             line,
             time: event.map(|event| cite::exact_time(log, event)).unwrap_or_default(),
-            place: cite::place(log, line),
+            location: cite::location(log, line),
             text: event.map_or_else(|| cite::line(log, line), |it| cite::excerpt(&log.message(it))),
             role: match self.proof() {
                 Some((last, _)) if last == line => Some("breaks"),

@@ -7,17 +7,17 @@
 
 mod cards;
 pub mod cite;
+pub mod cluster;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod harness;
 mod lines;
 mod names;
-pub mod picture;
 pub mod sidebar;
+mod spacetime;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod timeline;
-mod view_model;
 
 pub use lines::{Row, SHOWN_MAX, Search};
 
@@ -28,14 +28,14 @@ use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::axis::{Axis, AxisCommand, Horizon, View};
 use crate::ui::features::workspace::spacetime::Kind;
 use harness::Harness;
-use sidebar::{Column, Focus};
+use sidebar::{Focus, Sidebar};
 use std::rc::Rc;
 
 /// A sample log of a Raft implementation that does not persist its votes.
 pub const EXAMPLE: &str = include_str!("../../../../docs/log-samples/example.log");
 
 /// Snippets that print log lines in Raftbank's format, as pairs of language and source code.
-pub const HELPERS: [(&str, &str); 4] = [
+pub const PRINT_SNIPPETS: [(&str, &str); 4] = [
     ("Go", include_str!("../../../../docs/log-samples/say.go")),
     ("Rust", include_str!("../../../../docs/log-samples/say.rs")),
     ("Java", include_str!("../../../../docs/log-samples/Say.java")),
@@ -43,29 +43,30 @@ pub const HELPERS: [(&str, &str); 4] = [
 ];
 
 /// Sample lines with their meanings, shown while no log is open.
-pub const LINES: [(&str, &str); 8] = [
+pub const SAMPLE_LINES: [(&str, &str); 8] = [
     ("000412 VOTE S1 -> S2 term=4", "S1 asks S2 for its vote"),
-    ("000424 GRANT S2 -> S1 term=4", "S2 gives it"),
+    ("000424 GRANT S2 -> S1 term=4", "S2 grants it"),
     ("000425 LEAD S1 term=4", "S1 becomes leader"),
     ("000431 APPEND S1 -> S2 term=4 index=7", "S1 sends entries up to 7"),
     ("000443 ACK S2 -> S1 term=4 index=7", "S2 has stored them"),
     ("000444 COMMIT S1 index=7", "S1 counts 7 as committed"),
     ("000502 CRASH S1", "S1 stops"),
-    ("000688 START S1 term=4", "it is back"),
+    ("000688 START S1 term=4", "S1 restarts"),
 ];
 
 /// Minimum time range shown before the user zooms.
-const USUAL_MIN: Span = Span::ms(40);
+const DEFAULT_SPAN_MIN: Span = Span::ms(40);
 
 /// Approximate maximum number of events shown before the user zooms.
-const USUAL_EVENTS_MAX: usize = 2_000;
+const DEFAULT_EVENTS_MAX: usize = 2_000;
 
 /// Fraction of the diagram's width that a violation's proof initially fills.
 const PROOF_PART: f64 = 0.6;
 
-pub struct OwnLog {
+/// An analysed log, with the run, time, line and violation that the user is viewing.
+pub struct LoadedLog {
     pub analysis: Rc<Analysis>,
-    pub column: Rc<Column>,
+    pub sidebar: Rc<Sidebar>,
     /// Whether each kind of message is hidden, in the order of [`Kind::ALL`].
     pub hidden: [bool; Kind::ALL.len()],
     pub search: Search,
@@ -87,30 +88,30 @@ pub struct OwnLog {
     /// Index of the current event: the last one applied at `now`.
     at: usize,
     /// Time range shown before the user zooms. `None` shows all of a short run without violations.
-    usual: Option<Span>,
+    default_span: Option<Span>,
     view: View,
-    timing: view_model::Timing,
-    film: Film,
-    pub film_labels: Rc<[Label]>,
+    timing: spacetime::Timing,
+    timeline: Film,
+    pub timeline_labels: Rc<[Label]>,
     /// Event indexes, sorted by line number.
     by_line: Vec<u32>,
 }
 
-impl OwnLog {
+impl LoadedLog {
     /// Opens the most relevant run at its first violation, or else at its end. Returns `None` if
     /// the log has no events.
     pub fn new(analysis: Rc<Analysis>) -> Option<Self> {
         let (run, log) = (analysis.main_run()?, &analysis.report.log);
         let mut by_line: Vec<u32> = (0..log.events.len() as u32).collect();
-        shared_sort::sort_by_key(&mut by_line, |place| log.events[*place as usize].line);
+        shared_sort::sort_by_key(&mut by_line, |index| log.events[*index as usize].line);
         let is_production = log.contexts().iter().any(|it| it.format.is_production());
         let mut own = Self {
             key_lines_only: is_production || log.files().len() > 1,
             replay: Replay::new(log, run),
             harness: Harness::default(),
-            timing: view_model::Timing::of(&analysis.report.diagram),
+            timing: spacetime::Timing::of(&analysis.report.diagram),
             analysis: analysis.clone(),
-            column: Rc::default(),
+            sidebar: Rc::default(),
             hidden: Default::default(),
             search: Search::default(),
             run,
@@ -120,10 +121,10 @@ impl OwnLog {
             line: None,
             now: Time::ZERO,
             at: 0,
-            usual: None,
+            default_span: None,
             view: View::Usual,
-            film: Film::default(),
-            film_labels: Rc::default(),
+            timeline: Film::default(),
+            timeline_labels: Rc::default(),
             by_line,
         };
         let findings = analysis.report.findings.iter();
@@ -151,7 +152,7 @@ impl OwnLog {
 
     /// Returns a server's position among the displayed ones.
     fn lane(&self, server: Server) -> Option<u8> {
-        self.replay.servers().position(|it| it == server).map(|place| place as u8)
+        self.replay.servers().position(|it| it == server).map(|index| index as u8)
     }
 
     fn label(&self, server: Server) -> &str {
@@ -195,53 +196,55 @@ impl OwnLog {
         if run >= self.log().run_details().len() {
             return;
         }
-        self.enter(run, self.finding_runs.iter().position(|it| *it == run));
+        self.load_run(run, self.finding_runs.iter().position(|it| *it == run));
     }
 
     /// Shows the next violation, wrapping around after the last.
     pub fn next_finding(&mut self) {
-        let next = self.finding.map_or(0, |place| place + 1);
-        if let Some(place) = next.checked_rem(self.finding_runs.len()) {
-            self.show_finding(place);
+        let next = self.finding.map_or(0, |index| index + 1);
+        if let Some(index) = next.checked_rem(self.finding_runs.len()) {
+            self.show_finding(index);
         }
     }
 
-    fn show_finding(&mut self, place: usize) {
+    fn show_finding(&mut self, index: usize) {
         self.search = Search::default();
-        self.enter(self.finding_runs[place], Some(place));
+        self.load_run(self.finding_runs[index], Some(index));
     }
 
-    fn enter(&mut self, run: usize, finding: Option<usize>) {
+    fn load_run(&mut self, run: usize, finding: Option<usize>) {
         if run != self.run {
             (self.run, self.replay) = (run, Replay::new(self.log(), run));
         }
-        (self.finding, self.line, self.view, self.usual) = (finding, None, View::Usual, None);
+        (self.finding, self.line, self.view, self.default_span) =
+            (finding, None, View::Usual, None);
         self.labels = names::labels(&self.names());
         self.harness = Harness::of(self.log(), self.run().events.clone());
-        (self.film, self.film_labels) = self.make_film();
+        (self.timeline, self.timeline_labels) = self.build_timeline();
         let (names, labels) = (&self.names(), &self.labels);
         let (finding_runs, failure) = (&self.finding_runs, self.test_failure());
         let focus = Focus { run, finding, failure, finding_runs, names, labels };
-        self.column = Rc::new(Column::of(&self.analysis, &focus));
+        self.sidebar = Rc::new(Sidebar::of(&self.analysis, &focus));
 
         let Some((line, proof)) = self.proof().map(|(line, proof)| (line, proof.to_vec())) else {
             let events = self.run().events.clone();
-            self.stand_at(events.end - 1);
-            if events.len() > USUAL_EVENTS_MAX {
-                let first = Time(self.log().events[events.end - USUAL_EVENTS_MAX].at_us);
-                self.usual = Some(self.now.since(first).max(USUAL_MIN));
+            self.set_current_event(events.end - 1);
+            if events.len() > DEFAULT_EVENTS_MAX {
+                let first = Time(self.log().events[events.end - DEFAULT_EVENTS_MAX].at_us);
+                self.default_span = Some(self.now.since(first).max(DEFAULT_SPAN_MIN));
             }
             return;
         };
-        self.stand_at(self.event_of(line));
+        self.set_current_event(self.event_of(line));
         let (begin, end) = self.span();
         let first = proof.iter().map(|line| self.time_of(*line)).min().unwrap_or(begin);
         let span = self.now.since(first.min(self.now)).0 as f64 / PROOF_PART;
         // A starter implementation logs only client requests, so no space is needed for message
         // latency.
         let has_messages = !self.analysis.report.diagram.messages.is_empty();
-        let least = if self.has_clients() && !has_messages { Span::ms(2) } else { USUAL_MIN };
-        self.usual = Some(Span(span as u64).max(least).min(end.since(begin).max(Span(1))));
+        let least =
+            if self.has_clients() && !has_messages { Span::ms(2) } else { DEFAULT_SPAN_MIN };
+        self.default_span = Some(Span(span as u64).max(least).min(end.since(begin).max(Span(1))));
     }
 
     /// Selects a line, after a click in the text or the diagram.
@@ -259,11 +262,11 @@ impl OwnLog {
             run => self.show_run(run),
         }
         self.line = Some(self.log().events[event].line);
-        self.stand_at(event);
+        self.set_current_event(event);
     }
 
-    fn stand_at(&mut self, place: usize) {
-        (self.at, self.now) = (place, Time(self.log().events[place].at_us));
+    fn set_current_event(&mut self, index: usize) {
+        (self.at, self.now) = (index, Time(self.log().events[index].at_us));
     }
 
     /// Returns the line that the text view is centred on.
@@ -289,11 +292,11 @@ impl OwnLog {
     pub fn axis(&self) -> Axis {
         let (begin, end) = self.span();
         let horizon = Horizon { begin, end, moment: self.now, past: true };
-        Axis::new(self.view, horizon, self.usual)
+        Axis::new(self.view, horizon, self.default_span)
     }
 
     fn span(&self) -> (Time, Time) {
-        (self.film.begin, self.film.scale)
+        (self.timeline.begin, self.timeline.scale)
     }
 
     /// Returns the time of a line's event, or of the nearest earlier line that has one.
@@ -304,7 +307,7 @@ impl OwnLog {
     /// Returns the index of a line's event, or that of the nearest earlier line that has one.
     fn event_of(&self, line: u32) -> usize {
         let events = &self.log().events;
-        let after = self.by_line.partition_point(|place| events[*place as usize].line <= line);
+        let after = self.by_line.partition_point(|index| events[*index as usize].line <= line);
         self.by_line[after.saturating_sub(1)] as usize
     }
 }

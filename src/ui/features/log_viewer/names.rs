@@ -9,10 +9,10 @@ const PREFIX_MIN: usize = 4;
 /// Returns a label for each name. Distinct names get distinct labels.
 pub fn labels(names: &[&str]) -> Vec<String> {
     let candidates: Vec<String> = names.iter().map(|name| shorten(name, names)).collect();
-    let label = |(place, label): (usize, &String)| {
+    let label = |(position, label): (usize, &String)| {
         let is_shared = candidates.iter().filter(|other| *other == label).count() > 1;
-        let is_kept = label == names[place] || !is_shared && !label.starts_with('#');
-        if is_kept { label.clone() } else { format!("#{}", place + 1) }
+        let is_kept = label == names[position] || !is_shared && !label.starts_with('#');
+        if is_kept { label.clone() } else { format!("#{}", position + 1) }
     };
     candidates.iter().enumerate().map(label).collect()
 }
@@ -38,17 +38,17 @@ fn shorten(name: &str, names: &[&str]) -> String {
         return unique.unwrap_or(&name[name.len() - PREFIX_MIN..]).to_owned();
     }
     let own = words(name);
-    let is_unique = |place: &usize| {
-        !others().any(|other| words(other).get(*place).map(|it| it.1) == Some(own[*place].1))
+    let is_unique = |position: &usize| {
+        !others().any(|other| words(other).get(*position).map(|it| it.1) == Some(own[*position].1))
     };
     let label = match (0..own.len()).rfind(is_unique) {
         // Give a short number some context: `.12` for an IP address, `ul-2` for a host name.
-        Some(place) if own[place].1.len() < 3 => {
-            let (start, word) = own[place];
+        Some(position) if own[position].1.len() < 3 => {
+            let (start, word) = own[position];
             let before = &name[..start + word.len()];
             if before[..start].ends_with(['.', ':']) { &before[start - 1..] } else { before }
         }
-        Some(place) => own[place].1,
+        Some(position) => own[position].1,
         None => name,
     };
     let skipped = label.chars().count().saturating_sub(LABEL_MAX);

@@ -6,7 +6,7 @@ use crate::base::shared_sort;
 use crate::logs::{
     Analysis, Diagnosis, Health, Log, Outcome, Property, Statement, Test, TestFailure, Verdict,
 };
-use crate::ui::text::words::{count, list, thousands};
+use raftbank_text::{count, list_or_nobody, thousands};
 
 /// Maximum number of runs in the drop-down. Runs with problems are listed first.
 const RUNS_MAX: usize = 5_000;
@@ -17,8 +17,9 @@ const TESTER_LINES_MAX: usize = 4;
 const FAULTS_MAX: usize = 3;
 const NOTICES_MAX: usize = 20;
 
+/// The sidebar's content for one run and violation.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Column {
+pub struct Sidebar {
     /// A summary of the open files, such as `3 etcd logs`.
     pub about: String,
     /// Index and name of each selectable run. Empty if there is only one.
@@ -26,7 +27,7 @@ pub struct Column {
     pub run: Option<usize>,
     pub tester: Option<Tester>,
     pub outcome: Option<(Outcome, String)>,
-    pub says: String,
+    pub headline: String,
     pub sections: Vec<Section>,
     /// Whether there is a violation besides the displayed one.
     pub has_other_finding: bool,
@@ -36,6 +37,7 @@ pub struct Column {
     pub coverage: String,
 }
 
+/// The verdict of the test framework whose output is in the log.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Tester {
     pub verdict: String,
@@ -62,11 +64,12 @@ pub struct Evidence {
 pub struct Source {
     pub event: usize,
     pub time: String,
-    pub place: String,
+    pub location: String,
     /// The log reader's interpretation of the line.
     pub reading: String,
 }
 
+/// An invariant and its result.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Check {
     pub name: &'static str,
@@ -87,7 +90,7 @@ pub(super) struct Focus<'a> {
     pub labels: &'a [String],
 }
 
-impl Column {
+impl Sidebar {
     /// Builds the parts that do not depend on a run. For a log without events, there are no others.
     pub fn without_run(analysis: &Analysis) -> Self {
         let log = &analysis.report.log;
@@ -103,7 +106,7 @@ impl Column {
             tester: tester(log, None),
             outcome: (analysis.outcome == Outcome::CannotTell)
                 .then_some((Outcome::CannotTell, cannot_tell)),
-            says: "No line says what a server did in words that are known here.".to_owned(),
+            headline: "No line contains a Raft event in a known format.".to_owned(),
             notices: notices(log),
             checked: checks(checked),
             unchecked: checks(unchecked),
@@ -115,46 +118,47 @@ impl Column {
     pub(super) fn of(analysis: &Analysis, focus: &Focus) -> Self {
         let (log, findings) = (&analysis.report.log, &analysis.report.findings);
         let (run, diagnosis) = (&log.run_details()[focus.run], &analysis.diagnoses[focus.run]);
-        let mut column = Self {
+        let mut sidebar = Self {
             runs: runs(analysis, focus),
             run: Some(focus.run),
             tester: tester(log, run.test),
-            says: diagnosis.headline.clone(),
+            headline: diagnosis.headline.clone(),
             has_other_finding: findings.len() > usize::from(focus.finding.is_some()),
             ..Self::without_run(analysis)
         };
-        if let Some(tester) = column.tester.as_mut().filter(|_| focus.failure.is_some()) {
+        if let Some(tester) = sidebar.tester.as_mut().filter(|_| focus.failure.is_some()) {
             // The headline already states the failure.
             tester.lines.clear();
         }
-        if let Some(place) = focus.finding {
-            let label = match place {
-                0 => "The first broken promise".to_owned(),
-                _ => format!("Broken promise {} of {}", place + 1, findings.len()),
+        if let Some(position) = focus.finding {
+            let label = match position {
+                0 => "The first violation".to_owned(),
+                _ => format!("Violation {} of {}", position + 1, findings.len()),
             };
-            column.outcome = Some((Outcome::Broken, label));
-            column.says.clone_from(&findings[place].text);
-            column.add("Proof", None, proof(log, &findings[place].proof));
+            sidebar.outcome = Some((Outcome::Broken, label));
+            sidebar.headline.clone_from(&findings[position].text);
+            sidebar.add("Proof", None, proof(log, &findings[position].proof));
         } else if let Some(failure) = focus.failure {
-            column.outcome = Some((Outcome::Broken, "The test’s failure".to_owned()));
-            column.says.clone_from(&failure.text);
-            column.add("Proof", None, proof(log, &failure.proof));
+            sidebar.outcome = Some((Outcome::Broken, "The test’s failure".to_owned()));
+            sidebar.headline.clone_from(&failure.text);
+            sidebar.add("Proof", None, proof(log, &failure.proof));
         } else if analysis.outcome == Outcome::Broken {
-            column.outcome = Some((Outcome::Broken, "Another run broke a promise".to_owned()));
+            sidebar.outcome =
+                Some((Outcome::Broken, "Another run violated an invariant".to_owned()));
         } else if analysis.outcome == Outcome::CannotTell && diagnosis.health == Health::Unknown {
-            column.says = "These lines are not enough to check any promise.".to_owned();
+            sidebar.headline = "These lines are not enough to check any invariant.".to_owned();
         }
-        column.add_diagnosis(log, diagnosis, focus.failure.is_some());
+        sidebar.add_diagnosis(log, diagnosis, focus.failure.is_some());
         for suspicion in analysis.suspicions.iter().take(SUSPICIONS_MAX) {
             let text =
-                format!("{} This is no proof: {}.", suspicion.finding.text, suspicion.reason);
-            column.add("Suspected, not proven", Some(text), proof(log, &suspicion.finding.proof));
+                format!("{} This is not proof: {}.", suspicion.finding.text, suspicion.reason);
+            sidebar.add("Suspected, not proven", Some(text), proof(log, &suspicion.finding.proof));
         }
         if let Some(more @ 1..) = analysis.suspicions.len().checked_sub(SUSPICIONS_MAX) {
-            column.notices.push(format!("Not shown: {}.", count(more, "more suspicion")));
+            sidebar.notices.push(format!("Not shown: {}.", count(more, "more suspicion")));
         }
-        column.abbreviate(focus);
-        column
+        sidebar.abbreviate(focus);
+        sidebar
     }
 
     fn add(&mut self, title: &'static str, text: Option<String>, evidence: Vec<Evidence>) {
@@ -173,15 +177,15 @@ impl Column {
             });
             evidence.collect()
         };
-        for (place, cause) in diagnosis.causes.iter().enumerate() {
-            let title = if place == 0 { "The logs show" } else { "They also show" };
+        for (position, cause) in diagnosis.causes.iter().enumerate() {
+            let title = if position == 0 { "The logs show" } else { "They also show" };
             self.add(title, None, evidence(&cause.shown));
             self.add("That suggests", cause.suggests.clone(), Vec::new());
             let next_step = (!is_injected).then(|| cause.next_step.clone());
             self.add("What to look at next", next_step, Vec::new());
         }
-        let is_news = diagnosis.health != Health::Unknown && diagnosis.headline != self.says;
-        let headline = is_news.then(|| diagnosis.headline.clone());
+        let is_new = diagnosis.health != Health::Unknown && diagnosis.headline != self.headline;
+        let headline = is_new.then(|| diagnosis.headline.clone());
         self.add("What happened", headline, evidence(&diagnosis.account));
     }
 
@@ -189,7 +193,7 @@ impl Column {
     fn abbreviate(&mut self, focus: &Focus) {
         let shorten =
             |text: &mut String| *text = names::abbreviate(text, focus.names, focus.labels);
-        shorten(&mut self.says);
+        shorten(&mut self.headline);
         for section in &mut self.sections {
             section.text.iter_mut().for_each(shorten);
             for evidence in &mut section.evidence {
@@ -203,8 +207,8 @@ impl Column {
 }
 
 fn source(log: &Log, event: usize) -> Source {
-    let place = cite::place(log, log.events[event].line);
-    Source { event, time: cite::time(log, event), place, reading: log.reading(event) }
+    let location = cite::location(log, log.events[event].line);
+    Source { event, time: cite::time(log, event), location, reading: log.reading(event) }
 }
 
 fn proof(log: &Log, lines: &[u32]) -> Vec<Evidence> {
@@ -227,8 +231,8 @@ fn about(log: &Log) -> String {
 
 fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     let log = &analysis.report.log;
-    let trouble = |run: usize| match analysis.diagnoses[run].health {
-        _ if focus.finding_runs.contains(&run) => Some("broken promise"),
+    let problem = |run: usize| match analysis.diagnoses[run].health {
+        _ if focus.finding_runs.contains(&run) => Some("violation"),
         _ if log.run_details()[run]
             .test
             .is_some_and(|it| log.tests()[it].passed == Some(false)) =>
@@ -241,12 +245,12 @@ fn runs(analysis: &Analysis, focus: &Focus) -> Vec<(usize, String)> {
     if runs.len() == 1 {
         return Vec::new();
     }
-    shared_sort::sort_by_key(&mut runs, |run| trouble(*run).is_none());
+    shared_sort::sort_by_key(&mut runs, |run| problem(*run).is_none());
     let offered = runs.into_iter().enumerate().filter(|it| it.0 < RUNS_MAX || it.1 == focus.run);
     let named = offered.map(|(_, run)| {
         let name = log.run_details()[run].name.as_deref().map(cite::excerpt);
         let name = name.unwrap_or_else(|| format!("Run {}", run + 1));
-        (run, trouble(run).map_or(name.clone(), |trouble| format!("{name} ({trouble})")))
+        (run, problem(run).map_or(name.clone(), |problem| format!("{name} ({problem})")))
     });
     named.collect()
 }
@@ -279,7 +283,8 @@ fn notices(log: &Log) -> Vec<String> {
         notices.push("The log is too long. Only its start was read.".to_owned());
     }
     let faults = log.faults.iter().take(FAULTS_MAX);
-    notices.extend(faults.map(|fault| format!("{}: {}.", cite::place(log, fault.line), fault.why)));
+    notices
+        .extend(faults.map(|fault| format!("{}: {}.", cite::location(log, fault.line), fault.why)));
     if let Some(more @ 1..) = log.fault_count.checked_sub(FAULTS_MAX) {
         notices.push(format!("Not shown: {} that almost fit.", count(more, "more line")));
     }
@@ -289,7 +294,7 @@ fn notices(log: &Log) -> Vec<String> {
 fn coverage(log: &Log) -> String {
     let formats: Vec<_> = log.formats().into_iter().map(|format| format.name()).collect();
     let (lines, skipped) = (thousands(log.line_count() as u64), thousands(log.skipped as u64));
-    let formats = if formats.is_empty() { "none".to_owned() } else { list(&formats) };
+    let formats = if formats.is_empty() { "none".to_owned() } else { list_or_nobody(formats) };
     format!("Lines: {lines}, of which {skipped} were skipped. Format: {formats}.")
 }
 

@@ -1,7 +1,7 @@
 //! The log viewer's timeline: leader periods, commits, crashes and violations of one run, with
 //! seeking and playback.
 
-use super::{OwnLog, cite};
+use super::{LoadedLog, cite};
 use crate::base::{Span, Time, shared_sort};
 use crate::logs::{self, Property, Role, Server};
 use crate::ui::features::timeline::{
@@ -10,10 +10,11 @@ use crate::ui::features::timeline::{
 use crate::ui::features::workspace::axis::View;
 use std::rc::Rc;
 
-const REIGNS_MAX: usize = 400;
+/// Number of leader bars above which short ones are merged.
+const LEADER_BARS_MAX: usize = 400;
 
 /// Minimum distance between two ticks or markers, as a fraction of the timeline.
-const NEAR: f64 = 0.004;
+const GAP_MIN: f64 = 0.004;
 
 /// Fractions of the timeline from which a leader's bar is labelled `S1 leads` and `S1 leads term
 /// 2`.
@@ -21,17 +22,18 @@ const NAMED_SHORT: f64 = 0.13;
 const NAMED_IN_FULL: f64 = 0.2;
 
 /// Number of time labels below the timeline.
-const TIMES: u64 = 5;
+const TIME_LABELS: u64 = 5;
 
 /// Target duration of playback at the initial speed, in milliseconds.
-const PLAYING_MS: u64 = 60_000;
+const PLAYBACK_MS: u64 = 60_000;
 
-impl OwnLog {
+impl LoadedLog {
     /// Returns the timeline with its playhead at the current time.
-    pub fn film(&self) -> Film {
-        let says = format!("{} of {}", self.printed(self.now), self.printed(self.film.scale));
+    pub fn timeline(&self) -> Film {
+        let description =
+            format!("{} of {}", self.printed(self.now), self.printed(self.timeline.scale));
         let head = self.part(self.now.0);
-        Film { head, says, ..self.film.clone() }
+        Film { head, says: description, ..self.timeline.clone() }
     }
 
     /// Returns the current time as the latest line's server printed it, and its unit or time zone.
@@ -45,7 +47,8 @@ impl OwnLog {
 
     /// Returns the index of the playback speed that suits the run's length.
     pub fn speed(&self) -> usize {
-        nearest_speed(self.film.scale.since(self.film.begin).0 / PLAYING_MS).max(SPEED_DEFAULT)
+        nearest_speed(self.timeline.scale.since(self.timeline.begin).0 / PLAYBACK_MS)
+            .max(SPEED_DEFAULT)
     }
 
     fn printed(&self, at: Time) -> String {
@@ -73,10 +76,10 @@ impl OwnLog {
     /// Moves to a time, to an adjacent event, or to an adjacent violation.
     pub fn seek(&mut self, seek: Seek) {
         let events = self.run().events.clone();
-        let place = match seek {
+        let position = match seek {
             Seek::To(time) => {
                 self.go_to(self.event_at(time));
-                return self.now = time.clamp(self.film.begin, self.film.scale);
+                return self.now = time.clamp(self.timeline.begin, self.timeline.scale);
             }
             Seek::End => events.end,
             Seek::StepBack => self.at.saturating_sub(1),
@@ -87,16 +90,16 @@ impl OwnLog {
                     Seek::NextMark => findings.position(|it| it.at_us > self.now.0),
                     _ => findings.rposition(|it| it.at_us < self.now.0),
                 };
-                return next.into_iter().for_each(|place| self.show_finding(place));
+                return next.into_iter().for_each(|position| self.show_finding(position));
             }
         };
-        self.go_to(place.clamp(events.start, events.end - 1));
+        self.go_to(position.clamp(events.start, events.end - 1));
     }
 
     /// Rewinds to the start if playback has reached the end.
     pub fn rewind_at_end(&mut self) {
         if self.at + 1 == self.run().events.end {
-            self.seek(Seek::To(self.film.begin));
+            self.seek(Seek::To(self.timeline.begin));
         }
     }
 
@@ -104,13 +107,13 @@ impl OwnLog {
     /// end.
     pub fn play(&mut self, span: Span) -> bool {
         self.view = View::Latest(self.axis().window.span());
-        self.now = Time(self.now.0.saturating_add(span.0)).min(self.film.scale);
+        self.now = Time(self.now.0.saturating_add(span.0)).min(self.timeline.scale);
         self.at = self.event_at(self.now);
         self.line = Some(self.log().events[self.at].line);
-        self.now < self.film.scale
+        self.now < self.timeline.scale
     }
 
-    pub(super) fn make_film(&self) -> (Film, Rc<[Label]>) {
+    pub(super) fn build_timeline(&self) -> (Film, Rc<[Label]>) {
         let report = &self.analysis.report;
         let (begin, end) = self.times_us();
         let is_own = |line: u32| self.run().events.contains(&self.event_of(line));
@@ -121,38 +124,41 @@ impl OwnLog {
         let downs = report.diagram.lanes.iter().flatten().filter(|it| it.role == Role::Down);
         let crashes = parts(&mut downs.map(|it| it.from)).into_iter().map(|at| (at, Sign::Crash));
         let findings = report.findings.iter();
-        let broken = parts(&mut findings.map(|it| logs::Point { at_us: it.at_us, line: it.line }));
+        let violations =
+            parts(&mut findings.map(|it| logs::Point { at_us: it.at_us, line: it.line }));
 
         let periods = &self.analysis.diagnoses[self.run].periods;
         let outages = periods.iter().filter(|it| it.leader.is_none());
         let outages = outages.map(|it| (self.part(it.from_us), self.part(it.until_us), it));
-        let outages: Vec<_> = outages.filter(|(from, until, _)| until - from >= NEAR).collect();
+        let outages: Vec<_> = outages.filter(|(from, until, _)| until - from >= GAP_MIN).collect();
         let lengths = outages.iter().map(|(from, until, it)| {
             let length = logs::Span(it.until_us.saturating_sub(it.from_us));
             Label::Outage { from: *from, until: *until, text: format!("no leader for {length}") }
         });
-        let times = (0..TIMES).map(|step| begin + (end - begin) / TIMES * step);
+        let times = (0..TIME_LABELS).map(|step| begin + (end - begin) / TIME_LABELS * step);
         let mut times: Vec<_> = times.map(|at| (self.part(at), self.printed(Time(at)))).collect();
         times.dedup_by(|next, kept| next.1 == kept.1);
         let times = times.into_iter().map(|(at, text)| Label::Time { at, text });
 
-        let film = Film {
+        let timeline = Film {
             leaderless: outages.iter().map(|(from, until, _)| (*from, *until)).collect(),
-            reigns: in_rows(&joined(self.reigns(&is_own))),
+            reigns: in_rows(&merge_short_bars(self.leader_bars(&is_own))),
             commits: parts(&mut report.diagram.commits.iter().copied()),
-            signs: crashes.chain(broken.into_iter().map(|at| (at, Sign::BrokenPromise))).collect(),
+            signs: crashes
+                .chain(violations.into_iter().map(|at| (at, Sign::BrokenPromise)))
+                .collect(),
             end: 1.0,
             begin: Time(begin),
             scale: Time(end.max(begin.saturating_add(1))),
             ..Film::default()
         };
-        (film, lengths.chain(times).collect())
+        (timeline, lengths.chain(times).collect())
     }
 
     /// Builds the leader bars. The diagnosis assumes one leader at a time, so if a term had two,
     /// this uses each server's own log lines instead.
-    fn reigns(&self, is_own: &dyn Fn(u32) -> bool) -> Vec<LeaderSpan> {
-        let reign = |(leader, term): (Server, u32), from_us, until_us| {
+    fn leader_bars(&self, is_own: &dyn Fn(u32) -> bool) -> Vec<LeaderSpan> {
+        let leader_span = |(leader, term): (Server, u32), from_us, until_us| {
             let (from, until, label) =
                 (self.part(from_us), self.part(until_us), self.label(leader));
             let name = match until - from {
@@ -170,30 +176,33 @@ impl OwnLog {
             let own = report.diagram.reigns().into_iter().filter(|it| is_own(it.from.line));
             let until_us = |it: &logs::LeaderSpan| it.until_us.unwrap_or(u64::MAX);
             return own
-                .map(|it| reign((it.leader, it.term), it.from.at_us, until_us(&it)))
+                .map(|it| leader_span((it.leader, it.term), it.from.at_us, until_us(&it)))
                 .collect();
         }
-        periods.iter().filter_map(|it| Some(reign(it.leader?, it.from_us, it.until_us))).collect()
+        periods
+            .iter()
+            .filter_map(|it| Some(leader_span(it.leader?, it.from_us, it.until_us)))
+            .collect()
     }
 }
 
 /// Merges bars too short to see if there are very many, so that they do not look like a leaderless
 /// gap.
-fn joined(mut reigns: Vec<LeaderSpan>) -> Vec<LeaderSpan> {
-    if reigns.len() > REIGNS_MAX {
-        reigns.dedup_by(|next, kept| {
-            let is_joined = next.until - kept.from < 1.0 / REIGNS_MAX as f64;
+fn merge_short_bars(mut spans: Vec<LeaderSpan>) -> Vec<LeaderSpan> {
+    if spans.len() > LEADER_BARS_MAX {
+        spans.dedup_by(|next, kept| {
+            let is_joined = next.until - kept.from < 1.0 / LEADER_BARS_MAX as f64;
             if is_joined {
                 kept.until = kept.until.max(next.until);
             }
             is_joined
         });
     }
-    reigns
+    spans
 }
 
 fn thinned(mut places: Vec<f64>) -> Vec<f64> {
     shared_sort::sort_by(&mut places, f64::total_cmp);
-    places.dedup_by(|next, kept| *next - *kept < NEAR);
+    places.dedup_by(|next, kept| *next - *kept < GAP_MIN);
     places
 }

@@ -11,6 +11,7 @@ use crate::ui::widgets::{Icon, close_button};
 use yew::prelude::*;
 
 /// Renders the panel. The last step at or before `now` is highlighted.
+// RENAME: panel
 pub fn column(view: &View, now: Time, send: &Callback<Command>) -> Html {
     let close = close_button(press(send, Command::Search(SearchCommand::Close)));
     html! {
@@ -54,14 +55,14 @@ fn rules(view: &View, send: &Callback<Command>) -> Html {
 fn meter(meter: &Meter) -> Html {
     html! {
         <>
-            <p class="search-count"><b>{ &meter.says }</b>{ &meter.time_left }</p>
+            <p class="search-count"><b>{ &meter.label }</b>{ &meter.time_left }</p>
             <progress aria-label="Search" max="100" value={meter.percent.to_string()}></progress>
         </>
     }
 }
 
 fn lines(view: &View, now: Time, send: &Callback<Command>) -> Html {
-    let all = || view.steps.iter().chain(&view.broken);
+    let all = || view.steps.iter().chain(&view.violation);
     let current = all().filter(|step| step.at <= now).count();
     let line = |(step, number): (&Step, usize)| {
         let is_broken = number > view.steps.len();
@@ -75,7 +76,7 @@ fn lines(view: &View, now: Time, send: &Callback<Command>) -> Html {
         html! {
             <li {class}>
                 { if is_broken { Icon::Warning.view() } else { html! { <i aria-hidden="true">{ number }</i> } } }
-                <b>{ &step.says }</b>
+                <b>{ &step.title }</b>
                 <button type="button" class="at" aria-label={format!("Go to {}", exact(step.at))}
                     aria-current={(number == current).then_some("step")}
                     onclick={press(send, Command::Travel(Travel::To(step.at)))}>{ bare(step.at) }</button>

@@ -97,6 +97,7 @@ pub fn settings(world: &World) -> Config {
     Config { network: *world.channel().settings(), ..world.config().clone() }
 }
 
+/// The page's record of a running or finished search.
 pub struct Search {
     pub config: Config,
     pub first_seed: u64,
@@ -115,6 +116,7 @@ pub struct Failure {
     has_retry_tab: bool,
 }
 
+/// A replay with its tab name and sidebar view.
 pub struct Replayed {
     pub name: &'static str,
     pub history: History,

@@ -11,6 +11,7 @@ const TIMEOUTS_AFTER: u64 = 2;
 /// Limit on simulation steps, which only extreme settings reach.
 const STEPS_MAX: u64 = 100_000;
 
+/// An incremental replay with all rules on.
 pub struct Retry {
     pub(super) history: History,
     pub(super) actions: Vec<Stamped>,

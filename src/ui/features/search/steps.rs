@@ -9,13 +9,13 @@ use crate::trace::MessageId;
 use crate::ui::features::sidebar::moves::describe;
 use crate::ui::model::queries::messages;
 use crate::ui::text::prose::{NBSP, block};
-use crate::ui::text::words::{capital, list};
+use raftbank_text::{capitalize, list_or_nobody};
 
 /// An item in the list of steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub at: Time,
-    pub says: String,
+    pub title: String,
     /// Sentences on the action's details and consequences.
     pub about: String,
     pub is_skipped: bool,
@@ -27,11 +27,11 @@ pub fn steps(
     actions: &[Stamped],
     results: &[Result<(), ActError>],
 ) -> Vec<Step> {
-    let step = |(place, stamped): (usize, &Stamped)| {
-        let about = match results.get(place) {
+    let step = |(index, stamped): (usize, &Stamped)| {
+        let about = match results.get(index) {
             Some(Ok(())) => {
-                let until = actions.get(place + 1).map_or(Time(u64::MAX), |next| next.at);
-                let parts = [details(history, stamped), sequel(history, stamped.at, until)];
+                let until = actions.get(index + 1).map_or(Time(u64::MAX), |next| next.at);
+                let parts = [details(history, stamped), consequences(history, stamped.at, until)];
                 parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
             }
             Some(Err(error)) => {
@@ -41,8 +41,8 @@ pub fn steps(
             }
             None => "The replay took too long, and ended before this.".to_owned(),
         };
-        let is_skipped = results.get(place) != Some(&Ok(()));
-        Step { at: stamped.at, says: describe(&stamped.action), about, is_skipped }
+        let is_skipped = results.get(index) != Some(&Ok(()));
+        Step { at: stamped.at, title: describe(&stamped.action), about, is_skipped }
     };
     actions.iter().enumerate().map(step).collect()
 }
@@ -55,13 +55,13 @@ fn details(history: &History, Stamped { at, action, .. }: &Stamped) -> Option<St
         | ActionKind::Pause { server }
         | ActionKind::Stop { server }
         | ActionKind::FillDisk { server } => {
-            let mut reigns = history.reigns().iter().filter(|reign| reign.leader == server);
+            let mut leaders = history.reigns().iter().filter(|period| period.leader == server);
             let leads =
-                reigns.any(|it| it.span.from <= *at && it.span.until.is_none_or(|end| end >= *at));
+                leaders.any(|it| it.span.from <= *at && it.span.until.is_none_or(|end| end >= *at));
             leads.then(|| "It was leading.".to_owned())
         }
         ActionKind::Members { membership } => {
-            Some(format!("Only {} should vote.", list(&Vec::from_iter(membership.voters()))))
+            Some(format!("Only {} should vote.", list_or_nobody(membership.voters())))
         }
         ActionKind::Tamper { from, to } => Some(format!("It is the next one from {from} to {to}.")),
         ActionKind::Clock { rate, .. } => Some(format!("It runs at {} speed.", percent(rate))),
@@ -85,22 +85,22 @@ fn milliseconds(span: Span) -> String {
 
 /// Describes a message, such as `A heartbeat from S1 to S2`.
 fn name(history: &History, message: MessageId) -> Option<String> {
-    let mut passages = history.tip().trace().iter().filter_map(|event| event.what.passage());
-    let passage = passages.find(|passage| passage.message == message)?;
-    let what = messages::with_article(&messages::name(&passage.packet));
-    Some(format!("{} from {} to {}", capital(&what), passage.from, passage.to))
+    let mut envelopes = history.tip().trace().iter().filter_map(|event| event.what.passage());
+    let envelope = envelopes.find(|envelope| envelope.message == message)?;
+    let what = messages::with_article(&messages::name(&envelope.packet));
+    Some(format!("{} from {} to {}", capitalize(&what), envelope.from, envelope.to))
 }
 
 /// Describes the last election and the last commit between two actions, in chronological order.
-fn sequel(history: &History, from: Time, until: Time) -> Option<String> {
+fn consequences(history: &History, from: Time, until: Time) -> Option<String> {
     let (mut elected, mut committed) = (None, None);
     for mark in history.marks().iter().filter(|mark| from < mark.at && mark.at <= until) {
         match mark.kind {
             MarkKind::Elected(server, _) => {
                 elected = Some((mark.turn, format!("{server} is elected")));
             }
-            MarkKind::Committed(height) => {
-                committed = Some((mark.turn, format!("{} becomes final", block(height))));
+            MarkKind::Committed(index) => {
+                committed = Some((mark.turn, format!("{} is committed", block(index))));
             }
             _ => {}
         }
@@ -110,6 +110,6 @@ fn sequel(history: &History, from: Time, until: Time) -> Option<String> {
             let (first, second) = if one.0 <= other.0 { (one, other) } else { (other, one) };
             Some(format!("Then {}, and {}.", first.1, second.1))
         }
-        (one, other) => one.or(other).map(|(_, says)| format!("Then {says}.")),
+        (one, other) => one.or(other).map(|(_, text)| format!("Then {text}.")),
     }
 }

@@ -1,3 +1,5 @@
+//! Tests of *Find a failure*: the worker's messages, the replays and the sidebar's text.
+
 use super::*;
 use crate::base::{Rule, Rules, Span};
 use crate::sim::{Action, Simulation, Trick};
@@ -22,19 +24,19 @@ fn view_of(search: &mut Search, tab: SearchTab) -> Rc<View> {
     search.failure.as_mut().unwrap().open(tab).unwrap().view.clone()
 }
 
-fn ways(view: &View) -> Vec<&str> {
+fn button_names(view: &View) -> Vec<&str> {
     view.foot.ways.iter().map(|way| way.name.as_str()).collect()
 }
 
 fn with_leader(config: Config) -> (Simulation, String) {
     let mut simulation = begun(config, 1);
     pass(&mut simulation, 2_000);
-    let leader = simulation.world().leader().expect("somebody leads by now").to_string();
+    let leader = simulation.world().leader().expect("a leader is elected by now").to_string();
     (simulation, leader)
 }
 
 #[test]
-fn the_workers_failure_is_listed_and_holds_with_the_rule_on() {
+fn a_found_failure_is_listed_and_disappears_with_the_rule_on() {
     let mut search = Search::new(without(&[Rule::Verification]), 500);
     let mut messages = Vec::new();
     work(&search.request(), &mut |message| messages.push(message));
@@ -50,18 +52,18 @@ fn the_workers_failure_is_listed_and_holds_with_the_rule_on() {
     assert!(view.says.ends_with("has taken a block that doesn’t check out."), "{}", view.says);
     assert!(view.heading.starts_with(&format!("Run {},", seed - 499)), "{}", view.heading);
     assert_eq!(view.steps.len(), run.actions.len());
-    assert!(view.steps.iter().any(|step| step.says == "A block is altered"), "{view:?}");
-    assert_eq!(view.broken.as_ref().map(|step| step.at), Some(run.until));
-    assert_eq!(ways(&view), ["Try with the rule on", "Watch it break"]);
+    assert!(view.steps.iter().any(|step| step.title == "A block is altered"), "{view:?}");
+    assert_eq!(view.violation.as_ref().map(|step| step.at), Some(run.until));
+    assert_eq!(button_names(&view), ["Try with the rule on", "Watch it break"]);
 
     let retry = view_of(&mut search, SearchTab::Retry);
     assert_eq!(tabs(&search), ["Your run", "The failure", "With the rule on"]);
-    assert_eq!(retry.says, "With the rule on, every promise holds in this run.");
-    assert_eq!(retry.broken, None);
+    assert_eq!(retry.says, "With the rule on, every invariant holds in this run.");
+    assert_eq!(retry.violation, None);
 }
 
 #[test]
-fn steps_say_who_led_what_followed_and_what_was_not_possible() {
+fn steps_describe_consequences_and_skipped_actions() {
     let config = without(&[Rule::StepDown]);
     let (mut simulation, leader) = with_leader(config.clone());
     act(&mut simulation, &format!("crash {leader}"));
@@ -75,7 +77,7 @@ fn steps_say_who_led_what_followed_and_what_was_not_possible() {
 
     let view = Search::new(config, 0).view_of_retry(&retry);
     let next = retry.history.tip().world().leader().expect("another server leads");
-    let about = format!("It was leading. Then {next} is elected, and block\u{a0}2 becomes final.");
+    let about = format!("It was leading. Then {next} is elected, and block\u{a0}2 is committed.");
     assert_eq!((&view.steps[0].about, view.steps[0].is_skipped), (&about, false));
     let about = format!("Not possible now: {leader} is down.");
     assert_eq!((&view.steps[1].about, view.steps[1].is_skipped), (&about, true));
@@ -83,7 +85,7 @@ fn steps_say_who_led_what_followed_and_what_was_not_possible() {
 }
 
 #[test]
-fn a_promise_that_breaks_with_the_rule_on_is_reported() {
+fn a_violation_with_the_rule_on_is_reported() {
     // No rule protects against Byzantine servers.
     let rules = Rules::ALL_ON.with(Rule::Signatures).without(Rule::PreVote);
     let config = Config { servers: 3, difficulty: 0, rules, ..Config::default() };
@@ -99,12 +101,16 @@ fn a_promise_that_breaks_with_the_rule_on_is_reported() {
     let mut search = Search::new(config, 0);
     finish(&mut search, 0, 99, simulation.to_run());
     let view = view_of(&mut search, SearchTab::Retry);
-    assert!(view.says.starts_with("A promise breaks with the rule on, too."), "{}", view.says);
-    assert!(view.broken.is_some());
+    assert!(
+        view.says.starts_with("An invariant is violated with the rule on, too."),
+        "{}",
+        view.says
+    );
+    assert!(view.violation.is_some());
 }
 
 #[test]
-fn a_result_names_the_settings_that_differ_and_ends_with_the_visitors_first_action() {
+fn a_result_notes_changed_settings_and_expires_when_the_user_acts() {
     let usual = without(&[Rule::StepDown]);
     let config = Config { rules: usual.rules.with(Rule::Signatures), ..usual.clone() };
     let (mut simulation, leader) = with_leader(Config { difficulty: 4, ..usual });
@@ -121,7 +127,7 @@ fn a_result_names_the_settings_that_differ_and_ends_with_the_visitors_first_acti
 }
 
 #[test]
-fn finding_nothing_proves_nothing() {
+fn an_empty_result_explains_its_limits() {
     for (off, reason) in [
         (&[][..], "All the rules are on"),
         (&[Rule::PreVote], "not for stalls"),
@@ -131,7 +137,7 @@ fn finding_nothing_proves_nothing() {
         assert_eq!(view.says, "No failure in 2,000 runs. That doesn’t prove there is none.");
         assert!(view.text.contains(reason), "{}", view.text);
         assert!(view.note.starts_with("Seeds 10..2010.") && view.note.contains("3 of the runs"));
-        assert_eq!(ways(&view), ["Search again"]);
+        assert_eq!(button_names(&view), ["Search again"]);
     }
 }
 
@@ -140,8 +146,8 @@ fn progress_has_an_estimate_once_there_are_enough_runs() {
     let meter = |tried, elapsed_ms| {
         let search = Search::new(Config::default(), 0);
         let view = Search { status: Status::Searching(tried), elapsed_ms, ..search }.view();
-        assert_eq!(ways(&view), ["Cancel"]);
-        view.meter.map(|it| (it.says, it.time_left, it.percent)).unwrap()
+        assert_eq!(button_names(&view), ["Cancel"]);
+        view.meter.map(|it| (it.label, it.time_left, it.percent)).unwrap()
     };
     assert_eq!(meter(0, 0.0), ("0 of 2,000 runs".to_owned(), String::new(), 0));
     assert_eq!(meter(500, 2_500.0), ("500 of 2,000 runs".into(), "up to 8\u{a0}s left".into(), 25));
@@ -156,7 +162,7 @@ fn the_search_gets_the_network_as_it_is_now() {
 }
 
 #[test]
-fn messages_survive_the_way_from_the_worker() {
+fn worker_messages_round_trip() {
     let statuses = [
         Status::Searching(3),
         Status::Shrinking(4, 50),
@@ -182,7 +188,7 @@ fn invalid_settings_end_in_an_error() {
 }
 
 #[test]
-fn numbers_that_would_overlap_on_the_film_are_joined() {
+fn overlapping_step_numbers_on_the_timeline_are_merged() {
     let pins = vec![(0.1, 1), (0.5, 2), (0.5, 3), (0.53, 4), (0.9, 5)];
     let film = Film { pins, ..Film::default() };
     let labels = |width| Vec::from_iter(film.pin_labels(width).iter().map(|pin| pin.text()));

@@ -8,14 +8,16 @@ use crate::sim::history::History;
 use crate::ui::features::sidebar::{Foot, Way, WayLook, violation};
 use crate::ui::model::command::{Command, SearchCommand, SearchTab};
 use crate::ui::model::queries::invariants;
-use crate::ui::text::prose::{NBSP, by, count, moment, number};
-use crate::ui::text::words::{capital, thousands};
+use crate::ui::text::prose::{NBSP, moment, number};
+use raftbank_text::{count, plural, thousands};
 
 /// Number of runs after which the rate is steady enough to estimate the remaining time.
 const ESTIMATE_AFTER_RUNS: u64 = 50;
 
+/// The content of the search panel.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct View {
+    // RENAME: headline
     pub says: String,
     pub rules_off: Vec<Rule>,
     /// The command that switches the rule back on, if exactly one is off.
@@ -26,15 +28,16 @@ pub struct View {
     pub heading: String,
     pub steps: Vec<Step>,
     /// The violation, shown after the last step.
-    pub broken: Option<Step>,
+    pub violation: Option<Step>,
     /// Fine print at the bottom.
     pub note: String,
     pub foot: Foot,
 }
 
+/// A progress bar with its label.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Meter {
-    pub says: String,
+    pub label: String,
     pub time_left: String,
     pub percent: u64,
 }
@@ -44,8 +47,8 @@ impl Search {
     pub fn view(&self) -> View {
         let rules = self.config.rules;
         let view = self.view_with_rules(|rule| Command::Rules(rules.with(rule)));
-        let again = way("Search again", WayLook::Main, SearchCommand::Start);
-        let cancel = way("Cancel", WayLook::Button, SearchCommand::Close);
+        let again = button("Search again", WayLook::Main, SearchCommand::Start);
+        let cancel = button("Cancel", WayLook::Button, SearchCommand::Close);
         let foot = match self.status.is_running() {
             true => Foot {
                 says: "Your own run stays as it is.".to_owned(),
@@ -55,26 +58,27 @@ impl Search {
             false => Foot { ways: vec![again], ..Foot::default() },
         };
         let seeds = format!("Seeds {}..{}.", self.first_seed, self.first_seed + RUNS);
-        let (says, meter, text, note) = match &self.status {
+        let (headline, meter, text, note) = match &self.status {
             Status::Searching(tried) => {
                 let lacking = match view.rules_off.len() {
                     0 => "if anything breaks with all rules on",
                     1 => "what breaks without this rule",
                     _ => "what breaks without these rules",
                 };
-                let says = format!("Trying random crashes, cuts and payments to see {lacking}.");
-                let text = "No failure yet. When a run fails, the search trims it to the actions that matter.";
-                (says, Some(self.meter(*tried)), text.to_owned(), String::new())
+                let headline =
+                    format!("Trying random crashes, partitions and payments to see {lacking}.");
+                let text = "No failure yet. When a run fails, the search shrinks it to the actions that matter.";
+                (headline, Some(self.meter(*tried)), text.to_owned(), String::new())
             }
             Status::Shrinking(actions, percent) => {
-                let says = format!("{} left", capital(&count(*actions, "action")));
-                let meter = Meter { says, time_left: String::new(), percent: *percent };
-                let says = "A run broke a promise. Now the search trims it.".to_owned();
-                let text = "It leaves actions out, and checks that the promise still breaks.";
-                (says, Some(meter), text.to_owned(), String::new())
+                let headline = format!("{} left", count(*actions, "action"));
+                let meter = Meter { label: headline, time_left: String::new(), percent: *percent };
+                let headline = "A run violated an invariant. Now the search shrinks it.".to_owned();
+                let text = "It removes actions, and checks that the violation remains.";
+                (headline, Some(meter), text.to_owned(), String::new())
             }
             Status::Nothing(cut_short) => {
-                let says = format!(
+                let headline = format!(
                     "No failure in {} runs. That doesn’t prove there is none.",
                     thousands(RUNS)
                 );
@@ -85,20 +89,20 @@ impl Search {
                         thousands(*cut_short)
                     ),
                 };
-                (says, None, explain_nothing(&view.rules_off).to_owned(), note)
+                (headline, None, explain_no_failure(&view.rules_off).to_owned(), note)
             }
             Status::Bug(error) => {
-                let says = "The search stopped on a bug in Raftbank.".to_owned();
-                let text = "It has no result. Your own run is as it was.".to_owned();
-                (says, None, text, format!("{seeds} The error: {error}"))
+                let headline = "The search stopped on a bug in Raftbank.".to_owned();
+                let text = "It has no result. Your own run is unchanged.".to_owned();
+                (headline, None, text, format!("{seeds} The error: {error}"))
             }
             Status::NoWorker => {
-                let says = "The browser couldn’t run the search.".to_owned();
-                let text = "Check the connection, and load the newest version of this page. Your own run is as it was.";
-                (says, None, text.to_owned(), String::new())
+                let headline = "The browser couldn’t run the search.".to_owned();
+                let text = "Check the connection, and load the newest version of this page. Your own run is unchanged.";
+                (headline, None, text.to_owned(), String::new())
             }
         };
-        View { says, meter, text, note, foot, ..view }
+        View { says: headline, meter, text, note, foot, ..view }
     }
 
     fn meter(&self, tried: u64) -> Meter {
@@ -107,8 +111,8 @@ impl Search {
             ..ESTIMATE_AFTER_RUNS => String::new(),
             _ => format!("up to {seconds}{NBSP}s left"),
         };
-        let says = format!("{} of {} runs", thousands(tried), thousands(RUNS));
-        Meter { says, time_left, percent: tried * 100 / RUNS }
+        let headline = format!("{} of {} runs", thousands(tried), thousands(RUNS));
+        Meter { label: headline, time_left, percent: tried * 100 / RUNS }
     }
 
     fn view_with_rules(&self, switch_on: impl Fn(Rule) -> Command) -> View {
@@ -133,28 +137,27 @@ impl Search {
         let actions = world.actions();
         let run = thousands(seed.saturating_sub(self.first_seed) + 1);
         let heading = match actions.len() {
-            0 => format!("Run {run}, trimmed: it fails without any action"),
+            0 => format!("Run {run}, shrunk: it fails without any action"),
             left if left == actions_before => format!("Run {run}, with {}", count(left, "action")),
-            left => format!(
-                "Run {run}, trimmed from {} to {}",
-                count(actions_before, "action"),
-                number(left)
-            ),
+            left => {
+                format!("Run {run}, shrunk from {} to {}", count(actions_before, "action"), left)
+            }
         };
         let mut note = format!("Seed {seed}.");
         if world.config().difficulty != self.config.difficulty {
             note += " Blocks take as long as in your bank, with fewer hashes.";
         }
         if world.config().rules != self.config.rules {
-            note += " Signatures are off here. With them, these actions didn’t break this promise.";
+            note +=
+                " Signatures are off here. With them, these actions didn’t violate this invariant.";
         }
-        let mut ways = vec![way("Watch it break", WayLook::Main, SearchCommand::Watch)];
+        let mut buttons = vec![button("Watch it break", WayLook::Main, SearchCommand::Watch)];
         let mut text = String::new();
         match view.rules_off.len() {
             0 => text += "All the rules are on, so this is a bug in Raftbank.",
             off => {
-                let name = by(off, "Try with the rule on", "Try with the rules on");
-                ways.insert(0, way(name, WayLook::Button, retry));
+                let name = plural(off, "Try with the rule on", "Try with the rules on");
+                buttons.insert(0, button(name, WayLook::Button, retry));
             }
         }
         View {
@@ -165,9 +168,9 @@ impl Search {
             text,
             heading,
             steps: steps(history, actions, &vec![Ok(()); actions.len()]),
-            broken: violation.map(broken),
+            violation: violation.map(violation_step),
             note,
-            foot: Foot { ways, ..Foot::default() },
+            foot: Foot { ways: buttons, ..Foot::default() },
             ..view
         }
     }
@@ -176,11 +179,14 @@ impl Search {
         let end = retry.history.tip();
         let violation = violation::first(end);
         let rules = if self.has_several_off() { "rules" } else { "rule" };
-        let says = match violation {
+        let headline = match violation {
             Some(it) => {
-                format!("A promise breaks with the {rules} on, too. {}", violation::says(end, it))
+                format!(
+                    "An invariant is violated with the {rules} on, too. {}",
+                    violation::says(end, it)
+                )
             }
-            None => format!("With the {rules} on, every promise holds in this run."),
+            None => format!("With the {rules} on, every invariant holds in this run."),
         };
         let steps = steps(&retry.history, &retry.actions, &retry.results);
         let heading = match (steps.len(), steps.iter().filter(|step| step.is_skipped).count()) {
@@ -189,40 +195,48 @@ impl Search {
             (_, skipped) => format!(
                 "The same actions, but {} {} skipped",
                 number(skipped),
-                by(skipped, "was", "were")
+                plural(skipped, "was", "were")
             ),
         };
         let note = format!(
             "Checked up to {}. Servers act differently with the {rules} on, so an action may meet another situation.",
             moment(end.world().now())
         );
-        let ways = vec![
-            way("Search again", WayLook::Button, SearchCommand::Start),
-            way("Watch it", WayLook::Main, SearchCommand::Watch),
+        let buttons = vec![
+            button("Search again", WayLook::Button, SearchCommand::Start),
+            button("Watch it", WayLook::Main, SearchCommand::Watch),
         ];
-        let foot = Foot { ways, ..Foot::default() };
-        View { says, heading, steps, broken: violation.map(broken), note, foot, ..View::default() }
+        let foot = Foot { ways: buttons, ..Foot::default() };
+        View {
+            says: headline,
+            heading,
+            steps,
+            violation: violation.map(violation_step),
+            note,
+            foot,
+            ..View::default()
+        }
     }
 }
 
-fn explain_nothing(rules_off: &[Rule]) -> &'static str {
+fn explain_no_failure(rules_off: &[Rule]) -> &'static str {
     match rules_off {
         [] => "All the rules are on, so no failure was expected. Switch one off and search again.",
         off if off.iter().any(|rule| matches!(RuleEffect::of(*rule), RuleEffect::Safety(_))) => {
             "The failure may be rare, or impossible with your settings. Another search tries other runs."
         }
         _ => {
-            "You switched off only rules that keep the bank from stalling. The search looks for broken promises, not for stalls."
+            "You switched off only rules that keep the bank from stalling. The search looks for safety violations, not for stalls."
         }
     }
 }
 
-fn broken(violation: &Violation) -> Step {
+fn violation_step(violation: &Violation) -> Step {
     let Violation { property, at, .. } = violation;
     let about = format!("{} ({})", invariants::sentence(*property), property.name());
-    Step { at: *at, says: "A promise is broken".to_owned(), about, is_skipped: false }
+    Step { at: *at, title: "An invariant is violated".to_owned(), about, is_skipped: false }
 }
 
-fn way(name: &str, look: WayLook, command: SearchCommand) -> Way {
+fn button(name: &str, look: WayLook, command: SearchCommand) -> Way {
     Way { name: name.to_owned(), look, command: Command::Search(command) }
 }

@@ -19,9 +19,12 @@ const FORMS: [(Form, &str); 4] = [
     (Form::File, "File"),
     (Form::Picture, "Picture"),
 ];
-const FORMS_OF_PHONE: [(Form, &str); 3] = [FORMS[0], FORMS[2], FORMS[3]];
-const BESIDE: [(Beside, &str); 3] =
-    [(Beside::Nothing, "Nothing"), (Beside::Clock, "Clock"), (Beside::Story, "Clock, story")];
+const PHONE_FORMS: [(Form, &str); 3] = [FORMS[0], FORMS[2], FORMS[3]];
+const BESIDE: [(Beside, &str); 3] = [
+    (Beside::Nothing, "Nothing"),
+    (Beside::Clock, "Timeline"),
+    (Beside::Story, "Timeline, sidebar"),
+];
 const SHAPES: [(usize, &str); 3] = [(0, "Slide"), (1, "Page"), (2, "Post")];
 const FRAME_THEMES: [(Theme, &str); 3] =
     [(None, "Reader’s"), (Some("light"), "Light"), (Some("dark"), "Dark")];
@@ -39,8 +42,8 @@ type Set<T> = fn(T) -> ShareEdit;
 
 pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
     let options = &share.options;
-    let of_lesson = share.lesson.as_ref().map(|lesson| lesson.says(options));
-    let says = match options.form {
+    let of_lesson = share.lesson.as_ref().map(|lesson| lesson.description(options));
+    let message = match options.form {
         Form::Link if share.lesson.is_some() => &of_lesson.unwrap_or_default(),
         Form::Embed if share.lesson.is_some() => "Your readers can take this lesson on your page.",
         Form::Paper if options.has_answers => "Print every step, with the answers and the reasons.",
@@ -48,21 +51,22 @@ pub fn panel(share: &Share, send: &Callback<Command>) -> Html {
         Form::Link => "Whoever opens this link sees your run, event by event.",
         Form::Embed => "Your readers can play this run, and crash its servers.",
         Form::File => "The file holds your run. Drop it on Raftbank to open it.",
-        Form::Picture => {
-            &format!("This is the bank at {}. Move the clock to take another moment.", share.moment)
-        }
+        Form::Picture => &format!(
+            "This is the bank at {}. Use the timeline to pick another moment.",
+            share.moment
+        ),
     };
-    let forms = if share.preview.is_some() { &FORMS[..] } else { &FORMS_OF_PHONE };
-    let paper = share.lesson.as_ref().filter(|it| !it.is_challenge).map(|_| (Form::Paper, "Paper"));
+    let forms = if share.preview.is_some() { &FORMS[..] } else { &PHONE_FORMS };
+    let paper = share.lesson.as_ref().filter(|it| !it.is_challenge).map(|_| (Form::Paper, "Print"));
     let forms: Vec<_> = forms.iter().copied().chain(paper).collect();
     html! {
         <div class="shares">
             <p class="who"><b>{ "Share" }</b>{ close_button(press(send, Command::Show(None))) }</p>
-            <h1 class="say">{ says.to_owned() }</h1>
+            <h1 class="say">{ message.to_owned() }</h1>
             { choice("As", &forms, options.form, ShareEdit::Form, send) }
             { match options.form {
                 Form::Link if share.lesson.is_some() => html! { <>{ lesson(share, send) }{ link(share, send) }</> },
-                Form::Paper => paper_form(options, send),
+                Form::Paper => print_form(options, send),
                 Form::Link | Form::File => run(share, send),
                 Form::Embed => html! { <>{ lesson(share, send) }{ frame(share, send) }</> },
                 Form::Picture => picture(share, send),
@@ -80,10 +84,10 @@ fn choice<T: Copy + PartialEq + 'static>(
     send: &Callback<Command>,
 ) -> Html {
     let values: Vec<T> = all.iter().map(|(value, _)| *value).collect();
-    let place = values.iter().position(|value| *value == chosen).unwrap_or_default();
-    let choose = send.reform(move |place: usize| Command::EditShare(set(values[place])));
-    let all: Vec<_> = all.iter().enumerate().map(|(place, (_, words))| (place, *words)).collect();
-    titled(name, choices(name, &all, place, &choose))
+    let index = values.iter().position(|value| *value == chosen).unwrap_or_default();
+    let choose = send.reform(move |index: usize| Command::EditShare(set(values[index])));
+    let all: Vec<_> = all.iter().enumerate().map(|(index, (_, label))| (index, *label)).collect();
+    titled(name, choices(name, &all, index, &choose))
 }
 
 fn titled(name: &'static str, inside: Html) -> Html {
@@ -107,11 +111,11 @@ fn run(share: &Share, send: &Callback<Command>) -> Html {
     let options = &share.options;
     let times: Vec<_> = share.openings.iter().map(|(_, at)| *at).collect();
     let last = times.len() - 1;
-    let go = send.reform(move |place: usize| {
-        Command::Travel(if place == last { Travel::Now } else { Travel::To(times[place]) })
+    let go = send.reform(move |index: usize| {
+        Command::Travel(if index == last { Travel::Now } else { Travel::To(times[index]) })
     });
     let openings: Vec<_> =
-        share.openings.iter().enumerate().map(|(place, (words, _))| (place, *words)).collect();
+        share.openings.iter().enumerate().map(|(index, (label, _))| (index, *label)).collect();
     html! {
         <>
             <label class="set">
@@ -126,7 +130,7 @@ fn run(share: &Share, send: &Callback<Command>) -> Html {
             </label>
             { titled("Opens", choices("Opens", &openings, share.opening.unwrap_or(usize::MAX), &go)) }
             if share.opening.is_none() {
-                <p class="same">{ format!("It opens at {}, where the clock is.", share.moment) }</p>
+                <p class="same">{ format!("It opens at {}, the timeline’s current position.", share.moment) }</p>
             }
             { if options.form == Form::File { file(share, send) } else { link(share, send) } }
         </>
@@ -139,7 +143,7 @@ fn lesson(share: &Share, send: &Callback<Command>) -> Html {
     html! {
         <>
             if lesson.solution.is_some() {
-                { choice("Holds", &SOLUTION, options.has_solution, ShareEdit::HasSolution, send) }
+                { choice("Includes", &SOLUTION, options.has_solution, ShareEdit::HasSolution, send) }
             } else if lesson.step.is_some() {
                 { choice("Opens", &STEP, options.opens_at_step, ShareEdit::OpensAtStep, send) }
             }
@@ -150,7 +154,7 @@ fn lesson(share: &Share, send: &Callback<Command>) -> Html {
     }
 }
 
-fn paper_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
+fn print_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
     let print = send.reform(|_: MouseEvent| {
         browser::print_soon();
         Command::Print(true)
@@ -164,21 +168,21 @@ fn paper_form(options: &ShareOptions, send: &Callback<Command>) -> Html {
 }
 
 /// Renders `view` once the link is ready, and a progress message until then.
-fn made(share: &Share, view: impl FnOnce(&LinkReady) -> Html) -> Html {
-    let says = match &share.link {
+fn when_ready(share: &Share, view: impl FnOnce(&LinkReady) -> Html) -> Html {
+    let message = match &share.link {
         Link::Ready(ready) => return view(ready),
-        Link::Waiting => "Pause, and the link is made.".to_owned(),
+        Link::Waiting => "Pause to create the link.".to_owned(),
         Link::Sealing(part) => {
             format!("Checking that the run can be repeated: {}\u{a0}%", whole(part * 100.0))
         }
     };
-    html! { <p class="same" role="status">{ says }</p> }
+    html! { <p class="same" role="status">{ message }</p> }
 }
 
 fn link(share: &Share, send: &Callback<Command>) -> Html {
-    made(share, |ready| {
+    when_ready(share, |ready| {
         let Some(address) = &ready.address else {
-            return html! { <p class="notice" role="status">{ ready.says() }</p> };
+            return html! { <p class="notice" role="status">{ ready.length_note() }</p> };
         };
         html! {
             <>
@@ -189,7 +193,7 @@ fn link(share: &Share, send: &Callback<Command>) -> Html {
                     }
                     { copy(share, if share.preview.is_some() { "Copy" } else { "Copy the link" }, share.preview.is_some(), send) }
                 </div>
-                <p class="same" role="status">{ ready.says() }</p>
+                <p class="same" role="status">{ ready.length_note() }</p>
                 <p class="foot"><span>{ if share.lesson.is_some() { "The link is all they need. No server keeps anything." } else { "The run travels in the link. No server keeps it." } }</span></p>
             </>
         }
@@ -205,7 +209,7 @@ fn copy(share: &Share, name: &'static str, is_main: bool, send: &Callback<Comman
 }
 
 fn file(share: &Share, send: &Callback<Command>) -> Html {
-    made(share, |ready| {
+    when_ready(share, |ready| {
         html! {
             <>
                 <div class="deeds"><button class="button go" onclick={press(send, Command::Download(Download::Run))}>{ "Save the file" }</button></div>
@@ -248,7 +252,7 @@ fn frame(share: &Share, send: &Callback<Command>) -> Html {
     let fit = press(send, Command::EditShare(ShareEdit::FillsPage(!options.fills_page)));
     html! {
         <>
-            { choice("With the picture", &BESIDE, options.beside, ShareEdit::Beside, send) }
+            { choice("With the diagram", &BESIDE, options.beside, ShareEdit::Beside, send) }
             <div class="set">
                 <h3>{ "Size" }</h3>
                 <div>
@@ -261,7 +265,7 @@ fn frame(share: &Share, send: &Callback<Command>) -> Html {
                 </div>
             </div>
             { choice("Colours", &FRAME_THEMES, options.frame_theme, ShareEdit::FrameTheme, send) }
-            { made(share, |ready| match ready.frame(options) {
+            { when_ready(share, |ready| match ready.frame(options) {
                 Some(code) => html! {
                     <>
                         <pre class="code" tabindex="0" aria-label="Code">{ code }</pre>
@@ -269,7 +273,7 @@ fn frame(share: &Share, send: &Callback<Command>) -> Html {
                         <p class="foot"><span>{ "The run travels in the code. No server keeps it." }</span></p>
                     </>
                 },
-                None => html! { <p class="notice" role="status">{ ready.says() }</p> },
+                None => html! { <p class="notice" role="status">{ ready.length_note() }</p> },
             }) }
         </>
     }
@@ -296,8 +300,8 @@ fn picture(share: &Share, send: &Callback<Command>) -> Html {
             { choice("Colours", &PICTURE_THEMES, options.picture_theme, ShareEdit::PictureTheme, send) }
             <ul class="switches all also">
                 { switch("Clients and their money", options.has_clients, ShareEdit::HasClients) }
-                { switch("Key", options.has_key, ShareEdit::HasKey) }
-                { switch("The sentence, as a caption", options.has_caption, ShareEdit::HasCaption) }
+                { switch("Legend", options.has_key, ShareEdit::HasKey) }
+                { switch("The headline, as a caption", options.has_caption, ShareEdit::HasCaption) }
             </ul>
             <div class="deeds">
                 { copy(share, "Copy", true, send) }
@@ -321,9 +325,9 @@ pub fn preview(share: &Share, film: &Film, send: &Callback<Command>) -> Html {
 }
 
 fn page(preview: &Preview, share: &Share, film: &Film, send: &Callback<Command>) -> Html {
-    let story = preview.story.as_ref().map_or(0, |(_, width)| *width);
+    let sidebar_width = preview.story.as_ref().map_or(0, |(_, width)| *width);
     let size = format!(
-        "width:{}px;height:{}px;grid-template-columns:minmax(0,1fr) {story}px",
+        "width:{}px;height:{}px;grid-template-columns:minmax(0,1fr) {sidebar_width}px",
         preview.width, preview.height
     );
     let form = if share.options.form == Form::Picture { "sheet" } else { "page" };

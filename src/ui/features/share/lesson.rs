@@ -4,6 +4,7 @@ use super::ShareOptions;
 use crate::scenario::Submission;
 use crate::ui::features::sidebar::reader::Reader;
 
+/// The parts of the open lesson that a link can include.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonShare {
     /// The name of a built-in lesson. For a custom lesson, the link holds the full text instead.
@@ -40,7 +41,7 @@ impl LessonShare {
     }
 
     /// Tells the user what recipients of the link will get.
-    pub fn says(&self, options: &ShareOptions) -> String {
+    pub fn description(&self, options: &ShareOptions) -> String {
         let gets = match (self.linked_solution(options), self.linked_step(options)) {
             (Some(_), _) => "sees this solution replayed and graded again".to_owned(),
             (None, Some(step)) => format!("can take this lesson, from step\u{a0}{step}"),

@@ -25,8 +25,9 @@ use crate::ui::features::sidebar::Voice;
 use crate::ui::model::selection::{Emphasis, Pane, ViewState};
 use crate::ui::platform::address::{self, Beside, Display, Wanted};
 use crate::ui::text::time::clock;
-use crate::ui::text::words::{escaped, thousands};
+use crate::ui::text::words::escaped;
 use lesson::LessonShare;
+use raftbank_text::thousands;
 use std::rc::Rc;
 
 /// View model of the Share panel and its preview.
@@ -68,6 +69,7 @@ pub struct LinkReady {
     pub file_bytes: usize,
 }
 
+/// A preview of what recipients will see.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Preview {
     pub title: String,
@@ -88,7 +90,7 @@ impl LinkReady {
     }
 
     /// Tells the user how long the link is, and whether apps may truncate it.
-    pub fn says(&self) -> String {
+    pub fn length_note(&self) -> String {
         let characters = thousands(self.characters as u64);
         match self.address {
             None => format!(
@@ -167,12 +169,12 @@ pub fn bytes(count: usize) -> String {
 }
 
 /// Height of the preview's timeline and width of its sidebar, in CSS pixels.
-const CLOCK: u32 = 64;
-const STORY: u32 = 308;
+const TIMELINE_HEIGHT: u32 = 64;
+const SIDEBAR_WIDTH: u32 = 308;
 
 /// Margins in CSS pixels around an embedded frame in its mock page, and around the whole preview.
-const AROUND_FRAME: (u32, u32) = (48, 168);
-const AROUND: (u32, u32) = (64, 96);
+const FRAME_MARGIN: (u32, u32) = (48, 168);
+const PREVIEW_MARGIN: (u32, u32) = (64, 96);
 
 impl Share {
     /// Builds the view model for the displayed moment. `headline` is the sidebar's, and `pane` is
@@ -181,7 +183,7 @@ impl Share {
         options: &ShareOptions,
         link: Link,
         branches: &Branches,
-        says: &str,
+        headline: &str,
         pane: Option<Pane>,
     ) -> Self {
         let shown = branches.shown();
@@ -191,7 +193,7 @@ impl Share {
             opening: openings.iter().position(|(_, at)| *at == now),
             openings,
             moment: clock(now).replace(' ', "\u{a0}"),
-            preview: pane.map(|pane| Preview::of(options, shown, says, pane)),
+            preview: pane.map(|pane| Preview::of(options, shown, headline, pane)),
             options: options.clone(),
             link,
             is_copied: false,
@@ -218,7 +220,7 @@ fn openings(branches: &Branches) -> Vec<(&'static str, Time)> {
         let name = match done.action.kind() {
             ActionKind::Crash { .. } => "At the crash",
             ActionKind::Isolate { .. } | ActionKind::Partition { .. } | ActionKind::Cut { .. } => {
-                "At the cut"
+                "At the partition"
             }
             _ => return None,
         };
@@ -232,53 +234,56 @@ fn openings(branches: &Branches) -> Vec<(&'static str, Time)> {
 }
 
 impl Preview {
-    fn of(options: &ShareOptions, shown: &Simulation, says: &str, pane: Pane) -> Self {
-        let room = |wide: u32, high: u32| {
+    fn of(options: &ShareOptions, shown: &Simulation, headline: &str, pane: Pane) -> Self {
+        let available = |wide: u32, high: u32| {
             (pane.width.saturating_sub(wide).max(1), pane.height.saturating_sub(high).max(1))
         };
-        let (most_wide, most_high) = room(AROUND.0, AROUND.1);
+        let (max_width, max_height) = available(PREVIEW_MARGIN.0, PREVIEW_MARGIN.1);
         let (title, width, height, beside) = match options.form {
-            Form::Picture => return Self::of_picture(options, shown, says, (most_wide, most_high)),
+            Form::Picture => {
+                return Self::of_picture(options, shown, headline, (max_width, max_height));
+            }
             Form::Embed => {
-                let (wide, high) = room(AROUND.0 + AROUND_FRAME.0, AROUND.1 + AROUND_FRAME.1);
+                let (wide, high) =
+                    available(PREVIEW_MARGIN.0 + FRAME_MARGIN.0, PREVIEW_MARGIN.1 + FRAME_MARGIN.1);
                 let width = if options.fills_page { wide } else { options.width };
                 ("On your page", width.min(wide), options.height.min(high), options.beside)
             }
-            Form::Paper => ("The lesson", most_wide.min(960), most_high.min(576), Beside::Nothing),
+            Form::Paper => ("The lesson", max_width.min(960), max_height.min(576), Beside::Nothing),
             Form::Link | Form::File => {
-                ("What they will see", most_wide.min(960), most_high.min(576), Beside::Story)
+                ("What they will see", max_width.min(960), max_height.min(576), Beside::Story)
             }
         };
-        let story = (beside == Beside::Story).then(|| {
-            let voice = Voice::cover("A shared run", &options.name, &options.caption, says);
-            (Rc::new(voice), STORY.min(width / 2))
+        let sidebar = (beside == Beside::Story).then(|| {
+            let voice = Voice::cover("A shared run", &options.name, &options.caption, headline);
+            (Rc::new(voice), SIDEBAR_WIDTH.min(width / 2))
         });
         let has_clock = beside != Beside::Nothing;
-        let stage = Pane::new(
-            width - story.as_ref().map_or(0, |(_, wide)| *wide),
-            height.saturating_sub(if has_clock { CLOCK } else { 0 }),
+        let diagram = Pane::new(
+            width - sidebar.as_ref().map_or(0, |(_, wide)| *wide),
+            height.saturating_sub(if has_clock { TIMELINE_HEIGHT } else { 0 }),
         );
-        let look = ViewState { pane: stage, ..ViewState::default() };
+        let look = ViewState { pane: diagram, ..ViewState::default() };
         let picture = Figure { look, ..Figure::default() }.svg(shown).into();
-        Self { title: title.to_owned(), width, height, picture, has_clock, story }
+        Self { title: title.to_owned(), width, height, picture, has_clock, story: sidebar }
     }
 
     /// Builds the preview of an exported image, scaled to fit with its aspect ratio.
     fn of_picture(
         options: &ShareOptions,
         shown: &Simulation,
-        says: &str,
-        (most_wide, most_high): (u32, u32),
+        headline: &str,
+        (max_width, max_height): (u32, u32),
     ) -> Self {
         let Shape { name, width, height, .. } = SHAPES[options.shape];
-        let part = (f64::from(most_wide.min(960)) / f64::from(width))
-            .min(f64::from(most_high) / f64::from(height));
+        let part = (f64::from(max_width.min(960)) / f64::from(width))
+            .min(f64::from(max_height) / f64::from(height));
         let scaled = |length: u32| (f64::from(length) * part) as u32;
         Self {
             title: format!("{name}, {width} by {height}"),
             width: scaled(width),
             height: scaled(height),
-            picture: options.figure(says).svg(shown).into(),
+            picture: options.figure(headline).svg(shown).into(),
             has_clock: false,
             story: None,
         }
@@ -287,14 +292,14 @@ impl Preview {
 
 impl ShareOptions {
     /// Builds the figure to export, with `headline` as its caption if captions are on.
-    pub fn figure(&self, says: &str) -> Figure {
+    pub fn figure(&self, headline: &str) -> Figure {
         let Shape { width, height, laid_out, .. } = SHAPES[self.shape];
         let pane = Pane::new(width, height).enlarged(laid_out);
         Figure {
             look: ViewState { pane, ..ViewState::default() },
             emphasis: Emphasis { is_without_clients: !self.has_clients, ..Emphasis::default() },
             has_key: self.has_key,
-            caption: if self.has_caption { says.to_owned() } else { String::new() },
+            caption: if self.has_caption { headline.to_owned() } else { String::new() },
         }
     }
 }

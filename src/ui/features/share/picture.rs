@@ -14,25 +14,27 @@ use web_sys::{
     HtmlImageElement,
 };
 
+/// The CSS properties that are copied into attributes.
 const STYLES: &str = "fill fill-opacity stroke stroke-width stroke-opacity stroke-dasharray \
     stroke-dashoffset stroke-linecap stroke-linejoin paint-order font-size font-weight text-anchor";
 
 /// Converts a figure's markup to a standalone SVG document.
+// RENAME: export_svg
 pub fn drawing(figure: &str, options: &ShareOptions, title: &str) -> Option<String> {
     let document = window().document()?;
     let page = document.create_element("div").ok()?;
     page.set_class_name(&format!("figure unseen {}", options.picture_theme.unwrap_or_default()));
     page.set_inner_html(figure);
     document.body()?.append_child(&page).ok()?;
-    let drawing = dressed(&page, options, title);
+    let drawing = standalone_svg(&page, options, title);
     page.remove();
     drawing
 }
 
-fn dressed(page: &Element, options: &ShareOptions, title: &str) -> Option<String> {
+fn standalone_svg(page: &Element, options: &ShareOptions, title: &str) -> Option<String> {
     let original = page.first_element_child()?;
     let copy: Element = original.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
-    dress_children(&original, &copy, &computed(&original)?);
+    inline_child_styles(&original, &copy, &computed(&original)?);
     let styles = computed(page)?;
     let style = |name: &str| escaped(&styles.get_property_value(name).unwrap_or_default());
     let Shape { width, height, .. } = SHAPES[options.shape];
@@ -49,6 +51,8 @@ fn dressed(page: &Element, options: &ShareOptions, title: &str) -> Option<String
     ))
 }
 
+/// Rasterizes an SVG document to a PNG.
+// RENAME: rasterize
 pub async fn photograph(drawing: String) -> Result<Blob, JsValue> {
     let image = HtmlImageElement::new()?;
     let text = String::from(js_sys::encode_uri_component(&drawing));
@@ -84,20 +88,21 @@ fn computed(element: &Element) -> Option<CssStyleDeclaration> {
     window().get_computed_style(element).ok()?
 }
 
-fn dress_children(original: &Element, copy: &Element, above: &CssStyleDeclaration) {
+fn inline_child_styles(original: &Element, copy: &Element, parent_styles: &CssStyleDeclaration) {
     let (mut one, mut other) = (original.first_element_child(), copy.first_element_child());
     while let (Some(original), Some(copy)) = (one, other) {
         (one, other) = (original.next_element_sibling(), copy.next_element_sibling());
-        set_display_class(&original, &copy, above);
+        inline_styles(&original, &copy, parent_styles);
     }
 }
 
 /// Writes the styles that differ from the parent's into `copy`. All of [`STYLES`] are inherited.
-fn set_display_class(original: &Element, copy: &Element, above: &CssStyleDeclaration) {
+fn inline_styles(original: &Element, copy: &Element, parent_styles: &CssStyleDeclaration) {
     let Some(styles) = computed(original) else { return };
     let style = |name: &str| styles.get_property_value(name).unwrap_or_default();
-    let inherits =
-        |name: &str, value: &str| above.get_property_value(name).is_ok_and(|it| it == value);
+    let inherits = |name: &str, value: &str| {
+        parent_styles.get_property_value(name).is_ok_and(|it| it == value)
+    };
     if style("display") == "none" {
         copy.remove();
         return;
@@ -111,5 +116,5 @@ fn set_display_class(original: &Element, copy: &Element, above: &CssStyleDeclara
     for name in ["class", "aria-hidden"] {
         let _ = copy.remove_attribute(name);
     }
-    dress_children(original, copy, &styles);
+    inline_child_styles(original, copy, &styles);
 }

@@ -10,10 +10,11 @@ use crate::ui::features::timeline::deed_name;
 use crate::ui::model::selection::{Pane, ViewState};
 use crate::ui::text::time::{clock, exact};
 use crate::ui::text::typeset::typeset;
-use crate::ui::text::words::sentence;
+use raftbank_text::sentence;
 use std::rc::Rc;
 
-const TOLD: usize = 10;
+/// Number of events listed before a printed moment.
+const EVENTS_MAX: usize = 10;
 
 /// Layout size of the diagram. It is scaled to the page's width, whatever the paper size.
 const PANE: Pane = Pane::new(960, 620);
@@ -21,16 +22,20 @@ const PANE: Pane = Pane::new(960, 620);
 /// Layout size of a lesson's diagrams, which are printed beside their text.
 const SMALL_PANE: Pane = Pane::new(600, 390);
 
+/// A document to print.
 #[derive(Clone, Debug, PartialEq)]
+// RENAME: Printout
 pub struct Paper {
     /// The page header: `At 2.841 s, seed 42`, or the lesson's title.
     pub about: String,
+    /// The headline.
     pub says: String,
     pub scenes: Vec<PrintContext>,
     /// Time and description of the events that led to this moment, oldest first.
     pub led_here: Vec<(String, String)>,
 }
 
+/// One printed diagram, with its text and question if it belongs to a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PrintContext {
     pub picture: Rc<str>,
@@ -40,6 +45,7 @@ pub struct PrintContext {
     pub asks: Option<Quiz>,
 }
 
+/// A lesson's multiple-choice question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Quiz {
     pub question: String,
@@ -54,7 +60,7 @@ impl Paper {
     pub fn of(
         branches: &Branches,
         look: &ViewState,
-        says: &str,
+        headline: &str,
         inspector: Option<&Inspector>,
     ) -> Self {
         let shown = branches.shown();
@@ -63,11 +69,11 @@ impl Paper {
         let causes = inspector.map_or(&[][..], |it| &it.causes);
         let led_here = match causes {
             [] => marks(branches),
-            causes => causes.iter().map(told).collect(),
+            causes => causes.iter().map(describe_cause).collect(),
         };
         Self {
             about: format!("At {}, seed {}", clock(world.now()), world.seed()),
-            says: inspector.map_or(says, |it| &it.say).to_owned(),
+            says: inspector.map_or(headline, |it| &it.say).to_owned(),
             scenes: vec![PrintContext {
                 picture: Figure { look, has_key: true, ..Figure::default() }.svg(shown).into(),
                 ..PrintContext::default()
@@ -87,22 +93,27 @@ impl Paper {
         let steps = lesson.steps().enumerate();
         let printed =
             steps.filter(|(index, it)| has_answers || *index < first_question || asks(it));
-        let scenes = printed.map(|(index, step)| {
+        let figures = printed.map(|(index, step)| {
             let step_name = format!("Step {} of {}", index + 1, lesson.step_count());
-            Some(PrintContext { step: step_name, ..scene(step, has_answers)? })
+            Some(PrintContext { step: step_name, ..step_figure(step, has_answers)? })
         });
         let conclusion = lesson.know().unwrap_or(lesson.claim());
-        let (about, says) = match has_answers {
+        let (about, headline) = match has_answers {
             true => (lesson.title(), conclusion),
             false => ("Worksheet", lesson.title()),
         };
-        let scenes = scenes.collect::<Option<_>>()?;
-        Some(Self { about: typeset(about), says: typeset(says), scenes, led_here: Vec::new() })
+        let figures = figures.collect::<Option<_>>()?;
+        Some(Self {
+            about: typeset(about),
+            says: typeset(headline),
+            scenes: figures,
+            led_here: Vec::new(),
+        })
     }
 }
 
 /// Draws a step at its start, or at its end if the answer to its question is printed.
-fn scene(
+fn step_figure(
     LessonStep { step, playback, .. }: LessonStep<'_>,
     has_answers: bool,
 ) -> Option<PrintContext> {
@@ -128,7 +139,7 @@ fn scene(
     })
 }
 
-fn told(cause: &Cause) -> (String, String) {
+fn describe_cause(cause: &Cause) -> (String, String) {
     let when = cause.at.as_ref().map_or(String::new(), |at| format!("{}\u{a0}s", at.when));
     (when, cause.text.clone())
 }
@@ -137,15 +148,15 @@ fn told(cause: &Cause) -> (String, String) {
 fn marks(branches: &Branches) -> Vec<(String, String)> {
     let turn = branches.shown().world().turn();
     let marks = branches.viewed().history().marks().iter().rev();
-    let before = marks.skip_while(|mark| mark.turn > turn).take(TOLD);
-    let told = |mark: &Mark| {
+    let before = marks.skip_while(|mark| mark.turn > turn).take(EVENTS_MAX);
+    let describe_event = |mark: &Mark| {
         let words = match &mark.kind {
             MarkKind::Network(action) => deed_name(action),
             _ => mark.words.to_string(),
         };
         (exact(mark.at), sentence(&words))
     };
-    let mut led_here: Vec<_> = before.map(told).collect();
+    let mut led_here: Vec<_> = before.map(describe_event).collect();
     led_here.reverse();
     led_here
 }

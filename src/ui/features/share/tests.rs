@@ -7,7 +7,7 @@ use crate::scenario::{Scenario, library, prepare_lesson};
 use crate::sim::history::History;
 use crate::sim::run::{Stamp, link};
 use crate::sim::{Config, Disks, Simulation};
-use crate::ui::features::workspace::testing::{Bank, act, of_history, pass};
+use crate::ui::features::workspace::testing::{Bank, act, from_history, pass};
 use crate::ui::model::selection::{Pane, ViewState};
 use crate::ui::platform::address::Beside;
 
@@ -17,7 +17,7 @@ fn simulation() -> Simulation {
 
 /// Returns a three-second run in which S2 is isolated after two seconds.
 fn bank() -> Bank {
-    let mut bank = of_history(History::new(simulation()));
+    let mut bank = from_history(History::new(simulation()));
     pass(&mut bank, 2_000);
     act(&mut bank, "isolate S2");
     pass(&mut bank, 1_000);
@@ -38,7 +38,7 @@ fn ready(code: &str) -> LinkReady {
 }
 
 #[test]
-fn a_frame_shows_the_run_as_it_was_chosen() {
+fn embed_code_reflects_the_options() {
     let mut options = ShareOptions { name: "Fr\"iday <1>".to_owned(), ..ShareOptions::default() };
     let ready = ready("2.abc");
     assert_eq!(ready.address.as_deref(), Some("https://example.org/bank/#run=2.abc"));
@@ -58,21 +58,21 @@ fn a_frame_shows_the_run_as_it_was_chosen() {
 }
 
 #[test]
-fn what_is_too_long_for_a_link_is_offered_as_a_file() {
+fn a_run_too_long_for_a_link_is_offered_as_a_file() {
     let long = ready(&"x".repeat(LONGEST));
     assert_eq!((long.address.as_ref(), long.frame(&ShareOptions::default())), (None, None));
-    for (ready, says) in [
+    for (ready, expected) in [
         (&long, "it takes 30,030 characters"),
         (&long, "Send it as a file"),
         (&ready(&"x".repeat(SHORT)), "Some apps cut"),
         (&ready("x"), "short enough for any app"),
     ] {
-        assert!(ready.says().contains(says), "{}", ready.says());
+        assert!(ready.length_note().contains(expected), "{}", ready.length_note());
     }
 }
 
 #[test]
-fn the_choices_enter_the_run() {
+fn share_options_are_stored_in_the_run() {
     let run = simulation().to_run();
     let options = ShareOptions { name: " Friday ".to_owned(), ..ShareOptions::default() };
     let shared = options.apply(&run, Some(Stamp::BEGINNING));
@@ -83,7 +83,7 @@ fn the_choices_enter_the_run() {
 }
 
 #[test]
-fn the_clock_picks_the_moment_at_which_it_opens() {
+fn the_displayed_time_sets_where_the_link_opens() {
     let mut bank = bank();
     let share = |bank: &Bank| {
         let pane = Some(Pane::default());
@@ -91,7 +91,7 @@ fn the_clock_picks_the_moment_at_which_it_opens() {
     };
     let now = share(&bank);
     let names: Vec<&str> = now.openings.iter().map(|(name, _)| *name).collect();
-    assert_eq!((names, now.opening), (vec!["At the start", "At the cut", "Now"], Some(2)));
+    assert_eq!((names, now.opening), (vec!["At the start", "At the partition", "Now"], Some(2)));
     look_at(&mut bank, now.openings[1].1);
     let cut = share(&bank);
     assert_eq!((cut.opening, cut.moment.as_str()), (Some(1), "2.000\u{a0}s"));
@@ -115,14 +115,18 @@ fn a_preview_fits_its_pane() {
 }
 
 #[test]
-fn a_moment_on_paper_tells_what_led_to_it() {
+fn a_printed_moment_lists_the_events_before_it() {
     let mut bank = bank();
     look_at(&mut bank, Time(2_000_001));
-    let paper = Paper::of(&bank, &ViewState::default(), "S2 is cut off.", None);
-    assert_eq!([&*paper.about, &*paper.says], ["At 2.000 s, seed 42", "S2 is cut off."]);
-    let (when, what) = paper.led_here.last().expect("something happened");
+    let printout = Paper::of(&bank, &ViewState::default(), "S2 is cut off.", None);
+    assert_eq!([&*printout.about, &*printout.says], ["At 2.000 s, seed 42", "S2 is cut off."]);
+    let (when, what) = printout.led_here.last().expect("something happened");
     assert!(when == "2.000 s" && what.contains("S2"), "{when}: {what}");
-    assert!(paper.led_here.iter().any(|(_, what)| what.contains("leader")), "{:?}", paper.led_here);
+    assert!(
+        printout.led_here.iter().any(|(_, what)| what.contains("leader")),
+        "{:?}",
+        printout.led_here
+    );
 }
 
 #[test]
@@ -135,7 +139,8 @@ fn a_worksheet_gives_no_answer_away() {
          cluster servers=5\nstep \"So another one led.\"\n",
     );
     let [sheet, key] = [false, true].map(|answers| Paper::of_lesson(&two_runs, answers).unwrap());
-    let steps = |paper: &Paper| paper.scenes.iter().map(|it| it.step.clone()).collect::<Vec<_>>();
+    let steps =
+        |printout: &Paper| printout.scenes.iter().map(|it| it.step.clone()).collect::<Vec<_>>();
     assert_eq!(steps(&sheet), ["Step 1 of 3", "Step 2 of 3"]);
     assert_eq!(steps(&key), ["Step 1 of 3", "Step 2 of 3", "Step 3 of 3"]);
     assert_eq!([&sheet.says, &key.says], ["A crash", "Others take over."]);
@@ -168,12 +173,12 @@ fn a_run_without_a_rule_is_marked_in_its_files_and_titles() {
 }
 
 #[test]
-fn sizes_are_for_people() {
+fn file_sizes_are_human_readable() {
     assert_eq!([1_250, 123_456, 2_560_000].map(bytes), ["1,250 bytes", "123 KB", "2.5 MB"]);
 }
 
 #[test]
-fn a_frame_keeps_the_step_of_its_link() {
+fn embed_code_keeps_the_lessons_step() {
     let link =
         LinkReady::at("https://example.org/#lesson=terms&step=3".into(), &simulation().to_run());
     let frame = link.frame(&ShareOptions::default()).unwrap();

@@ -1,6 +1,6 @@
 //! The workspace component: a resizable panel with a tab bar and the open views.
 
-pub mod keys;
+pub mod legend;
 
 use super::chain::component::chain_view;
 use super::follow::component::follow_view;
@@ -22,12 +22,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the workspace. `headline` is the sidebar's, repeated here on narrow screens.
-pub fn dock(watch: &Watch, views: &[ViewModel], says: &str, send: &Callback<Command>) -> Html {
+// RENAME: workspace_view
+pub fn dock(watch: &Watch, views: &[ViewModel], headline: &str, send: &Callback<Command>) -> Html {
     let open = watch.dock.open.shown();
     let close = press(send, Command::Work(false));
     html! {
         <section id="workspace" class="dock" aria-label="Workspace">
-            <Edge />
+            <ResizeHandle />
             <div class="tabs">
                 <div role="tablist" aria-label="Views" aria-multiselectable="true">
                     { for Tab::all().map(|tab| view_tab(tab, &open, send)) }
@@ -39,7 +40,7 @@ pub fn dock(watch: &Watch, views: &[ViewModel], says: &str, send: &Callback<Comm
             </div>
             // On a phone the workspace covers the sidebar.
             if watch.form == ScreenSize::Narrow {
-                <p class="of-selection">{ says }{ " " }<button type="button" class="why" onclick={close}>{ "Read more" }</button></p>
+                <p class="of-selection">{ headline }{ " " }<button type="button" class="why" onclick={close}>{ "Read more" }</button></p>
             }
         </section>
     }
@@ -74,34 +75,34 @@ fn pane(tab: Tab, view: &ViewModel, send: &Callback<Command>) -> Html {
     let class = classes!("pane", along_time, format!("{name}-view"));
     html! {
         <div key={name} role="tabpanel" id={format!("view-{name}")} tabindex="0" {class} aria-labelledby={format!("tab-{name}")}>
-            { drawn(view, send) }
+            { view_content(view, send) }
         </div>
     }
 }
 
-fn drawn(view: &ViewModel, send: &Callback<Command>) -> Html {
-    let kept = |what: EventKind| html! { <Kept {what} {send} /> };
-    let (key, picture): (Html, Rc<dyn axis::drawing::Picture>) = match view.clone() {
-        ViewModel::Ledger(ledger) => return kept(EventKind::Ledger(ledger)),
-        ViewModel::Chain(chain) => return kept(EventKind::Chain(chain)),
+fn view_content(view: &ViewModel, send: &Callback<Command>) -> Html {
+    let memoized = |model: MemoizedModel| html! { <Memoized {model} {send} /> };
+    let (legend, picture): (Html, Rc<dyn axis::drawing::Picture>) = match view.clone() {
+        ViewModel::Ledger(ledger) => return memoized(MemoizedModel::Ledger(ledger)),
+        ViewModel::Chain(chain) => return memoized(MemoizedModel::Chain(chain)),
         ViewModel::Follow(model) => return follow_view(&model, send),
         ViewModel::Links(model) => {
-            return links_view(&model, kept(EventKind::Links(model.matrix.clone())), send);
+            return links_view(&model, memoized(MemoizedModel::Links(model.matrix.clone())), send);
         }
         ViewModel::Log(model) => {
-            return log_view(&model, kept(EventKind::Log(model.clone())), send);
+            return log_view(&model, memoized(MemoizedModel::Log(model.clone())), send);
         }
         ViewModel::Safety(model) => return safety_view(&model, send),
         ViewModel::SpaceTime(model) => {
             let toggle = send.reform(|kind| Command::Dock(Ask::ToggleMessages(kind)));
             let kinds = Kind::ALL.map(|kind| (kind, kind.name()));
-            (keys::kinds(&kinds, &model.hidden, &toggle), model)
+            (legend::kinds(&kinds, &model.hidden, &toggle), model)
         }
-        ViewModel::History(model) => (keys::verdict(&model.verdict, send), model),
-        ViewModel::Charts(model) => (keys::faults(&model.faults), model),
+        ViewModel::History(model) => (legend::verdict(&model.verdict, send), model),
+        ViewModel::Charts(model) => (legend::faults(&model.faults), model),
     };
     let on_axis = send.reform(|command| Command::Dock(Ask::Axis(command)));
-    axis::component::view(key, picture, "Whole run", Html::default(), on_axis)
+    axis::component::view(legend, picture, "Whole run", Html::default(), on_axis)
 }
 
 /// Renders the range of visible block indexes, with buttons to page through the rest.
@@ -127,7 +128,7 @@ pub fn heights(tab: Tab, heights: &Heights, send: &Callback<Command>) -> Html {
 /// A view that is re-rendered only when its model changes. These have hundreds of elements and stay
 /// the same in most frames.
 #[derive(Clone, PartialEq)]
-enum EventKind {
+enum MemoizedModel {
     Ledger(Rc<ledger::Ledger>),
     Chain(Rc<chain::Chain>),
     Links(Rc<links::Matrix>),
@@ -135,25 +136,25 @@ enum EventKind {
 }
 
 #[derive(Properties, PartialEq)]
-struct KeptProps {
-    what: EventKind,
+struct MemoizedProps {
+    model: MemoizedModel,
     send: Callback<Command>,
 }
 
 #[component]
-fn Kept(KeptProps { what, send }: &KeptProps) -> Html {
-    let tab = if matches!(what, EventKind::Ledger(_)) { Tab::Ledger } else { Tab::Chain };
+fn Memoized(MemoizedProps { model, send }: &MemoizedProps) -> Html {
+    let tab = if matches!(model, MemoizedModel::Ledger(_)) { Tab::Ledger } else { Tab::Chain };
     let pane = use_size({
         let send = send.clone();
         move |width, height| {
             send.emit(Command::Dock(Ask::Resize(tab, (width as u32, height as u32))));
         }
     });
-    match what {
-        EventKind::Ledger(ledger) => ledger_view(ledger, pane, send),
-        EventKind::Chain(chain) => chain_view(chain, pane, send),
-        EventKind::Links(links) => matrix(links, send),
-        EventKind::Log(log) => lines(log),
+    match model {
+        MemoizedModel::Ledger(ledger) => ledger_view(ledger, pane, send),
+        MemoizedModel::Chain(chain) => chain_view(chain, pane, send),
+        MemoizedModel::Links(links) => matrix(links, send),
+        MemoizedModel::Log(log) => lines(log),
     }
 }
 
@@ -163,11 +164,11 @@ const HEIGHT_KEY: &str = "raftbank-dock-height";
 /// Minimum height in pixels. The stylesheet sets the maximum, relative to the window.
 const HEIGHT_MIN: i32 = 240;
 
-const STEP: i32 = 24;
+const RESIZE_STEP: i32 = 24;
 
 /// The workspace's top edge, which the user drags to resize it.
 #[component]
-fn Edge() -> Html {
+fn ResizeHandle() -> Html {
     let height =
         use_state_eq(|| browser::kept(HEIGHT_KEY).and_then(|text| text.parse::<i32>().ok()));
     use_effect_with(*height, |height| {
@@ -193,8 +194,8 @@ fn Edge() -> Html {
     });
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let by = match event.key().as_str() {
-            "ArrowUp" => STEP,
-            "ArrowDown" => -STEP,
+            "ArrowUp" => RESIZE_STEP,
+            "ArrowDown" => -RESIZE_STEP,
             _ => return,
         };
         event.prevent_default();

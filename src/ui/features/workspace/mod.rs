@@ -31,6 +31,7 @@ use crate::ui::model::selection;
 use axis::drawing::Picture;
 use std::rc::Rc;
 
+/// The view model of one open tab.
 #[derive(Clone)]
 pub enum ViewModel {
     Ledger(Rc<ledger::Ledger>),
@@ -45,6 +46,7 @@ pub enum ViewModel {
 }
 
 impl ViewModel {
+    /// Builds the view model of a tab for the displayed moment.
     pub fn of(tab: Tab, branches: &Branches, all: &selection::Watch) -> Self {
         let (shown, selection) = (branches.shown(), all.look.selection);
         match tab {

@@ -22,6 +22,7 @@ impl Deref for Bank {
     }
 }
 
+/// Creates a cluster of three servers and two clients.
 pub fn bank() -> Bank {
     bank_of(3)
 }
@@ -29,24 +30,25 @@ pub fn bank() -> Bank {
 /// Creates a cluster with this many servers and two clients.
 pub fn bank_of(servers: u8) -> Bank {
     let config = Config { servers, clients: 2, ..Config::default() };
-    let simulation = Simulation::new(config, 42, Disks::default()).expect("it is valid");
-    of_history(History::new(simulation))
+    let simulation = Simulation::new(config, 42, Disks::default()).expect("the config is valid");
+    from_history(History::new(simulation))
 }
 
-pub fn of_history(history: History) -> Bank {
+pub fn from_history(history: History) -> Bank {
     Bank { branches: Branches::new(history), mirror: Mirror::new(MemoryDisk::new()) }
 }
 
 /// Plays a scenario and returns the run at its end.
-pub fn played(text: &str) -> Bank {
-    let scenario = Scenario::parse(text).expect("it can be read");
-    let (_, simulation) = play_exactly(&scenario).expect("it can be played");
-    let mut replay = History::replay(simulation.to_run()).expect("it is a run");
-    while !replay.advance(1_000).expect("it repeats itself") {}
-    of_history(replay.into_history())
+pub fn from_scenario(text: &str) -> Bank {
+    let scenario = Scenario::parse(text).expect("the scenario parses");
+    let (_, simulation) = play_exactly(&scenario).expect("the scenario plays");
+    let mut replay = History::replay(simulation.to_run()).expect("the run is valid");
+    while !replay.advance(1_000).expect("the replay is deterministic") {}
+    from_history(replay.into_history())
 }
 
 /// Advances simulated time by `ms` milliseconds.
+// RENAME: advance
 pub fn pass(bank: &mut Bank, ms: u64) {
     let until = bank.shown().world().now() + Span::ms(ms);
     while bank.branches.step_by(until, &mut bank.mirror) {}
@@ -56,7 +58,7 @@ pub fn pass(bank: &mut Bank, ms: u64) {
 impl Bank {
     /// Displays a branch at the given time.
     pub fn look_at(&mut self, id: BranchId, time: Time) {
-        let branch = self.get(id).expect("it is there");
+        let branch = self.get(id).expect("the branch exists");
         let mut seek = branch.seek(Moment::Time(time));
         while !seek.advance(branch.history().tip(), 1_000) {}
         self.branches.look_at(id, seek.into_simulation());
@@ -64,24 +66,25 @@ impl Bank {
 
     /// Shows another branch side by side with the viewed one.
     pub fn compare(&mut self, id: BranchId) {
-        self.branches.compare(Some(id)).expect("it is another");
+        self.branches.compare(Some(id)).expect("the branch is not the viewed one");
     }
 
     pub fn act(&mut self, action: Action) {
-        self.branches.act(action, &mut self.mirror).expect("it is possible");
+        self.branches.act(action, &mut self.mirror).expect("the action is possible");
     }
 }
 
+/// Applies an action written in the scenario language, such as `crash S1`.
 pub fn act(bank: &mut Bank, action: &str) {
-    bank.act(parse_action(action).expect("it is an action"));
+    bank.act(parse_action(action).expect("the action parses"));
 }
 
 /// Returns a run in which an isolated old leader has two uncommitted blocks while the majority has
 /// moved on, and that old leader's ID.
-pub fn divided() -> (Bank, ServerId) {
+pub fn with_diverged_leader() -> (Bank, ServerId) {
     let mut bank = bank();
     pass(&mut bank, 2_000);
-    let old = leader_id(bank.shown().world()).expect("somebody leads");
+    let old = leader_id(bank.shown().world()).expect("there is a leader");
     act(&mut bank, "Alice: transfer Bob 5");
     pass(&mut bank, 500);
     act(&mut bank, &format!("isolate {old}"));

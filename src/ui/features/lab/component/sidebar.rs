@@ -38,7 +38,7 @@ pub fn view(page: &LabPage, context: &Context<LabPage>) -> Html {
             <div class="foot">
                 if lab.explained.is_some() {
                     <button class="button" onclick={change(link, || Change::TryAgain)}>{ "Try again" }</button>
-                } else if can_check && lab.question.takes_several() {
+                } else if can_check && lab.question.is_multi_select() {
                     <button class="button go" onclick={change(link, || Change::Check)}>{ "Check my answer" }</button>
                 }
                 if let Some(play) = play {
@@ -66,7 +66,7 @@ fn question(lab: &Lab, quiz: &Quiz, link: &Scope<LabPage>) -> Html {
                     { select("Follower", quiz.logs.servers().filter(|it| *it != leader).collect(), follower, Change::Follower, link) }
                 </p>
             }
-            if !is_checked || !lab.question.takes_several() {
+            if !is_checked || !lab.question.is_multi_select() {
                 <p class="lab-prompt">{ typeset(&quiz.prompt) }</p>
             }
             <div class={classes!("lab-choices", is_short.then_some("short"))} role="group" aria-labelledby="lab-question">{ for choices }</div>
@@ -95,7 +95,7 @@ fn verdict(lab: &Lab, quiz: &Quiz) -> Html {
 fn choice(lab: &Lab, at: usize, choice: &Choice, link: &Scope<LabPage>) -> Html {
     let (is_ticked, is_checked) = (lab.ticked.contains(&at), lab.explained.is_some());
     let (several, is_right) =
-        (lab.question.takes_several(), lab.is_right(at).filter(|_| is_checked));
+        (lab.question.is_multi_select(), lab.is_right(at).filter(|_| is_checked));
     let result = match (is_right, several, is_ticked) {
         (Some(true), true, _) => format!("Right, {}", choice.fact),
         (Some(false), true, true) => format!("No, {}", choice.fact),

@@ -6,10 +6,10 @@ use crate::raft::Position;
 use crate::ui::features::lab::{Cell, Cells, Change, Edit, InputKind, Key, Lab, Question};
 use crate::ui::model::queries::term_tint;
 use crate::ui::platform::browser;
-use crate::ui::text::words::sentence;
 use crate::ui::widgets::Icon;
 use crate::ui::widgets::press::value_of;
 use raftbank_lab::{Ballot, Comparison, Logs, MAX_ENTRIES, MAX_LOGS, parse_term, words};
+use raftbank_text::sentence;
 use std::cmp::Ordering;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
             <>
                 <h2>{ format!("After {}", step.title.to_lowercase()) }<button class="why" onclick={back}>{ "Back to your logs" }</button></h2>
                 <div class="lab-scroll" tabindex="0" role="group" aria-label="The logs after this step">
-                    { fixed(&step.after, Some(step.leader), &step.marked) }
+                    { read_only(&step.after, Some(step.leader), &step.marked) }
                 </div>
             </>
         };
@@ -91,7 +91,7 @@ pub fn view(lab: &Lab, link: &Scope<LabPage>) -> Html {
 }
 
 /// Renders read-only logs.
-pub fn fixed(logs: &Logs, leader: Option<ServerId>, marked: &[(ServerId, Index)]) -> Html {
+pub fn read_only(logs: &Logs, leader: Option<ServerId>, marked: &[(ServerId, Index)]) -> Html {
     let columns = logs.longest() + 1;
     let row = |(server, log): (ServerId, &[Term])| {
         let entry = |entry: Position| {

@@ -12,8 +12,8 @@ use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// localStorage keys of the draft and of the draft before it, separate from the bank's keys.
-const DRAFT: &str = "raftbank-draft";
-const EARLIER: &str = "raftbank-draft-before";
+const DRAFT_KEY: &str = "raftbank-draft";
+const PREVIOUS_DRAFT_KEY: &str = "raftbank-draft-before";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -25,7 +25,7 @@ pub struct Props {
 #[component]
 pub fn Editor(props: &Props) -> Html {
     let Props { learn, send, on_back } = props;
-    let draft = use_state(|| browser::kept(DRAFT).unwrap_or_else(|| TEMPLATE.to_owned()));
+    let draft = use_state(|| browser::kept(DRAFT_KEY).unwrap_or_else(|| TEMPLATE.to_owned()));
     let (area, margin) = (use_node_ref(), use_node_ref());
     // An error from playing the lesson is shown until the text changes.
     let is_changed = use_state_eq(|| true);
@@ -44,7 +44,7 @@ pub fn Editor(props: &Props) -> Html {
         move |problem| {
             is_changed.set(false);
             if let Some(problem) = problem {
-                point(&area, problem);
+                select_problem(&area, problem);
             }
         }
     });
@@ -52,7 +52,7 @@ pub fn Editor(props: &Props) -> Html {
         (draft.setter(), is_changed.setter(), copied.setter()),
         move |(draft, is_changed, copied), event: InputEvent| {
             let text = value_of(&event);
-            browser::keep(DRAFT, &text);
+            browser::keep(DRAFT_KEY, &text);
             is_changed.set(true);
             copied.set(None);
             draft.set(text);
@@ -77,25 +77,25 @@ pub fn Editor(props: &Props) -> Html {
         let copied = copied.clone();
         browser::copy(draft.to_string(), move |done| copied.set(Some(done)));
     });
-    let earlier = browser::kept(EARLIER).filter(|text| *text != **draft);
-    let bring_back = earlier.map(|earlier| {
+    let earlier = browser::kept(PREVIOUS_DRAFT_KEY).filter(|text| *text != **draft);
+    let restore = earlier.map(|earlier| {
         let draft = draft.clone();
         Callback::from(move |_: MouseEvent| replace(&draft, &earlier))
     });
     let problem = match *is_changed {
-        true => Problem::at_a_glance(&draft).map(Rc::new),
+        true => Problem::check_syntax(&draft).map(Rc::new),
         false => learn.problem.clone(),
     };
     let wrong = problem.as_ref().map(|problem| problem.line);
     let show = on((area.clone(), problem.clone()), move |(area, problem), _: MouseEvent| {
-        problem.iter().for_each(|problem| point(area, problem))
+        problem.iter().for_each(|problem| select_problem(area, problem))
     });
     html! {
         <section class="learn writes" aria-label="Learn">
             <header>
                 <button type="button" class="up" onclick={on_back.clone()}>{ crate::ui::widgets::Icon::Back.view() }{ "All lessons" }</button>
                 <h1>{ "Write" }</h1>
-                <p>{ "A lesson is a text: what happens, what to say about it, what to ask. It is checked while you write." }</p>
+                <p>{ "A lesson is a script of actions, explanations and questions. It is checked as you type." }</p>
                 if let Some(problem) = &problem {
                     <p class="wrong" role="status">
                         { &problem.message }{ " " }
@@ -103,16 +103,16 @@ pub fn Editor(props: &Props) -> Html {
                     </p>
                 } else {
                     <p role="status">{ match *copied {
-                        None => "It has no mistakes.",
+                        None => "No errors.",
                         Some(true) => "Copied.",
-                        Some(false) => "The browser did not let it be copied. Select it, and copy it by hand.",
+                        Some(false) => "The browser did not allow copying. Select the text and copy it yourself.",
                     } }</p>
                 }
                 <p class="own">
                     <button type="button" class="button go" title="Ctrl+Enter" onclick={play.reform(|_: MouseEvent| ())}>{ "Play it" }</button>
                     <button type="button" class="button" onclick={copy}>{ "Copy" }</button>
-                    if let Some(onclick) = bring_back {
-                        <button type="button" class="why" {onclick}>{ "Bring the earlier text back" }</button>
+                    if let Some(onclick) = restore {
+                        <button type="button" class="why" {onclick}>{ "Restore the previous text" }</button>
                     }
                 </p>
             </header>
@@ -148,14 +148,14 @@ fn reference(section: &Section, is_open: bool) -> Html {
 /// Replaces the draft, and saves the old one so that it can be restored.
 fn replace(draft: &UseStateHandle<String>, text: &str) {
     if **draft != TEMPLATE {
-        browser::keep(EARLIER, draft);
+        browser::keep(PREVIOUS_DRAFT_KEY, draft);
     }
-    browser::keep(DRAFT, text);
+    browser::keep(DRAFT_KEY, text);
     draft.set(text.to_owned());
 }
 
 /// Selects the text at which an error occurs.
-fn point(area: &NodeRef, problem: &Problem) {
+fn select_problem(area: &NodeRef, problem: &Problem) {
     if let Some(area) = area.cast::<HtmlTextAreaElement>() {
         let (from, to) = problem.range;
         let _ = area.focus();

@@ -1,9 +1,9 @@
 //! Renders the Learn page: the suggested lesson, the search field and the list of chapters.
 
 mod editor;
-mod sketch;
+mod icon;
 
-use super::{Learn, Lesson, Resume, Row, State, chapters, finds_lab, found, resume};
+use super::{Learn, Lesson, Resume, Row, State, chapters, found, matches_lab, resume};
 use crate::scenario::library::TOUR;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::glossary;
@@ -31,20 +31,20 @@ pub fn LearnPage(props: &Props) -> Html {
     // The expanded chapter. Until the user picks one, it is that of the suggested lesson.
     let open = use_state(|| None::<usize>);
     // Return to the editor if the user's lesson failed to play.
-    let writes = use_state(|| learn.problem.is_some());
+    let is_editing = use_state(|| learn.problem.is_some());
     use_effect_with(learn.run_text.clone(), {
-        let writes = writes.setter();
+        let is_editing = is_editing.setter();
         move |text| {
             if text.is_some() {
-                writes.set(true);
+                is_editing.set(true);
             }
         }
     });
     let write = |on: bool| {
-        let writes = writes.setter();
-        Callback::from(move |_: MouseEvent| writes.set(on))
+        let is_editing = is_editing.setter();
+        Callback::from(move |_: MouseEvent| is_editing.set(on))
     };
-    if *writes {
+    if *is_editing {
         return html! { <Editor learn={learn.clone()} {send} on_back={write(false)} /> };
     }
     let oninput = on(search.setter(), move |search, event: InputEvent| {
@@ -52,16 +52,17 @@ pub fn LearnPage(props: &Props) -> Html {
     });
     let onkeydown = on((send.clone(), learn.clone()), |(send, learn), event: KeyboardEvent| {
         if event.key() == "Enter"
-            && let Some(lesson) = looked_up(learn, &value_of(&event)).unwrap_or_default().first()
+            && let Some(lesson) =
+                search_results(learn, &value_of(&event)).unwrap_or_default().first()
         {
             send.emit(Command::Lesson(lesson.entry.name));
         }
     });
-    let found = looked_up(learn, &search);
+    let found = search_results(learn, &search);
     let rows = chapters(&learn.progress);
     let opened = open.unwrap_or(rows.iter().position(|row| row.is_here).unwrap_or(0));
-    let toggle = on(open.setter(), move |open, place: usize| {
-        open.set(Some(if place == opened { usize::MAX } else { place }));
+    let toggle = on(open.setter(), move |open, index: usize| {
+        open.set(Some(if index == opened { usize::MAX } else { index }));
     });
     html! {
         <section class="learn" aria-label="Learn">
@@ -69,7 +70,7 @@ pub fn LearnPage(props: &Props) -> Html {
                 <h1>{ "Learn" }</h1>
                 <p>{ "Short lessons on a bank that really runs. Each asks you what happens next, then shows you." }</p>
                 if let Some(resume) = resume(&learn.progress) {
-                    { go_on(&resume, send) }
+                    { resume_card(&resume, send) }
                 }
                 <div role="search">
                     <label class="find">
@@ -85,10 +86,10 @@ pub fn LearnPage(props: &Props) -> Html {
             <div>
                 if let Some(found) = &found {
                     { definitions(&search, send) }
-                    { results(found, finds_lab(&search), send) }
+                    { results(found, matches_lab(&search), send) }
                 } else {
                     <ol class="chapters">
-                        { for rows.iter().enumerate().map(|(place, row)| chapter(row, place, place == opened, &toggle, send)) }
+                        { for rows.iter().enumerate().map(|(index, row)| chapter(row, index, index == opened, &toggle, send)) }
                     </ol>
                 }
                 <p class="own">
@@ -102,11 +103,11 @@ pub fn LearnPage(props: &Props) -> Html {
 }
 
 /// Returns the matching lessons, or `None` if the search field is blank.
-fn looked_up(learn: &Learn, search: &str) -> Option<Vec<Lesson>> {
+fn search_results(learn: &Learn, search: &str) -> Option<Vec<Lesson>> {
     (!search.trim().is_empty()).then(|| found(&learn.progress, search))
 }
 
-fn go_on(resume: &Resume, send: &Callback<Command>) -> Html {
+fn resume_card(resume: &Resume, send: &Callback<Command>) -> Html {
     html! {
         <button type="button" class="resume" onclick={press(send, Command::Lesson(resume.entry.name))}>
             <span>{ resume.why }</span><b>{ typeset(resume.entry.title) }</b><span>{ &resume.says }</span>
@@ -116,15 +117,15 @@ fn go_on(resume: &Resume, send: &Callback<Command>) -> Html {
 
 fn chapter(
     row: &Row,
-    place: usize,
+    index: usize,
     is_open: bool,
     toggle: &Callback<usize>,
     send: &Callback<Command>,
 ) -> Html {
     html! {
-        <li key={place}>
-            <button type="button" class="chapter" aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_: MouseEvent| place)}>
-                { sketch::of(row.chapter) }
+        <li key={index}>
+            <button type="button" class="chapter" aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_: MouseEvent| index)}>
+                { icon::of(row.chapter) }
                 <b>{ row.chapter.name() }</b>
                 <span>{ typeset(row.chapter.summary()) }</span>
                 <em>{ &row.says }</em>
@@ -142,7 +143,7 @@ fn chapter(
 fn definitions(search: &str, send: &Callback<Command>) -> Html {
     let terms = glossary::look_up(search).into_iter();
     let terms = terms.map(|it| (it.paper, it.meaning, Command::Show(Some(Panel::Glossary))));
-    let lab = finds_lab(search).then_some((LAB.0, LAB.1, Command::Lab(None)));
+    let lab = matches_lab(search).then_some((LAB.0, LAB.1, Command::Lab(None)));
     terms.chain(lab).map(|(name, about, command)| card(name, about, press(send, command))).collect()
 }
 
@@ -151,15 +152,15 @@ fn card(name: &str, about: &str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 fn results(found: &[Lesson], has_other: bool, send: &Callback<Command>) -> Html {
-    let says = match found.len() {
+    let status = match found.len() {
         0 if has_other => "No lessons".to_owned(),
-        0 => "Nothing is found. Try one word, such as vote.".to_owned(),
+        0 => "No results. Try one word, such as vote.".to_owned(),
         1 => "1 lesson".to_owned(),
         number => format!("{number} lessons"),
     };
     html! {
         <>
-            <p role="status">{ says }</p>
+            <p role="status">{ status }</p>
             <ul class="found">
                 { for found.iter().map(|lesson| html! { <li key={lesson.entry.name}>{ link(lesson, true, send) }</li> }) }
             </ul>
@@ -168,17 +169,17 @@ fn results(found: &[Lesson], has_other: bool, send: &Callback<Command>) -> Html 
 }
 
 /// Renders a button that opens a lesson, optionally with its summary.
-fn link(lesson: &Lesson, tells: bool, send: &Callback<Command>) -> Html {
+fn link(lesson: &Lesson, with_summary: bool, send: &Callback<Command>) -> Html {
     let (class, state) = match lesson.state {
         State::New => ("", ""),
-        State::Here => ("here", ", to go on with"),
+        State::Here => ("here", ", suggested"),
         State::Done => ("done", ", done"),
     };
     html! {
         <button type="button" {class} onclick={press(send, Command::Lesson(lesson.entry.name))}>
             <i>{ if lesson.state == State::Done { Icon::Tick.view() } else { Html::default() } }</i>
             <b>{ typeset(lesson.entry.title) }</b><span class="sr">{ state }</span>
-            if tells {
+            if with_summary {
                 <span>{ typeset(lesson.entry.summary) }</span>
             }
         </button>

@@ -1,6 +1,7 @@
 //! The lesson editor's reference for the scenario language, by example. Tests check that every
 //! example parses, and that every keyword suggested by the parser's errors has an example.
 
+/// A collapsible section of the reference.
 pub struct Section {
     pub name: &'static str,
     /// Text that must precede an example to make it a complete line.
@@ -15,11 +16,11 @@ pub const SECTIONS: [Section; 6] = [
         prefix: "",
         rows: &[
             ("# One server may fail.", "the first line: the conclusion"),
-            ("title \"A crash\"", "its name; give nothing away"),
+            ("title \"A crash\"", "the title; avoid spoilers"),
             ("cluster servers=3 leader=S1", "the cluster; after a step, another run"),
             ("seek seed 1-99 where S1 leads within 2s", "finds a seed for a lucky event"),
             ("step \"S1 leads.\"", "a sentence for the reader"),
-            ("spotlight S1 Alice", "what it is about"),
+            ("spotlight S1 Alice", "highlights servers and clients"),
             ("caption \"A leader.\"", "its short form, for a projector"),
             ("show ledger", "opens a view: ledger or chain"),
             ("expect S1 leads", "what must be true now"),
@@ -52,7 +53,7 @@ pub const SECTIONS: [Section; 6] = [
             ("crash S1\nrestart S1\nstop S1\npause S1\nresume S1", "servers"),
             (
                 "isolate S1\npartition S1 | S2 S3\ncut S1 -> S2\nmend S1 -> S2\nunite\nheal",
-                "cuts; unite ends a partition, heal ends all",
+                "network faults; unite ends a partition, heal restores every link",
             ),
             (
                 "network delay=10ms-30ms loss=10%\nlink S1 -> S2 delay=200ms-500ms",
@@ -67,7 +68,7 @@ pub const SECTIONS: [Section; 6] = [
                 "clock S1 105%\ndisk S1 800ms\nfill disk S1\nedit S1 block/2 \"…\"\nchange S1 block/2 '4' to '5'\nrepair S1\ncancel repair S1\nlie S3 two-chains",
                 "faulty machines",
             ),
-            ("load 20/s\nchaos hostile", "payments and faults by themselves"),
+            ("load 20/s\nchaos hostile", "automatic payments and faults"),
         ],
     },
     Section {
@@ -80,7 +81,7 @@ pub const SECTIONS: [Section; 6] = [
                 "Alice answered\nAlice retries\nAlice #1 pending\nAlice #1 committed\nAlice #1 refused\nAlice #1 balance 6",
                 "requests",
             ),
-            ("broken \"Election Safety\"", "a safety property was violated"),
+            ("broken \"Election Safety\"", "an invariant was violated"),
             ("not S1 leads and S2 up or quiet", "not, and, or bind in this order"),
         ],
     },
@@ -122,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn every_example_parses_where_it_stands() {
+    fn every_example_parses_in_context() {
         const HEAD: &str = "# A claim.\ncluster servers=3\n";
         let [lessons, challenges, actions, conditions, of_server, settings] = &SECTIONS;
         let whole = |section| examples(section).collect::<Vec<_>>().join("\n");
@@ -137,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn every_word_that_the_parser_offers_has_an_example() {
+    fn every_keyword_in_parser_errors_has_an_example() {
         // Words in the error messages that are not keywords.
         const PROSE: &str = "expected an action client colon such as condition the like what server \
                              does account s opening became of request";

@@ -24,7 +24,7 @@ extern "C" {
         this: &Store,
         files: &Array,
         wording: &str,
-        hear: &JsValue,
+        on_message: &JsValue,
     ) -> Result<Function, JsValue>;
 
     type First;
@@ -47,7 +47,7 @@ pub struct Input {
 /// The input to open when the viewer starts.
 pub enum Initial {
     Nothing,
-    Kept(Input),
+    Stored(Input),
     /// Files served by `raftbank check --open`.
     Fetched(Input),
     /// Fetching those files failed with this message.
@@ -64,7 +64,7 @@ pub async fn initial() -> Initial {
         files: first.files().iter().filter_map(|file| file.dyn_into().ok()).collect(),
         wording: Wording::from_json(&first.wording()).unwrap_or_default(),
     };
-    if first.is_new() { Initial::Fetched(input) } else { Initial::Kept(input) }
+    if first.is_new() { Initial::Fetched(input) } else { Initial::Stored(input) }
 }
 
 impl Input {
@@ -90,7 +90,8 @@ pub fn of_text(text: &str, name: &str) -> Option<Vec<File>> {
     Some(vec![File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()?])
 }
 
-pub enum News {
+/// A message from the worker.
+pub enum WorkerMessage {
     /// Progress from 0 to 1.
     Progress(f64),
     Done(Result<Box<Analysis>, Failure>),
@@ -103,12 +104,15 @@ pub struct Worker {
 }
 
 impl Worker {
-    pub fn start(input: &Input, hear: impl Fn(News) + 'static) -> Result<Self, Failure> {
+    pub fn start(
+        input: &Input,
+        on_message: impl Fn(WorkerMessage) + 'static,
+    ) -> Result<Self, Failure> {
         let listener = Closure::<dyn Fn(JsValue)>::new(move |message: JsValue| {
-            hear(match (message.as_f64(), message.as_string()) {
-                (Some(done), _) => News::Progress(done),
-                (_, Some(why)) => News::Done(Err(Failure::Unusable(why))),
-                _ => News::Done(decode(&Uint8Array::from(message).to_vec()).map(Box::new)),
+            on_message(match (message.as_f64(), message.as_string()) {
+                (Some(done), _) => WorkerMessage::Progress(done),
+                (_, Some(why)) => WorkerMessage::Done(Err(Failure::Unusable(why))),
+                _ => WorkerMessage::Done(decode(&Uint8Array::from(message).to_vec()).map(Box::new)),
             });
         });
         let (files, wording) = (input.files.iter().collect(), input.wording.to_json());

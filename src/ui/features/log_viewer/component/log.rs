@@ -3,23 +3,23 @@
 use super::player::Player;
 use super::{Message, OwnRaft};
 use crate::logs::{Format, Outcome};
-use crate::ui::features::log_viewer::{OwnLog, Row, SHOWN_MAX, Search};
+use crate::ui::features::log_viewer::{LoadedLog, Row, SHOWN_MAX, Search};
 use crate::ui::features::timeline::Seek;
 use crate::ui::features::timeline::component::{FilmView, speeds};
 use crate::ui::features::workspace::axis::component::view;
 use crate::ui::features::workspace::axis::drawing::{Picture, Room};
 use crate::ui::features::workspace::axis::svg::svg;
-use crate::ui::features::workspace::component::keys;
+use crate::ui::features::workspace::component::legend;
 use crate::ui::features::workspace::ledger::Ledger;
 use crate::ui::features::workspace::ledger::component::line;
 use crate::ui::features::workspace::spacetime::Kind;
 use crate::ui::model::selection::Pane;
 use crate::ui::platform::browser;
-use crate::ui::text::words::{count, thousands};
 use crate::ui::widgets::press::value_of;
 use crate::ui::widgets::size::use_size;
 use crate::ui::widgets::{Icon, icon_button};
 use crate::view::ClusterView;
+use raftbank_text::{count, thousands};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
@@ -29,7 +29,7 @@ const HATCH: &str = r#"<pattern id="hatch" width="6" height="6" patternUnits="us
 
 const UNKNOWN: &str = r#"<svg viewBox="0 0 14 14"><rect class="hatched" width="14" height="14" rx="3"/></svg>the logs don’t say"#;
 
-const LEDGER_KEY: &str = concat!(
+const LEDGER_LEGEND: &str = concat!(
     r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="upto" d="M1 13h12"/></svg>committed</em>"#,
     r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
     r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
@@ -52,7 +52,7 @@ impl Tab {
     ];
 
     /// Picks the most informative tab for a newly opened log.
-    pub fn suited(log: &OwnLog) -> Self {
+    pub fn initial(log: &LoadedLog) -> Self {
         let lacks_meanings =
             log.analysis.outcome == Outcome::CannotTell && !log.log().unread_shapes().is_empty();
         let is_own =
@@ -67,31 +67,36 @@ impl Tab {
 }
 
 /// Size in pixels of an exported diagram. It grows taller if there are many lanes.
-const SAVED: Room = Room { width: 1280.0, height: 640.0 };
+const EXPORT_SIZE: Room = Room { width: 1280.0, height: 640.0 };
 
 /// An update to apply to the open log.
-pub type Change = Box<dyn FnOnce(&mut OwnLog)>;
+pub type Change = Box<dyn FnOnce(&mut LoadedLog)>;
 
-fn change<E: 'static>(link: &Scope<OwnRaft>, act: fn(&mut OwnLog, E)) -> Callback<E> {
+fn change<E: 'static>(link: &Scope<OwnRaft>, act: fn(&mut LoadedLog, E)) -> Callback<E> {
     link.callback(move |event: E| Message::Log(Box::new(move |log| act(log, event))))
 }
 
 /// Downloads the space-time diagram as SVG. If the browser blocks that, it tells the user itself.
-fn save(log: &mut OwnLog, _: MouseEvent) {
-    let drawing = svg(&log.diagram().draw(SAVED, None), &log.column.says);
-    let _ = browser::download(&format!("{}.svg", log.column.about), &drawing);
+fn save(log: &mut LoadedLog, _: MouseEvent) {
+    let drawing = svg(&log.diagram().draw(EXPORT_SIZE, None), &log.sidebar.headline);
+    let _ = browser::download(&format!("{}.svg", log.sidebar.about), &drawing);
 }
 
 /// Renders the playback controls, the clock and the timeline.
-pub fn timeline(log: &OwnLog, player: &Player, shows_window: bool, link: &Scope<OwnRaft>) -> Html {
-    let send = change(link, OwnLog::seek);
+pub fn timeline(
+    log: &LoadedLog,
+    player: &Player,
+    shows_window: bool,
+    link: &Scope<OwnRaft>,
+) -> Html {
+    let send = change(link, LoadedLog::seek);
     let seek = |seek| send.reform(move |_: MouseEvent| seek);
     let is_playing = player.is_playing();
     let (icon, name) = if is_playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
     let play = link.callback(move |_: MouseEvent| Message::Play(!is_playing));
     let speed = link.batch_callback(|event: Event| {
-        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        usize::try_from(place).ok().map(Message::Speed)
+        let position = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        usize::try_from(position).ok().map(Message::Speed)
     });
     let (now, unit) = log.clock();
     let axis = log.axis();
@@ -104,44 +109,49 @@ pub fn timeline(log: &OwnLog, player: &Player, shows_window: bool, link: &Scope<
                 { icon_button("", Icon::Step, "Next line", seek(Seek::Step)) }
             </span>
             <output class="clock" aria-label="Time in the log">{ now }{ " " }<small>{ unit }</small></output>
-            <FilmView film={log.film()} labels={log.film_labels.clone()} {window} {send} />
+            <FilmView film={log.timeline()} labels={log.timeline_labels.clone()} {window} {send} />
             <select class="speed" aria-label="Speed" onchange={speed}>{ for speeds(player.speed) }</select>
         </section>
     }
 }
 
-pub fn picture(log: &OwnLog, pane: Pane, link: &Scope<OwnRaft>) -> Html {
+pub fn cluster(log: &LoadedLog, pane: Pane, link: &Scope<OwnRaft>) -> Html {
     let cluster = log.cluster(pane);
     let raw = |svg: String| Html::from_html_unchecked(svg.into());
     html! {
-        <Stage resized={link.callback(Message::Resized)}>
+        <DiagramPane resized={link.callback(Message::Resized)}>
             <svg aria-hidden="true"><defs>{ raw(HATCH.to_owned()) }</defs><g>{ raw(cluster.svg) }</g></svg>
             <ul class="sr" aria-label="Servers">{ for cluster.summaries.iter().map(|it| html! { <li>{ it }</li> }) }</ul>
             if cluster.has_unknowns {
                 <ul class="key" aria-hidden="true"><li>{ raw(UNKNOWN.to_owned()) }</li></ul>
             }
-        </Stage>
+        </DiagramPane>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct StageProps {
+struct DiagramPaneProps {
     resized: Callback<Pane>,
     children: Html,
 }
 
 #[component]
-fn Stage(StageProps { resized, children }: &StageProps) -> Html {
+fn DiagramPane(DiagramPaneProps { resized, children }: &DiagramPaneProps) -> Html {
     let resized = resized.clone();
     let frame = use_size(move |width, height| resized.emit(Pane::new(width as u32, height as u32)));
     html! { <section ref={frame} id="cluster" class="stage" aria-label="Cluster of the logs">{ children }</section> }
 }
 
 /// Renders the tab bar and the open view. `unread` is the Unread lines view, if that tab applies.
-pub fn dock(log: &OwnLog, open: Option<Tab>, unread: Option<Html>, link: &Scope<OwnRaft>) -> Html {
+pub fn views(
+    log: &LoadedLog,
+    open: Option<Tab>,
+    unread: Option<Html>,
+    link: &Scope<OwnRaft>,
+) -> Html {
     let tabs: Vec<_> =
         Tab::ALL.into_iter().filter(|it| it.0 != Tab::Unread || unread.is_some()).collect();
-    let place = tabs.iter().position(|(tab, _)| Some(*tab) == open);
+    let position = tabs.iter().position(|(tab, _)| Some(*tab) == open);
     let onkeydown = {
         let tabs = tabs.clone();
         link.batch_callback(move |event: KeyboardEvent| {
@@ -150,7 +160,7 @@ pub fn dock(log: &OwnLog, open: Option<Tab>, unread: Option<Html>, link: &Scope<
                 "ArrowLeft" => tabs.len() - 1,
                 _ => return None,
             };
-            let next = (place.unwrap_or_default() + step) % tabs.len();
+            let next = (position.unwrap_or_default() + step) % tabs.len();
             browser::focus(&format!("own-tab-{next}"));
             Some(Message::Tab(Some(tabs[next].0)))
         })
@@ -158,19 +168,19 @@ pub fn dock(log: &OwnLog, open: Option<Tab>, unread: Option<Html>, link: &Scope<
     let tab = |(at, (tab, name)): (usize, &(Tab, &'static str))| {
         let tab = *tab;
         html! {
-            <button id={format!("own-tab-{at}")} role="tab" aria-selected={(place == Some(at)).to_string()}
-                tabindex={if at == place.unwrap_or_default() { "0" } else { "-1" }}
+            <button id={format!("own-tab-{at}")} role="tab" aria-selected={(position == Some(at)).to_string()}
+                tabindex={if at == position.unwrap_or_default() { "0" } else { "-1" }}
                 onclick={link.callback(move |_| Message::Tab(Some(tab)))}>{ *name }</button>
         }
     };
-    let pane = place.map(|place| {
-        let (class, inside) = match tabs[place].0 {
+    let pane = position.map(|position| {
+        let (class, inside) = match tabs[position].0 {
             Tab::Text => ("log-text", text(log, link)),
             Tab::Ledger => ("", html! { <Entries view={log.moment().view} /> }),
             Tab::SpaceTime => ("timeline", space_time(log, link)),
             Tab::Unread => ("", unread.unwrap_or_default()),
         };
-        html! { <div key={tabs[place].1} class={classes!("pane", class)} role="tabpanel" aria-label={tabs[place].1}>{ inside }</div> }
+        html! { <div key={tabs[position].1} class={classes!("pane", class)} role="tabpanel" aria-label={tabs[position].1}>{ inside }</div> }
     });
     html! {
         <section class={classes!("dock", pane.is_some().then_some("open"))} aria-label="Views">
@@ -185,14 +195,14 @@ pub fn dock(log: &OwnLog, open: Option<Tab>, unread: Option<Html>, link: &Scope<
     }
 }
 
-fn space_time(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
+fn space_time(log: &LoadedLog, link: &Scope<OwnRaft>) -> Html {
     let kinds = [(Kind::Block, "Entries"), (Kind::Vote, "Votes"), (Kind::Heartbeat, "Heartbeats")];
     let toggle = change(link, |log, kind: Kind| log.hidden[kind as usize] ^= true);
-    let key = keys::kinds(&kinds, &log.hidden, &toggle);
+    let key = legend::kinds(&kinds, &log.hidden, &toggle);
     let save = html! {
-        <button title="Save the picture as a drawing (SVG)" onclick={change(link, save)}>{ "Save" }</button>
+        <button title="Save the diagram as SVG" onclick={change(link, save)}>{ "Save" }</button>
     };
-    view(key, Rc::new(log.diagram()), "Whole log", save, change(link, OwnLog::on_axis))
+    view(key, Rc::new(log.diagram()), "Whole log", save, change(link, LoadedLog::on_axis))
 }
 
 #[derive(Properties, PartialEq)]
@@ -214,7 +224,7 @@ fn Entries(EntriesProps { view }: &EntriesProps) -> Html {
             <div class="sift">
                 if ledger.heights.iter().next().is_some() {
                     <div class="signs-of" aria-hidden="true">
-                        { Html::from_html_unchecked(format!("{LEDGER_KEY}<em class=\"always\">{UNKNOWN}</em>").into()) }
+                        { Html::from_html_unchecked(format!("{LEDGER_LEGEND}<em class=\"always\">{UNKNOWN}</em>").into()) }
                     </div>
                 } else {
                     <span>{ "The logs don’t say which entries there are at this moment." }</span>
@@ -230,7 +240,7 @@ fn Entries(EntriesProps { view }: &EntriesProps) -> Html {
 }
 
 /// Renders the log's text below a search field. Enter jumps to the next match.
-fn text(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
+fn text(log: &LoadedLog, link: &Scope<OwnRaft>) -> Html {
     let oninput = change(link, |log, event: InputEvent| {
         log.search = Search::new(value_of(&event));
     });
@@ -244,8 +254,8 @@ fn text(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
         line.into_iter().for_each(|line| log.choose(line));
     });
     let found = log.search.count;
-    let says = match found {
-        0 => "No line has these words.".to_owned(),
+    let status = match found {
+        0 => "No results.".to_owned(),
         SHOWN_MAX.. => format!("{}, the first {SHOWN_MAX} are shown", count(found, "line")),
         _ => count(found, "line"),
     };
@@ -261,7 +271,7 @@ fn text(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
                         autocomplete="off" spellcheck="false" {placeholder} />
                 </label>
                 if log.search.is_on() {
-                    <p role="status">{ says }</p>
+                    <p role="status">{ status }</p>
                 } else {
                     if log.log().files().len() > 1 {
                         <em>{ "Times come from each server’s own clock." }</em>
@@ -269,15 +279,15 @@ fn text(log: &OwnLog, link: &Scope<OwnRaft>) -> Html {
                     <button aria-pressed={log.key_lines_only.to_string()} onclick={change(link, |log, _| log.key_lines_only ^= true)}>{ "Key lines only" }</button>
                 }
             </div>
-            <ol class="lines-of-log" aria-label="Lines" {onclick} onkeydown={link.batch_callback(neighbour)}>
-                { for rows.iter().enumerate().map(|(place, it)| row(it, place == stop)) }
+            <ol class="lines-of-log" aria-label="Lines" {onclick} onkeydown={link.batch_callback(move_selection)}>
+                { for rows.iter().enumerate().map(|(position, it)| row(it, position == stop)) }
             </ol>
         </>
     }
 }
 
 /// Moves to the previous or next line on an arrow key. The list is a single tab stop.
-fn neighbour(event: KeyboardEvent) -> Option<Message> {
+fn move_selection(event: KeyboardEvent) -> Option<Message> {
     let item = event.target_dyn_into::<web_sys::Element>()?.parent_element()?;
     let item = match event.key().as_str() {
         "ArrowDown" => item.next_element_sibling(),
@@ -296,7 +306,7 @@ fn row(row: &Row, is_tab_stop: bool) -> Html {
         <li key={row.line} id={row.is_current.then_some("own-line")} class={classes!(row.role, row.is_current.then_some("here"))}>
             <button value={row.line.to_string()} data-line={row.line.to_string()} title={row.text.clone()}
                 tabindex={if is_tab_stop { "0" } else { "-1" }} aria-current={row.is_current.then_some("true")}>
-                <i>{ &row.time }</i><i>{ &row.place }</i>
+                <i>{ &row.time }</i><i>{ &row.location }</i>
                 <span>{ &row.text } if row.ends_file { <em>{ "last line of this file" }</em> }</span>
             </button>
         </li>

@@ -30,7 +30,7 @@ impl Player {
         self.next.is_some()
     }
 
-    pub fn go_on(&mut self, link: &Scope<OwnRaft>) {
+    pub fn request_frame(&mut self, link: &Scope<OwnRaft>) {
         let link = link.clone();
         let next = request_animation_frame(move |at| link.send_message(Message::Frame(at)));
         self.next = Some(next);

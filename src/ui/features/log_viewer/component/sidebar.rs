@@ -2,8 +2,8 @@
 
 use super::Message;
 use crate::logs::Outcome;
-use crate::ui::features::log_viewer::OwnLog;
-use crate::ui::features::log_viewer::sidebar::{Check, Column, Evidence, Section, Tester};
+use crate::ui::features::log_viewer::LoadedLog;
+use crate::ui::features::log_viewer::sidebar::{Check, Evidence, Section, Sidebar, Tester};
 use crate::ui::text::typeset::typeset;
 use crate::ui::widgets::press::value_of;
 use crate::ui::widgets::{Icon, icon_button};
@@ -13,52 +13,52 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub column: Rc<Column>,
+    pub sidebar: Rc<Sidebar>,
     pub send: Callback<Message>,
 }
 
 #[component]
-pub fn Report(Props { column, send }: &Props) -> Html {
+pub fn Report(Props { sidebar, send }: &Props) -> Html {
     // After user input a `<select>` ignores the `selected` attribute, so set its value directly.
     let list = use_node_ref();
-    use_effect_with((list.clone(), column.run), |(list, run)| {
+    use_effect_with((list.clone(), sidebar.run), |(list, run)| {
         if let Some((list, run)) = list.cast::<HtmlSelectElement>().zip(*run) {
             list.set_value(&run.to_string());
         }
     });
-    let next = send.reform(|_| Message::Log(Box::new(OwnLog::next_finding)));
+    let next = send.reform(|_| Message::Log(Box::new(LoadedLog::next_finding)));
     html! {
         <>
             <p class="who">
-                <b>{ "Your own Raft" }</b><span>{ &column.about }</span>
-                { icon_button("out", Icon::Close, format!("Close {}", column.about), send.reform(|_| Message::Close)) }
+                <b>{ "Log viewer" }</b><span>{ &sidebar.about }</span>
+                { icon_button("out", Icon::Close, format!("Close {}", sidebar.about), send.reform(|_| Message::Close)) }
             </p>
-            { for column.tester.iter().map(tester) }
-            { runs(column, list, send) }
-            if let Some((outcome, words)) = &column.outcome {
-                <p class={classes!("outcome", (*outcome == Outcome::Broken).then_some("bad"))}>{ words }</p>
+            { for sidebar.tester.iter().map(tester) }
+            { runs(sidebar, list, send) }
+            if let Some((outcome, label)) = &sidebar.outcome {
+                <p class={classes!("outcome", (*outcome == Outcome::Broken).then_some("bad"))}>{ label }</p>
             }
-            <h1 class="say" aria-live="polite">{ typeset(&column.says) }</h1>
-            if column.has_other_finding {
-                <div class="deeds"><button class="button" onclick={next}>{ "Next broken promise" }</button></div>
+            <h1 class="say" aria-live="polite">{ typeset(&sidebar.headline) }</h1>
+            if sidebar.has_other_finding {
+                <div class="deeds"><button class="button" onclick={next}>{ "Next violation" }</button></div>
             }
-            { for column.sections.iter().map(|it| section(it, send)) }
-            if !column.notices.is_empty() {
-                <h2>{ "How it was read" }</h2>
-                { for column.notices.iter().map(|notice| html! { <p class="prose">{ notice }</p> }) }
+            { for sidebar.sections.iter().map(|it| section(it, send)) }
+            if !sidebar.notices.is_empty() {
+                <h2>{ "Parsing notes" }</h2>
+                { for sidebar.notices.iter().map(|notice| html! { <p class="prose">{ notice }</p> }) }
             }
             <div class="coverage">
-                { checks("These logs are enough to check", &column.checked, true) }
-                { checks(if column.checked.is_empty() { "These logs are not enough to check" } else { "They are not enough to check" }, &column.unchecked, false) }
-                if column.unchecked.iter().any(|it| !it.needs.is_empty()) {
+                { checks("These logs are enough to check", &sidebar.checked, true) }
+                { checks(if sidebar.checked.is_empty() { "These logs are not enough to check" } else { "They are not enough to check" }, &sidebar.unchecked, false) }
+                if sidebar.unchecked.iter().any(|it| !it.needs.is_empty()) {
                     <details>
                         <summary class="why">{ "What to print" }</summary>
-                        { for column.unchecked.iter().filter(|it| !it.needs.is_empty()).map(|it| html! {
+                        { for sidebar.unchecked.iter().filter(|it| !it.needs.is_empty()).map(|it| html! {
                             <p class="prose"><b>{ it.name }</b>{ " " }{ it.needs.join(" ") }</p>
                         }) }
                     </details>
                 }
-                <p class="prose">{ &column.coverage }</p>
+                <p class="prose">{ &sidebar.coverage }</p>
             </div>
             <p class="foot">
                 <span>{ "Your logs stay in this browser." }</span>
@@ -77,16 +77,16 @@ fn tester(tester: &Tester) -> Html {
     }
 }
 
-fn runs(column: &Column, list: NodeRef, send: &Callback<Message>) -> Html {
+fn runs(sidebar: &Sidebar, list: NodeRef, send: &Callback<Message>) -> Html {
     let choose = send.reform(|event: Event| {
         let run = value_of(&event).parse().unwrap_or(usize::MAX);
         Message::Log(Box::new(move |log| log.show_run(run)))
     });
     html! {
-        if !column.runs.is_empty() {
+        if !sidebar.runs.is_empty() {
             <select ref={list} class="runs" aria-label="Run" onchange={choose}>
-                { for column.runs.iter().map(|(run, name)| html! {
-                    <option value={run.to_string()} selected={column.run == Some(*run)}>{ name }</option>
+                { for sidebar.runs.iter().map(|(run, name)| html! {
+                    <option value={run.to_string()} selected={sidebar.run == Some(*run)}>{ name }</option>
                 }) }
             </select>
         }
@@ -114,9 +114,9 @@ fn evidence(evidence: &Evidence, send: &Callback<Message>) -> Html {
     let onclick = send.reform(move |_| Message::Log(Box::new(move |log| log.go_to(event))));
     html! {
         <li>
-            <button class="at" aria-label={format!("{}, {}", source.time, source.place)} {onclick}>{ &source.time }</button>
+            <button class="at" aria-label={format!("{}, {}", source.time, source.location)} {onclick}>{ &source.time }</button>
             { text }
-            <small><code>{ &source.place }</code>{ " read as: " }{ &source.reading }</small>
+            <small><code>{ &source.location }</code>{ " read as: " }{ &source.reading }</small>
         </li>
     }
 }
@@ -133,7 +133,7 @@ fn checks(title: &'static str, checks: &[Check], is_checked: bool) -> Html {
                 <i aria-hidden="true">{ sign }</i>
                 <b>{ check.name }</b>
                 if is_checked {
-                    <span>{ if check.is_broken { "Broken: " } else { "Held: " } }{ check.meaning }</span>
+                    <span>{ if check.is_broken { "Violated: " } else { "Held: " } }{ check.meaning }</span>
                 }
             </li>
         }

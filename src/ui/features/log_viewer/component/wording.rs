@@ -3,18 +3,18 @@
 
 use crate::logs::{KINDS, Log};
 use crate::ui::features::log_viewer::cite;
-use crate::ui::text::words::count;
 use crate::ui::widgets::press::value_of;
 use raftbank_log_worker::Wording;
+use raftbank_text::count;
 use yew::prelude::*;
 
 /// Maximum number of unknown words, and of unknown line shapes, that are listed.
-const ASKED_MAX: usize = 8;
+const LISTED_MAX: usize = 8;
 
 /// A pattern that the worker rejected, and the reason.
 pub type Rejection = Option<(String, String)>;
 
-pub fn has_questions(log: &Log, wording: &Wording) -> bool {
+pub fn has_unread_or_patterns(log: &Log, wording: &Wording) -> bool {
     !log.unknown_words.is_empty()
         || !log.unread_shapes().is_empty()
         || *wording != Wording::default()
@@ -38,7 +38,7 @@ impl Edit {
             Self::Pattern { old, new } => {
                 let replaced = old.as_ref().or(new.as_ref());
                 match patterns.iter().position(|it| Some(it) == replaced) {
-                    Some(place) => drop(patterns.splice(place..=place, new)),
+                    Some(position) => drop(patterns.splice(position..=position, new)),
                     None => patterns.extend(new),
                 }
             }
@@ -51,25 +51,25 @@ pub fn view(log: &Log, wording: &Wording, rejection: &Rejection, send: &Callback
     let apply =
         |old: Option<String>| send.reform(move |new| Edit::Pattern { old: old.clone(), new });
     let known = wording.words.iter().map(|(word, kind)| choice(word, kind, String::new(), &mean));
-    let unknown = log.unknown_words.iter().take(ASKED_MAX);
+    let unknown = log.unknown_words.iter().take(LISTED_MAX);
     let unknown = unknown.filter(|(word, _)| wording.words.iter().all(|(known, _)| known != word));
     let unknown = unknown.map(|(word, lines)| choice(word, "", count(*lines, "line"), &mean));
-    let patterns = wording.patterns.iter().enumerate().map(|(place, pattern)| {
+    let patterns = wording.patterns.iter().enumerate().map(|(position, pattern)| {
         let (kind, template) = pattern.split_once('=').unwrap_or(("", pattern));
         html! {
-            <PatternForm key={format!("pattern {place} {pattern}")} name={format!("Pattern {}", place + 1)} about="Your pattern"
+            <PatternForm key={format!("pattern {position} {pattern}")} name={format!("Pattern {}", position + 1)} about="Your pattern"
                 kind={kind.to_owned()} template={template.to_owned()} rejection={rejection.clone()} apply={apply(Some(pattern.clone()))} />
         }
     });
-    let shapes = log.unread_shapes().iter().take(ASKED_MAX).enumerate().map(|(place, shape)| html! {
-        <PatternForm key={format!("shape {}", shape.line)} name={format!("Shape {}", place + 1)}
+    let shapes = log.unread_shapes().iter().take(LISTED_MAX).enumerate().map(|(position, shape)| html! {
+        <PatternForm key={format!("shape {}", shape.line)} name={format!("Shape {}", position + 1)}
             about={format!("{} like", count(shape.count, "line"))} example={cite::line(log, shape.line)}
             kind="" template={shape.template.clone()} rejection={rejection.clone()} apply={apply(None)} />
     });
     html! {
         <div class="wording">
             <p>
-                { "Say what a line means: choose its kind, and mark its parts, as in " }
+                { "Define a pattern for a line: choose its kind of event, and mark its fields, as in " }
                 <code>{ "node {server} won term {term}" }</code>{ ". There are also " }
                 <code>{ "{peer} {index} {value} {last} {lastterm} {time}" }</code>{ ", and " }
                 <code>{ "{_}" }</code>{ " for anything." }

@@ -2,7 +2,7 @@
 //! and keyboard.
 
 use super::drawing::{Drawing, Picture, Room, Target};
-use super::svg::on_page;
+use super::svg::inline_svg;
 use super::{Axis, AxisCommand, View};
 use crate::ui::platform::browser::window;
 use crate::ui::text::decimal::tenths;
@@ -14,35 +14,35 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Zoom factor of one key or button press, and the fraction of the window that one key press pans.
-const ZOOM: f64 = 0.6;
-const PAN: f64 = 0.2;
+const ZOOM_STEP: f64 = 0.6;
+const PAN_STEP: f64 = 0.2;
 
 /// Pointer movement in pixels from which a click counts as a drag.
 const DRAG_MIN: f64 = 4.0;
 
 /// Lower bound in pixels on the distance between two fingers, which keeps the pinch factor finite.
-const APART_MIN: f64 = 16.0;
+const PINCH_DISTANCE_MIN: f64 = 16.0;
 
 /// Renders a view below a toolbar with its legend and zoom buttons. `show_all` labels the button
 /// that shows everything, and `extra` holds further buttons.
 pub fn view(
-    key: Html,
+    legend: Html,
     picture: Rc<dyn Picture>,
-    whole: &'static str,
-    more: Html,
+    show_all: &'static str,
+    extra: Html,
     send: Callback<AxisCommand>,
 ) -> Html {
     let show = |view| send.reform(move |_: MouseEvent| AxisCommand::Show(view));
     let axis = picture.axis();
     html! {
         <>
-            <div class="sift" role="toolbar" aria-label="Key">
-                { key }
+            <div class="sift" role="toolbar" aria-label="Legend">
+                { legend }
                 <span class="zoom">
-                    <button aria-label="Zoom out" title="Zoom out" onclick={show(axis.zoomed(1.0 / ZOOM))}>{ "−" }</button>
-                    <button aria-label="Zoom in" title="Zoom in" onclick={show(axis.zoomed(ZOOM))}>{ "+" }</button>
-                    <button aria-pressed={axis.is_whole().to_string()} onclick={show(axis.toggled())}>{ whole }</button>
-                    { more }
+                    <button aria-label="Zoom out" title="Zoom out" onclick={show(axis.zoomed(1.0 / ZOOM_STEP))}>{ "−" }</button>
+                    <button aria-label="Zoom in" title="Zoom in" onclick={show(axis.zoomed(ZOOM_STEP))}>{ "+" }</button>
+                    <button aria-pressed={axis.is_whole().to_string()} onclick={show(axis.toggled())}>{ show_all }</button>
+                    { extra }
                 </span>
             </div>
             <PictureView {picture} {send} />
@@ -72,32 +72,32 @@ impl PartialEq for Props {
 #[component]
 fn PictureView(props: &Props) -> Html {
     let Props { picture, send } = props;
-    let room = use_state_eq(|| (Room::default(), 1.0));
+    let size = use_state_eq(|| (Room::default(), 1.0));
     let frame = use_size({
-        let room = room.setter();
+        let size = size.setter();
         move |width, height| {
             let scale = text_scale();
-            room.set((Room { width: width / scale, height: height / scale }, scale));
+            size.set((Room { width: width / scale, height: height / scale }, scale));
         }
     });
     // The hovered or keyboard-focused target.
     let focus = use_state_eq(|| None::<Target>);
-    let grip = use_mut_ref(Grip::default);
-    let (room, scale) = *room;
-    let drawing = picture.draw(room, *focus);
+    let gesture = use_mut_ref(Gesture::default);
+    let (size, scale) = *size;
+    let drawing = picture.draw(size, *focus);
     let view_box = format!("0 0 {} {}", tenths(drawing.width), tenths(drawing.height));
-    let inside = Html::from_html_unchecked(on_page(&drawing).into());
+    let inside = Html::from_html_unchecked(inline_svg(&drawing).into());
     let name = focus.and_then(|focus| match (picture.name_of(focus), focus) {
         (None, Target::Moment(time)) => Some(exact(time)),
         (name, _) => name,
     });
     let (picture, send) = (picture.clone(), send.clone());
     let title = picture.title();
-    let hands = Rc::new(Hands { picture, drawing, scale, grip, focus, send });
-    let on_pointer = hands.on(Hands::pointer);
+    let handler = Rc::new(InputHandler { picture, drawing, scale, gesture, focus, send });
+    let on_pointer = handler.on(InputHandler::pointer);
     html! {
         <div ref={frame} class="picture" tabindex="0" role="application" aria-roledescription="diagram"
-            aria-label={title} title={name.clone()} onkeydown={hands.on(Hands::key)} onwheel={hands.on(Hands::wheel)}>
+            aria-label={title} title={name.clone()} onkeydown={handler.on(InputHandler::key)} onwheel={handler.on(InputHandler::wheel)}>
             <svg viewBox={view_box} aria-hidden="true"
                 onpointerdown={&on_pointer} onpointermove={&on_pointer} onpointerup={&on_pointer}
                 onpointercancel={&on_pointer} onpointerleave={&on_pointer}>{ inside }</svg>
@@ -115,19 +115,20 @@ fn text_scale() -> f64 {
     if size > 0.0 { size / 16.0 } else { 1.0 }
 }
 
-struct Hands {
+/// The state that the event handlers of one render share.
+struct InputHandler {
     picture: Rc<dyn Picture>,
     drawing: Drawing,
     scale: f64,
-    grip: Rc<RefCell<Grip>>,
+    gesture: Rc<RefCell<Gesture>>,
     focus: UseStateHandle<Option<Target>>,
     send: Callback<AxisCommand>,
 }
 
-impl Hands {
+impl InputHandler {
     fn on<E: 'static>(self: &Rc<Self>, act: fn(&Self, &E)) -> Callback<E> {
-        let hands = self.clone();
-        Callback::from(move |event: E| act(&hands, &event))
+        let handler = self.clone();
+        Callback::from(move |event: E| act(&handler, &event))
     }
 
     fn show(&self, view: View) {
@@ -138,11 +139,11 @@ impl Hands {
         let (axis, key) = (self.picture.axis(), event.key());
         match (key.as_str(), event.shift_key()) {
             _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
-            ("+" | "=", _) => self.show(axis.zoomed(ZOOM)),
-            ("-" | "_", _) => self.show(axis.zoomed(1.0 / ZOOM)),
+            ("+" | "=", _) => self.show(axis.zoomed(ZOOM_STEP)),
+            ("-" | "_", _) => self.show(axis.zoomed(1.0 / ZOOM_STEP)),
             ("0", _) => self.show(axis.toggled()),
-            ("ArrowLeft", true) | ("PageUp", _) => self.show(axis.panned(-PAN)),
-            ("ArrowRight", true) | ("PageDown", _) => self.show(axis.panned(PAN)),
+            ("ArrowLeft", true) | ("PageUp", _) => self.show(axis.panned(-PAN_STEP)),
+            ("ArrowRight", true) | ("PageDown", _) => self.show(axis.panned(PAN_STEP)),
             ("ArrowLeft" | "ArrowRight" | "Home" | "End", _) => {
                 let from = self.focus.filter(|_| key.starts_with("Arrow"));
                 let is_forward = key == "ArrowRight" || key == "Home";
@@ -162,7 +163,7 @@ impl Hands {
     /// Pans on horizontal scrolling, and zooms while Ctrl is held, which is also how browsers
     /// report a touchpad pinch. Vertical scrolling is left to the pane.
     fn wheel(&self, event: &WheelEvent) {
-        let (x, width) = self.place(event);
+        let (x, width) = self.offset_in_plot(event);
         let (dx, dy) = (event.delta_x(), event.delta_y());
         let axis = self.picture.axis();
         self.show(if event.ctrl_key() || event.meta_key() {
@@ -178,7 +179,7 @@ impl Hands {
     }
 
     /// Returns the pointer's offset from the left edge of the nearest plot, and that plot's width.
-    fn place(&self, event: &MouseEvent) -> (f64, f64) {
+    fn offset_in_plot(&self, event: &MouseEvent) -> (f64, f64) {
         let (x, y) = self.at(event);
         let plot = self.drawing.plot_at(x, y);
         (x - plot.left, (plot.right - plot.left).max(1.0))
@@ -194,28 +195,28 @@ impl Hands {
     }
 
     fn pointer(&self, event: &PointerEvent) {
-        let mut grip = self.grip.borrow_mut();
-        let (id, (x, width)) = (event.pointer_id(), self.place(event));
+        let mut gesture = self.gesture.borrow_mut();
+        let (id, (x, width)) = (event.pointer_id(), self.offset_in_plot(event));
         match event.type_().as_str() {
-            "pointerdown" if event.button() == 0 => grip.press(id, x),
-            "pointermove" if grip.is_down(id) => {
-                if let Some(view) = grip.drag(id, (x, width), self.picture.axis()) {
+            "pointerdown" if event.button() == 0 => gesture.press(id, x),
+            "pointermove" if gesture.is_down(id) => {
+                if let Some(view) = gesture.drag(id, (x, width), self.picture.axis()) {
                     // Capture the pointer, so that the drag continues outside the element.
                     let drawing = event.target_dyn_into::<Element>();
                     let _ = drawing.map(|it| it.set_pointer_capture(id));
-                    drop(grip);
+                    drop(gesture);
                     self.show(view);
                 }
             }
             "pointermove" if event.pointer_type() != "touch" => self.focus.set(self.target(event)),
-            "pointerup" if grip.release(id) => {
-                drop(grip);
+            "pointerup" if gesture.release(id) => {
+                drop(gesture);
                 self.press(self.target(event));
             }
             "pointercancel" => {
-                grip.release(id);
+                gesture.release(id);
             }
-            "pointerleave" if !grip.is_down(id) => self.focus.set(None),
+            "pointerleave" if !gesture.is_down(id) => self.focus.set(None),
             _ => {}
         }
     }
@@ -223,57 +224,57 @@ impl Hands {
 
 /// State of a drag: one pointer pans, two pinch to zoom.
 #[derive(Default)]
-struct Grip {
-    fingers: Vec<Finger>,
+struct Gesture {
+    pointers: Vec<Pointer>,
     /// The axis at the start of the gesture.
     axis: Option<Axis>,
     has_dragged: bool,
 }
 
-struct Finger {
+struct Pointer {
     id: i32,
     start: f64,
     now: f64,
 }
 
-impl Grip {
+impl Gesture {
     fn is_down(&self, id: i32) -> bool {
-        self.fingers.iter().any(|finger| finger.id == id)
+        self.pointers.iter().any(|pointer| pointer.id == id)
     }
 
     fn press(&mut self, id: i32, x: f64) {
-        self.fingers.retain(|finger| finger.id != id);
-        self.fingers.truncate(1);
-        self.fingers.push(Finger { id, start: x, now: x });
-        self.has_dragged = self.fingers.len() > 1;
-        self.begin_anew();
+        self.pointers.retain(|pointer| pointer.id != id);
+        self.pointers.truncate(1);
+        self.pointers.push(Pointer { id, start: x, now: x });
+        self.has_dragged = self.pointers.len() > 1;
+        self.restart();
     }
 
     /// Removes a pointer. Returns true if it was a click rather than a drag.
     fn release(&mut self, id: i32) -> bool {
         let was_down = self.is_down(id);
-        self.fingers.retain(|finger| finger.id != id);
-        self.begin_anew();
+        self.pointers.retain(|pointer| pointer.id != id);
+        self.restart();
         was_down && !self.has_dragged
     }
 
-    fn begin_anew(&mut self) {
+    fn restart(&mut self) {
         self.axis = None;
-        self.fingers.iter_mut().for_each(|finger| finger.start = finger.now);
+        self.pointers.iter_mut().for_each(|pointer| pointer.start = pointer.now);
     }
 
     /// Moves a pointer and returns the new view, in which the time under each pointer is unchanged.
     fn drag(&mut self, id: i32, (x, width): (f64, f64), axis: &Axis) -> Option<View> {
         let axis = *self.axis.get_or_insert(*axis);
-        let finger = self.fingers.iter_mut().find(|finger| finger.id == id)?;
-        finger.now = x;
-        self.has_dragged |= (x - finger.start).abs() >= DRAG_MIN;
-        match &self.fingers[..] {
+        let pointer = self.pointers.iter_mut().find(|pointer| pointer.id == id)?;
+        pointer.now = x;
+        self.has_dragged |= (x - pointer.start).abs() >= DRAG_MIN;
+        match &self.pointers[..] {
             _ if !self.has_dragged => None,
             [one, other] => {
-                let apart = |a: f64, b: f64| (a - b).abs().max(APART_MIN);
+                let distance = |a: f64, b: f64| (a - b).abs().max(PINCH_DISTANCE_MIN);
                 let middle = |a: f64, b: f64| (a + b) / 2.0 / width;
-                let factor = apart(one.start, other.start) / apart(one.now, other.now);
+                let factor = distance(one.start, other.start) / distance(one.now, other.now);
                 let (from, to) = (middle(one.start, other.start), middle(one.now, other.now));
                 Some(axis.moved(factor, from, to))
             }

@@ -5,20 +5,23 @@
 
 pub use crate::ui::model::workspace::axis::Target;
 
-use super::style::{Ink, Style};
+use super::style::{Colour, Style};
 use super::{Axis, Window};
 use crate::base::{Time, shared_sort};
 use crate::ui::text::decimal::tenths;
 
+/// A view with a time axis that can draw itself at any size.
 pub trait Picture {
     fn axis(&self) -> &Axis;
     fn title(&self) -> &'static str;
-    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing;
+    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing;
     /// Describes a target, for its tooltip and for screen readers.
     fn name_of(&self, target: Target) -> Option<String>;
 }
 
+/// The space available for a drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
+// RENAME: Size
 pub struct Room {
     pub width: f64,
     pub height: f64,
@@ -39,13 +42,14 @@ impl Align {
     }
 }
 
+/// A piece of text at a position.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Words {
+pub struct Label {
     pub x: f64,
     /// The baseline.
     pub y: f64,
     pub text: String,
-    pub ink: Ink,
+    pub ink: Colour,
     pub size: f64,
     pub is_bold: bool,
     pub has_halo: bool,
@@ -53,8 +57,8 @@ pub struct Words {
 }
 
 /// Estimates a character's width as a fraction of the font size.
-fn letter_width(letter: char) -> f64 {
-    match letter {
+fn character_width(character: char) -> f64 {
+    match character {
         'i' | 'j' | 'l' | 't' | 'f' | 'r' | 'I' | ' ' | '.' | ',' | ':' | '-' => 0.32,
         'm' | 'w' | 'M' | 'W' => 0.87,
         'A'..='Z' => 0.7,
@@ -62,8 +66,8 @@ fn letter_width(letter: char) -> f64 {
     }
 }
 
-impl Words {
-    pub fn new(x: f64, y: f64, text: impl Into<String>, ink: Ink) -> Self {
+impl Label {
+    pub fn new(x: f64, y: f64, text: impl Into<String>, ink: Colour) -> Self {
         let (size, align, text) = (12.0, Align::Start, text.into());
         Self { x, y, text, ink, size, is_bold: false, has_halo: false, align }
     }
@@ -76,19 +80,20 @@ impl Words {
         Self { align, ..self }
     }
 
+    /// Creates a row heading: bold and right-aligned.
     pub fn name(x: f64, y: f64, text: impl Into<String>) -> Self {
-        Self { size: 13.0, ..Self::new(x, y, text, Ink::INK).bold().aligned(Align::End) }
+        Self { size: 13.0, ..Self::new(x, y, text, Colour::INK).bold().aligned(Align::End) }
     }
 
     /// Adds an outline in the background colour, which keeps the text legible on top of lines.
-    pub fn on_lines(self) -> Self {
+    pub fn with_halo(self) -> Self {
         Self { has_halo: true, ..self }
     }
 
     /// Estimates the rendered width, with some margin because system fonts differ.
     pub fn width(&self) -> f64 {
         let spare = if self.is_bold { 1.08 } else { 1.02 };
-        self.text.chars().map(letter_width).sum::<f64>() * self.size * spare
+        self.text.chars().map(character_width).sum::<f64>() * self.size * spare
     }
 
     fn left(&self) -> f64 {
@@ -104,16 +109,16 @@ impl Words {
 
 /// The clickable area of a target: a line segment, or a point if both ends are equal.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Spot {
+pub struct HitArea {
     pub target: Target,
     pub from: (f64, f64),
     pub to: (f64, f64),
 }
 
 /// Distance in pixels within which a pointer hits a [`HitArea`].
-const REACH: f64 = 10.0;
+const HIT_DISTANCE: f64 = 10.0;
 
-impl Spot {
+impl HitArea {
     fn distance(&self, (x, y): (f64, f64)) -> f64 {
         let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
         let (x, y) = (x - self.from.0, y - self.from.1);
@@ -145,14 +150,17 @@ impl Plot {
     }
 }
 
+/// A finished view, ready to be serialized as SVG and hit-tested.
 #[derive(Clone, Debug, Default)]
 pub struct Drawing {
     pub width: f64,
     pub height: f64,
     pub plots: Vec<Plot>,
     pub paths: Vec<(Style, String)>,
-    pub words: Vec<Words>,
-    pub spots: Vec<Spot>,
+    /// The text labels, drawn on top of all paths.
+    pub words: Vec<Label>,
+    /// The clickable areas.
+    pub spots: Vec<HitArea>,
     /// Index in `paths` at which the current layer starts.
     layer: usize,
 }
@@ -170,54 +178,54 @@ impl Drawing {
     /// Returns a pen for the current layer's path with this style, creating the path if needed.
     pub fn path(&mut self, style: Style) -> Pen<'_> {
         let own = self.paths[self.layer..].iter().position(|(other, _)| *other == style);
-        let place = own.map_or(self.paths.len(), |place| self.layer + place);
+        let index = own.map_or(self.paths.len(), |index| self.layer + index);
         if own.is_none() {
             self.paths.push((style, String::new()));
         }
-        Pen(&mut self.paths[place].1)
+        Pen(&mut self.paths[index].1)
     }
 
-    pub fn write(&mut self, words: Words) {
-        self.words.push(words);
+    pub fn write(&mut self, label: Label) {
+        self.words.push(label);
     }
 
     pub fn add_spot(&mut self, target: Target, from: (f64, f64), to: (f64, f64)) {
-        self.spots.push(Spot { target, from, to });
+        self.spots.push(HitArea { target, from, to });
     }
 
     /// Adds a label if it fits between two x coordinates and overlaps no other label.
-    pub fn write_if_free(&mut self, words: Words, (from, to): (f64, f64)) {
-        let fits = words.left() >= from && words.left() + words.width() <= to;
-        if fits && !self.words.iter().any(|other| other.covers(&words)) {
-            self.words.push(words);
+    pub fn write_if_free(&mut self, label: Label, (from, to): (f64, f64)) {
+        let fits = label.left() >= from && label.left() + label.width() <= to;
+        if fits && !self.words.iter().any(|other| other.covers(&label)) {
+            self.words.push(label);
         }
     }
 
     /// Adds a plot, with time labels above it and a vertical grid line at each.
     pub fn add_plot(&mut self, plot: Plot) {
-        for (at, words) in plot.window.ticks(((plot.right - plot.left) / 90.0).max(1.0) as u32) {
+        for (at, label) in plot.window.ticks(((plot.right - plot.left) / 90.0).max(1.0) as u32) {
             let x = plot.x(at);
-            self.path(Style::line(Ink::LINE, 1.0)).line((x, plot.top), (x, plot.bottom));
-            let words = Words::new(x, plot.top - 8.0, words, Ink::FAINT);
-            self.write_if_free(words.aligned(Align::Middle), (plot.left - 20.0, self.width));
+            self.path(Style::line(Colour::LINE, 1.0)).line((x, plot.top), (x, plot.bottom));
+            let label = Label::new(x, plot.top - 8.0, label, Colour::FAINT);
+            self.write_if_free(label.aligned(Align::Middle), (plot.left - 20.0, self.width));
         }
         self.plots.push(plot);
     }
 
     /// Draws the playhead: a vertical line at the displayed time.
-    pub fn add_head(&mut self, plot: &Plot, axis: &Axis) {
+    pub fn add_playhead(&mut self, plot: &Plot, axis: &Axis) {
         if axis.window.holds(axis.horizon.moment) {
             let x = plot.x(axis.horizon.moment);
-            self.path(Style::line(Ink::ACCENT, 2.0)).line((x, plot.top), (x, plot.bottom));
-            self.path(Style::fill(Ink::ACCENT)).disc((x, plot.top), 4.5);
+            self.path(Style::line(Colour::ACCENT, 2.0)).line((x, plot.top), (x, plot.bottom));
+            self.path(Style::fill(Colour::ACCENT)).disc((x, plot.top), 4.5);
         }
     }
 
     pub fn add_focus(&mut self, focus: Option<Target>) {
-        let spot = self.spots.iter().find(|spot| Some(spot.target) == focus).copied();
-        if let Some(Spot { from, to, .. }) = spot {
+        let area = self.spots.iter().find(|area| Some(area.target) == focus).copied();
+        if let Some(HitArea { from, to, .. }) = area {
             self.next_layer();
-            let mut pen = self.path(Style::line(Ink::ACCENT, 2.0));
+            let mut pen = self.path(Style::line(Colour::ACCENT, 2.0));
             pen.disc(from, 8.0);
             if from != to {
                 pen.line(from, to);
@@ -228,8 +236,10 @@ impl Drawing {
     /// Returns the target at a point: the nearest hit area in reach. Falls back to the time at `x`
     /// if the point is above the plot or the drawing has no hit areas.
     pub fn target_at(&self, x: f64, y: f64) -> Option<Target> {
-        let near = self.spots.iter().map(|spot| (spot.distance((x, y)), spot.target));
-        let near = near.filter(|(away, _)| *away < REACH).min_by(|a, b| a.0.total_cmp(&b.0));
+        let near = self.spots.iter().map(|area| (area.distance((x, y)), area.target));
+        let near = near
+            .filter(|(distance, _)| *distance < HIT_DISTANCE)
+            .min_by(|a, b| a.0.total_cmp(&b.0));
         let plot = self.plot_at(x, y);
         let part = (x - plot.left) / (plot.right - plot.left).max(1.0);
         let is_time = (self.spots.is_empty() || y < plot.top) && (0.0..=1.0).contains(&part);
@@ -239,10 +249,14 @@ impl Drawing {
 
     /// Returns the plot nearest to a point.
     pub fn plot_at(&self, x: f64, y: f64) -> Plot {
-        let away = |plot: &&Plot| {
+        let distance = |plot: &&Plot| {
             (x - x.clamp(plot.left, plot.right)).hypot(y - y.clamp(plot.top, plot.bottom))
         };
-        self.plots.iter().min_by(|a, b| away(a).total_cmp(&away(b))).copied().unwrap_or_default()
+        self.plots
+            .iter()
+            .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+            .copied()
+            .unwrap_or_default()
     }
 
     /// Returns the target to the right or left of `from`, or the first or last one if `from` is
@@ -251,16 +265,16 @@ impl Drawing {
         if self.spots.is_empty() {
             return self.next_moment(from, forward);
         }
-        let mut order: Vec<&Spot> = self.spots.iter().collect();
+        let mut order: Vec<&HitArea> = self.spots.iter().collect();
         shared_sort::sort_by(&mut order, |a, b| a.from.0.total_cmp(&b.from.0));
-        let place = order.iter().position(|spot| Some(spot.target) == from);
-        let next = match (place, forward) {
-            (Some(place), true) => place + 1,
-            (Some(place), false) => place.checked_sub(1)?,
+        let index = order.iter().position(|area| Some(area.target) == from);
+        let next = match (index, forward) {
+            (Some(index), true) => index + 1,
+            (Some(index), false) => index.checked_sub(1)?,
             (None, true) => 0,
             (None, false) => order.len().checked_sub(1)?,
         };
-        order.get(next).map(|spot| spot.target)
+        order.get(next).map(|area| area.target)
     }
 
     /// Steps forward or back by 2% of the visible time range.
@@ -288,16 +302,16 @@ impl Pen<'_> {
         let _ = tenths(value).put(self.0);
     }
 
-    fn point(&mut self, letter: char, (x, y): (f64, f64)) {
-        self.0.push(letter);
+    fn point(&mut self, character: char, (x, y): (f64, f64)) {
+        self.0.push(character);
         self.number(x);
         self.0.push(' ');
         self.number(y);
     }
 
     pub fn through(&mut self, places: impl IntoIterator<Item = (f64, f64)>) {
-        for (place, at) in places.into_iter().enumerate() {
-            self.point(if place == 0 { 'M' } else { 'L' }, at);
+        for (index, at) in places.into_iter().enumerate() {
+            self.point(if index == 0 { 'M' } else { 'L' }, at);
         }
     }
 

@@ -2,9 +2,9 @@
 
 /// A theme colour: its CSS custom property, and its value in the light theme for exported files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ink(pub &'static str, pub &'static str);
+pub struct Colour(pub &'static str, pub &'static str);
 
-impl Ink {
+impl Colour {
     pub const INK: Self = Self("var(--ink)", "#1a1b1e");
     pub const SOFT: Self = Self("var(--ink-2)", "#54545a");
     pub const FAINT: Self = Self("var(--ink-3)", "#66655f");
@@ -35,10 +35,11 @@ impl Ink {
     }
 }
 
+/// Fill and stroke of a path.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Style {
-    pub fill: Option<Ink>,
-    pub stroke: Option<Ink>,
+    pub fill: Option<Colour>,
+    pub stroke: Option<Colour>,
     pub width: f64,
     /// The SVG `stroke-dasharray`, such as `4 3`. Empty for a solid line.
     pub dash: &'static str,
@@ -46,20 +47,20 @@ pub struct Style {
 }
 
 impl Style {
-    pub const fn fill(ink: Ink) -> Self {
-        Self { fill: Some(ink), stroke: None, width: 0.0, dash: "", opacity: 1.0 }
+    pub const fn fill(colour: Colour) -> Self {
+        Self { fill: Some(colour), stroke: None, width: 0.0, dash: "", opacity: 1.0 }
     }
 
-    pub const fn line(ink: Ink, width: f64) -> Self {
-        Self { fill: None, stroke: Some(ink), width, dash: "", opacity: 1.0 }
+    pub const fn line(colour: Colour, width: f64) -> Self {
+        Self { fill: None, stroke: Some(colour), width, dash: "", opacity: 1.0 }
     }
 
     pub const fn dashed(self, dash: &'static str) -> Self {
         Self { dash, ..self }
     }
 
-    pub const fn outlined(self, ink: Ink, width: f64) -> Self {
-        Self { stroke: Some(ink), width, ..self }
+    pub const fn outlined(self, colour: Colour, width: f64) -> Self {
+        Self { stroke: Some(colour), width, ..self }
     }
 
     pub const fn pale(self, opacity: f64) -> Self {
@@ -73,22 +74,30 @@ mod tests {
 
     /// Exported files must use the same colours as the page's light theme.
     #[test]
-    fn colours_are_those_of_the_stylesheet() {
+    fn light_colours_match_the_stylesheet() {
         let sheet = include_str!("../../../../../www/css/tokens.css");
-        let inks = [
-            [Ink::INK, Ink::SOFT, Ink::FAINT, Ink::LINE, Ink::MARK, Ink::SURFACE, Ink::GROUND],
+        let colours = [
             [
-                Ink::ON_INK,
-                Ink::ACCENT,
-                Ink::MONEY,
-                Ink::MONEY_SOFT,
-                Ink::OPEN,
-                Ink::OPEN_SOFT,
-                Ink::BROKEN,
+                Colour::INK,
+                Colour::SOFT,
+                Colour::FAINT,
+                Colour::LINE,
+                Colour::MARK,
+                Colour::SURFACE,
+                Colour::GROUND,
+            ],
+            [
+                Colour::ON_INK,
+                Colour::ACCENT,
+                Colour::MONEY,
+                Colour::MONEY_SOFT,
+                Colour::OPEN,
+                Colour::OPEN_SOFT,
+                Colour::BROKEN,
             ],
         ];
-        let all = inks.into_iter().flatten().chain([Ink::BROKEN_SOFT]).chain(Ink::TERMS);
-        for Ink(property, light) in all {
+        let all = colours.into_iter().flatten().chain([Colour::BROKEN_SOFT]).chain(Colour::TERMS);
+        for Colour(property, light) in all {
             let name = property.trim_start_matches("var(").trim_end_matches(')');
             let line = sheet.split(&format!("{name}:")).nth(1).unwrap_or_default().trim_start();
             let wanted = format!("light-dark({light},");

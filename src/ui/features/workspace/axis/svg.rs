@@ -1,14 +1,16 @@
 //! Serializes a [`Drawing`] as SVG: inline with the page's theme, or as a standalone file with the
 //! light theme.
 
-use super::drawing::{Drawing, Words};
-use super::style::{Ink, Style};
+use super::drawing::{Drawing, Label};
+use super::style::{Colour, Style};
 use crate::ui::text::decimal::tenths;
 use crate::ui::text::words::escaped;
 use std::fmt::{Result, Write};
 
-type Colour = fn(Ink) -> &'static str;
+/// Picks either the CSS variable or the literal value of a colour.
+type ResolveColour = fn(Colour) -> &'static str;
 
+/// Serializes a drawing as a standalone SVG document.
 pub fn svg(drawing: &Drawing, title: &str) -> String {
     let (width, height) = (tenths(drawing.width), tenths(drawing.height));
     let title = escaped(title);
@@ -16,25 +18,25 @@ pub fn svg(drawing: &Drawing, title: &str) -> String {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
          height=\"{height}\" font-family=\"system-ui, sans-serif\">\n<title>{title}</title>\n\
          <rect width=\"100%\" height=\"100%\" fill=\"{}\"/>\n{}</svg>\n",
-        Ink::SURFACE.1,
-        inside(drawing, |ink| ink.1),
+        Colour::SURFACE.1,
+        elements(drawing, |ink| ink.1),
     )
 }
 
 /// Serializes a drawing's elements for use inside the page, with colours as CSS variables.
-pub fn on_page(drawing: &Drawing) -> String {
-    inside(drawing, |ink| ink.0)
+pub fn inline_svg(drawing: &Drawing) -> String {
+    elements(drawing, |ink| ink.0)
 }
 
-fn inside(drawing: &Drawing, colour: Colour) -> String {
+fn elements(drawing: &Drawing, colour: ResolveColour) -> String {
     let mut text = String::new();
     let paths = drawing.paths.iter().try_for_each(|(it, d)| write_path(&mut text, it, d, colour));
-    let words = drawing.words.iter().try_for_each(|it| write_words(&mut text, it, colour));
-    paths.and(words).expect("a String takes any text");
+    let labels = drawing.words.iter().try_for_each(|it| write_label(&mut text, it, colour));
+    paths.and(labels).expect("writing to a String cannot fail");
     text
 }
 
-fn write_path(text: &mut String, style: &Style, path: &str, colour: Colour) -> Result {
+fn write_path(text: &mut String, style: &Style, path: &str, colour: ResolveColour) -> Result {
     let Style { fill, stroke, width, dash, opacity } = *style;
     write!(text, "<path fill=\"{}\"", fill.map_or("none", colour))?;
     if let Some(ink) = stroke {
@@ -49,20 +51,20 @@ fn write_path(text: &mut String, style: &Style, path: &str, colour: Colour) -> R
     writeln!(text, " d=\"{path}\"/>")
 }
 
-fn write_words(text: &mut String, words: &Words, colour: Colour) -> Result {
-    let Words { x, y, size, .. } = *words;
+fn write_label(text: &mut String, label: &Label, colour: ResolveColour) -> Result {
+    let Label { x, y, size, .. } = *label;
     let (x, y, size) = (tenths(x), tenths(y), tenths(size));
-    let (anchor, ink) = (words.align.anchor(), colour(words.ink));
+    let (anchor, ink) = (label.align.anchor(), colour(label.ink));
     write!(
         text,
         "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" text-anchor=\"{anchor}\" fill=\"{ink}\""
     )?;
-    if words.is_bold {
+    if label.is_bold {
         write!(text, " font-weight=\"600\"")?;
     }
-    if words.has_halo {
-        let ground = colour(Ink::SURFACE);
-        write!(text, " stroke=\"{ground}\" stroke-width=\"4\" paint-order=\"stroke\"")?;
+    if label.has_halo {
+        let background = colour(Colour::SURFACE);
+        write!(text, " stroke=\"{background}\" stroke-width=\"4\" paint-order=\"stroke\"")?;
     }
-    writeln!(text, ">{}</text>", escaped(&words.text))
+    writeln!(text, ">{}</text>", escaped(&label.text))
 }

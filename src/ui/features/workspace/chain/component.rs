@@ -19,8 +19,8 @@ use yew::prelude::*;
 pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) -> Html {
     let onclick = on((chain.clone(), send.clone()), move |(chain, send), event: MouseEvent| {
         let hit = browser::hit(&event, "[role=option]").and_then(|id| block_at(&id));
-        let block = hit.and_then(|(row, height)| {
-            chain.rows.get(row)?.blocks.iter().find(|block| block.height == height)
+        let block = hit.and_then(|(row, index)| {
+            chain.rows.get(row)?.blocks.iter().find(|block| block.height == index)
         });
         if let Some(block) = block {
             send.emit(block.select());
@@ -33,7 +33,7 @@ pub fn chain_view(chain: &Rc<Chain>, pane: NodeRef, send: &Callback<Command>) ->
                 { heights(Tab::Chain, &chain.heights, send) }
             </div>
             <div ref={pane} class="chains" {onclick}>
-                { for chain.rows.iter().enumerate().map(|(place, row)| view_row(chain, place, row, send)) }
+                { for chain.rows.iter().enumerate().map(|(row_index, row)| view_row(chain, row_index, row, send)) }
                 <div class="after">
                     { balances(&chain.balances) }
                     { dropped(&chain.dropped, send) }
@@ -62,10 +62,10 @@ fn search(chain: &Chain, send: &Callback<Command>) -> Html {
     }
 }
 
-fn view_row(chain: &Rc<Chain>, place: usize, row: &Row, send: &Callback<Command>) -> Html {
+fn view_row(chain: &Rc<Chain>, row_index: usize, row: &Row, send: &Callback<Command>) -> Html {
     let onkeydown =
         on((chain.clone(), send.clone()), move |(chain, send), event: KeyboardEvent| {
-            let row = chain.rows.get(place);
+            let row = chain.rows.get(row_index);
             if let Some(command) = row.and_then(|row| row.after_key(&event.key(), &chain.heights)) {
                 event.prevent_default();
                 send.emit(command);
@@ -75,27 +75,27 @@ fn view_row(chain: &Rc<Chain>, place: usize, row: &Row, send: &Callback<Command>
     html! {
         <>
             <h3>{ &row.name }{ " " }<span>{ row.note }</span></h3>
-            <svg class={classes!("plot", (place == 0).then_some("ruled"))} height="66" role="listbox" tabindex="0" aria-label={row.name.clone()}
-                aria-activedescendant={selected.map(|block| block_id("chain", place, block.height))} {onkeydown}>
-                { Html::from_html_unchecked(draw(chain, place, row).into()) }
+            <svg class={classes!("plot", (row_index == 0).then_some("ruled"))} height="66" role="listbox" tabindex="0" aria-label={row.name.clone()}
+                aria-activedescendant={selected.map(|block| block_id("chain", row_index, block.height))} {onkeydown}>
+                { Html::from_html_unchecked(draw(chain, row_index, row).into()) }
             </svg>
         </>
     }
 }
 
 fn balances(balances: &Balances) -> Html {
-    let cell = |(held, differs): &(u64, bool)| html! { <td class={differs.then_some("bad")}>{ held }</td> };
+    let cell = |(amount, differs): &(u64, bool)| html! { <td class={differs.then_some("bad")}>{ amount }</td> };
     html! {
         <section>
             <h3>{ format!("Balances after block {}", balances.height) }</h3>
             if balances.rows.is_empty() {
-                <p>{ "No server that is up can tell them." }</p>
+                <p>{ "Not available from any running server." }</p>
             } else {
                 <table>
                     <thead><tr>
                         <td></td>
                         { for balances.accounts.iter().map(|account| html! { <th scope="col">{ account.to_string() }</th> }) }
-                        <th scope="col">{ "Together" }</th>
+                        <th scope="col">{ "Total" }</th>
                     </tr></thead>
                     <tbody>
                         { for balances.rows.iter().map(|row| html! {
@@ -118,7 +118,7 @@ fn dropped(branches: &[Branch], send: &Callback<Command>) -> Html {
     }
     html! {
         <section>
-            <h3>{ "Blocks beside the chain" }</h3>
+            <h3>{ "Forked blocks" }</h3>
             { for branches.iter().map(|branch| html! {
                 <>
                     <ol class="row">

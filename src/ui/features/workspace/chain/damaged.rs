@@ -17,27 +17,27 @@ pub fn row(logs: &Logs, heights: &Heights) -> Option<Row> {
     let mut parent = logs.at(log, log.base).block().map(|block| block.hash());
     let mut first_fault = None;
     let mut blocks = Vec::new();
-    for height in log.base.0 + 1..=log.last.0.min(heights.last) {
+    for index in log.base.0 + 1..=log.last.0.min(heights.last) {
         // A changed block cannot be parsed, so it is drawn with the hash that it should have.
-        let (block, is_changed) = match logs.at(log, Index(height)) {
+        let (block, is_changed) = match logs.at(log, Index(index)) {
             Held::Block(block) => (Some(block), false),
-            Held::Damaged(_) => (logs.agreed(Index(height)), true),
+            Held::Damaged(_) => (logs.agreed(Index(index)), true),
             Held::Pruned | Held::Nothing => (None, false),
         };
         let Some(block) = block else { break };
         let is_orphan = parent.is_some_and(|hash| hash != block.header().parent);
         let fault = match first_fault {
-            _ if is_changed => Some(("wrong", "no longer fits".to_owned())),
+            _ if is_changed => Some(("wrong", "hash mismatch".to_owned())),
             Some(first) => Some(("loose", format!("after block {first}"))),
-            None => is_orphan.then(|| ("loose", "its parent is gone".to_owned())),
+            None => is_orphan.then(|| ("loose", "parent missing".to_owned())),
         };
         let mut shown = ChainBlock::new(&block, "", Some(log.id), false);
         if let Some(fault) = fault {
             (shown.state, shown.note) = fault;
-            first_fault.get_or_insert(height);
+            first_fault.get_or_insert(index);
         }
         parent = Some(block.hash());
-        blocks.extend(heights.contains(height).then_some(shown));
+        blocks.extend(heights.contains(index).then_some(shown));
     }
     Some(Row { name: format!("On {}’s disk", log.id), note: "refused at restart", blocks })
 }
@@ -49,7 +49,7 @@ mod tests {
     use crate::ui::features::workspace::heights::Position;
 
     #[test]
-    fn the_lesson_on_hashes_shows_where_the_chain_stops_fitting() {
+    fn blocks_are_marked_from_the_first_invalid_one() {
         let text = library::find("what_a_hash_holds_together").unwrap().text();
         let lesson = prepare_exactly(&Scenario::parse(text).unwrap()).unwrap();
         let heights = Position::default().heights((1, 4), 4, None);

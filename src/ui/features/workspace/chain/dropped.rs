@@ -6,8 +6,8 @@ use crate::base::{Index, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::sim::history::{Branches, Loss};
 use crate::ui::model::queries::logs::{Held, Logs};
-use crate::ui::text::words::list;
 use crate::why::will_or_may;
+use raftbank_text::list_or_nobody;
 
 /// Number of blocks at the end of each log that are checked for conflicts.
 const DEPTH_MAX: u64 = 64;
@@ -36,7 +36,7 @@ struct Dropped {
 pub fn branches(
     branches: &Branches,
     logs: &Logs,
-    apart: Option<ServerId>,
+    excluded: Option<ServerId>,
     selected: Selected,
 ) -> Vec<Branch> {
     let mut found: Vec<Dropped> = Vec::new();
@@ -48,7 +48,7 @@ pub fn branches(
             entry.by_crash = dropped.why == Loss::Crashed;
         }
     }
-    add_held(logs, apart, &mut found);
+    add_conflicting_blocks(logs, excluded, &mut found);
     let mut chains: Vec<Vec<Dropped>> = Vec::new();
     for next in found {
         let parent = next.block.header().parent;
@@ -61,8 +61,8 @@ pub fn branches(
         }
     }
     let leader_of = |term: Term| {
-        let mut reigns = branches.viewed().history().reigns().iter();
-        reigns.find(|reign| reign.term == term).map(|reign| reign.leader)
+        let mut leaders = branches.viewed().history().reigns().iter();
+        leaders.find(|period| period.term == term).map(|period| period.leader)
     };
     let chains = chains.iter().rev().take(BRANCHES_MAX);
     chains.map(|chain| branch(logs, chain, selected, &leader_of)).collect()
@@ -70,12 +70,12 @@ pub fn branches(
 
 /// Adds the blocks at the end of each log that conflict with the agreed chain. By Log Matching, the
 /// scan can stop at the first block that agrees.
-fn add_held(logs: &Logs, apart: Option<ServerId>, found: &mut Vec<Dropped>) {
-    for log in logs.all.iter().filter(|log| Some(log.id) != apart) {
+fn add_conflicting_blocks(logs: &Logs, excluded: Option<ServerId>, found: &mut Vec<Dropped>) {
+    for log in logs.all.iter().filter(|log| Some(log.id) != excluded) {
         let lowest = log.base.0.max(log.last.0.saturating_sub(DEPTH_MAX));
-        for height in (lowest + 1..=log.last.0).rev().map(Index) {
-            let Held::Block(block) = logs.at(log, height) else { continue };
-            match logs.agreed(height) {
+        for index in (lowest + 1..=log.last.0).rev().map(Index) {
+            let Held::Block(block) = logs.at(log, index) else { continue };
+            match logs.agreed(index) {
                 Some(agreed) if agreed == block => break,
                 // The agreed chain ends before this index, and this server may be the next leader.
                 None => {}
@@ -88,12 +88,12 @@ fn add_held(logs: &Logs, apart: Option<ServerId>, found: &mut Vec<Dropped>) {
 /// Finds or inserts a block's entry, keeping `found` sorted by index.
 fn entry<'a>(found: &'a mut Vec<Dropped>, block: &Block) -> &'a mut Dropped {
     let key = |block: &Block| (block.height(), block.hash());
-    let place = found.partition_point(|it| key(&it.block) < key(block));
-    if found.get(place).is_none_or(|it| it.block != *block) {
+    let position = found.partition_point(|it| key(&it.block) < key(block));
+    if found.get(position).is_none_or(|it| it.block != *block) {
         let (block, holders, lost) = (block.clone(), Vec::new(), Set::new());
-        found.insert(place, Dropped { block, holders, lost, by_crash: false });
+        found.insert(position, Dropped { block, holders, lost, by_crash: false });
     }
-    &mut found[place]
+    &mut found[position]
 }
 
 fn branch(
@@ -103,8 +103,8 @@ fn branch(
     leader_of: &dyn Fn(Term) -> Option<ServerId>,
 ) -> Branch {
     let blocks = chain.iter().rev().take(BLOCKS_MAX).rev().map(|dropped| {
-        let is_selected = selected.is_some_and(|(server, height)| {
-            height == dropped.block.height() && dropped.holders.contains(&server)
+        let is_selected = selected.is_some_and(|(server, index)| {
+            index == dropped.block.height() && dropped.holders.contains(&server)
         });
         let holder = selected.filter(|_| is_selected).map(|(server, _)| server);
         let holder = holder.or(dropped.holders.first().copied());
@@ -125,15 +125,15 @@ fn note(logs: &Logs, chain: &[Dropped], leader_of: &dyn Fn(Term) -> Option<Serve
     let others: Vec<Block> = others.collect();
     let fate = if !holders.is_empty() {
         let verb = will_or_may(logs.world, &first.block);
-        format!("{} {verb} drop {it}.", list(holders))
+        format!("{} {verb} drop {it}.", list_or_nobody(holders))
     } else if first.by_crash {
         let lost: Vec<ServerId> = first.lost.iter().copied().collect();
-        format!("Lost when {} crashed.", list(&lost))
+        format!("Lost when {} crashed.", list_or_nobody(lost))
     } else if let Some(other) = others.first() {
-        let heights: Vec<Index> = others.iter().map(Block::height).collect();
-        let blocks = if heights.len() == 1 { "block" } else { "blocks" };
+        let indexes: Vec<Index> = others.iter().map(Block::height).collect();
+        let blocks = if indexes.len() == 1 { "block" } else { "blocks" };
         let whose = leader_of(other.term()).map_or("The".to_owned(), |it| format!("{it}’s"));
-        format!("{whose} {blocks} {} took {its} place.", list(&heights))
+        format!("{whose} {blocks} {} took {its} place.", list_or_nobody(indexes))
     } else {
         format!("Nothing has taken {its} place yet.")
     };

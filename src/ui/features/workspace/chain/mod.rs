@@ -20,7 +20,7 @@ use crate::chain::{Block, forge};
 use crate::sim::Simulation;
 use crate::sim::history::Branches;
 use crate::ui::features::workspace::heights::block_id;
-use crate::ui::features::workspace::ledger::gems;
+use crate::ui::features::workspace::ledger::draw_payments;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::logs::Logs;
 use crate::ui::model::queries::term_tint;
@@ -32,14 +32,17 @@ use crate::why::Question;
 use balances::Balances;
 use dropped::Branch;
 
+/// View model of the Chain view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chain {
+    /// The range of visible indexes.
     pub heights: Heights,
     /// The agreed chain, followed by any disk that is edited, damaged or differs at the selected
     /// block.
     pub rows: Vec<Row>,
     pub balances: Balances,
     pub dropped: Vec<Branch>,
+    /// The result of the last search, such as `1 of 3`.
     pub answer: String,
 }
 
@@ -53,6 +56,7 @@ pub struct Row {
     pub blocks: Vec<ChainBlock>,
 }
 
+/// A block as the view draws it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChainBlock {
     pub height: u64,
@@ -77,33 +81,33 @@ pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
     let pane = watch.dock.chain;
     let logs = Logs::with_commits(branches.shown());
     let selected = match watch.look.selection {
-        Some(Selection::Block(server, height)) => Some((server, height)),
+        Some(Selection::Block(server, index)) => Some((server, index)),
         _ => None,
     };
-    let (lowest, newest) = ends(branches.shown(), &logs);
+    let (lowest, newest) = index_range(branches.shown(), &logs);
     // A selected block is shown even if the agreed chain ends before it.
-    let held = selected.filter(|(id, height)| logs.get(*id).is_some_and(|log| *height <= log.last));
-    let newest = newest.max(held.map_or(0, |(_, height)| height.0));
-    let height = selected.map(|(_, height)| height.0).filter(|height| *height <= newest);
-    let heights = pane.position.heights((lowest, newest), columns(pane.size.0), height);
+    let held = selected.filter(|(id, index)| logs.get(*id).is_some_and(|log| *index <= log.last));
+    let newest = newest.max(held.map_or(0, |(_, index)| index.0));
+    let index = selected.map(|(_, index)| index.0).filter(|index| *index <= newest);
+    let heights = pane.position.heights((lowest, newest), columns(pane.size.0), index);
     let view = branches.shown().view(|_| heights.first..=heights.last);
     let edit = watch.tampering.as_deref();
     let edited = edit.and_then(|edit| edited_row(&logs, edit, &heights, selected));
     let edit = edit.filter(|_| edited.is_some());
     let differs = selected.filter(|_| edit.is_none());
     let differs = differs.and_then(|selected| differing_row(&logs, &heights, selected));
-    let apart =
+    let excluded =
         edit.map(|edit| edit.server).or(selected.filter(|_| differs.is_some()).map(|it| it.0));
     // While a block is being edited, highlight it in the edited row only.
     let agreed = selected.filter(|(server, _)| edit.is_none_or(|edit| edit.server != *server));
     let on_disk = edited.or_else(|| damaged::row(&logs, &heights));
     Chain {
-        balances: balances::after(&logs, height.map(Index), view.commit_index(), edit),
+        balances: balances::after(&logs, index.map(Index), view.commit_index(), edit),
         rows: [Some(agreed_row(&view, &logs, &heights, agreed)), on_disk, differs]
             .into_iter()
             .flatten()
             .collect(),
-        dropped: dropped::branches(branches, &logs, apart, selected),
+        dropped: dropped::branches(branches, &logs, excluded, selected),
         answer: watch.dock.search.answer.clone(),
         heights,
     }
@@ -111,7 +115,7 @@ pub fn chain(branches: &Branches, watch: &Watch) -> Chain {
 
 /// Returns the lowest index that is still stored, and the leader's last index. Without a leader,
 /// the second is the commit index.
-fn ends(simulation: &Simulation, logs: &Logs) -> (u64, u64) {
+fn index_range(simulation: &Simulation, logs: &Logs) -> (u64, u64) {
     let newest = logs
         .reference
         .map_or_else(|| simulation.view(|_| 0..=0).commit_index(), |it| it.raft().last_index());
@@ -129,17 +133,17 @@ fn holder(logs: &Logs, block: &Block, wanted: Option<ServerId>) -> Option<Server
 }
 
 fn agreed_row(view: &ClusterView, logs: &Logs, heights: &Heights, selected: Selected) -> Row {
-    let blocks = heights.iter().filter_map(|height| {
-        let block = logs.agreed(Index(height))?;
-        let wanted = selected.filter(|(_, at)| at.0 == height).map(|(server, _)| server);
+    let blocks = heights.iter().filter_map(|index| {
+        let block = logs.agreed(Index(index))?;
+        let wanted = selected.filter(|(_, at)| at.0 == index).map(|(server, _)| server);
         let holder = holder(logs, &block, wanted);
         let state = if view.is_committed(block.height(), (&block).into()) { "" } else { "p" };
         let is_selected = wanted.is_some() && holder == wanted;
         Some(ChainBlock::new(&block, state, holder, is_selected))
     });
     let blocks: Vec<ChainBlock> = blocks.collect();
-    let is_open = blocks.iter().any(|block| block.state == "p");
-    let note = if is_open { "and the leader’s uncommitted blocks" } else { "" };
+    let has_uncommitted = blocks.iter().any(|block| block.state == "p");
+    let note = if has_uncommitted { "and the leader’s uncommitted blocks" } else { "" };
     Row { name: "The agreed chain".to_owned(), note, blocks }
 }
 
@@ -152,8 +156,8 @@ fn differing_row(
     let log = logs.get(server)?;
     let is_agreed = |block: &Block| logs.agreed(block.height()).as_ref() == Some(block);
     let own = logs.at(log, selected).block()?;
-    let blocks = heights.iter().filter_map(|height| {
-        let block = logs.at(log, Index(height)).block()?;
+    let blocks = heights.iter().filter_map(|index| {
+        let block = logs.at(log, Index(index)).block()?;
         let state = if is_agreed(&block) { "" } else { "p" };
         Some(ChainBlock::new(&block, state, Some(server), block.height() == selected))
     });
@@ -166,16 +170,16 @@ fn differing_row(
 fn edited_row(logs: &Logs, edit: &Tampering, heights: &Heights, selected: Selected) -> Option<Row> {
     let (server, log) = (edit.server, logs.get(edit.server)?);
     let links = edit.links(logs);
-    let before = heights.iter().take_while(|height| *height < edit.height().0);
+    let before = heights.iter().take_while(|index| *index < edit.height().0);
     let before = before.map_while(|at| Some((logs.at(log, Index(at)).block()?, Link::Fits)));
     let changed = links.iter().filter(|(block, _)| heights.contains(block.height().0)).cloned();
     let blocks = before.chain(changed).map(|(block, link)| {
         let (state, note) = match link {
             Link::Fits => ("", String::new()),
             Link::MinedAgain => ("", "mined again".to_owned()),
-            Link::Changed => ("wrong", "no longer fits".to_owned()),
-            Link::ParentGone => ("loose", "its parent is gone".to_owned()),
-            Link::After(height) => ("loose", format!("after block {height}")),
+            Link::Changed => ("wrong", "hash mismatch".to_owned()),
+            Link::ParentGone => ("loose", "parent missing".to_owned()),
+            Link::After(index) => ("loose", format!("after block {index}")),
         };
         let is_selected = selected == Some((server, block.height()));
         let shown = ChainBlock::new(&block, state, Some(server), is_selected);
@@ -219,15 +223,15 @@ impl Row {
     pub fn after_key(&self, key: &str, heights: &Heights) -> Option<Command> {
         let selected = self.blocks.iter().find(|block| block.is_selected);
         let from = selected.or(self.blocks.last())?;
-        let height = match key {
+        let index = match key {
             "ArrowLeft" => from.height.saturating_sub(1).max(heights.lowest),
             "ArrowRight" => (from.height + 1).min(heights.newest),
             "Home" => heights.lowest,
             "End" => heights.newest,
             _ => return None,
         };
-        let height = if selected.is_none() { from.height } else { height };
-        Some(ChainBlock { height, ..from.clone() }.select())
+        let index = if selected.is_none() { from.height } else { index };
+        Some(ChainBlock { height: index, ..from.clone() }.select())
     }
 }
 
@@ -235,26 +239,27 @@ impl Row {
 const BLOCK: (u64, u64) = (130, 62);
 const STEP: u64 = 146;
 
+/// Returns how many blocks fit into a pane of this width.
 pub fn columns(width: u32) -> u64 {
     ((u64::from(width) + STEP - BLOCK.0) / STEP).max(1)
 }
 
 /// Draws a row as SVG. Blocks with the same index line up across rows.
-pub fn draw(chain: &Chain, place: usize, row: &Row) -> String {
+pub fn draw(chain: &Chain, row_index: usize, row: &Row) -> String {
     let mut svg = String::new();
-    let left = |height: u64| 1 + (height - chain.heights.first) * STEP;
+    let left = |index: u64| 1 + (index - chain.heights.first) * STEP;
     let x = |block: &ChainBlock| left(block.height);
     // Only the first row gets the index labels.
-    for height in chain.heights.iter().filter(|_| place == 0) {
+    for index in chain.heights.iter().filter(|_| row_index == 0) {
         let mut blocks = chain.rows.iter().flat_map(|row| &row.blocks);
-        let is_selected = blocks.any(|block| block.is_selected && block.height == height);
-        svg += &index_text(height, (left(height) + BLOCK.0 / 2) as f64, -4.0, 12.0, is_selected);
+        let is_selected = blocks.any(|block| block.is_selected && block.height == index);
+        svg += &index_text(index, (left(index) + BLOCK.0 / 2) as f64, -4.0, 12.0, is_selected);
     }
     for pair in row.blocks.windows(2) {
         link(&mut svg, x(&pair[1]), &pair[0], &pair[1]);
     }
     for block in &row.blocks {
-        draw_block(&mut svg, x(block), place, block);
+        draw_block(&mut svg, x(block), row_index, block);
     }
     svg
 }
@@ -269,19 +274,19 @@ fn link(svg: &mut String, x: u64, before: &ChainBlock, block: &ChainBlock) {
     }
 }
 
-fn draw_block(svg: &mut String, x: u64, place: usize, block: &ChainBlock) {
-    let ChainBlock { height, term, payments, note, state: class, is_selected, .. } = block;
+fn draw_block(svg: &mut String, x: u64, row_index: usize, block: &ChainBlock) {
+    let ChainBlock { height: index, term, payments, note, state: class, is_selected, .. } = block;
     let wrong = if *class == "wrong" { " bad" } else { "" };
     let selected = if *is_selected { " sel" } else { "" };
-    let (hash, (width, high)) = (block.hash.to_string(), BLOCK);
+    let (hash, (width, height_px)) = (block.hash.to_string(), BLOCK);
     let state = if *class == "p" { ", not known to be committed" } else { "" };
-    let odd = if note.is_empty() { String::new() } else { format!("{note}, ") };
-    let says = crate::ui::text::words::count(*payments, "payment");
+    let remark = if note.is_empty() { String::new() } else { format!("{note}, ") };
+    let payment_count = raftbank_text::count(*payments, "payment");
     *svg += &format!(
         "<g id=\"{}\" role=\"option\" class=\"{}\" aria-selected=\"{is_selected}\" \
-         aria-label=\"Block {height}: term {term}, {odd}{says}{state}\">\
-         <rect class=\"blk {class}{selected}\" x=\"{x}\" y=\"2\" width=\"{width}\" height=\"{high}\" rx=\"8\"/>",
-        block_id("chain", place, *height),
+         aria-label=\"Block {index}: term {term}, {remark}{payment_count}{state}\">\
+         <rect class=\"blk {class}{selected}\" x=\"{x}\" y=\"2\" width=\"{width}\" height=\"{height_px}\" rx=\"8\"/>",
+        block_id("chain", row_index, *index),
         term_tint(*term),
     );
     let x = x + 12;
@@ -294,7 +299,7 @@ fn draw_block(svg: &mut String, x: u64, place: usize, block: &ChainBlock) {
     );
     if *payments > 0 {
         let shown = if *payments <= 2 { *payments as u64 } else { 2 };
-        gems(svg, x + width - 16 - shown * 10, 17, *payments, 2);
+        draw_payments(svg, x + width - 16 - shown * 10, 17, *payments, 2);
     }
     svg.push_str("</g>");
 }

@@ -2,7 +2,7 @@
 
 pub use crate::ui::model::workspace::Search;
 
-use super::{ChainBlock, dropped, ends, holder};
+use super::{ChainBlock, dropped, holder, index_range};
 use crate::bank::Transaction;
 use crate::base::Index;
 use crate::chain::Block;
@@ -23,19 +23,19 @@ pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<C
         return (Search::default(), None);
     }
     let logs = &Logs::with_commits(branches.shown());
-    let (lowest, newest) = ends(branches.shown(), logs);
-    let heights = (lowest.max(newest.saturating_sub(BLOCKS_MAX))..=newest).rev();
-    let found = heights.filter_map(|height| {
-        let block = logs.agreed(Index(height)).filter(|block| fits(block, &text))?;
+    let (lowest, newest) = index_range(branches.shown(), logs);
+    let indexes = (lowest.max(newest.saturating_sub(BLOCKS_MAX))..=newest).rev();
+    let found = indexes.filter_map(|index| {
+        let block = logs.agreed(Index(index)).filter(|block| matches_query(block, &text))?;
         let holder = holder(logs, &block, None);
         Some(ChainBlock::new(&block, "", holder, false))
     });
     let dropped = dropped::branches(branches, logs, None, None);
-    let beside = dropped.into_iter().flat_map(|branch| branch.blocks);
-    let beside = beside.filter(|block| is_hash(&text, &block.hash.to_string()));
-    let mut found: Vec<ChainBlock> = found.chain(beside).collect();
+    let in_forks = dropped.into_iter().flat_map(|branch| branch.blocks);
+    let in_forks = in_forks.filter(|block| is_hash(&text, &block.hash.to_string()));
+    let mut found: Vec<ChainBlock> = found.chain(in_forks).collect();
     if found.is_empty() {
-        let answer = "Nothing found. Try Alice, Alice Bob 10, a height, or a hash.".to_owned();
+        let answer = "No results. Try Alice, Alice Bob 10, an index, or a hash.".to_owned();
         return (Search { text, place: 0, answer }, None);
     }
     let place = if text == last.text { (last.place + 1) % found.len() } else { 0 };
@@ -43,7 +43,7 @@ pub fn find(branches: &Branches, text: &str, last: &Search) -> (Search, Option<C
     (Search { text, place, answer }, Some(found.swap_remove(place)))
 }
 
-fn fits(block: &Block, text: &str) -> bool {
+fn matches_query(block: &Block, text: &str) -> bool {
     let text = text.trim_start_matches("block ");
     text == block.height().to_string()
         || is_hash(text, &block.hash().to_string())
@@ -58,7 +58,7 @@ fn is_payment(payment: &Transaction, text: &str) -> bool {
     let phrase = phrase.to_ascii_lowercase();
     let mut phrase = phrase.split(' ');
     payment.id.to_string().to_ascii_lowercase() == text
-        || text.split_whitespace().all(|word| phrase.any(|said| said == word))
+        || text.split_whitespace().all(|word| phrase.any(|candidate| candidate == word))
 }
 
 fn is_hash(text: &str, hash: &str) -> bool {

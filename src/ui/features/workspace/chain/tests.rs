@@ -2,22 +2,23 @@
 
 use super::{Chain, ChainBlock, Search, chain, search};
 use crate::base::Index;
-use crate::ui::features::workspace::testing::{Bank, act, divided, pass};
+use crate::ui::features::workspace::testing::{Bank, act, pass, with_diverged_leader};
 use crate::ui::model::selection::{Selection, ViewState, Watch};
 use crate::ui::model::tamper::Tampering;
 use expect_test::expect;
 use std::rc::Rc;
 
-fn told(chain: &Chain) -> String {
+/// Formats the view model as text. `*` marks the selected block.
+fn render(chain: &Chain) -> String {
     let mut text = String::new();
-    let sign = |block: &ChainBlock| {
+    let format_block = |block: &ChainBlock| {
         let selected = if block.is_selected { "*" } else { "" };
         let note =
             if block.note.is_empty() { format!("term {}", block.term) } else { block.note.clone() };
         format!("{selected}{} {} {note}", block.height, block.state)
     };
     for row in &chain.rows {
-        let blocks: Vec<String> = row.blocks.iter().map(sign).collect();
+        let blocks: Vec<String> = row.blocks.iter().map(format_block).collect();
         text += &format!("{}: {}\n", [&row.name, row.note].join(" ").trim(), blocks.join(", "));
     }
     for row in &chain.balances.rows {
@@ -27,8 +28,8 @@ fn told(chain: &Chain) -> String {
         );
     }
     for branch in &chain.dropped {
-        let blocks: Vec<String> = branch.blocks.iter().map(sign).collect();
-        text += &format!("beside: {}. {}\n", blocks.join(", "), branch.note);
+        let blocks: Vec<String> = branch.blocks.iter().map(format_block).collect();
+        text += &format!("fork: {}. {}\n", blocks.join(", "), branch.note);
     }
     text
 }
@@ -38,47 +39,48 @@ fn selected(selection: Option<Selection>) -> Watch {
 }
 
 #[test]
-fn blocks_beside_the_chain_are_told_until_after_they_are_dropped() {
-    let (mut bank, old) = divided();
+fn a_fork_is_listed_before_and_after_it_is_dropped() {
+    let (mut bank, old) = with_diverged_leader();
     let watch = selected(Some(Selection::Block(old, Index(3))));
     expect![[r#"
         The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
         On S2’s disk differs from the agreed chain: 1  term 1, 2  term 1, *3 p term 1, 4 p term 1
         Agreed after 3: [(95, false), (105, false)] 200
     "#]]
-    .assert_eq(&told(&chain(&bank, &watch)));
-    let beside = told(&chain(&bank, &Watch::default()));
-    let (_, beside) =
-        beside.split_once("beside: ").expect("they stand there until one is selected");
-    assert_eq!(beside, "3 p term 1, 4 p term 1. Mined by S2 in term 1. S2 will drop them.\n");
+    .assert_eq(&render(&chain(&bank, &watch)));
+    let forks = render(&chain(&bank, &Watch::default()));
+    let (_, forks) = forks
+        .split_once("fork: ")
+        .expect("the fork is listed while none of its blocks is selected");
+    assert_eq!(forks, "3 p term 1, 4 p term 1. Mined by S2 in term 1. S2 will drop them.\n");
     act(&mut bank, "heal");
     pass(&mut bank, 1_000);
     expect![[r#"
         The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
         Agreed after 5: [(80, false), (120, false)] 200
-        beside: 3 p term 1, 4 p term 1. Mined by S2 in term 1. S1’s blocks 3 and 4 took their place.
+        fork: 3 p term 1, 4 p term 1. Mined by S2 in term 1. S1’s blocks 3 and 4 took their place.
     "#]]
-    .assert_eq(&told(&chain(&bank, &Watch::default())));
+    .assert_eq(&render(&chain(&bank, &Watch::default())));
 }
 
 #[test]
-fn an_edited_disk_stands_below_the_agreed_chain() {
-    let (mut bank, _) = divided();
+fn an_edited_disk_gets_its_own_row_and_balances() {
+    let (mut bank, _) = with_diverged_leader();
     act(&mut bank, "heal");
     pass(&mut bank, 1_000);
     let server = crate::base::ServerId::new(3).expect("a server");
     let edit =
-        Tampering::begin(bank.shown().world(), server, Index(4)).expect("it holds a payment");
+        Tampering::begin(bank.shown().world(), server, Index(4)).expect("the block has a payment");
     let edit = Tampering { amounts: vec!["70".to_owned()], ..edit };
     let watch = selected(Some(Selection::Block(server, Index(4))));
     let watch = Watch { tampering: Some(Rc::new(edit)), ..watch };
     expect![[r#"
         The agreed chain: 1  term 1, 2  term 1, 3  term 3, 4  term 3, 5  term 3
-        On S3’s disk edited, not written yet: 1  term 1, 2  term 1, 3  term 3, *4 wrong no longer fits, 5 loose its parent is gone
+        On S3’s disk edited, not written yet: 1  term 1, 2  term 1, 3  term 3, *4 wrong hash mismatch, 5 loose parent missing
         Agreed after 4: [(88, false), (112, false)] 200
         On S3’s disk after 4: [(25, true), (175, true)] 200
-        beside: 3 p term 1, 4 p term 1. Mined by S2 in term 1. S1’s blocks 3 and 4 took their place.
-    "#]].assert_eq(&told(&chain(&bank, &watch)));
+        fork: 3 p term 1, 4 p term 1. Mined by S2 in term 1. S1’s blocks 3 and 4 took their place.
+    "#]].assert_eq(&render(&chain(&bank, &watch)));
 }
 
 /// Runs the same search twice and formats both results.
@@ -90,21 +92,21 @@ fn find(bank: &Bank, text: &str) -> String {
 }
 
 #[test]
-fn payments_heights_and_hashes_are_found() {
-    let (bank, _) = divided();
+fn search_matches_payments_indexes_and_hashes() {
+    let (bank, _) = with_diverged_leader();
     let hash = chain(&bank, &Watch::default()).rows[0].blocks[0].hash.to_string();
     let payments = ["", "Alice", "alice #1", "Alice Bob 8", "bob pays alice"];
     let blocks = ["2", "block 2", "99", &hash[..9]];
-    let told: String = payments.into_iter().chain(blocks).map(|text| find(&bank, text)).collect();
+    let render: String = payments.into_iter().chain(blocks).map(|text| find(&bank, text)).collect();
     expect![[r#"
         :  None,  None
         Alice: 1 of 3 Some(5), 2 of 3 Some(4)
         alice #1: 1 of 1 Some(2), 1 of 1 Some(2)
         Alice Bob 8: 1 of 1 Some(5), 1 of 1 Some(5)
-        bob pays alice: Nothing found. Try Alice, Alice Bob 10, a height, or a hash. None, Nothing found. Try Alice, Alice Bob 10, a height, or a hash. None
+        bob pays alice: No results. Try Alice, Alice Bob 10, an index, or a hash. None, No results. Try Alice, Alice Bob 10, an index, or a hash. None
         2: 1 of 1 Some(2), 1 of 1 Some(2)
         block 2: 1 of 1 Some(2), 1 of 1 Some(2)
-        99: Nothing found. Try Alice, Alice Bob 10, a height, or a hash. None, Nothing found. Try Alice, Alice Bob 10, a height, or a hash. None
+        99: No results. Try Alice, Alice Bob 10, an index, or a hash. None, No results. Try Alice, Alice Bob 10, an index, or a hash. None
         000aabe5d: 1 of 1 Some(1), 1 of 1 Some(1)
-    "#]].assert_eq(&told);
+    "#]].assert_eq(&render);
 }

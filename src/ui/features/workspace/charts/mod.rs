@@ -8,15 +8,16 @@ use crate::base::{Span, Time};
 use crate::sim::history::Branches;
 use crate::sim::metrics::{Bucket, Metrics};
 use crate::ui::features::workspace::axis::drawing::{
-    Align, Drawing, Picture, Plot, Room, Target, Words,
+    Align, Drawing, Label, Picture, Plot, Room, Target,
 };
-use crate::ui::features::workspace::axis::style::{Ink, Style};
+use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
 use crate::ui::features::workspace::faults::Faults;
 use crate::ui::model::selection::{Selection, Watch};
 use crate::ui::text::decimal::tenths;
 use crate::ui::text::time::exact;
 
+/// View model of the Charts view.
 #[derive(Clone, Debug, Default)]
 pub struct Charts {
     pub axis: Axis,
@@ -25,9 +26,11 @@ pub struct Charts {
     pub selected: Option<Time>,
 }
 
+/// One metric over time.
 #[derive(Clone, Debug)]
 pub struct Chart {
     pub title: &'static str,
+    /// The subtitle, such as `payments per second`.
     pub about: &'static str,
     /// Suffix of the values, such as ` ms`.
     pub unit: &'static str,
@@ -56,32 +59,35 @@ impl Chart {
     /// Formats the value at `time` as a phrase, such as `18 payments per second`.
     pub fn fact_at(&self, time: Time) -> String {
         match self.at(time) {
-            None => "nothing to measure".to_owned(),
+            None => "no data".to_owned(),
             // These titles already say what is measured.
-            Some(_) if matches!(self.title, "Latency" | "Disk") => self.words_at(time),
+            Some(_) if matches!(self.title, "Median latency" | "Largest disk") => {
+                self.words_at(time)
+            }
             Some(_) => format!("{} {}", self.words_at(time), self.about),
         }
     }
 }
 
 /// Shortest interval of a point. Rates over shorter intervals are too noisy.
-const STEP_LEAST: Span = Span::ms(400);
+const STEP_MIN: Span = Span::ms(400);
 
 /// Width in pixels reserved for the current value, to the right of a chart's title.
-const VALUE: f64 = 36.0;
+const VALUE_WIDTH: f64 = 36.0;
 
 const POINTS_MAX: u64 = 128;
 
 /// Shortest visible time range, so that a chart always has several points.
-const SHORTEST: Span = Span::secs(4);
+const WINDOW_MIN: Span = Span::secs(4);
 
+/// Builds the charts for the visible time range.
 pub fn charts(branches: &Branches, watch: &Watch) -> Charts {
     let run = branches.viewed().history().tip();
     let horizon = Horizon { end: run.world().now(), ..Horizon::of_run(branches) };
     let mut axis = Axis::new(watch.dock.axis, horizon, None);
-    if axis.window.span() < SHORTEST && !axis.is_whole() {
-        let from = Time(axis.window.to.0.saturating_sub(SHORTEST.0));
-        axis.window = Window { from, to: from + SHORTEST };
+    if axis.window.span() < WINDOW_MIN && !axis.is_whole() {
+        let from = Time(axis.window.to.0.saturating_sub(WINDOW_MIN.0));
+        axis.window = Window { from, to: from + WINDOW_MIN };
     }
     let steps = steps(run.metrics(), &axis.window, horizon.end);
     let chart = |title, about, unit, read: &dyn Fn(&Step) -> Option<f64>| {
@@ -89,21 +95,19 @@ pub fn charts(branches: &Branches, watch: &Watch) -> Charts {
         Chart { title, about, unit, points: points.collect() }
     };
     let charts = vec![
-        chart("Latency", "half of the payments", " ms", &|it| {
+        chart("Median latency", "of payments", " ms", &|it| {
             it.bucket.latency.percentile(50).map(Span::as_ms)
         }),
-        chart("Committed", "payments a second", "", &|it| it.rate(it.bucket.committed)),
-        chart("Waiting", "payments without an answer", "", &|it| {
-            Some(f64::from(it.bucket.waiting))
-        }),
-        chart("Messages", "a second", "", &|it| it.rate(it.bucket.sent.iter().sum())),
-        chart("Mining", "a block", " ms", &|it| {
+        chart("Committed", "payments per second", "", &|it| it.rate(it.bucket.committed)),
+        chart("Waiting", "pending payments", "", &|it| Some(f64::from(it.bucket.waiting))),
+        chart("Messages", "per second", "", &|it| it.rate(it.bucket.sent.iter().sum())),
+        chart("Mining", "per block", " ms", &|it| {
             let mined = it.bucket.mined;
             (mined > 0).then(|| it.bucket.mining.as_ms() / f64::from(mined))
         }),
-        chart("Disk", "the fullest", " KB", &|it| {
+        chart("Largest disk", "of any server", " KB", &|it| {
             // Browsers count two bytes per character against the storage quota.
-            it.bucket.disk.iter().max().map(|letters| f64::from(*letters) * 2.0 / 1000.0)
+            it.bucket.disk.iter().max().map(|characters| f64::from(*characters) * 2.0 / 1000.0)
         }),
     ];
     let selected = match watch.look.selection {
@@ -113,6 +117,7 @@ pub fn charts(branches: &Branches, watch: &Watch) -> Charts {
     Charts { charts, faults: Faults::of(branches, &axis.window), selected, axis }
 }
 
+/// The merged metrics behind one chart point.
 struct Step {
     bucket: Bucket,
     from: Time,
@@ -121,22 +126,22 @@ struct Step {
 
 impl Step {
     fn rate(&self, count: u32) -> Option<f64> {
-        let long = self.to.since(self.from).0;
-        (long > 0).then(|| f64::from(count) * 1e6 / long as f64)
+        let duration = self.to.since(self.from).0;
+        (duration > 0).then(|| f64::from(count) * 1e6 / duration as f64)
     }
 }
 
 /// Merges the metrics' buckets into one step per chart point in the window.
 fn steps(metrics: &Metrics, window: &Window, end: Time) -> Vec<Step> {
-    let mut long = metrics.width();
-    while long < STEP_LEAST || window.span().0 / long.0 >= POINTS_MAX {
-        long = long.times(2);
+    let mut duration = metrics.width();
+    while duration < STEP_MIN || window.span().0 / duration.0 >= POINTS_MAX {
+        duration = duration.times(2);
     }
-    let each = (long.0 / metrics.width().0) as usize;
-    let (first, last) = (window.from.0 / long.0, window.to.min(end).0.div_ceil(long.0));
+    let each = (duration.0 / metrics.width().0) as usize;
+    let (first, last) = (window.from.0 / duration.0, window.to.min(end).0.div_ceil(duration.0));
     let mut buckets = metrics.buckets().skip(first as usize * each);
     let mut steps: Vec<Step> = Vec::new();
-    for place in first..last {
+    for index in first..last {
         let mut bucket = match (buckets.next(), steps.last()) {
             (Some(bucket), _) => bucket.clone(),
             // Nothing has happened since the last bucket began.
@@ -144,12 +149,12 @@ fn steps(metrics: &Metrics, window: &Window, end: Time) -> Vec<Step> {
             (None, None) => Bucket::default(),
         };
         buckets.by_ref().take(each - 1).for_each(|later| bucket.add(later));
-        let from = Time(place * long.0);
-        let to = (from + long).min(end);
+        let from = Time(index * duration.0);
+        let to = (from + duration).min(end);
         match steps.last_mut() {
             // A step that has only just begun is too short for a rate, so merge it into the last
             // one.
-            Some(last) if to.since(from).0 * 2 < long.0 => {
+            Some(last) if to.since(from).0 * 2 < duration.0 => {
                 last.bucket.add(&bucket);
                 last.to = to;
             }
@@ -162,12 +167,12 @@ fn steps(metrics: &Metrics, window: &Window, end: Time) -> Vec<Step> {
 const GAP: f64 = 31.0;
 
 /// Heights in pixels of a chart's title, its time labels, and its plot at the least.
-const TITLE: f64 = 30.0;
-const TIMES: f64 = 30.0;
+const TITLE_HEIGHT: f64 = 30.0;
+const TIME_LABELS_HEIGHT: f64 = 30.0;
 
-const PLOT: f64 = 62.0;
+const PLOT_HEIGHT_MIN: f64 = 62.0;
 /// Width in pixels of the y-axis labels.
-const AXIS: f64 = 40.0;
+const Y_AXIS_WIDTH: f64 = 40.0;
 
 impl Picture for Charts {
     fn axis(&self) -> &Axis {
@@ -184,33 +189,34 @@ impl Picture for Charts {
         Some(format!("{}: {}", exact(time), values.collect::<Vec<_>>().join(", ")))
     }
 
-    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing {
-        let columns = if room.width < 560.0 { 1 } else { 3 };
+    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing {
+        let columns = if size.width < 560.0 { 1 } else { 3 };
         let rows = self.charts.len().div_ceil(columns);
-        let width = (room.width - GAP * (columns - 1) as f64) / columns as f64;
-        let height = (room.height / rows as f64).max(TITLE + PLOT + TIMES);
-        let mut drawing = Drawing::new(room.width, height * rows as f64);
+        let width = (size.width - GAP * (columns - 1) as f64) / columns as f64;
+        let height =
+            (size.height / rows as f64).max(TITLE_HEIGHT + PLOT_HEIGHT_MIN + TIME_LABELS_HEIGHT);
+        let mut drawing = Drawing::new(size.width, height * rows as f64);
         let time = match focus {
             Some(Target::Moment(time)) => time,
             _ => self.selected.unwrap_or(self.axis.horizon.moment),
         };
-        for (place, chart) in self.charts.iter().enumerate() {
-            let left = (place % columns) as f64 * (width + GAP);
-            let top = (place / columns) as f64 * height;
-            let title = Words::name(left, top + 14.0, chart.title).aligned(Align::Start);
+        for (index, chart) in self.charts.iter().enumerate() {
+            let left = (index % columns) as f64 * (width + GAP);
+            let top = (index / columns) as f64 * height;
+            let title = Label::name(left, top + 14.0, chart.title).aligned(Align::Start);
             let about = left + title.width() + 6.0;
             drawing.write(title);
-            let words = Words::new(about, top + 14.0, chart.about, Ink::FAINT);
-            if about + words.width() + VALUE <= left + width {
-                drawing.write(words);
+            let label = Label::new(about, top + 14.0, chart.about, Colour::FAINT);
+            if about + label.width() + VALUE_WIDTH <= left + width {
+                drawing.write(label);
             }
-            drawing.write(Words::name(left + width, top + 14.0, chart.words_at(time)));
+            drawing.write(Label::name(left + width, top + 14.0, chart.words_at(time)));
             let plot = Plot {
                 window: self.axis.window,
-                left: left + AXIS,
+                left: left + Y_AXIS_WIDTH,
                 right: left + width,
-                top: top + TITLE,
-                bottom: top + height - TIMES,
+                top: top + TITLE_HEIGHT,
+                bottom: top + height - TIME_LABELS_HEIGHT,
             };
             self.draw_chart(&mut drawing, &plot, chart, time);
         }
@@ -223,23 +229,23 @@ impl Charts {
         drawing.next_layer();
         self.faults.draw_behind(drawing, plot);
         let values = chart.points.iter().filter_map(|point| point.value);
-        let most = top_value(values.fold(0.0, f64::max));
-        let y = |value: f64| plot.bottom - (plot.bottom - plot.top) * value / most;
-        for value in [0.0, most / 2.0, most] {
-            let (y, words) = (y(value), tenths(value).to_string());
-            drawing.path(Style::line(Ink::LINE, 1.0)).line((plot.left, y), (plot.right, y));
-            let words = Words::new(plot.left - 6.0, y + 4.0, words, Ink::FAINT);
-            drawing.write(words.aligned(Align::End));
+        let y_max = top_value(values.fold(0.0, f64::max));
+        let y = |value: f64| plot.bottom - (plot.bottom - plot.top) * value / y_max;
+        for value in [0.0, y_max / 2.0, y_max] {
+            let (y, label) = (y(value), tenths(value).to_string());
+            drawing.path(Style::line(Colour::LINE, 1.0)).line((plot.left, y), (plot.right, y));
+            let label = Label::new(plot.left - 6.0, y + 4.0, label, Colour::FAINT);
+            drawing.write(label.aligned(Align::End));
         }
-        let room = (plot.left - 20.0, plot.right + 10.0);
-        for (at, words) in plot.window.ticks(((plot.right - plot.left) / 70.0) as u32) {
-            let words = Words::new(plot.x(at), plot.bottom + 22.0, words, Ink::FAINT);
-            drawing.write_if_free(words.aligned(Align::Middle), room);
+        let size = (plot.left - 20.0, plot.right + 10.0);
+        for (at, label) in plot.window.ticks(((plot.right - plot.left) / 70.0) as u32) {
+            let label = Label::new(plot.x(at), plot.bottom + 22.0, label, Colour::FAINT);
+            drawing.write_if_free(label.aligned(Align::Middle), size);
         }
         drawing.next_layer();
         draw_curve(drawing, plot, &chart.points, &y);
         if plot.window.holds(time) {
-            let (x, style) = (plot.x(time), Style::line(Ink::ACCENT, 1.5));
+            let (x, style) = (plot.x(time), Style::line(Colour::ACCENT, 1.5));
             drawing.path(style).line((x, plot.top - 4.0), (x, plot.bottom + 8.0));
         }
         drawing.plots.push(*plot);
@@ -251,12 +257,12 @@ fn draw_curve(drawing: &mut Drawing, plot: &Plot, points: &[Point], y: &dyn Fn(f
     let middle = |point: &Point| Time(point.from.0.midpoint(point.to.0));
     let seen: Vec<&Point> = points.iter().filter(|it| plot.window.holds(middle(it))).collect();
     for part in seen.split(|point| point.value.is_none()) {
-        let places: Vec<(f64, f64)> =
+        let coordinates: Vec<(f64, f64)> =
             part.iter().filter_map(|it| Some((plot.x(middle(it)), y(it.value?)))).collect();
-        match places[..] {
+        match coordinates[..] {
             [] => {}
-            [alone] => drawing.path(Style::fill(Ink::INK)).disc(alone, 2.0),
-            _ => drawing.path(Style::line(Ink::INK, 2.0)).through(places.iter().copied()),
+            [alone] => drawing.path(Style::fill(Colour::INK)).disc(alone, 2.0),
+            _ => drawing.path(Style::line(Colour::INK, 2.0)).through(coordinates.iter().copied()),
         }
     }
 }

@@ -1,3 +1,5 @@
+//! Tests of the Charts view model: measured values and the number of points.
+
 use super::*;
 use crate::ui::features::workspace::axis::View;
 use crate::ui::features::workspace::axis::drawing::{Picture, Room, Target};
@@ -6,7 +8,7 @@ use crate::ui::model::selection::Watch;
 use expect_test::expect;
 
 #[test]
-fn a_bank_under_load_and_without_a_leader() {
+fn charts_show_load_and_then_a_partition() {
     let mut bank = bank();
     pass(&mut bank, 1000);
     act(&mut bank, "load 20/s");
@@ -14,14 +16,16 @@ fn a_bank_under_load_and_without_a_leader() {
     act(&mut bank, "partition S1 | S2 | S3");
     pass(&mut bank, 3000);
     let charts = charts(&bank, &Watch::default());
-    let at = |ms: u64| charts.name_of(Target::Moment(Time(ms * 1000))).expect("it is a moment");
+    let at = |ms: u64| {
+        charts.name_of(Target::Moment(Time(ms * 1000))).expect("every moment has a description")
+    };
     expect![[r#"
-        0.100 s: Latency –, Committed 0, Waiting 0, Messages 23, Mining –, Disk 0 KB
-        3.000 s: Latency 100 ms, Committed 20, Waiting 4, Messages 210, Mining 16 ms, Disk 35 KB
-        7.000 s: Latency –, Committed 0, Waiting 32, Messages 40, Mining –, Disk 67 KB
-        9.000 s: Latency –, Committed –, Waiting –, Messages –, Mining –, Disk –"#]]
+        0.100 s: Median latency –, Committed 0, Waiting 0, Messages 23, Mining –, Largest disk 0 KB
+        3.000 s: Median latency 100 ms, Committed 20, Waiting 4, Messages 210, Mining 16 ms, Largest disk 35 KB
+        7.000 s: Median latency –, Committed 0, Waiting 32, Messages 40, Mining –, Largest disk 67 KB
+        9.000 s: Median latency –, Committed –, Waiting –, Messages –, Mining –, Largest disk –"#]]
     .assert_eq(&[at(100), at(3000), at(7000), at(9000)].join("\n"));
-    // Latency has no points during the partition, and the leader spans match the history.
+    // Median latency has no points during the partition, and the leader spans match the history.
     let latency = &charts.charts[0].points;
     assert!(latency.iter().any(|point| point.value.is_some()));
     let after = latency.iter().filter(|point| point.from >= Time(5_600_000));
@@ -31,7 +35,7 @@ fn a_bank_under_load_and_without_a_leader() {
 }
 
 #[test]
-fn a_long_run_has_few_points_and_a_short_stretch_enough() {
+fn the_number_of_points_is_bounded_at_any_zoom() {
     let mut bank = bank();
     pass(&mut bank, 200_000);
     let whole = charts(&bank, &Watch::default());

@@ -1,6 +1,6 @@
 //! Renders the Follow view: the list of requests, and the waterfall chart of the followed one.
 
-use super::{Bar, Follow, FollowState, Item, Row, Way};
+use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
 use crate::ui::features::workspace::Ask;
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::term_tint;
@@ -10,43 +10,44 @@ use crate::ui::widgets::entry::{EntryState, entry};
 use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
-const KEY: [(&str, &str); 5] = [
-    ("sent", "block on its way"),
+/// CSS class and label of each kind of bar in the legend.
+const LEGEND: [(&str, &str); 5] = [
+    ("sent", "block in flight"),
     ("disk", "on disk"),
-    ("stored", "answer"),
+    ("stored", "acknowledgement"),
     ("waiting", "waiting"),
     ("mining", "mining"),
 ];
 
 pub fn follow_view(model: &Follow, send: &Callback<Command>) -> Html {
-    let Some(way) = &model.way else {
-        return html! { <p class="nothing">{ "Nobody has asked for anything yet." }</p> };
+    let Some(chart) = &model.way else {
+        return html! { <p class="nothing">{ "No requests yet." }</p> };
     };
     let state = model.state;
     let state_of_block =
-        if way.committed.is_some() { EntryState::Committed } else { EntryState::Unknown };
-    let turn = |words: &'static str, is_on: bool, next: FollowState| {
+        if chart.committed.is_some() { EntryState::Committed } else { EntryState::Unknown };
+    let toggle = |label: &'static str, is_on: bool, next: FollowState| {
         let onclick = press(send, Command::Dock(Ask::Follow(next)));
-        html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ words }</button> }
+        html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
     };
     html! {
-        <div class={classes!("follow", term_tint(way.term))}>
+        <div class={classes!("follow", term_tint(chart.term))}>
             <div class="sift" role="toolbar" aria-label="Follow">
-                if let Some(index) = way.index {
-                    <em>{ entry(index, way.term, state_of_block) }{ "its block" }</em>
+                if let Some(index) = chart.index {
+                    <em>{ entry(index, chart.term, state_of_block) }{ "its block" }</em>
                 }
-                { for KEY.iter().map(|(kind, words)| html! { <em><i class={classes!("bar", *kind)}></i>{ *words }</em> }) }
+                { for LEGEND.iter().map(|(kind, label)| html! { <em><i class={classes!("bar", *kind)}></i>{ *label }</em> }) }
                 <span></span>
-                { turn("Zoom to the copies", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
-                { turn("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
+                { toggle("Zoom to replication", state.is_zoomed, FollowState { is_zoomed: !state.is_zoomed, ..state }) }
+                { toggle("Follow the longest wait", state.request.is_none(), FollowState { request: None, ..state }) }
             </div>
             <ul class="requests" aria-label="Requests">{ for model.requests.iter().map(|item| request(item, send)) }</ul>
-            { waterfall(way, send) }
+            { waterfall(chart, send) }
         </div>
     }
 }
 
-fn request(item: &Item, send: &Callback<Command>) -> Html {
+fn request(item: &RequestItem, send: &Callback<Command>) -> Html {
     let onclick = press(send, Command::Select(Some(Selection::Request(item.id))));
     let name = format!("{} {} {}", item.id.client, item.what, item.took);
     html! {
@@ -59,20 +60,20 @@ fn request(item: &Item, send: &Callback<Command>) -> Html {
     }
 }
 
-fn waterfall(way: &Way, send: &Callback<Command>) -> Html {
+fn waterfall(chart: &Waterfall, send: &Callback<Command>) -> Html {
     let left = |at: f64| format!("left:{}%", percent(at));
     html! {
         <div class="waterfall">
             <div class="axis" aria-hidden="true">
-                { for way.ticks.iter().map(|(at, words)| html! { <span ~style={left(*at)}>{ words }</span> }) }
-                if let Some((at, by)) = &way.committed {
+                { for chart.ticks.iter().map(|(at, label)| html! { <span ~style={left(*at)}>{ label }</span> }) }
+                if let Some((at, by)) = &chart.committed {
                     <strong class={(*at > 0.7).then_some("end")} ~style={left(*at)}>{ by }</strong>
                 }
-                if let Some(at) = way.now {
+                if let Some(at) = chart.now {
                     <i ~style={left(at)}></i>
                 }
             </div>
-            <ol aria-label={way.title.clone()}>{ for way.rows.iter().map(|it| row(it, send)) }</ol>
+            <ol aria-label={chart.title.clone()}>{ for chart.rows.iter().map(|it| row(it, send)) }</ol>
         </div>
     }
 }

@@ -14,25 +14,29 @@ pub use crate::ui::model::workspace::FollowState;
 
 use crate::bank::RequestId;
 
+/// View model of the Follow view.
 pub struct Follow {
     /// Recent requests, newest first.
-    pub requests: Vec<Item>,
-    pub way: Option<Way>,
+    pub requests: Vec<RequestItem>,
+    /// The chart of the followed request, if there is one.
+    pub way: Option<Waterfall>,
     pub state: FollowState,
 }
 
-pub struct Item {
+/// An entry in the list of requests.
+pub struct RequestItem {
     pub id: RequestId,
     /// The operation, such as `pays Bob 4`.
     pub what: String,
     /// The latency, such as `118 ms` or `46 ms so far`.
     pub took: String,
+    /// Whether the request is still pending.
     pub waits: bool,
     pub is_followed: bool,
 }
 
 /// The chart of the followed request. Positions are fractions of the axis, from 0 to 1.
-pub struct Way {
+pub struct Waterfall {
     /// Accessible name, such as `Where the 118 ms of Alice’s payment went`.
     pub title: String,
     /// Axis ticks, each labelled with the time since the request was submitted.

@@ -1,3 +1,5 @@
+//! Snapshot tests of the Follow view model: the phases of a payment and their timing.
+
 use super::view_model::view;
 use super::{Follow, FollowState};
 use crate::ui::features::workspace::testing::{Bank, act, bank_of, pass};
@@ -5,23 +7,24 @@ use crate::ui::model::queries::leader_id;
 use expect_test::{Expect, expect};
 
 /// Returns a five-server cluster that has elected a leader.
-fn begin() -> Bank {
+fn with_leader() -> Bank {
     let mut bank = bank_of(5);
     pass(&mut bank, 1_000);
     bank
 }
 
-fn told(follow: &Follow) -> String {
+/// Formats the view model as text. Bars appear as `[kind from-to]`.
+fn render(follow: &Follow) -> String {
     let mut text = String::new();
     for item in &follow.requests {
         let sign = if item.is_followed { "*" } else { " " };
         text += &format!("{sign} {} {}, {}\n", item.id, item.what, item.took);
     }
-    if let Some(way) = &follow.way {
+    if let Some(chart) = &follow.way {
         let ticks: Vec<String> =
-            way.ticks.iter().map(|(at, words)| format!("{words} at {at}")).collect();
-        text += &format!("{}: {}\n", way.title, ticks.join(", "));
-        for row in &way.rows {
+            chart.ticks.iter().map(|(at, label)| format!("{label} at {at}")).collect();
+        text += &format!("{}: {}\n", chart.title, ticks.join(", "));
+        for row in &chart.rows {
             text += &row.name;
             text += &row.took.iter().map(|took| format!(" {took}")).collect::<String>();
             for bar in &row.bars {
@@ -30,7 +33,7 @@ fn told(follow: &Follow) -> String {
             text += &row.note.iter().map(|note| format!(" {note}")).collect::<String>();
             text += "\n";
         }
-        if let Some((at, by)) = &way.committed {
+        if let Some((at, by)) = &chart.committed {
             text += &format!("{by} at {at}\n");
         }
     }
@@ -39,17 +42,17 @@ fn told(follow: &Follow) -> String {
 
 fn check(bank: &Bank, is_zoomed: bool, expected: Expect) {
     let state = FollowState { is_zoomed, ..FollowState::default() };
-    expected.assert_eq(&told(&view(bank.shown(), state)));
+    expected.assert_eq(&render(&view(bank.shown(), state)));
 }
 
 #[test]
-fn nothing_was_asked() {
-    check(&begin(), false, expect![[""]]);
+fn the_view_is_empty_without_requests() {
+    check(&with_leader(), false, expect![[""]]);
 }
 
 #[test]
-fn a_payment_under_way_and_through() {
-    let mut bank = begin();
+fn a_payment_is_charted_while_pending_and_once_committed() {
+    let mut bank = with_leader();
     act(&mut bank, "Alice: transfer Bob 10");
     pass(&mut bank, 50);
     check(
@@ -70,7 +73,7 @@ fn a_payment_under_way_and_through() {
         * Alice #1 pays Bob 10, 198 ms
         Where the 198 ms of Alice’s payment went: 0 at 0, 50 ms at 0.2525, 100 ms at 0.505, 150 ms at 0.7574
         Alice to S2 34 ms [asked 0-0.1705] through S4
-        S2 mines block 2 105 ms [mining 0.1705-0.7007] 10,499 tries
+        S2 mines block 2 105 ms [mining 0.1705-0.7007] 10,499 hashes
         S1 stores it 50 ms [sent 0.7057-0.8544] [disk 0.8544-0.8594] [stored 0.8594-0.9573]
         S2 stores it 1.0 ms [disk 0.7007-0.7057]
         S3 stores it 44 ms [sent 0.7057-0.852] [disk 0.852-0.857] [stored 0.857-0.9291]
@@ -99,10 +102,10 @@ fn a_payment_under_way_and_through() {
 
 #[test]
 fn the_longest_wait_is_followed_unless_another_is_chosen() {
-    let mut bank = begin();
+    let mut bank = with_leader();
     act(&mut bank, "Alice: transfer Bob 1");
     pass(&mut bank, 1_000);
-    let leader = leader_id(bank.shown().world()).expect("somebody leads");
+    let leader = leader_id(bank.shown().world()).expect("there is a leader");
     act(&mut bank, &format!("isolate {leader}"));
     pass(&mut bank, 1);
     for payment in ["Alice: transfer Bob 2", "Bob: transfer Alice 3"] {
@@ -120,9 +123,9 @@ fn the_longest_wait_is_followed_unless_another_is_chosen() {
 }
 
 #[test]
-fn a_payment_that_waits_for_copies() {
-    let mut bank = begin();
-    let leader = leader_id(bank.shown().world()).expect("somebody leads");
+fn an_isolated_leader_waits_for_acknowledgements() {
+    let mut bank = with_leader();
+    let leader = leader_id(bank.shown().world()).expect("there is a leader");
     act(&mut bank, &format!("isolate {leader}"));
     pass(&mut bank, 1);
     act(&mut bank, &format!("Alice: transfer Bob 10 via {leader}"));
@@ -134,7 +137,7 @@ fn a_payment_that_waits_for_copies() {
             * Alice #1 pays Bob 10, 250 ms so far
             Where the 250 ms of Alice’s payment went: 0 at 0, 50 ms at 0.2, 100 ms at 0.4, 150 ms at 0.6, 200 ms at 0.8, 250 ms at 1
             Alice to S2 19 ms [asked 0-0.0747]
-            S2 mines block 2 105 ms [mining 0.0747-0.4946] 10,499 tries
+            S2 mines block 2 105 ms [mining 0.0747-0.4946] 10,499 hashes
             S1 [lost 0.4986-0.4986] cut off
             S2 stores it 1.0 ms [disk 0.4946-0.4986]
             S3 [lost 0.4986-0.4986] cut off

@@ -1,26 +1,28 @@
 //! Builds the Follow view model from the simulation's trace.
 
-use super::{Bar, Follow, FollowState, Item, Row, Way};
+use super::{Bar, Follow, FollowState, RequestItem, Row, Waterfall};
 use crate::bank::{Operation, RequestId};
 use crate::base::{Map, ServerId, Span, Time};
 use crate::chain::Block;
 use crate::channel::DropReason;
-use crate::client::{Event as Asked, RequestState, Status};
+use crate::client::{Event as ClientEvent, RequestState, Status};
 use crate::server::Fact;
 use crate::sim::{Simulation, World};
 use crate::trace::{EventId, EventKind, Trace};
 use crate::ui::features::workspace::axis::{Window, round_step};
 use crate::ui::model::queries::members;
 use crate::ui::text::prose::{number, share};
-use crate::ui::text::words::thousands;
 use crate::view::Tally;
 use crate::why::{Copy, Followed, Leg, follow, took};
+use raftbank_text::thousands;
 
-const LISTED: usize = 24;
+/// Number of most recent requests that are listed.
+const REQUESTS_MAX: usize = 24;
 
 /// Maximum number of axis ticks, not counting the one at zero.
 const TICKS_MAX: u32 = 7;
 
+/// Builds the view model for the chosen request, else the oldest pending one, else the newest.
 pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
     let now = simulation.world().now();
     let all = simulation.world().clients().flat_map(|client| client.requests());
@@ -30,10 +32,10 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
     let chosen = requests.iter().position(|it| Some(it.request.id) == state.request);
     let longest = || requests.iter().rposition(|it| it.status == Status::Pending);
     let followed = chosen.or_else(longest).unwrap_or(0);
-    let item = |(place, it): (usize, &&RequestState)| {
+    let item = |(index, it): (usize, &&RequestState)| {
         let waits = it.status == Status::Pending;
         let time = took(end(it, now).since(it.submitted_at));
-        Item {
+        RequestItem {
             id: it.request.id,
             what: match it.request.operation {
                 Operation::Transfer { to, amount } => format!("pays {to} {amount}"),
@@ -41,15 +43,17 @@ pub fn view(simulation: &Simulation, state: FollowState) -> Follow {
             },
             took: if waits { format!("{time} so far") } else { time },
             waits,
-            is_followed: place == followed,
+            is_followed: index == followed,
         }
     };
     // The followed request stays in the list, however old it is.
     let listed = requests.iter().enumerate();
-    let listed = listed.filter(|(place, _)| *place < LISTED || *place == followed);
+    let listed = listed.filter(|(index, _)| *index < REQUESTS_MAX || *index == followed);
     Follow {
         requests: listed.map(item).collect(),
-        way: requests.get(followed).and_then(|request| way(simulation, request, state.is_zoomed)),
+        way: requests
+            .get(followed)
+            .and_then(|request| waterfall(simulation, request, state.is_zoomed)),
         state: FollowState { request: chosen.and(state.request), ..state },
     }
 }
@@ -62,33 +66,37 @@ fn end(request: &RequestState, now: Time) -> Time {
     end.max(request.submitted_at)
 }
 
-fn way(simulation: &Simulation, request: &RequestState, is_zoomed: bool) -> Option<Way> {
+fn waterfall(
+    simulation: &Simulation,
+    request: &RequestState,
+    is_zoomed: bool,
+) -> Option<Waterfall> {
     let (world, trace) = (simulation.world(), simulation.trace());
     let id = request.request.id;
     let (zero, end) = (request.submitted_at, end(request, world.now()));
     let followed = &follow(world, trace, id)?;
     let copying = followed.legs.iter().find(|leg| leg.part == "replication");
     let window = Window { from: zero, to: end };
-    let maker = Maker { world, trace, id, followed, copying, window };
-    let maker = Maker { window: maker.stretch(is_zoomed), ..maker };
-    let what = match request.request.operation {
+    let builder = WaterfallBuilder { world, trace, id, followed, copying, window };
+    let builder = WaterfallBuilder { window: builder.time_range(is_zoomed), ..builder };
+    let event_kind = match request.request.operation {
         Operation::Transfer { .. } => "payment",
         Operation::Balance => "balance check",
     };
-    let committed = maker.committed().filter(|(at, _)| maker.window.holds(*at));
-    Some(Way {
-        title: format!("Where the {} of {}’s {what} went", took(end.since(zero)), id.client),
-        ticks: maker.ticks(zero),
-        rows: maker.rows(),
-        committed: committed.map(|(at, by)| (maker.place(at), by)),
-        now: (request.status == Status::Pending).then(|| maker.place(world.now())),
-        term: maker.mined().map_or(0, |(block, _)| block.term().0),
-        index: maker.mined().map(|(block, _)| block.height().0),
+    let committed = builder.committed().filter(|(at, _)| builder.window.holds(*at));
+    Some(Waterfall {
+        title: format!("Where the {} of {}’s {event_kind} went", took(end.since(zero)), id.client),
+        ticks: builder.ticks(zero),
+        rows: builder.rows(),
+        committed: committed.map(|(at, by)| (builder.position(at), by)),
+        now: (request.status == Status::Pending).then(|| builder.position(world.now())),
+        term: builder.mined().map_or(0, |(block, _)| block.term().0),
+        index: builder.mined().map(|(block, _)| block.height().0),
     })
 }
 
 /// Formats a tick's time without trailing zeros.
-fn round(span: Span) -> String {
+fn tick_label(span: Span) -> String {
     match span.0 {
         0 => "0".to_owned(),
         us if us % 1_000_000 == 0 => format!("{} s", us / 1_000_000),
@@ -98,7 +106,8 @@ fn round(span: Span) -> String {
     }
 }
 
-struct Maker<'a> {
+/// Turns the phases (legs) of a followed request into rows of bars.
+struct WaterfallBuilder<'a> {
     world: &'a World,
     trace: &'a Trace,
     id: RequestId,
@@ -109,15 +118,16 @@ struct Maker<'a> {
     window: Window,
 }
 
-impl Maker<'_> {
+impl WaterfallBuilder<'_> {
     /// Returns the time range to show: from submission to the reply or the last acknowledgement, or
     /// only the replication phase if zoomed.
-    fn stretch(&self, is_zoomed: bool) -> Window {
+    fn time_range(&self, is_zoomed: bool) -> Window {
         let Window { from: zero, to: end } = self.window;
-        let heard = self.followed.copies.iter().filter_map(|copy| copy.heard.or(copy.durable));
+        let acknowledged =
+            self.followed.copies.iter().filter_map(|copy| copy.heard.or(copy.durable));
         // Ignore a much later acknowledgement, which would squeeze all other bars.
         let latest = end + end.since(zero);
-        let copied = heard.map(|(_, at)| at).filter(|at| *at <= latest).max();
+        let copied = acknowledged.map(|(_, at)| at).filter(|at| *at <= latest).max();
         let mined = self.copying.and_then(|leg| self.time(leg, 0));
         let (from, to) = match (mined, copied) {
             (Some(mined), Some(copied)) if is_zoomed => (mined, copied),
@@ -128,7 +138,7 @@ impl Maker<'_> {
 
     /// Returns a time's position on the axis. Four decimals are finer than any screen, and the same
     /// on every machine.
-    fn place(&self, at: Time) -> f64 {
+    fn position(&self, at: Time) -> f64 {
         (self.window.place(at).clamp(0.0, 1.0) * 1e4).round() / 1e4
     }
 
@@ -136,7 +146,7 @@ impl Maker<'_> {
     fn bar(&self, kind: &'static str, from: Time, to: Option<Time>) -> Option<Bar> {
         let to = to.unwrap_or(self.world.now()).max(from);
         let is_there = from < self.window.to && to > self.window.from;
-        is_there.then(|| Bar { kind, from: self.place(from), to: self.place(to) })
+        is_there.then(|| Bar { kind, from: self.position(from), to: self.position(to) })
     }
 
     fn ticks(&self, zero: Time) -> Vec<(f64, String)> {
@@ -144,48 +154,48 @@ impl Maker<'_> {
         let step = round_step(to.since(from), TICKS_MAX).0;
         let numbers = from.since(zero).0.div_ceil(step)..=to.since(zero).0 / step;
         let ticks = numbers.map(|number| Span::us(number * step));
-        ticks.map(|after| (self.place(zero + after), round(after))).collect()
+        ticks.map(|after| (self.position(zero + after), tick_label(after))).collect()
     }
 
     fn rows(&self) -> Vec<Row> {
         let mut rows = Vec::new();
         for leg in &self.followed.legs {
             if leg.part == "replication" {
-                rows.extend(self.followed.copies.iter().map(|copy| self.copy(copy)));
-                rows.extend(self.missing(leg));
+                rows.extend(self.followed.copies.iter().map(|copy| self.replication_row(copy)));
+                rows.extend(self.missing_row(leg));
             } else if leg.part != "held" && (leg.took > Span::ZERO || leg.under_way) {
-                rows.extend(self.leg(leg));
+                rows.extend(self.phase_row(leg));
             }
         }
         rows
     }
 
     /// Returns the event that starts (0) or ends (1) a phase.
-    fn what(&self, leg: &Leg, place: usize) -> Option<&EventKind> {
-        self.trace.get(*leg.moments.get(place)?).map(|event| &event.what)
+    fn event_kind(&self, leg: &Leg, index: usize) -> Option<&EventKind> {
+        self.trace.get(*leg.moments.get(index)?).map(|event| &event.what)
     }
 
-    fn time(&self, leg: &Leg, place: usize) -> Option<Time> {
-        self.trace.get(*leg.moments.get(place)?).map(|event| event.at)
+    fn time(&self, leg: &Leg, index: usize) -> Option<Time> {
+        self.trace.get(*leg.moments.get(index)?).map(|event| event.at)
     }
 
     /// Returns the request's block, and the number of hashes it took to mine.
     fn mined(&self) -> Option<(&Block, u64)> {
-        match self.what(self.copying?, 0)? {
+        match self.event_kind(self.copying?, 0)? {
             EventKind::Server(_, Fact::Mined { block, attempts }) => Some((block, *attempts)),
             _ => None,
         }
     }
 
-    fn leg(&self, leg: &Leg) -> Option<Row> {
+    fn phase_row(&self, leg: &Leg) -> Option<Row> {
         let client = self.id.client;
-        let (first, last) = (self.what(leg, 0), self.what(leg, 1));
+        let (first, last) = (self.event_kind(leg, 0), self.event_kind(leg, 1));
         let asked = match first {
-            Some(EventKind::Client(_, Asked::Submitted { to, .. })) => Some(*to),
+            Some(EventKind::Client(_, ClientEvent::Submitted { to, .. })) => Some(*to),
             _ => None,
         };
-        let at = |what: Option<&EventKind>| {
-            let server = what.and_then(EventKind::server).or(asked);
+        let at = |event_kind: Option<&EventKind>| {
+            let server = event_kind.and_then(EventKind::server).or(asked);
             server.map_or("a server".to_owned(), |id| id.to_string())
         };
         let (kind, name, note) = match (leg.part, first) {
@@ -193,7 +203,7 @@ impl Maker<'_> {
                 let through = leg.text.starts_with("through ").then(|| leg.text.clone());
                 ("asked", format!("{client} to {}", at(last)), through)
             }
-            ("mempool", _) => ("waiting", format!("waits in line at {}", at(first)), None),
+            ("mempool", _) => ("waiting", format!("queued at {}", at(first)), None),
             ("mining", _) => {
                 let height = match first {
                     Some(EventKind::Server(_, Fact::MiningBegan { height, .. })) => {
@@ -201,10 +211,11 @@ impl Maker<'_> {
                     }
                     _ => String::new(),
                 };
-                let tries = self.mined().map(|(_, tries)| format!("{} tries", thousands(tries)));
-                ("mining", format!("{} mines{height}", at(first)), tries)
+                let hashes =
+                    self.mined().map(|(_, hashes)| format!("{} hashes", thousands(hashes)));
+                ("mining", format!("{} mines{height}", at(first)), hashes)
             }
-            ("confirmation", _) => ("sent", "asks a majority".to_owned(), None),
+            ("confirmation", _) => ("sent", "confirms leadership".to_owned(), None),
             ("reply", _) => ("answered", format!("{} to {client}", at(first)), None),
             _ => ("waiting", format!("{client} waits"), Some(leg.text.clone())),
         };
@@ -222,19 +233,19 @@ impl Maker<'_> {
     }
 
     /// Builds the row for replication to one server: AppendEntries, disk write and acknowledgement.
-    fn copy(&self, copy: &Copy) -> Row {
+    fn replication_row(&self, copy: &Copy) -> Row {
         let is_miner = self.followed.block.is_some_and(|(miner, ..)| miner == copy.server);
         let at = |moment: Option<(EventId, Time)>| moment.map(|(_, at)| at);
-        let (arrived, durable, heard) = (at(copy.arrived), at(copy.durable), at(copy.heard));
+        let (arrived, durable, acknowledged) = (at(copy.arrived), at(copy.durable), at(copy.heard));
         let lost = copy.lost.filter(|_| arrived.is_none());
         let steps = [
             ("lost", copy.lost.map(|lost| lost.sent.1), copy.lost.map(|lost| lost.at)),
             ("sent", at(copy.sent).filter(|_| lost.is_none() && !is_miner), arrived),
             ("disk", arrived, durable),
-            ("stored", durable.filter(|_| !is_miner), heard),
+            ("stored", durable.filter(|_| !is_miner), acknowledged),
         ];
         let begins = copy.lost.map(|lost| lost.sent).or(copy.sent).or(copy.arrived);
-        let ends = if is_miner { durable } else { heard };
+        let ends = if is_miner { durable } else { acknowledged };
         let does = if durable.is_some() { " stores it" } else { "" };
         Row {
             name: format!("{}{does}", copy.server),
@@ -250,7 +261,7 @@ impl Maker<'_> {
     }
 
     /// Returns, for each voter, when the leader learned that it stores the block.
-    fn counted(&self) -> Map<ServerId, Time> {
+    fn acknowledgements(&self) -> Map<ServerId, Time> {
         let voters = members(self.world);
         let miner = self.followed.block.map(|(miner, ..)| miner);
         let copies = self.followed.copies.iter().filter(|copy| voters.is_voter(copy.server));
@@ -263,8 +274,8 @@ impl Maker<'_> {
 
     /// Builds a row that shows how many acknowledgements are missing, while the block lacks a
     /// majority.
-    fn missing(&self, leg: &Leg) -> Option<Row> {
-        let counted = self.counted();
+    fn missing_row(&self, leg: &Leg) -> Option<Row> {
+        let counted = self.acknowledgements();
         let missing = Tally::of(&members(self.world), |id| counted.contains_key(&id)).missing();
         if !leg.under_way || missing == 0 {
             return None;
@@ -282,7 +293,7 @@ impl Maker<'_> {
     /// moment.
     fn committed(&self) -> Option<(Time, String)> {
         let at = self.time(self.copying.filter(|leg| !leg.under_way)?, 1)?;
-        let copies = self.counted().into_values().filter(|known| *known <= at).count();
+        let copies = self.acknowledgements().into_values().filter(|known| *known <= at).count();
         let voters = Tally::of(&members(self.world), |_| true).counted.len();
         Some((at, format!("committed: {}", share(copies, voters))))
     }
@@ -293,7 +304,7 @@ fn why_lost(reason: DropReason) -> &'static str {
         DropReason::Cut | DropReason::Partition => "cut off",
         DropReason::TargetDown => "down",
         DropReason::Backlog => "paused",
-        DropReason::Corrupted => "damaged",
+        DropReason::Corrupted => "corrupted",
         DropReason::Loss | DropReason::Removed => "lost",
     }
 }

@@ -3,15 +3,17 @@
 use super::{Client, History, Kind, Operation};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
-    DIAMOND, Drawing, Picture, Plot, Room, Target, Words,
+    DIAMOND, Drawing, Label, Picture, Plot, Room, Target,
 };
-use crate::ui::features::workspace::axis::style::{Ink, Style};
+use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::model::selection::Selection;
 use crate::ui::text::time::exact;
 
+/// Top and bottom margins in pixels.
 const TOP: f64 = 22.0;
 const BOTTOM: f64 = 8.0;
 
+/// Maximum and minimum height of a row in pixels.
 const ROW: (f64, f64) = (27.0, 23.0);
 
 impl Picture for History {
@@ -20,14 +22,14 @@ impl Picture for History {
     }
 
     fn title(&self) -> &'static str {
-        "What clients asked, and when it took effect"
+        "Client operations, and when each took effect"
     }
 
     fn name_of(&self, target: Target) -> Option<String> {
         let mut all = self.clients.iter().flat_map(|client| &client.operations);
         let it = all.find(|it| Target::Request(it.found.id) == target)?;
-        let (client, what) = (it.found.id.client, it.found.words("pay"));
-        let mut name = format!("{client}: {what}, asked {}", exact(it.asked));
+        let (client, description) = (it.found.id.client, it.found.describe("pay"));
+        let mut name = format!("{client}: {description}, asked {}", exact(it.asked));
         if let Some(effect) = it.found.effect {
             name += &format!(", took effect {}", exact(effect));
         }
@@ -37,16 +39,16 @@ impl Picture for History {
         Some(name)
     }
 
-    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing {
-        let left = if room.width < 520.0 { 64.0 } else { 92.0 };
-        let mut drawing = Drawing::new(room.width, 0.0);
+    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing {
+        let left = if size.width < 520.0 { 64.0 } else { 92.0 };
+        let mut drawing = Drawing::new(size.width, 0.0);
         let window = self.axis.window;
-        let mut plot = Plot { window, left, right: room.width - 10.0, top: TOP, bottom: TOP };
+        let mut plot = Plot { window, left, right: size.width - 10.0, top: TOP, bottom: TOP };
         // Lay out the rows first, because their number determines the drawing's height.
         let top = self.faults.draw_rows(&mut drawing, &plot, TOP + 6.0);
         let rows: usize = self.clients.iter().map(|client| client.rows).sum();
         let gaps = 6.0 * self.clients.len() as f64;
-        let row = (room.height - top - BOTTOM - gaps) / rows.max(1) as f64;
+        let row = (size.height - top - BOTTOM - gaps) / rows.max(1) as f64;
         let row = row.clamp(ROW.1, ROW.0);
         plot.bottom = top + rows as f64 * row + gaps;
         drawing.height = plot.bottom + BOTTOM;
@@ -59,7 +61,7 @@ impl Picture for History {
             self.draw_client(&mut drawing, &plot, client, y, row);
             y += client.rows as f64 * row + 6.0;
         }
-        drawing.add_head(&plot, &self.axis);
+        drawing.add_playhead(&plot, &self.axis);
         drawing.add_focus(focus);
         drawing
     }
@@ -67,9 +69,9 @@ impl Picture for History {
 
 impl History {
     fn draw_client(&self, drawing: &mut Drawing, plot: &Plot, client: &Client, top: f64, row: f64) {
-        drawing.path(Style::line(Ink::LINE, 1.0)).line((0.0, top), (plot.right, top));
+        drawing.path(Style::line(Colour::LINE, 1.0)).line((0.0, top), (plot.right, top));
         let middle = top + 3.0 + client.rows as f64 * row / 2.0;
-        drawing.write(Words::name(plot.left - 16.0, middle + 4.5, &*client.name));
+        drawing.write(Label::name(plot.left - 16.0, middle + 4.5, &*client.name));
         for it in &client.operations {
             let is_selected = self.selected == Some(Selection::Request(it.found.id));
             let top = top + 5.0 + it.row as f64 * row;
@@ -87,29 +89,33 @@ fn draw_operation(
 ) {
     let Some((from, to)) = plot.stretch(it.asked, it.ends) else { return };
     let (style, ink) = match it.kind {
-        Kind::Paid => (Style::fill(Ink::MONEY_SOFT), Ink::SOFT),
-        Kind::Read => (Style::fill(Ink::GROUND), Ink::SOFT),
+        Kind::Paid => (Style::fill(Colour::MONEY_SOFT), Colour::SOFT),
+        Kind::Read => (Style::fill(Colour::GROUND), Colour::SOFT),
         Kind::Unanswered => {
-            (Style::fill(Ink::SURFACE).outlined(Ink::OPEN, 1.0).dashed("3 3"), Ink::OPEN)
+            (Style::fill(Colour::SURFACE).outlined(Colour::OPEN, 1.0).dashed("3 3"), Colour::OPEN)
         }
-        Kind::Wrong => (Style::fill(Ink::BROKEN_SOFT).outlined(Ink::BROKEN, 2.0), Ink::BROKEN),
-        Kind::Witness => (Style::fill(Ink::MONEY_SOFT).outlined(Ink::BROKEN, 1.0), Ink::SOFT),
+        Kind::Wrong => {
+            (Style::fill(Colour::BROKEN_SOFT).outlined(Colour::BROKEN, 2.0), Colour::BROKEN)
+        }
+        Kind::Witness => {
+            (Style::fill(Colour::MONEY_SOFT).outlined(Colour::BROKEN, 1.0), Colour::SOFT)
+        }
     };
     let to = to.max(from + 3.0);
     let (start, end, middle) = ((from, top), (to, top + height), top + height / 2.0);
     drawing.path(style).rectangle(start, end);
     if is_selected {
-        drawing.path(Style::line(Ink::ACCENT, 2.0)).rectangle(start, end);
+        drawing.path(Style::line(Colour::ACCENT, 2.0)).rectangle(start, end);
     }
     let effect = it.found.effect.filter(|at| plot.window.holds(*at)).map(|at| plot.x(at));
-    let is_bold = ink != Ink::SOFT;
-    let words =
-        Words { is_bold, ..Words::new(from + 8.0, middle + 4.0, it.found.words("pay"), ink) };
-    drawing.write_if_free(words, (from, effect.map_or(to, |x| x - 7.0)));
+    let is_bold = ink != Colour::SOFT;
+    let label =
+        Label { is_bold, ..Label::new(from + 8.0, middle + 4.0, it.found.describe("pay"), ink) };
+    drawing.write_if_free(label, (from, effect.map_or(to, |x| x - 7.0)));
     if let Some(x) = effect {
         let style = match it.kind {
-            Kind::Read => Style::fill(Ink::SURFACE).outlined(Ink::MONEY, 1.5),
-            _ => Style::fill(Ink::MONEY),
+            Kind::Read => Style::fill(Colour::SURFACE).outlined(Colour::MONEY, 1.5),
+            _ => Style::fill(Colour::MONEY),
         };
         drawing.path(style).sign((x, middle), DIAMOND);
     }

@@ -5,7 +5,7 @@
 //! was current. The history is linearizable if every bar contains such a point.
 
 mod draw;
-pub mod found;
+pub mod operations;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
@@ -18,13 +18,16 @@ use crate::ui::features::workspace::axis::source;
 use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
 use crate::ui::features::workspace::faults::Faults;
 use crate::ui::model::selection::{Selection, Watch};
-use crate::ui::text::words::sentence;
-use found::{Found, find};
+use operations::{TracedOperation, find};
+use raftbank_text::sentence;
 
-const USUAL: Span = Span::secs(1);
+/// Time range shown before the user zooms.
+const DEFAULT_SPAN: Span = Span::secs(1);
 
+/// Maximum number of concurrent operations drawn per client.
 const ROWS_MAX: usize = 6;
 
+/// View model of the History view.
 pub struct History {
     pub axis: Axis,
     pub verdict: Verdict,
@@ -33,6 +36,7 @@ pub struct History {
     pub selected: Option<Selection>,
 }
 
+/// The linearizability checker's result so far.
 #[derive(Debug)]
 pub enum Verdict {
     Untested,
@@ -53,9 +57,10 @@ pub struct Client {
     pub operations: Vec<Operation>,
 }
 
+/// An operation with its position in the drawing.
 #[derive(Debug)]
 pub struct Operation {
-    pub found: Found,
+    pub found: TracedOperation,
     pub row: usize,
     pub asked: Time,
     /// Time of the response, or the end of the run if there is none.
@@ -75,9 +80,10 @@ pub enum Kind {
     Witness,
 }
 
+/// Builds the view model for the visible time range.
 pub fn history(branches: &Branches, watch: &Watch) -> History {
     let simulation = source(branches);
-    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(USUAL));
+    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(DEFAULT_SPAN));
     let found = find(simulation, &axis.window);
     let verdict = verdict(simulation);
     let wrong = match &verdict {
@@ -85,7 +91,7 @@ pub fn history(branches: &Branches, watch: &Watch) -> History {
         _ => None,
     };
     let witness = wrong.and_then(|wrong| witness(&found, wrong));
-    let kind = |found: &Found| match found.answered {
+    let kind = |found: &TracedOperation| match found.answered {
         _ if wrong == Some(found.id) => Kind::Wrong,
         _ if witness == Some(found.id) => Kind::Witness,
         None => Kind::Unanswered,
@@ -93,7 +99,7 @@ pub fn history(branches: &Branches, watch: &Watch) -> History {
         Some(_) => Kind::Paid,
     };
     let clients = simulation.world().clients().zip(&found).map(|(client, own)| {
-        let operations = operations(own, &axis.window, axis.horizon.end, &kind);
+        let operations = lay_out(own, &axis.window, axis.horizon.end, &kind);
         let rows = operations.iter().map(|it| it.row + 1).max().unwrap_or(1);
         Client { name: client.id().to_string(), rows, operations }
     });
@@ -107,11 +113,11 @@ pub fn history(branches: &Branches, watch: &Watch) -> History {
 }
 
 /// Lays out one client's visible operations, each in the first row that is free when it starts.
-fn operations(
-    own: &[Found],
+fn lay_out(
+    own: &[TracedOperation],
     window: &Window,
     end: Time,
-    kind: &dyn Fn(&Found) -> Kind,
+    kind: &dyn Fn(&TracedOperation) -> Kind,
 ) -> Vec<Operation> {
     let mut free_from = [Time::ZERO; ROWS_MAX];
     let mut operations = Vec::new();
@@ -128,11 +134,11 @@ fn operations(
 }
 
 fn verdict(simulation: &Simulation) -> Verdict {
-    let mut rulings = simulation.checkers().verdicts();
-    let ruling = rulings.find(|one| one.property == Property::Linearizability);
-    if let Some(first) = ruling.and_then(|ruling| ruling.violation) {
-        let (what, event) = (sentence(&first.what), first.event.0);
-        return Verdict::Broken { what, event, request: first.request };
+    let mut verdicts = simulation.checkers().verdicts();
+    let result = verdicts.find(|one| one.property == Property::Linearizability);
+    if let Some(first) = result.and_then(|result| result.violation) {
+        let (description, event) = (sentence(&first.what), first.event.0);
+        return Verdict::Broken { what: description, event, request: first.request };
     }
     let buckets = simulation.metrics().buckets();
     let answers = buckets.map(|it| [it.committed, it.refused, it.read].map(u64::from));
@@ -144,11 +150,11 @@ fn verdict(simulation: &Simulation) -> Verdict {
 
 /// Finds an operation that proves `wrong` stale: one that was answered from a higher index before
 /// `wrong` was submitted.
-fn witness(found: &[Vec<Found>], wrong: RequestId) -> Option<RequestId> {
+fn witness(found: &[Vec<TracedOperation>], wrong: RequestId) -> Option<RequestId> {
     let all = || found.iter().flatten();
     let wrong = all().find(|one| one.id == wrong)?;
-    let (asked, height) = (wrong.asked?, wrong.height()?);
+    let (asked, index) = (wrong.asked?, wrong.height()?);
     let earlier = all().filter(|one| one.answered.is_some_and(|(at, _)| at <= asked));
     let known = earlier.filter_map(|one| Some((one.height()?, one.id)));
-    known.filter(|(its, _)| *its > height).max().map(|(_, id)| id)
+    known.filter(|(its, _)| *its > index).max().map(|(_, id)| id)
 }

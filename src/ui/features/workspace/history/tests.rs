@@ -1,16 +1,20 @@
+//! Tests of the History view model: linearization points, and how violations are shown.
+
 use super::*;
 use crate::ui::features::workspace::axis::View;
 use crate::ui::features::workspace::axis::drawing::{Picture, Target};
-use crate::ui::features::workspace::testing::{Bank, act, bank, pass, played};
+use crate::ui::features::workspace::testing::{Bank, act, bank, from_scenario, pass};
 use expect_test::expect;
 
+/// Builds the view model for the whole run.
 fn whole(bank: &Bank) -> History {
     let mut watch = Watch::default();
     watch.dock.axis = View::Whole;
     history(bank, &watch)
 }
 
-fn told(history: &History) -> String {
+/// Formats the verdict, operations, faults and leaders as text.
+fn render(history: &History) -> String {
     let mut text = format!("{:?}\n", history.verdict);
     for operation in history.clients.iter().flat_map(|client| &client.operations) {
         let name = history.name_of(Target::Request(operation.found.id)).expect("it has a name");
@@ -20,14 +24,14 @@ fn told(history: &History) -> String {
         let (from, to) = (fault.from.0 / 1000, fault.to.0 / 1000);
         text += &format!("{} {} {from}-{to}\n", fault.kind.name(), fault.server);
     }
-    for reign in &history.faults.reigns {
-        text += &format!("{} leads from {}\n", reign.leader, reign.spell.from.0 / 1000);
+    for period in &history.faults.reigns {
+        text += &format!("{} leads from {}\n", period.leader, period.spell.from.0 / 1000);
     }
     text
 }
 
 #[test]
-fn payments_balances_and_what_was_wrong_meanwhile() {
+fn history_lists_operations_faults_and_leaders() {
     let mut bank = bank();
     pass(&mut bank, 1500);
     act(&mut bank, "Alice: transfer Bob 30");
@@ -55,7 +59,7 @@ fn payments_balances_and_what_was_wrong_meanwhile() {
         paused S3 1920-2030
         S2 leads from 410
     "#]]
-    .assert_eq(&told(&whole(&bank)));
+    .assert_eq(&render(&whole(&bank)));
 }
 
 #[test]
@@ -79,8 +83,8 @@ fn each_operation_takes_effect_within_its_bar() {
 }
 
 #[test]
-fn a_stale_read_is_shown_with_what_makes_it_one() {
-    let bank = played(include_str!("../../../../../tests/data/rules/read_confirmation.txt"));
+fn a_stale_read_is_shown_with_its_witness() {
+    let bank = from_scenario(include_str!("../../../../../tests/data/rules/read_confirmation.txt"));
     expect![[r#"
         Broken { what: "Bob #1 was answered from height 1, but was asked when height 3 was known.", event: 233, request: Some(RequestId { client: ClientId(AccountId(2)), seq: 1 }) }
         row 0 Witness: Alice: pay Bob 4, asked 0.617 s, took effect 0.693 s, answered 0.720 s
@@ -88,12 +92,13 @@ fn a_stale_read_is_shown_with_what_makes_it_one() {
         cut  211-750
         S1 leads from 87
         S2 leads from 617
-    "#]].assert_eq(&told(&whole(&bank)));
+    "#]].assert_eq(&render(&whole(&bank)));
 }
 
 #[test]
 fn a_double_payment_is_shown_at_its_operation() {
-    let history = whole(&played(include_str!("../../../../../tests/data/rules/exactly_once.txt")));
+    let history =
+        whole(&from_scenario(include_str!("../../../../../tests/data/rules/exactly_once.txt")));
     let Verdict::Broken { request, .. } = history.verdict else { panic!("{:?}", history.verdict) };
     let mut all = history.clients.iter().flat_map(|it| &it.operations);
     assert_eq!(all.find(|it| it.kind == Kind::Wrong).map(|it| it.found.id), request);

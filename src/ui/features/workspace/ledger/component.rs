@@ -13,7 +13,7 @@ use crate::ui::widgets::press::on;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const KEY: &str = concat!(
+const LEGEND: &str = concat!(
     r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk" width="14" height="10" rx="3"/><path class="upto" d="M1 13h12"/></svg>committed</em>"#,
     r#"<em><svg class="t2" viewBox="0 0 14 14"><rect class="blk p" x="1" y="1" width="12" height="12" rx="3"/></svg>not known to be committed</em>"#,
     r#"<em><svg viewBox="0 0 14 14"><path class="ne" d="M2 5h10M2 9h10M9.5 2l-5 10"/></svg>not the leader’s</em>"#,
@@ -42,11 +42,11 @@ pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>)
     html! {
         <>
             <div class="sift">
-                <div class="signs-of" aria-hidden="true">{ Html::from_html_unchecked(KEY.into()) }</div>
+                <div class="signs-of" aria-hidden="true">{ Html::from_html_unchecked(LEGEND.into()) }</div>
                 { heights(Tab::Ledger, &ledger.heights, send) }
             </div>
             <div ref={pane} class="blocks">
-                <svg class="plot" role="grid" tabindex="0" aria-label="All logs, aligned by height" height={ledger.high.to_string()}
+                <svg class="plot" role="grid" tabindex="0" aria-label="All logs, aligned by index" height={ledger.high.to_string()}
                     aria-activedescendant={selected} {onclick} {onkeydown}>
                     { for ledger.lines.iter().enumerate().map(line) }
                 </svg>
@@ -55,10 +55,10 @@ pub fn ledger_view(ledger: &Rc<Ledger>, pane: NodeRef, send: &Callback<Command>)
     }
 }
 
-pub fn line((place, line): (usize, &Line)) -> Html {
+pub fn line((row_index, line): (usize, &Line)) -> Html {
     let raw = |svg: &String| Html::from_html_unchecked(svg.clone().into());
     html! {
-        <g class={line.is_dimmed.then_some("faint")} role={(place > 0).then_some("row")} aria-hidden={(place == 0).then_some("true")}>
+        <g class={line.is_dimmed.then_some("faint")} role={(row_index > 0).then_some("row")} aria-hidden={(row_index == 0).then_some("true")}>
             { raw(&line.fixed) }
             <g transform={line.shift.clone()}>
                 { for line.cells.iter().map(|(height, cell)| html! { <g key={*height}>{ raw(cell) }</g> }) }

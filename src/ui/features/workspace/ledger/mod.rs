@@ -18,13 +18,15 @@ use crate::sim::{Simulation, World};
 use crate::trace::MessageId;
 use crate::ui::model::queries::{Condition, term_tint};
 use crate::ui::model::selection::{Emphasis, Selection};
-use crate::ui::text::words::count;
 use crate::ui::text::words::escaped;
 use crate::ui::widgets::entry::{index_text, term_text};
 use crate::view::{ClusterView, ServerView, Slot, Status};
+use raftbank_text::count;
 
+/// View model of the Ledger view.
 #[derive(Debug, PartialEq)]
 pub struct Ledger {
+    /// The range of visible indexes.
     pub heights: Heights,
     /// Each server with its last log index.
     pub logs: Vec<(ServerId, u64)>,
@@ -32,9 +34,11 @@ pub struct Ledger {
     pub selected: Option<(usize, u64)>,
     /// The header with the indexes, then one line per server.
     pub lines: Vec<Line>,
+    /// Height of the SVG in pixels.
     pub high: u64,
 }
 
+/// One row of the grid, as SVG fragments.
 #[derive(Debug, PartialEq)]
 pub struct Line {
     /// SVG that does not scroll with the blocks.
@@ -50,11 +54,12 @@ pub struct Line {
 }
 
 /// Pane width in pixels below which the status text beside each server is omitted.
-const NARROW: u32 = 560;
+const NARROW_WIDTH: u32 = 560;
 
 /// Width in pixels of the text `matchIndex 123, nextIndex 124`.
 const PROGRESS_WIDTH: u64 = 190;
 
+/// Dimensions of the grid in pixels.
 struct Layout {
     left: u64,
     /// Horizontal distance between the left edges of neighbouring blocks.
@@ -64,26 +69,26 @@ struct Layout {
     top: u64,
     /// Vertical distance between rows.
     row: u64,
-    has_words: bool,
+    has_status: bool,
 }
 
 /// Minimum row height for drawing the leader's hexagon at full size.
-const HIGH: u64 = 40;
+const FULL_SIZE_ROW_MIN: u64 = 40;
 
 const ROOMY: Layout =
-    Layout { left: 176, step: 59, block: (54, 32), top: 28, row: 65, has_words: true };
+    Layout { left: 176, step: 59, block: (54, 32), top: 28, row: 65, has_status: true };
 const DENSE: Layout =
-    Layout { left: 140, step: 52, block: (47, 24), top: 22, row: 49, has_words: true };
+    Layout { left: 140, step: 52, block: (47, 24), top: 22, row: 49, has_status: true };
 const LOW: Layout =
-    Layout { left: 140, step: 52, block: (47, 24), top: 20, row: 36, has_words: true };
+    Layout { left: 140, step: 52, block: (47, 24), top: 20, row: 36, has_status: true };
 const PHONE: Layout =
-    Layout { left: 54, step: 50, block: (46, 34), top: 24, row: 38, has_words: false };
+    Layout { left: 54, step: 50, block: (46, 34), top: 24, row: 38, has_status: false };
 
 impl Layout {
     fn of((width, height): (u32, u32), rows: usize) -> &'static Self {
         // The last row's bottom padding may be cut off.
         let has_room = |of: &&Self| u64::from(height) + 12 >= of.top + of.row * rows as u64;
-        match width < NARROW {
+        match width < NARROW_WIDTH {
             true => &PHONE,
             false => [&ROOMY, &DENSE].into_iter().find(has_room).unwrap_or(&LOW),
         }
@@ -97,6 +102,7 @@ impl Layout {
     }
 }
 
+/// Builds the view model for the displayed moment.
 pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection>) -> Ledger {
     let checked = match selection {
         Some(Selection::Message(message)) => prev_log_index(branches.shown(), message),
@@ -112,8 +118,8 @@ pub fn ledger(branches: &Branches, pane: BlocksPane, selection: Option<Selection
 /// Returns the prevLogIndex of a message, if it is an AppendEntries.
 fn prev_log_index(simulation: &Simulation, message: MessageId) -> Option<u64> {
     let in_flight = simulation.world().flight(message).map(|flight| &flight.packet);
-    let mut passages = simulation.trace().iter().rev().filter_map(|event| event.what.passage());
-    match &**in_flight.or_else(|| Some(&passages.find(|it| it.message == message)?.packet))? {
+    let mut envelopes = simulation.trace().iter().rev().filter_map(|event| event.what.passage());
+    match &**in_flight.or_else(|| Some(&envelopes.find(|it| it.message == message)?.packet))? {
         Packet::Raft(Message::AppendEntries(append), _) => Some(append.prev_log.index.0),
         _ => None,
     }
@@ -139,9 +145,11 @@ impl<'a> Painter<'a> {
         checked: Option<u64>,
     ) -> Self {
         let selected = match selection {
-            Some(Selection::Block(id, height)) => {
-                view.servers.iter().position(|it| it.id == id).map(|place| (place, height.0))
-            }
+            Some(Selection::Block(id, height)) => view
+                .servers
+                .iter()
+                .position(|it| it.id == id)
+                .map(|row_index| (row_index, height.0)),
             _ => None,
         };
         let layout = Layout::of(pane.size, view.servers.len());
@@ -197,17 +205,17 @@ impl<'a> Painter<'a> {
         });
         let label = format!(
             "<text x=\"{}\" y=\"{y}\">index</text>",
-            if self.layout.has_words { self.layout.left / 4 + 6 } else { 2 }
+            if self.layout.has_status { self.layout.left / 4 + 6 } else { 2 }
         );
         self.line(column.unwrap_or_default() + &label, cells.collect())
     }
 
-    fn row(&self, place: usize, server: &ServerView) -> Line {
-        let y = self.layout.top + place as u64 * self.layout.row;
+    fn row(&self, row_index: usize, server: &ServerView) -> Line {
+        let y = self.layout.top + row_index as u64 * self.layout.row;
         let cells =
-            self.heights.iter().filter_map(|at| Some((at, self.cell((place, y), server, at)?)));
+            self.heights.iter().filter_map(|at| Some((at, self.cell((row_index, y), server, at)?)));
         let mut fixed = self.header(server, y + self.layout.block.1 / 2);
-        if self.layout.has_words {
+        if self.layout.has_status {
             fixed += &self.committed(server, y + self.layout.block.1);
         }
         Line { pointers: self.pointers(server, y), ..self.line(fixed, cells.collect()) }
@@ -220,18 +228,19 @@ impl<'a> Painter<'a> {
         };
         let leads = server.role == Some(Role::Leader);
         let (is, class) = match leads {
-            true if self.layout.row < HIGH => {
+            true if self.layout.row < FULL_SIZE_ROW_MIN => {
                 ("<path class=\"hex\" d=\"M0-15l13 7.5v15L0 15l-13-7.5v-15z\"/>", "id lead")
             }
             true => ("<path class=\"hex\" d=\"M0-18l15.6 9v18L0 18l-15.6-9v-18z\"/>", "id lead"),
             false => ("", "id"),
         };
-        let progress = self.progress(server).map_or(String::new(), |it| format!(", {}", named(it)));
+        let progress =
+            self.progress(server).map_or(String::new(), |it| format!(", {}", progress_text(it)));
         let mut svg = format!(
             "<g role=\"rowheader\" aria-label=\"{id} {role}{progress}\" transform=\"translate(17 {middle})\">{is}\
              <text class=\"{class}\" y=\"4.5\">{id}</text>"
         );
-        if self.layout.has_words {
+        if self.layout.has_status {
             let state = match (server.commit, server.log.last) {
                 (Some(commit), _) => format!("committed {commit}"),
                 (None, Some(last)) if self.is_partial => format!("ends at {last}"),
@@ -269,12 +278,12 @@ impl<'a> Painter<'a> {
         let Some((matched, next)) = self.progress(server) else { return String::new() };
         let (Layout { step, block: (width, height), .. }, heights) = (self.layout, self.heights);
         let (y, mut svg) = (top + height / 2, String::new());
-        let in_sight = heights.first..=heights.last + 1;
-        if in_sight.contains(&(matched + 1)) {
+        let visible = heights.first..=heights.last + 1;
+        if visible.contains(&(matched + 1)) {
             let x = self.x_in(matched + 1) - (step - width);
             svg += &format!("<circle class=\"matched\" cx=\"{x}\" cy=\"{y}\" r=\"4.5\"/>");
         }
-        if in_sight.contains(&next) {
+        if visible.contains(&next) {
             // Inside a block, the arrow goes beside the term.
             let is_taken = server.log.last >= Some(Index(next)) && next <= heights.last;
             let x = self.x_in(next) + if is_taken { width - 18 } else { width / 2 - 10 };
@@ -282,14 +291,18 @@ impl<'a> Painter<'a> {
         }
         let x = self.x_in((heights.last + 2).max(heights.first));
         if x + PROGRESS_WIDTH <= self.width {
-            svg += &format!("<text x=\"{x}\" y=\"{}\">{}</text>", y + 4, named((matched, next)));
+            svg += &format!(
+                "<text x=\"{x}\" y=\"{}\">{}</text>",
+                y + 4,
+                progress_text((matched, next))
+            );
         }
         svg
     }
 
     /// Draws a server's entry at an index, if it has one. A ≠ marks a conflict with the leader's
     /// log.
-    fn cell(&self, (place, y): (usize, u64), server: &ServerView, at: u64) -> Option<String> {
+    fn cell(&self, (row_index, y): (usize, u64), server: &ServerView, at: u64) -> Option<String> {
         let (view, index) = (self.view, Index(at));
         let entry = server.log.entry(index);
         // A stopped server has no commit index, so fall back on the cluster's.
@@ -317,23 +330,23 @@ impl<'a> Painter<'a> {
         let is_compacted = |at| matches!(server.log.slot(Index(at)), Slot::Compacted);
         // The entries that a snapshot has replaced are joined into one band.
         let joint = if is_compacted(at) && is_compacted(at + 1) { self.layout.step / 2 } else { 0 };
-        let is_selected = self.selected == Some((place, at));
+        let is_selected = self.selected == Some((row_index, at));
         let mut svg = format!(
             "<g id=\"{}\" role=\"gridcell\" class=\"{}\" aria-selected=\"{is_selected}\" \
              aria-label=\"{}, block {at}: {name}\">\
              <rect class=\"blk{class}{}\" x=\"{x}\" y=\"{y}\" width=\"{}\" height=\"{height}\" rx=\"5\"/>",
-            block_id("log", place, at),
+            block_id("log", row_index, at),
             term_tint(term),
             escaped(&server.name),
             if is_selected { " sel" } else { "" },
             if is_selected { width } else { width + joint },
         );
-        let has_words = self.layout.has_words;
+        let has_status = self.layout.has_status;
         let line = y + height / 2 + 5;
         let has_arrow = self.progress(server).is_some_and(|(_, next)| next == at);
-        let payments = payments.filter(|it| *it > 0 && has_words && !has_arrow);
+        let payments = payments.filter(|it| *it > 0 && has_status && !has_arrow);
         let digits = if term > 9 { 7 } else { 0 };
-        let middle = x + if has_words || has_arrow { 12 + digits / 2 } else { width / 2 };
+        let middle = x + if has_status || has_arrow { 12 + digits / 2 } else { width / 2 };
         if class == " wrong" {
             svg += &format!("<text class=\"n mid\" x=\"{middle}\" y=\"{line}\">?</text>");
         }
@@ -344,7 +357,13 @@ impl<'a> Painter<'a> {
         }
         svg += &term_text(term, middle as f64, line as f64, 12.0);
         if let Some(payments) = payments {
-            gems(&mut svg, x + 26 + digits, y + height / 2, payments, if term > 9 { 1 } else { 2 });
+            draw_payments(
+                &mut svg,
+                x + 26 + digits,
+                y + height / 2,
+                payments,
+                if term > 9 { 1 } else { 2 },
+            );
         }
         if differs {
             let (x, y) = (x + width - 10, y - 1);
@@ -354,7 +373,7 @@ impl<'a> Painter<'a> {
     }
 }
 
-fn named((matched, next): (u64, u64)) -> String {
+fn progress_text((matched, next): (u64, u64)) -> String {
     format!("matchIndex {matched}, nextIndex {next}")
 }
 
@@ -366,7 +385,7 @@ pub fn role(world: &World, id: ServerId) -> String {
 
 fn activity(view: &ClusterView, server: &ServerView) -> String {
     let is_apart = view.leader().is_some_and(|leader| view.is_cut(server.id, leader.id));
-    let words = match (Condition::in_view(view, server), server.term) {
+    let text = match (Condition::in_view(view, server), server.term) {
         (Condition::Leader, Some(term)) => return format!("leads term {term}"),
         (Condition::Candidate, _) => "asks for votes",
         (Condition::Down, _) => "crashed",
@@ -378,15 +397,16 @@ fn activity(view: &ClusterView, server: &ServerView) -> String {
         (Condition::Learner, _) => "learns",
         (condition, _) => condition.word(),
     };
-    words.to_owned()
+    text.to_owned()
 }
 
-/// Draws a diamond per payment, or one diamond and the count if there are more than `room`.
-pub fn gems(svg: &mut String, x: u64, y: u64, count: usize, room: usize) {
-    let shown = if count > room { 1 } else { count as u64 };
-    let gems = (0..shown).map(|place| format!("M{} {}l4 4-4 4-4-4z", x + place * 10, y - 4));
-    *svg += &format!("<path class=\"gem\" d=\"{}\"/>", gems.collect::<String>());
-    if count > room {
+/// Draws a diamond per payment, or one diamond and the count if there are more than `max`.
+pub fn draw_payments(svg: &mut String, x: u64, y: u64, count: usize, max: usize) {
+    let shown = if count > max { 1 } else { count as u64 };
+    let diamonds =
+        (0..shown).map(|row_index| format!("M{} {}l4 4-4 4-4-4z", x + row_index * 10, y - 4));
+    *svg += &format!("<path class=\"gem\" d=\"{}\"/>", diamonds.collect::<String>());
+    if count > max {
         *svg += &format!("<text x=\"{}\" y=\"{}\">{count}</text>", x + 7, y + 4);
     }
 }
@@ -411,8 +431,11 @@ impl Ledger {
     fn paint(painter: &Painter) -> Self {
         let Painter { view, layout, heights, selected, .. } = *painter;
         let high = layout.top + layout.row * view.servers.len() as u64;
-        let rows =
-            view.servers.iter().enumerate().map(|(place, server)| painter.row(place, server));
+        let rows = view
+            .servers
+            .iter()
+            .enumerate()
+            .map(|(row_index, server)| painter.row(row_index, server));
         let lines = std::iter::once(painter.columns(high)).chain(rows).collect();
         let logs =
             view.servers.iter().map(|it| (it.id, it.log.last.unwrap_or_default().0)).collect();

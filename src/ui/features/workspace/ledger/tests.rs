@@ -2,7 +2,7 @@
 
 use super::{BlocksPane, Layout, Ledger, ledger};
 use crate::base::{Index, ServerId};
-use crate::ui::features::workspace::testing::{Bank, act, bank, divided, pass};
+use crate::ui::features::workspace::testing::{Bank, act, bank, pass, with_diverged_leader};
 use crate::ui::model::selection::Selection;
 use expect_test::{Expect, expect};
 
@@ -13,23 +13,23 @@ fn of(bank: &Bank, selection: Option<Selection>) -> Ledger {
 /// Compares each log's status text, and the accessible names of its last three blocks, with a
 /// snapshot.
 fn check(bank: &Bank, expected: Expect) {
-    let mut told = String::new();
+    let mut text = String::new();
     for line in &of(bank, None).lines[1..] {
         let beside = line.fixed.clone() + &line.pointers;
         let words = beside.split('>').map(|part| part.split('<').next().unwrap_or_default());
-        told += &words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(", ");
+        text += &words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(", ");
         for (_, cell) in &line.cells[line.cells.len().saturating_sub(3)..] {
             let label = cell.split("aria-label=\"").nth(1).and_then(|it| it.split('"').next());
-            told += &format!("\n  {}", label.expect("it has a name"));
+            text += &format!("\n  {}", label.expect("it has a name"));
         }
-        told += "\n";
+        text += "\n";
     }
-    expected.assert_eq(&told);
+    expected.assert_eq(&text);
 }
 
 #[test]
-fn a_leader_that_was_cut_off_has_other_blocks() {
-    let (mut bank, old) = divided();
+fn an_isolated_leaders_blocks_are_marked_as_conflicting() {
+    let (mut bank, old) = with_diverged_leader();
     check(
         &bank,
         expect![[r#"
@@ -68,7 +68,7 @@ fn a_leader_that_was_cut_off_has_other_blocks() {
 }
 
 #[test]
-fn what_a_snapshot_stands_for_is_told() {
+fn compacted_entries_are_labelled_as_in_the_snapshot() {
     let mut bank = bank();
     pass(&mut bank, 2_000);
     for _ in 0..3 {
@@ -103,8 +103,8 @@ fn a_narrow_pane_has_fewer_blocks() {
 }
 
 #[test]
-fn keys_go_from_block_to_block() {
-    let (bank, _) = divided();
+fn arrow_keys_move_the_selection() {
+    let (bank, _) = with_diverged_leader();
     let at = |server, height| Some(Selection::Block(ServerId::new(server).unwrap(), Index(height)));
     let after = |from, key| of(&bank, from).after_key(key);
     assert_eq!(after(None, "ArrowLeft"), at(1, 5));
@@ -115,8 +115,8 @@ fn keys_go_from_block_to_block() {
 }
 
 #[test]
-fn the_picture_marks_what_is_selected() {
-    let (bank, old) = divided();
+fn the_selected_block_and_its_column_are_highlighted() {
+    let (bank, old) = with_diverged_leader();
     let lines = of(&bank, Some(Selection::Block(old, Index(3)))).lines;
     assert!(lines[0].fixed.contains("class=\"column\""));
     let cells = &lines[usize::from(old.number())].cells;
@@ -129,8 +129,8 @@ fn the_picture_marks_what_is_selected() {
 }
 
 #[test]
-fn the_dot_ends_the_block_at_match_index_and_the_arrow_stands_at_next_index() {
-    let (bank, _) = divided();
+fn markers_are_drawn_at_match_index_and_next_index() {
+    let (bank, _) = with_diverged_leader();
     let number = |svg: &str, after: &str| -> u64 {
         let rest = svg.split_once(after).expect("it is drawn").1;
         rest.split(|it: char| !it.is_ascii_digit()).next().unwrap().parse().unwrap()

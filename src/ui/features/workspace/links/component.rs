@@ -1,6 +1,6 @@
 //! Renders the Links view: the matrix of links and the list of messages in flight.
 
-use super::{Cell, Flying, Links, Matrix};
+use super::{Cell, InFlightMessage, Links, Matrix};
 use crate::channel::DropReason;
 use crate::sim::Action;
 use crate::trace::MessageId;
@@ -20,7 +20,7 @@ pub fn links_view(links: &Links, matrix: Html, send: &Callback<Command>) -> Html
 /// Renders the matrix. A click selects a link, and a second click cuts or restores it.
 pub fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
     let onclick = on((links.clone(), send.clone()), move |(links, send), event: MouseEvent| {
-        let Some((row, column)) = place(&event) else { return };
+        let Some((row, column)) = clicked_cell(&event) else { return };
         let Some(cell) = links.cell(row, column) else { return };
         let (from, to) = (links.ends[row], links.ends[column]);
         send.emit(match cell.cut {
@@ -32,7 +32,7 @@ pub fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
         });
     });
     let onkeydown = on(links.clone(), move |links, event: KeyboardEvent| {
-        let next = place(&event).and_then(|at| links.next(at, &event.key()));
+        let next = clicked_cell(&event).and_then(|at| links.next(at, &event.key()));
         if let Some((row, column)) = next {
             event.prevent_default();
             browser::focus(&format!("link-{row}-{column}"));
@@ -41,7 +41,7 @@ pub fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
     // Only one cell is a tab stop. The arrow keys reach the others.
     let cells = links.rows.iter().flatten();
     let selected = cells.enumerate().find(|(_, it)| it.as_ref().is_some_and(|it| it.is_selected));
-    let stop = selected.map_or(1, |(place, _)| place);
+    let stop = selected.map_or(1, |(position, _)| position);
     let cell = |row: usize, column: usize| {
         let is_stop = stop == row * links.ends.len() + column;
         links.cell(row, column).map(|cell| view_cell(links, (row, column), cell, is_stop))
@@ -64,7 +64,7 @@ pub fn matrix(links: &Rc<Matrix>, send: &Callback<Command>) -> Html {
 }
 
 fn view_cell(links: &Matrix, (row, column): (usize, usize), cell: &Cell, is_stop: bool) -> Html {
-    let name = format!("{} to {}: {}", links.ends[row], links.ends[column], cell.says());
+    let name = format!("{} to {}: {}", links.ends[row], links.ends[column], cell.description());
     let class = if cell.cut.is_some() { Some("cut") } else { cell.is_own.then_some("own") };
     html! {
         <button type="button" id={format!("link-{row}-{column}")} {class} value={format!("{row} {column}")} aria-label={name}
@@ -79,7 +79,7 @@ fn view_cell(links: &Matrix, (row, column): (usize, usize), cell: &Cell, is_stop
     }
 }
 
-fn place(event: &Event) -> Option<(usize, usize)> {
+fn clicked_cell(event: &Event) -> Option<(usize, usize)> {
     let value = browser::hit_value(event, "button")?;
     let (row, column) = value.split_once(' ')?;
     Some((row.parse().ok()?, column.parse().ok()?))
@@ -89,12 +89,12 @@ fn messages(links: &Links, send: &Callback<Command>) -> Html {
     let by = links.hold_back;
     let onclick = send.reform(move |event: MouseEvent| {
         let value = browser::hit_value(&event, "button").unwrap_or_default();
-        let (deed, message) = value.split_once(' ').unwrap_or_default();
+        let (action, message) = value.split_once(' ').unwrap_or_default();
         let message = MessageId(message.parse().unwrap_or_default());
-        match deed {
+        match action {
             "drop" => Command::Act(Action::Drop { message }),
             "delay" => Command::Act(Action::Delay { message, by }),
-            "double" => Command::Act(Action::Duplicate { message }),
+            "duplicate" => Command::Act(Action::Duplicate { message }),
             _ => Command::Select(Some(Selection::Message(message))),
         }
     });
@@ -105,24 +105,24 @@ fn messages(links: &Links, send: &Callback<Command>) -> Html {
     };
     html! {
         <div class="on-their-way">
-            <h2>{ "On their way now" }</h2>
+            <h2>{ "Messages in flight" }</h2>
             <ul class={term_tint(links.term)} {onclick}>{ for links.messages.iter().map(message) }</ul>
             <p class="same">{ more }{ "Delays are in milliseconds. Press a cell to select its link, and again to cut it." }</p>
         </div>
     }
 }
 
-fn message(message: &Flying) -> Html {
-    let Flying { id, way, name, .. } = message;
-    let deed = |what: &str, words: &'static str| {
-        html! { <button type="button" value={format!("{what} {}", id.0)} aria-label={format!("{words}: {name}, {way}")}>{ words }</button> }
+fn message(message: &InFlightMessage) -> Html {
+    let InFlightMessage { id, way, name, .. } = message;
+    let action = |verb: &str, label: &'static str| {
+        html! { <button type="button" value={format!("{verb} {}", id.0)} aria-label={format!("{label}: {name}, {way}")}>{ label }</button> }
     };
     html! {
         <li key={id.0} class={message.is_selected.then_some("mine")}>
             <button type="button" value={format!("select {}", id.0)}>
                 { drawing(message.sign) }<b>{ way }</b><span>{ name }</span><span>{ &message.arrives }</span>
             </button>
-            { deed("drop", "Lose it") }{ deed("delay", "Hold it back") }{ deed("double", "Send it twice") }
+            { action("drop", "Drop") }{ action("delay", "Delay") }{ action("duplicate", "Duplicate") }
         </li>
     }
 }

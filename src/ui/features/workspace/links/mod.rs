@@ -18,13 +18,15 @@ use crate::why::took;
 use std::rc::Rc;
 
 /// Maximum size of the matrix with clients included. Larger clusters show servers only.
-const ENDS_MAX: usize = 9;
+const ENDPOINTS_MAX: usize = 9;
 
-const LISTED: usize = 8;
+/// Maximum number of messages listed.
+const MESSAGES_MAX: usize = 8;
 
+/// View model of the Links view.
 pub struct Links {
     pub matrix: Rc<Matrix>,
-    pub messages: Vec<Flying>,
+    pub messages: Vec<InFlightMessage>,
     /// Number of messages in flight that are not listed.
     pub more: usize,
     /// Delay that the Delay button adds to a message.
@@ -41,6 +43,7 @@ pub struct Matrix {
     pub rows: Vec<Vec<Option<Cell>>>,
 }
 
+/// One direction of a link.
 #[derive(Debug, PartialEq)]
 pub struct Cell {
     /// The reason why the link drops all messages, if it does.
@@ -54,7 +57,8 @@ pub struct Cell {
     pub is_selected: bool,
 }
 
-pub struct Flying {
+/// An entry in the list of messages in flight.
+pub struct InFlightMessage {
     pub id: MessageId,
     pub sign: Sign,
     /// Sender and receiver, such as `S1 to S2`.
@@ -78,13 +82,14 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
     };
     let mut flights: Vec<_> = world.in_flight().map(order).collect();
     shared_sort::sort_by_key(&mut flights, |order| *order);
-    let listed = flights.iter().take(LISTED);
-    let messages =
-        listed.filter_map(|(is_other, _, id)| flying(world, *id, world.flight(*id)?, !is_other));
+    let listed = flights.iter().take(MESSAGES_MAX);
+    let messages = listed.filter_map(|(is_other, _, id)| {
+        in_flight_message(world, *id, world.flight(*id)?, !is_other)
+    });
     Links {
         matrix: Rc::new(matrix(world, selection)),
         messages: messages.collect(),
-        more: flights.len().saturating_sub(LISTED),
+        more: flights.len().saturating_sub(MESSAGES_MAX),
         hold_back: messages::hold_back(world),
         term: most_advanced(world).map_or(0, |server| server.raft().term().0),
     }
@@ -94,7 +99,7 @@ pub fn links(world: &World, selection: Option<Selection>) -> Links {
 fn matrix(world: &World, selection: Option<Selection>) -> Matrix {
     let mut ends: Vec<Endpoint> = world.nodes().map(|(id, _)| Endpoint::Server(id)).collect();
     let clients = client_ids(world);
-    if ends.len() + clients.len() <= ENDS_MAX {
+    if ends.len() + clients.len() <= ENDPOINTS_MAX {
         ends.extend(clients.into_iter().map(Endpoint::Client));
     }
     let row = |from: &Endpoint| ends.iter().map(|to| cell(world, selection, *from, *to)).collect();
@@ -117,16 +122,21 @@ fn cell(world: &World, selection: Option<Selection>, from: Endpoint, to: Endpoin
     })
 }
 
-fn flying(world: &World, id: MessageId, flight: &Flight, is_selected: bool) -> Option<Flying> {
+fn in_flight_message(
+    world: &World,
+    id: MessageId,
+    flight: &Flight,
+    is_selected: bool,
+) -> Option<InFlightMessage> {
     let Flight { from, to, .. } = *flight;
     let (sign, arrives) = (sign(world, flight), flight.arrives_at.since(world.now()));
-    Some(Flying {
+    Some(InFlightMessage {
         id,
         sign,
         way: format!("{from} to {to}"),
         name: match flight.packet.kind() {
             // This reply acknowledges a heartbeat, not a new block.
-            PacketKind::AppendReply if sign == Sign::Heartbeat => "answer".to_owned(),
+            PacketKind::AppendReply if sign == Sign::Heartbeat => "acknowledgement".to_owned(),
             _ => messages::name(&flight.packet),
         },
         arrives: match world.channel().passes(from, to) {
@@ -139,9 +149,9 @@ fn flying(world: &World, id: MessageId, flight: &Flight, is_selected: bool) -> O
 
 impl Cell {
     /// Describes the link's state, such as `10–30 ms, 5% lost`.
-    pub fn says(&self) -> String {
+    pub fn description(&self) -> String {
         match self.cut {
-            Some(DropReason::Partition) => "in different groups".to_owned(),
+            Some(DropReason::Partition) => "partitioned".to_owned(),
             Some(_) => "cut".to_owned(),
             None => {
                 let loss = self.loss.iter().map(|loss| format!(", {loss}% lost"));

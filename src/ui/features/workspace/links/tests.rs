@@ -1,18 +1,20 @@
+//! Tests of the Links view model: link descriptions, keyboard navigation and messages in flight.
+
 use super::links;
 use crate::base::{Endpoint, ServerId};
 use crate::ui::features::workspace::testing::{Bank, act, bank_of, pass};
 use crate::ui::model::selection::Selection;
 use expect_test::expect;
 
-fn begin(servers: u8) -> Bank {
+fn with_leader(servers: u8) -> Bank {
     let mut bank = bank_of(servers);
     pass(&mut bank, 1_000);
     bank
 }
 
 #[test]
-fn the_matrix_tells_how_each_link_is() {
-    let mut bank = begin(3);
+fn the_matrix_describes_each_link() {
+    let mut bank = with_leader(3);
     act(&mut bank, "partition S1-S2;S3");
     act(&mut bank, "cut S1 -> S2");
     act(&mut bank, "link S2 -> S1 delay=200ms-500ms loss=10%");
@@ -23,21 +25,21 @@ fn the_matrix_tells_how_each_link_is() {
         for (column, to) in links.ends.iter().enumerate() {
             if let Some(cell) = links.cell(row, column) {
                 let sign = if cell.is_selected { " *" } else { "" };
-                text += &format!("{from} to {to}: {}{sign}\n", cell.says());
+                text += &format!("{from} to {to}: {}{sign}\n", cell.description());
             }
         }
     }
     expect![[r#"
         S1 to S2: cut
-        S1 to S3: in different groups
+        S1 to S3: partitioned
         S1 to Alice: 10–30 ms
         S1 to Bob: 10–30 ms
         S2 to S1: 200–500 ms, 10% lost *
-        S2 to S3: in different groups
+        S2 to S3: partitioned
         S2 to Alice: 10–30 ms
         S2 to Bob: 10–30 ms
-        S3 to S1: in different groups
-        S3 to S2: in different groups
+        S3 to S1: partitioned
+        S3 to S2: partitioned
         S3 to Alice: 10–30 ms
         S3 to Bob: 10–30 ms
         Alice to S1: 10–30 ms
@@ -51,8 +53,8 @@ fn the_matrix_tells_how_each_link_is() {
 }
 
 #[test]
-fn arrows_go_from_link_to_link() {
-    let links = links(begin(3).shown().world(), None).matrix;
+fn arrow_keys_skip_cells_without_a_link() {
+    let links = links(with_leader(3).shown().world(), None).matrix;
     for (from, key, to) in [
         ((0, 1), "ArrowRight", Some((0, 2))),
         ((1, 0), "ArrowRight", Some((1, 2))),
@@ -66,10 +68,10 @@ fn arrows_go_from_link_to_link() {
 }
 
 #[test]
-fn what_is_selected_comes_first_and_a_crowd_is_counted() {
-    let bank = begin(9);
+fn the_selected_message_comes_first_and_unlisted_ones_are_counted() {
+    let bank = with_leader(9);
     let world = bank.shown().world();
-    let (last, _) = world.in_flight().last().expect("something is on its way");
+    let (last, _) = world.in_flight().last().expect("a message is in flight");
     let links = links(world, Some(Selection::Message(last)));
     assert_eq!(links.matrix.ends.len(), 9, "clients have no room beside nine servers");
     assert!(links.messages[0].id == last && links.messages[0].is_selected);

@@ -37,7 +37,7 @@ pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
                 { downloads(&log.servers, send) }
             </div>
             <div class="scroll">
-                <ol aria-label="Events" {onclick} onkeydown={Callback::from(go)}>
+                <ol aria-label="Events" {onclick} onkeydown={Callback::from(move_focus)}>
                     { before(log, press(send, older)) }
                     { lines }
                 </ol>
@@ -47,13 +47,13 @@ pub fn log_view(log: &Log, lines: Html, send: &Callback<Command>) -> Html {
 }
 
 fn before(log: &Log, older: Callback<MouseEvent>) -> Html {
-    let says = match log.before {
+    let content = match log.before {
         Before::Older => html! { <button type="button" onclick={older}>{ "Older lines" }</button> },
-        Before::Forgotten => html! { "What came before is no longer in memory." },
-        Before::Nothing if log.lines.is_empty() => html! { "No line has these words." },
+        Before::Forgotten => html! { "Earlier events are no longer in memory." },
+        Before::Nothing if log.lines.is_empty() => html! { "No results." },
         Before::Nothing => return Html::default(),
     };
-    html! { <li class="before">{ says }</li> }
+    html! { <li class="before">{ content }</li> }
 }
 
 /// Renders the lines. Only the newest is a tab stop, and the arrow keys reach the others.
@@ -76,7 +76,7 @@ pub fn lines(log: &Log) -> Html {
     log.lines.iter().map(line).collect()
 }
 
-fn go(event: KeyboardEvent) {
+fn move_focus(event: KeyboardEvent) {
     let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
     let line = target.and_then(|it| it.closest("li").ok()?);
     let next = line.and_then(|line| match event.key().as_str() {
@@ -92,9 +92,9 @@ fn go(event: KeyboardEvent) {
 
 /// Renders the download menu: the channel's log, and each server's log and persisted state.
 fn downloads(servers: &[ServerId], send: &Callback<Command>) -> Html {
-    let save = |what: Download, words: &'static str, name: String| {
-        let onclick = press(send, Command::Download(what));
-        html! { <button type="button" aria-label={format!("Download {name}")} {onclick}>{ words }</button> }
+    let save = |download: Download, label: &'static str, name: String| {
+        let onclick = press(send, Command::Download(download));
+        html! { <button type="button" aria-label={format!("Download {name}")} {onclick}>{ label }</button> }
     };
     html! {
         <details class="downloads">

@@ -2,9 +2,9 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod describe;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-mod words;
 
 pub use crate::ui::model::workspace::Query;
 
@@ -19,12 +19,13 @@ use crate::ui::model::selection::{Selection, Watch};
 use crate::ui::text::time::bare;
 use crate::ui::text::word_search::Wanted;
 use crate::why;
-use words::told;
+use describe::describe;
 
 /// Lines per page, and the maximum number of events scanned to fill a page.
-const PAGE: usize = 80;
-const SEARCHED: usize = 5_000;
+const PAGE_LINES: usize = 80;
+const PAGE_EVENTS_MAX: usize = 5_000;
 
+/// View model of the Log view.
 #[derive(Debug, Default, PartialEq)]
 pub struct Log {
     /// Matching events, oldest first.
@@ -59,6 +60,7 @@ pub struct Line {
     pub is_here: bool,
 }
 
+/// Builds the list of the newest events that match the query.
 pub fn log(simulation: &Simulation, watch: &Watch) -> Log {
     let (trace, query) = (simulation.trace(), &watch.dock.query);
     let wanted = Wanted::new(&query.text);
@@ -78,13 +80,14 @@ pub fn log(simulation: &Simulation, watch: &Watch) -> Log {
         ..Log::default()
     };
     let newest_first = trace.iter().rev();
-    let shown = newest_first.filter(|it| query.everything || matters(trace, it) || is_here(it));
+    let shown = newest_first.filter(|it| query.everything || is_notable(trace, it) || is_here(it));
     for (searched, event) in shown.enumerate() {
-        if log.lines.len() == PAGE * query.pages || searched == SEARCHED * query.pages {
+        if log.lines.len() == PAGE_LINES * query.pages || searched == PAGE_EVENTS_MAX * query.pages
+        {
             log.before = Before::Older;
             break;
         }
-        let (who, what) = told(event);
+        let (who, what) = describe(event);
         if is_here(event) || wanted.is_in(&format!("{who} {what}")) {
             log.lines.push(Line {
                 event: event.id.0,
@@ -115,7 +118,7 @@ fn is_about(event: &Event, selection: Selection, selected: Option<Hash>) -> bool
         Selection::Server(id) => concerns(what, Endpoint::Server(id)),
         Selection::Client(id) => concerns(what, Endpoint::Client(id)),
         Selection::Link(one, other) => concerns(what, one) && concerns(what, other),
-        Selection::Message(id) => what.passage().is_some_and(|way| way.message == id),
+        Selection::Message(id) => what.passage().is_some_and(|envelope| envelope.message == id),
         Selection::Request(id) => {
             why::is_about(event, id) || block.is_some_and(|block| why::holds(block, id))
         }
@@ -130,12 +133,13 @@ fn concerns(what: &EventKind, end: Endpoint) -> bool {
         EventKind::Client(client, _) => Endpoint::Client(*client) == end,
         what => {
             let own = what.server().is_some_and(|server| Endpoint::Server(server) == end);
-            own || what.passage().is_some_and(|way| way.from == end || way.to == end)
+            own || what.passage().is_some_and(|envelope| envelope.from == end || envelope.to == end)
         }
     }
 }
 
-fn matters(trace: &Trace, event: &Event) -> bool {
+/// Whether an event is listed while "Every event" is off.
+fn is_notable(trace: &Trace, event: &Event) -> bool {
     match &event.what {
         // A submission is already listed as the client's event.
         EventKind::Acted(action) => !matches!(action.kind(), ActionKind::Submit { .. }),
@@ -156,7 +160,9 @@ fn matters(trace: &Trace, event: &Event) -> bool {
                 | Fact::Relayed(..)
                 | Fact::Replied(_)
         ),
-        EventKind::Client(_, told) => !matches!(told, client::Event::Ignored { .. }),
+        EventKind::Client(_, client_event) => {
+            !matches!(client_event, client::Event::Ignored { .. })
+        }
         _ => false,
     }
 }
@@ -164,8 +170,10 @@ fn matters(trace: &Trace, event: &Event) -> bool {
 /// Whether an event was caused by an AppendEntries.
 fn is_from_leader(trace: &Trace, event: &Event) -> bool {
     let cause = event.cause.and_then(|cause| trace.get(cause));
-    let way = cause.and_then(|cause| cause.what.passage());
-    way.is_some_and(|way| matches!(&*way.packet, Packet::Raft(Message::AppendEntries(_), _)))
+    let envelope = cause.and_then(|cause| cause.what.passage());
+    envelope.is_some_and(|envelope| {
+        matches!(&*envelope.packet, Packet::Raft(Message::AppendEntries(_), _))
+    })
 }
 
 fn is_open(what: &EventKind) -> bool {

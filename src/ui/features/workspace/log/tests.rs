@@ -1,4 +1,6 @@
-use super::{Before, Log, PAGE, Query, log};
+//! Tests of the Log view model: which events are listed, searching and highlighting.
+
+use super::{Before, Log, PAGE_LINES, Query, log};
 use crate::base::ServerId;
 use crate::ui::features::workspace::testing::{Bank, act, bank, pass};
 use crate::ui::model::queries::leader_id;
@@ -6,7 +8,7 @@ use crate::ui::model::selection::{Selection, Watch};
 use expect_test::expect;
 
 /// Returns a three-server run with an election, a payment, a crash, a restart and a partition.
-fn begin() -> Bank {
+fn eventful_run() -> Bank {
     let mut bank = bank();
     for (ms, action) in [
         (1000, "Alice: transfer Bob 10"),
@@ -20,6 +22,7 @@ fn begin() -> Bank {
     bank
 }
 
+/// Builds the view model for a search text and a selection.
 fn ask(bank: &Bank, text: &str, everything: bool, selection: Option<Selection>) -> Log {
     let mut watch = Watch::default();
     watch.dock.query = Query { text: text.to_owned(), everything, pages: 1 };
@@ -36,8 +39,8 @@ fn lines(log: &Log) -> String {
 }
 
 #[test]
-fn it_tells_what_matters_and_marks_what_is_selected() {
-    let bank = begin();
+fn notable_events_are_listed_and_the_selection_is_highlighted() {
+    let bank = eventful_run();
     let alice = bank.shown().world().clients().next().expect("Alice");
     let request = alice.requests()[0].request.id;
     let log = ask(&bank, "", false, Some(Selection::Request(request)));
@@ -50,30 +53,30 @@ fn it_tells_what_matters_and_marks_what_is_selected() {
           0.394 S1: voted for S2 in term 1
           0.400 S3: voted for S2 in term 1
           0.410 S2: leads term 1
-          0.422 S2: mined block 1 after 1,191 tries
+          0.422 S2: mined block 1 after 1,191 hashes
           0.452 S3: added block 1 to its log
           0.458 S1: added block 1 to its log
           0.469 S2: knows that block 1 is committed
         * 1.000 Alice: asked S3 to pay Bob 10 (#1)
-        * 1.157 S2: mined block 2 after 10,499 tries
+        * 1.157 S2: mined block 2 after 10,499 hashes
         * 1.172 S3: added block 2 to its log
         * 1.178 S1: added block 2 to its log
           1.192 S2: knows that block 2 is committed
-        * 1.217 Alice: heard from S2: #1 is committed in block 2
+        * 1.217 Alice: got a reply from S2: #1 is committed in block 2
           1.500 You: crash S1
           1.500 S1: crashed
           1.600 You: restart S1
           1.600 S1: restarted from disk in term 1 with 2 blocks
           1.600 S1: knows that block 2 is committed
-          2.000 You: cut the network: S1 | S2 S3
+          2.000 You: partition the network: S1 | S2 S3
     "#]]
     .assert_eq(&lines(&log));
 }
 
 #[test]
-fn lines_are_found_by_their_words() {
-    let bank = begin();
-    let leader = leader_id(bank.shown().world()).expect("somebody leads");
+fn search_filters_the_lines() {
+    let bank = eventful_run();
+    let leader = leader_id(bank.shown().world()).expect("there is a leader");
     let expected = format!("{leader} leads term");
     for text in ["became leader", &format!("{leader} leader"), "leader"] {
         let found = lines(&ask(&bank, text, false, None));
@@ -81,20 +84,20 @@ fn lines_are_found_by_their_words() {
     }
     assert_eq!(ask(&bank, "heartbeat", false, None).lines, []);
     let all = ask(&bank, "heartbeat", true, None);
-    assert_eq!((all.lines.len(), all.before), (PAGE, Before::Older));
+    assert_eq!((all.lines.len(), all.before), (PAGE_LINES, Before::Older));
 }
 
 #[test]
-fn the_line_of_the_moment_somebody_went_to_is_there_whatever_is_searched() {
-    let bank = begin();
+fn the_event_jumped_to_is_always_listed() {
+    let bank = eventful_run();
     let watch = Watch { jumped: Some(5), ..Watch::default() };
     let shown = log(bank.shown(), &watch);
     assert!(shown.lines.iter().any(|line| line.event == 5 && line.is_here));
 }
 
 #[test]
-fn what_a_server_does_is_marked_while_it_is_selected() {
-    let bank = begin();
+fn a_selected_servers_events_are_highlighted() {
+    let bank = eventful_run();
     let selected = Selection::Server(ServerId::new(1).expect("S1"));
     let shown = ask(&bank, "", false, Some(selected));
     assert!(shown.lines.iter().all(|line| line.is_selected == (line.who == "S1")));

@@ -1,29 +1,29 @@
 //! Renders the Safety view: a summary line, and the invariants in three columns.
 
-use super::{Promise, Safety};
+use super::{InvariantRow, Safety};
 use crate::ui::model::command::Command;
 use crate::ui::model::queries::invariants::sentence;
 use crate::ui::model::selection::Selection;
-use crate::ui::text::words::thousands;
 use crate::ui::widgets::Icon;
 use crate::ui::widgets::press::press;
+use raftbank_text::{plural, thousands};
 use yew::prelude::*;
 
 pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
-    let (holds, broken) = (safety.count("holds"), safety.count("broken"));
+    let (holds, violated) = (safety.count("holds"), safety.count("broken"));
     let untested = match safety.count("untested") {
         0 => None,
-        1 => Some("1 has not been put to the test".to_owned()),
-        more => Some(format!("{more} have not been put to the test")),
+        1 => Some("1 is untested".to_owned()),
+        more => Some(format!("{more} are untested")),
     };
-    let promises = |number: usize| if number == 1 { "promise" } else { "promises" };
+    let invariants = |number: usize| plural(number, "invariant", "invariants");
     html! {
         <>
             <div class="sift">
-                if broken > 0 {
-                    <strong class="broken">{ Icon::Warning.view() }{ format!("{broken} {} broken", promises(broken)) }</strong>
+                if violated > 0 {
+                    <strong class="broken">{ Icon::Warning.view() }{ format!("{violated} {} violated", invariants(violated)) }</strong>
                 }
-                <strong class="holds"><i>{ Icon::Tick.view() }</i>{ format!("{holds} {} hold", promises(holds)) }</strong>
+                <strong class="holds"><i>{ Icon::Tick.view() }</i>{ format!("{holds} {}", plural(holds, "invariant holds", "invariants hold")) }</strong>
                 <em>{ untested }</em>
                 <em class="last">{ format!("checked after each of {} events", thousands(safety.events)) }</em>
             </div>
@@ -31,7 +31,7 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
                 { for safety.groups.iter().map(|(name, all)| html! {
                     <section key={*name}>
                         <h2>{ *name }</h2>
-                        <ul>{ for all.iter().map(|promise| view(promise, send)) }</ul>
+                        <ul>{ for all.iter().map(|row| view(row, send)) }</ul>
                     </section>
                 }) }
             </div>
@@ -39,17 +39,17 @@ pub fn safety_view(safety: &Safety, send: &Callback<Command>) -> Html {
     }
 }
 
-fn view(promise: &Promise, send: &Callback<Command>) -> Html {
-    let property = promise.property;
-    let (sign, tested) = match promise.state {
-        "holds" => (Icon::Tick.view(), thousands(promise.checked)),
-        "broken" => (Icon::Warning.view(), "broken".to_owned()),
+fn view(row: &InvariantRow, send: &Callback<Command>) -> Html {
+    let property = row.property;
+    let (icon, tested) = match row.state {
+        "holds" => (Icon::Tick.view(), thousands(row.checked)),
+        "broken" => (Icon::Warning.view(), "violated".to_owned()),
         state => (Html::default(), state.to_owned()),
     };
     html! {
-        <li key={property.name()} class={promise.state}>
-            <button type="button" aria-pressed={promise.is_selected.to_string()} onclick={press(send, Command::Select(Some(Selection::Promise(property))))}>
-                <i>{ sign }</i><b>{ property.name() }</b><em>{ tested }</em><span>{ sentence(property) }</span>
+        <li key={property.name()} class={row.state}>
+            <button type="button" aria-pressed={row.is_selected.to_string()} onclick={press(send, Command::Select(Some(Selection::Promise(property))))}>
+                <i>{ icon }</i><b>{ property.name() }</b><em>{ tested }</em><span>{ sentence(property) }</span>
             </button>
         </li>
     }

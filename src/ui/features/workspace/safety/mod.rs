@@ -45,15 +45,18 @@ const GROUPS: [(&str, &[Property]); 3] = [
     ),
 ];
 
+/// View model of the Safety view.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Safety {
-    pub groups: Vec<(&'static str, Vec<Promise>)>,
+    pub groups: Vec<(&'static str, Vec<InvariantRow>)>,
     pub events: u64,
 }
 
+/// An invariant with its checker's result.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Promise {
+pub struct InvariantRow {
     pub property: Property,
+    /// Number of times the checker had something to compare.
     pub checked: u64,
     /// CSS class of the result: `holds`, `untested` or `broken` (violated).
     pub state: &'static str,
@@ -62,25 +65,23 @@ pub struct Promise {
 
 impl Safety {
     pub fn of(simulation: &Simulation, selection: Option<Selection>) -> Self {
-        let rulings: Vec<_> = simulation.checkers().verdicts().collect();
-        let promise = |property: &Property| {
-            let ruling = rulings.iter().find(|ruling| ruling.property == *property)?;
-            let state = match (ruling.violation, ruling.checked) {
+        let verdicts: Vec<_> = simulation.checkers().verdicts().collect();
+        let row = |property: &Property| {
+            let verdict = verdicts.iter().find(|verdict| verdict.property == *property)?;
+            let state = match (verdict.violation, verdict.checked) {
                 (Some(_), _) => "broken",
                 (None, 0) => "untested",
                 (None, _) => "holds",
             };
-            Some(Promise {
+            Some(InvariantRow {
                 property: *property,
-                checked: ruling.checked,
+                checked: verdict.checked,
                 state,
                 is_selected: selection == Some(Selection::Promise(*property)),
             })
         };
         Self {
-            groups: GROUPS
-                .map(|(name, all)| (name, all.iter().filter_map(promise).collect()))
-                .to_vec(),
+            groups: GROUPS.map(|(name, all)| (name, all.iter().filter_map(row).collect())).to_vec(),
             events: simulation.trace().last_id().0,
         }
     }
@@ -97,7 +98,7 @@ mod tests {
     use crate::sim::{Config, Disks};
 
     #[test]
-    fn every_promise_has_its_place_and_counts_only_once_it_was_tested() {
+    fn every_invariant_is_listed_and_holds_only_once_tested() {
         let config = Config { rules: Rules::ALL_ON.without(Rule::PreVote), ..Config::default() };
         let mut simulation = Simulation::new(config, 42, Disks::default()).expect("it is valid");
         let all = Property::ALL.len();
@@ -107,9 +108,9 @@ mod tests {
         let safety = Safety::of(&simulation, Some(selected));
         let (holds, untested) = (safety.count("holds"), safety.count("untested"));
         assert_eq!(holds + untested, all);
-        let promises = || safety.groups.iter().flat_map(|(_, all)| all);
-        let snapshot = promises().find(|it| it.is_selected).expect("one is selected");
+        let rows = || safety.groups.iter().flat_map(|(_, all)| all);
+        let snapshot = rows().find(|it| it.is_selected).expect("one is selected");
         assert_eq!((snapshot.property, snapshot.state), (Property::TrueSnapshot, "untested"));
-        assert!(promises().all(|it| (it.checked == 0) == (it.state == "untested")));
+        assert!(rows().all(|it| (it.checked == 0) == (it.state == "untested")));
     }
 }

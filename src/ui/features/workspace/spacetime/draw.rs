@@ -1,12 +1,12 @@
 //! Draws the space-time diagram: lanes, leader bars, messages and annotations.
 
-use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, Spell};
+use super::{Diagram, Kind, Lane, Mark, MarkKind, Message, Role, RoleSpan};
 use crate::ui::features::workspace::axis::Axis;
 use crate::ui::features::workspace::axis::drawing::{
-    Align, Drawing, Picture, Plot, Room, Target, Words,
+    Align, Drawing, Label, Picture, Plot, Room, Target,
 };
 use crate::ui::features::workspace::axis::drawing::{CROSS, DIAMOND, SQUARE, TRIANGLE};
-use crate::ui::features::workspace::axis::style::{Ink, Style};
+use crate::ui::features::workspace::axis::style::{Colour, Style};
 use crate::ui::features::workspace::faults::FaultKind;
 use crate::ui::text::time::exact;
 
@@ -22,6 +22,7 @@ const CRASH: &str = "m-5-5 10 10m0-10-10 10";
 const TOP: f64 = 24.0;
 const BOTTOM: f64 = 8.0;
 
+/// The y coordinates of the lanes and fault rows, with the state needed to draw between them.
 #[derive(Default)]
 struct Rows {
     lanes: Vec<f64>,
@@ -54,7 +55,7 @@ impl Picture for Diagram {
             return Some(format!("{lane} {}, {}", mark.text, exact(mark.from)));
         }
         let message = self.visible().find(|it| Target::Event(it.id) == target)?;
-        let lane = |place: u8| self.lanes.get(usize::from(place)).map(|lane| &*lane.name);
+        let lane = |index: u8| self.lanes.get(usize::from(index)).map(|lane| &*lane.name);
         let [question, answer] = message.kind.each();
         let what = if message.is_reply { answer } else { question };
         let (from, to, sent) = (lane(message.from)?, lane(message.to)?, exact(message.sent));
@@ -62,11 +63,11 @@ impl Picture for Diagram {
         Some(format!("{from} to {to}: {what}, {sent}{fate}"))
     }
 
-    fn draw(&self, room: Room, focus: Option<Target>) -> Drawing {
-        let mut rows = self.rows(room.height);
-        let mut drawing = Drawing::new(room.width, rows.bottom + BOTTOM);
-        let left = if room.width < 520.0 { 50.0 } else { 64.0 };
-        let (right, window) = (room.width - 14.0, self.axis.window);
+    fn draw(&self, size: Room, focus: Option<Target>) -> Drawing {
+        let mut rows = self.rows(size.height);
+        let mut drawing = Drawing::new(size.width, rows.bottom + BOTTOM);
+        let left = if size.width < 520.0 { 50.0 } else { 64.0 };
+        let (right, window) = (size.width - 14.0, self.axis.window);
         let plot = Plot { window, left, right, top: TOP, bottom: rows.bottom };
         rows.now = plot.x(self.axis.horizon.end);
         drawing.add_plot(plot);
@@ -81,37 +82,38 @@ impl Picture for Diagram {
         }
         let messages = self.drawn();
         // Emphasize the selected messages, or all but heartbeats if none is selected.
-        let is_loud: fn(&Message) -> bool = match messages.iter().any(|it| it.is_selected) {
+        let is_emphasized: fn(&Message) -> bool = match messages.iter().any(|it| it.is_selected) {
             true => |it| it.is_selected,
             false => |it| it.kind != Kind::Heartbeat,
         };
         drawing.next_layer();
-        for message in messages.iter().filter(|it| !is_loud(it)) {
+        for message in messages.iter().filter(|it| !is_emphasized(it)) {
             rows.draw_message(&mut drawing, &plot, message, 0.5);
         }
         drawing.next_layer();
-        for (place, it) in self.reigns(&rows) {
-            it.draw_bar(&mut drawing, &plot, place);
+        for (index, it) in self.leader_bars(&rows) {
+            it.draw_bar(&mut drawing, &plot, index);
         }
         drawing.next_layer();
-        for message in messages.iter().filter(|it| is_loud(it)) {
+        for message in messages.iter().filter(|it| is_emphasized(it)) {
             rows.draw_message(&mut drawing, &plot, message, 1.0);
         }
         drawing.next_layer();
-        for (place, it) in self.reigns(&rows) {
-            it.name_bar(&mut drawing, &plot, place);
+        for (index, it) in self.leader_bars(&rows) {
+            it.name_bar(&mut drawing, &plot, index);
         }
         for mark in self.marks.iter().filter(|mark| window.sees(mark.from, mark.to)) {
             rows.draw_mark(&mut drawing, &plot, mark);
         }
         if self.is_crowded || messages.is_empty() && self.visible().next().is_some() {
-            let words = "Zoom in to see the messages";
-            let words = Words::new((left + right) / 2.0, rows.bottom - 2.0, words, Ink::SOFT);
-            drawing.write_if_free(words.aligned(Align::Middle), (left, right));
+            let label_text = "Zoom in to see the messages";
+            let label_text =
+                Label::new((left + right) / 2.0, rows.bottom - 2.0, label_text, Colour::SOFT);
+            drawing.write_if_free(label_text.aligned(Align::Middle), (left, right));
         }
         // A selected violation has its own vertical line, which replaces the playhead.
         if !self.marks.iter().any(|it| it.kind == MarkKind::BrokenPromise && it.is_selected) {
-            drawing.add_head(&plot, &self.axis);
+            drawing.add_playhead(&plot, &self.axis);
         }
         drawing.add_focus(focus);
         drawing
@@ -134,12 +136,12 @@ impl Diagram {
             y - half * factor
         };
         let servers = self.lanes.iter().filter(|lane| !lane.is_client).count();
-        for (place, lane) in self.lanes.iter().enumerate() {
+        for (index, lane) in self.lanes.iter().enumerate() {
             rows.lanes.push(next(half(lane)));
-            if has_cut && place + 1 == self.above_cut {
+            if has_cut && index + 1 == self.above_cut {
                 rows.cut = Some(next(FAULT));
             }
-            if is_slow && place + 1 == servers {
+            if is_slow && index + 1 == servers {
                 rows.slow = Some(next(FAULT));
             }
         }
@@ -148,51 +150,54 @@ impl Diagram {
     }
 
     /// Returns each leader period with the y coordinate and thickness of its bar.
-    fn reigns<'a>(&'a self, rows: &'a Rows) -> impl Iterator<Item = ((f64, f64), &'a Spell)> + 'a {
+    fn leader_bars<'a>(
+        &'a self,
+        rows: &'a Rows,
+    ) -> impl Iterator<Item = ((f64, f64), &'a RoleSpan)> + 'a {
         let height = (18.0 * rows.factor).clamp(13.0, 24.0);
         let lanes = self.lanes.iter().zip(&rows.lanes);
-        let spells = lanes.flat_map(|(lane, y)| lane.spells.iter().map(move |it| (*y, it)));
-        let reigns = spells.filter(|(_, spell)| spell.role == Role::Leader);
-        reigns.map(move |(y, spell)| ((y, height), spell))
+        let spans = lanes.flat_map(|(lane, y)| lane.spells.iter().map(move |it| (*y, it)));
+        let leaders = spans.filter(|(_, span)| span.role == Role::Leader);
+        leaders.map(move |(y, span)| ((y, height), span))
     }
 }
 
 fn draw_lane(drawing: &mut Drawing, plot: &Plot, lane: &Lane, y: f64) {
-    let name = Words::name(plot.left - 14.0, y + 4.5, &*lane.name);
+    let name = Label::name(plot.left - 14.0, y + 4.5, &*lane.name);
     let ink = match (lane.is_selected, lane.is_client) {
-        (true, _) => Ink::ACCENT,
-        (false, true) => Ink::SOFT,
-        (false, false) => Ink::INK,
+        (true, _) => Colour::ACCENT,
+        (false, true) => Colour::SOFT,
+        (false, false) => Colour::INK,
     };
-    drawing.write(Words { ink, is_bold: !lane.is_client || lane.is_selected, ..name });
+    drawing.write(Label { ink, is_bold: !lane.is_client || lane.is_selected, ..name });
     if lane.is_client || lane.spells.is_empty() {
-        let line = Style::line(Ink::MARK, 1.0).pale(0.5);
+        let line = Style::line(Colour::MARK, 1.0).pale(0.5);
         drawing.path(line).line((plot.left, y), (plot.right, y));
     }
-    for spell in &lane.spells {
-        draw_spell(drawing, plot, spell, y);
+    for span in &lane.spells {
+        draw_role_span(drawing, plot, span, y);
     }
 }
 
-fn draw_spell(drawing: &mut Drawing, plot: &Plot, spell: &Spell, y: f64) {
-    let Some((from, to)) = plot.stretch(spell.from, spell.to) else { return };
+fn draw_role_span(drawing: &mut Drawing, plot: &Plot, span: &RoleSpan, y: f64) {
+    let Some((from, to)) = plot.stretch(span.from, span.to) else { return };
     let label = |drawing: &mut Drawing, text: &str| {
-        let words = Words::new((from + to) / 2.0, y + 4.0, text, Ink::SOFT);
-        drawing.write_if_free(words.aligned(Align::Middle), (from + 12.0, to));
+        let label_text = Label::new((from + to) / 2.0, y + 4.0, text, Colour::SOFT);
+        drawing.write_if_free(label_text.aligned(Align::Middle), (from + 12.0, to));
     };
-    let term = Ink::of_term(spell.term);
-    match spell.role {
+    let term = Colour::of_term(span.term);
+    match span.role {
         Role::Follower => drawing.path(Style::line(term, 2.5)).line((from, y), (to, y)),
         Role::Candidate => {
-            drawing.path(Style::line(Ink::OPEN, 2.5).dashed("4 3")).line((from, y), (to, y));
+            drawing.path(Style::line(Colour::OPEN, 2.5).dashed("4 3")).line((from, y), (to, y));
         }
         Role::Paused => {
             drawing.path(Style::line(term, 2.5).dashed("2 4")).line((from, y), (to, y));
             label(drawing, "paused");
         }
         Role::Down => {
-            if spell.from >= plot.window.from {
-                drawing.path(Style::line(Ink::INK, 2.0)).sign((from, y), CRASH);
+            if span.from >= plot.window.from {
+                drawing.path(Style::line(Colour::INK, 2.0)).sign((from, y), CRASH);
             }
             label(drawing, "down");
         }
@@ -202,8 +207,8 @@ fn draw_spell(drawing: &mut Drawing, plot: &Plot, spell: &Spell, y: f64) {
 }
 
 impl Rows {
-    fn lane(&self, place: u8) -> f64 {
-        self.lanes.get(usize::from(place)).copied().unwrap_or(self.bottom)
+    fn lane(&self, index: u8) -> f64 {
+        self.lanes.get(usize::from(index)).copied().unwrap_or(self.bottom)
     }
 
     fn draw_message(&self, drawing: &mut Drawing, plot: &Plot, it: &Message, opacity: f64) {
@@ -213,13 +218,13 @@ impl Rows {
         // Draw a message in flight only up to the current time, because it may still be lost.
         let edges = (plot.left, plot.right.min(self.now));
         let Some((from, to)) = clipped(start, end, edges) else { return };
-        let term = Ink::of_term(it.term);
+        let term = Colour::of_term(it.term);
         let (ink, width) = match it.kind {
-            _ if self.accuses && it.is_selected => (Ink::BROKEN, 3.0),
-            Kind::Payment => (Ink::MONEY, 2.0),
+            _ if self.accuses && it.is_selected => (Colour::BROKEN, 3.0),
+            Kind::Payment => (Colour::MONEY, 2.0),
             Kind::Block => (term, 1.5),
-            Kind::Vote => (Ink::OPEN, 1.5),
-            Kind::Heartbeat => (Ink::MARK, 1.0),
+            Kind::Vote => (Colour::OPEN, 1.5),
+            Kind::Heartbeat => (Colour::MARK, 1.0),
         };
         drawing.path(Style::line(ink, width).pale(opacity)).line(from, to);
         drawing.add_spot(Target::Event(it.id), from, to);
@@ -227,11 +232,11 @@ impl Rows {
             return;
         }
         if it.is_lost {
-            return drawing.path(Style::line(Ink::SOFT, 1.5).pale(opacity)).sign(to, CROSS);
+            return drawing.path(Style::line(Colour::SOFT, 1.5).pale(opacity)).sign(to, CROSS);
         }
         let style = match it.is_reply {
-            true => Style::fill(Ink::SURFACE).outlined(ink, 1.5),
-            false => Style::fill(ink).outlined(Ink::SURFACE, 1.5),
+            true => Style::fill(Colour::SURFACE).outlined(ink, 1.5),
+            false => Style::fill(ink).outlined(Colour::SURFACE, 1.5),
         };
         let mut pen = drawing.path(style.pale(opacity.max(0.7)));
         match it.kind {
@@ -256,30 +261,30 @@ impl Rows {
         let y = self.lane(mark.lane);
         let x = plot.x(mark.from);
         if mark.kind == MarkKind::BrokenPromise {
-            drawing.path(Style::line(Ink::BROKEN, 1.5)).line((x, plot.top), (x, plot.bottom));
+            drawing.path(Style::line(Colour::BROKEN, 1.5)).line((x, plot.top), (x, plot.bottom));
             let at = (x, plot.bottom - 6.0);
-            drawing.path(Style::fill(Ink::BROKEN)).sign(at, TRIANGLE);
-            let words = Words::new(x - 14.0, plot.bottom - 2.0, &*mark.text, Ink::BROKEN);
-            let words = words.bold().on_lines().aligned(Align::End);
-            drawing.write_if_free(words, (plot.left, plot.right));
+            drawing.path(Style::fill(Colour::BROKEN)).sign(at, TRIANGLE);
+            let label_text = Label::new(x - 14.0, plot.bottom - 2.0, &*mark.text, Colour::BROKEN);
+            let label_text = label_text.bold().with_halo().aligned(Align::End);
+            drawing.write_if_free(label_text, (plot.left, plot.right));
             return drawing.add_spot(mark.target, at, at);
         }
         if mark.kind == MarkKind::Proof {
-            drawing.path(Style::fill(Ink::BROKEN)).disc((x, y), 4.0);
-            let words = Words::new(x + 10.0, y + 18.0, &*mark.text, Ink::BROKEN);
-            drawing.write_if_free(words.bold().on_lines(), (plot.left, plot.right));
+            drawing.path(Style::fill(Colour::BROKEN)).disc((x, y), 4.0);
+            let label_text = Label::new(x + 10.0, y + 18.0, &*mark.text, Colour::BROKEN);
+            drawing.write_if_free(label_text.bold().with_halo(), (plot.left, plot.right));
             return drawing.add_spot(mark.target, (x, y), (x, y));
         }
         let Some((from, to)) = plot.stretch(mark.from, mark.to) else { return };
-        let ink = if mark.is_selected { Ink::ACCENT } else { Ink::MONEY };
+        let ink = if mark.is_selected { Colour::ACCENT } else { Colour::MONEY };
         // Snap to the dash period, so that the dashes of overlapping requests coincide.
         let start = (from / 7.0).ceil() * 7.0;
         drawing.path(Style::line(ink, 3.0).dashed("3 4")).line((start, y), (to.max(start), y));
         if mark.from >= plot.window.from {
             drawing.path(Style::fill(ink)).disc((from, y), 5.0);
         }
-        let words = Words::new(from + 10.0, y - 7.0, &*mark.text, Ink::SOFT);
-        drawing.write_if_free(words.on_lines(), (from, plot.right));
+        let label_text = Label::new(from + 10.0, y - 7.0, &*mark.text, Colour::SOFT);
+        drawing.write_if_free(label_text.with_halo(), (from, plot.right));
         drawing.add_spot(mark.target, (from, y), (to, y));
     }
 }

@@ -9,7 +9,7 @@ mod draw;
 mod tests;
 pub mod view_model;
 
-pub use super::faults::Spell;
+pub use super::faults::RoleSpan;
 pub use crate::sim::history::Role;
 
 pub use crate::ui::model::workspace::MessageKind as Kind;
@@ -25,6 +25,7 @@ use std::rc::Rc;
 /// ones.
 const MESSAGES_MAX: usize = 3_000;
 
+/// View model of the Space-time view.
 #[derive(Clone, Debug, Default)]
 pub struct Diagram {
     pub axis: Axis,
@@ -49,13 +50,14 @@ pub struct Diagram {
     pub source: Option<Rc<Analysis>>,
 }
 
+/// The horizontal line of one server or client.
 #[derive(Clone, Debug, Default)]
 pub struct Lane {
     pub name: String,
     pub is_client: bool,
     pub is_selected: bool,
     /// The server's roles over time, in order. In a gap the role is unknown.
-    pub spells: Vec<Spell>,
+    pub spells: Vec<RoleSpan>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -77,6 +79,7 @@ pub struct Message {
     pub is_selected: bool,
 }
 
+/// An annotation: a client request, a violation or a step of its proof.
 #[derive(Clone, Debug)]
 pub struct Mark {
     pub lane: u8,

@@ -1,3 +1,5 @@
+//! Tests of the space-time diagram: its contents, layout, navigation and SVG export.
+
 use super::view_model::{diagram, selection_of};
 use super::*;
 use crate::ui::features::workspace::axis::drawing::{Picture, Room, Target};
@@ -8,7 +10,7 @@ use crate::ui::features::workspace::testing::{Bank, act, bank, pass};
 use crate::ui::model::selection::{Selection, Watch};
 use expect_test::expect;
 
-const ROOM: Room = Room { width: 960.0, height: 352.0 };
+const SIZE: Room = Room { width: 960.0, height: 352.0 };
 
 fn watch(view: View) -> Watch {
     let mut watch = Watch::default();
@@ -16,14 +18,15 @@ fn watch(view: View) -> Watch {
     watch
 }
 
-fn told(diagram: &Diagram) -> String {
+/// Formats each lane's roles, the message counts and the annotations as text.
+fn render(diagram: &Diagram) -> String {
     let ms = |time: Time| time.0 / 1000;
     let mut text = format!("{}\n", diagram.axis.window.words());
     for lane in &diagram.lanes {
         text += &lane.name;
-        for spell in &lane.spells {
-            let (from, to) = (ms(spell.from), ms(spell.to));
-            text += &format!(" | {:?} {} {from}-{to}", spell.role, spell.term);
+        for span in &lane.spells {
+            let (from, to) = (ms(span.from), ms(span.to));
+            text += &format!(" | {:?} {} {from}-{to}", span.role, span.term);
         }
         text += "\n";
     }
@@ -39,7 +42,7 @@ fn told(diagram: &Diagram) -> String {
 }
 
 /// Returns a two-second run with a crash, a pause, a partition and a pending payment.
-fn troubled() -> Bank {
+fn faulty_run() -> Bank {
     let mut bank = bank();
     pass(&mut bank, 1000);
     for action in ["crash S1", "pause S3", "restart S1", "resume S3", "partition S2 | S1 S3"] {
@@ -52,7 +55,7 @@ fn troubled() -> Bank {
 }
 
 #[test]
-fn lanes_messages_and_requests_are_those_of_the_run() {
+fn lanes_messages_and_requests_match_the_run() {
     expect![[r#"
         0.000 s to 2.083 s
         S1 | Follower 0 0-394 | Follower 1 394-1000 | Down 1 1000-1200 | Follower 1 1200-1845 | Follower 2 1845-2000
@@ -65,20 +68,22 @@ fn lanes_messages_and_requests_are_those_of_the_run() {
         Votes: 18, 2 lost
         Heartbeats: 109, 31 lost
         pays Bob 4, no answer yet 1500-2000
-    "#]].assert_eq(&told(&diagram(&troubled(), &watch(View::Whole))));
+    "#]].assert_eq(&render(&diagram(&faulty_run(), &watch(View::Whole))));
 }
 
 #[test]
-fn a_message_leads_to_what_it_carries_and_the_selection_stands_out() {
+fn clicking_a_message_selects_its_payload_and_highlights_related_messages() {
     let mut bank = bank();
     pass(&mut bank, 1000);
     act(&mut bank, "Alice: transfer Bob 4");
     pass(&mut bank, 300);
     let shown = diagram(&bank, &Watch::default());
-    let request = shown.messages.iter().find(|it| it.kind == Kind::Payment).expect("she asked");
+    let request =
+        shown.messages.iter().find(|it| it.kind == Kind::Payment).expect("Alice sent a request");
     let selection = selection_of(source(&bank), request.id).expect("it carries her request");
     assert!(matches!(selection, Selection::Request(_)));
-    let block = shown.messages.iter().find(|it| it.kind == Kind::Block).expect("it was copied");
+    let block =
+        shown.messages.iter().find(|it| it.kind == Kind::Block).expect("the block was replicated");
     assert!(matches!(selection_of(source(&bank), block.id), Some(Selection::Block(..))));
     let mut watch = Watch::default();
     watch.look.selection = Some(selection);
@@ -95,8 +100,8 @@ fn a_message_leads_to_what_it_carries_and_the_selection_stands_out() {
 
 /// Any window must show the same messages as that part of the whole run.
 #[test]
-fn a_part_shows_what_the_whole_shows() {
-    let bank = troubled();
+fn any_window_shows_the_same_messages_as_the_whole_run() {
+    let bank = faulty_run();
     let whole = diagram(&bank, &watch(View::Whole));
     for from in (0..1900).step_by(130) {
         let window = Window { from: Time(from * 1000), to: Time(from * 1000 + 90_000) };
@@ -110,19 +115,19 @@ fn a_part_shows_what_the_whole_shows() {
 }
 
 #[test]
-fn no_words_cover_others() {
-    let bank = troubled();
-    for (view, room) in [(View::Usual, ROOM), (View::Whole, Room { width: 360.0, height: 250.0 })] {
-        let words = diagram(&bank, &watch(view)).draw(room, None).words;
-        for (place, one) in words.iter().enumerate() {
-            assert_eq!(words[..place].iter().find(|other| other.covers(one)), None, "{one:?}");
+fn labels_do_not_overlap() {
+    let bank = faulty_run();
+    for (view, size) in [(View::Usual, SIZE), (View::Whole, Room { width: 360.0, height: 250.0 })] {
+        let labels = diagram(&bank, &watch(view)).draw(size, None).words;
+        for (index, one) in labels.iter().enumerate() {
+            assert_eq!(labels[..index].iter().find(|other| other.covers(one)), None, "{one:?}");
         }
     }
 }
 
 #[test]
-fn keys_and_pointers_find_what_is_drawn() {
-    let drawing = diagram(&troubled(), &Watch::default()).draw(ROOM, None);
+fn keyboard_and_pointer_reach_every_target() {
+    let drawing = diagram(&faulty_run(), &Watch::default()).draw(SIZE, None);
     let mut target = None;
     for _ in 0..drawing.spots.len() {
         let next = drawing.next_target(target, true).expect("there are more");
@@ -137,7 +142,7 @@ fn keys_and_pointers_find_what_is_drawn() {
 
 #[test]
 fn a_saved_diagram_is_well_formed() {
-    let text = svg(&diagram(&troubled(), &watch(View::Whole)).draw(ROOM, None), "S1 & S2");
+    let text = svg(&diagram(&faulty_run(), &watch(View::Whole)).draw(SIZE, None), "S1 & S2");
     let mut open = Vec::new();
     for tag in text.split('<').skip(1) {
         let name = tag.split([' ', '>', '/']).next().unwrap_or_default();
@@ -149,7 +154,7 @@ fn a_saved_diagram_is_well_formed() {
     }
     assert!(open.is_empty(), "{open:?}");
     for word in ["S1 &amp; S2", "Alice", "leads term 1", ">cut<"] {
-        assert!(text.contains(word), "the picture lacks '{word}'");
+        assert!(text.contains(word), "the SVG lacks '{word}'");
     }
     assert!(!text.contains("NaN") && !text.contains("var("));
 }

@@ -11,24 +11,26 @@ use crate::trace::{Envelope, Event, EventId, EventKind, MessageId};
 use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::axis::source;
 use crate::ui::features::workspace::axis::{Axis, Horizon, Window};
-use crate::ui::features::workspace::faults::{Faults, spells};
-use crate::ui::features::workspace::history::found::find;
+use crate::ui::features::workspace::faults::{Faults, role_spans};
+use crate::ui::features::workspace::history::operations::find;
 use crate::ui::model::selection::{Selection, Watch};
 
-const USUAL: Span = Span::ms(600);
+/// Time range shown before the user zooms.
+const DEFAULT_SPAN: Span = Span::ms(600);
 
 /// Maximum number of events in the visible range for which messages are still collected.
 const EVENTS_MAX: u64 = 20_000;
 
 /// Time before the window at which the scan starts, to catch messages that arrive inside it.
-const LEAD: Span = Span::ms(100);
+const SCAN_LEAD: Span = Span::ms(100);
 
 /// Number of events after the window that are scanned for arrivals and losses.
-const LOOKED_AHEAD: usize = 3_000;
+const LOOK_AHEAD_EVENTS: usize = 3_000;
 
+/// Builds the diagram for the visible time range.
 pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
     let simulation = source(branches);
-    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(USUAL));
+    let axis = Axis::new(watch.dock.axis, Horizon::of(branches), Some(DEFAULT_SPAN));
     let window = axis.window;
     let selection = watch.look.selection;
     let trace = simulation.trace();
@@ -36,7 +38,8 @@ pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
     let is_crowded = first(window.to) - first(window.from) > EVENTS_MAX;
     let mut messages = Vec::new();
     if !is_crowded {
-        let mut search = Search { simulation, selection, numbers: Vec::new(), found: Vec::new() };
+        let mut search =
+            Search { simulation, selection, message_ids: Vec::new(), found: Vec::new() };
         search.run(&window);
         messages = search.found;
         shared_sort::sort_by_key(&mut messages, |message| message.sent);
@@ -55,6 +58,7 @@ pub fn diagram(branches: &Branches, watch: &Watch) -> Diagram {
     }
 }
 
+/// Returns the selection for a click on an event.
 pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
     let event = simulation.trace().get(EventId(event))?;
     match &event.what {
@@ -63,7 +67,7 @@ pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
         }
         EventKind::Client(client, _) => Some(Selection::Client(*client)),
         what => match (what.passage(), what.server()) {
-            (Some(passage), _) => Some(carried(passage)),
+            (Some(envelope), _) => Some(payload_selection(envelope)),
             (None, server) => server.map(Selection::Server),
         },
     }
@@ -71,8 +75,8 @@ pub fn selection_of(simulation: &Simulation, event: u64) -> Option<Selection> {
 
 /// Returns the selection for a click on a message: its request, its last block, or else the
 /// message.
-fn carried(passage: &Envelope) -> Selection {
-    let block = match (&*passage.packet, passage.from) {
+fn payload_selection(envelope: &Envelope) -> Selection {
+    let block = match (&*envelope.packet, envelope.from) {
         (Packet::Request(request) | Packet::Relay { request, .. }, _) => {
             return Selection::Request(request.id);
         }
@@ -82,7 +86,7 @@ fn carried(passage: &Envelope) -> Selection {
         }
         _ => None,
     };
-    block.unwrap_or(Selection::Message(passage.message))
+    block.unwrap_or(Selection::Message(envelope.message))
 }
 
 fn lanes(
@@ -98,7 +102,7 @@ fn lanes(
         spells: Vec::new(),
     };
     let servers = simulation.world().nodes().map(|(id, _)| Lane {
-        spells: spells(branches, id, window).collect(),
+        spells: role_spans(branches, id, window).collect(),
         ..lane(id.to_string(), false, Selection::Server(id))
     });
     let clients = simulation.world().clients().map(|client| client.id());
@@ -137,7 +141,7 @@ fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>)
                 from,
                 to,
                 kind: MarkKind::Request,
-                text: found.words("pays"),
+                text: found.describe("pays"),
                 target: Target::Request(found.id),
                 is_selected: selection == Some(Selection::Request(found.id)),
             });
@@ -157,23 +161,24 @@ fn marks(simulation: &Simulation, window: &Window, selection: Option<Selection>)
     marks
 }
 
+/// A scan of the trace that pairs each sent message with its arrival or loss.
 struct Search<'a> {
     simulation: &'a Simulation,
     selection: Option<Selection>,
     /// IDs of the messages in `found`. They are sorted, because they are added when sent.
-    numbers: Vec<MessageId>,
+    message_ids: Vec<MessageId>,
     found: Vec<Message>,
 }
 
 impl Search<'_> {
     fn run(&mut self, window: &Window) {
         let trace = self.simulation.trace();
-        let begin = Time(window.from.0.saturating_sub(LEAD.0));
+        let begin = Time(window.from.0.saturating_sub(SCAN_LEAD.0));
         let mut earlier = Vec::new();
         for event in trace.since(begin).take_while(|event| event.at <= window.to) {
-            if let EventKind::Sent(passage) | EventKind::Duplicated(passage) = &event.what {
-                let message = self.message(event, passage);
-                self.numbers.push(passage.message);
+            if let EventKind::Sent(envelope) | EventKind::Duplicated(envelope) = &event.what {
+                let message = self.message(event, envelope);
+                self.message_ids.push(envelope.message);
                 self.found.push(message);
             } else if !self.end(event)
                 && let Some(message) = self.sent_before(event)
@@ -181,10 +186,10 @@ impl Search<'_> {
                 earlier.push(message);
             }
         }
-        for event in trace.since(Time(window.to.0 + 1)).take(LOOKED_AHEAD) {
+        for event in trace.since(Time(window.to.0 + 1)).take(LOOK_AHEAD_EVENTS) {
             self.end(event);
         }
-        for (number, message) in self.numbers.iter().zip(&mut self.found) {
+        for (number, message) in self.message_ids.iter().zip(&mut self.found) {
             if let Some(flight) = self.simulation.world().flight(*number) {
                 message.ends = flight.arrives_at;
             }
@@ -194,11 +199,11 @@ impl Search<'_> {
 
     /// Records a message's arrival or loss. Returns false if the scan did not see it being sent.
     fn end(&mut self, event: &Event) -> bool {
-        let (EventKind::Arrived(passage) | EventKind::Dropped(passage, _)) = &event.what else {
+        let (EventKind::Arrived(envelope) | EventKind::Dropped(envelope, _)) = &event.what else {
             return true;
         };
-        let Ok(place) = self.numbers.binary_search(&passage.message) else { return false };
-        let message = &mut self.found[place];
+        let Ok(index) = self.message_ids.binary_search(&envelope.message) else { return false };
+        let message = &mut self.found[index];
         (message.ends, message.is_lost) = (event.at, matches!(event.what, EventKind::Dropped(..)));
         true
     }
@@ -214,56 +219,56 @@ impl Search<'_> {
         })
     }
 
-    fn message(&self, event: &Event, passage: &Envelope) -> Message {
-        let is_reply = passage.packet.kind().is_reply();
-        let question = if is_reply { self.question(event) } else { None };
+    fn message(&self, event: &Event, envelope: &Envelope) -> Message {
+        let is_reply = envelope.packet.kind().is_reply();
+        let question = if is_reply { self.request_of(event) } else { None };
         let answered = question.map(|it| it.packet.kind());
         let is_selected = |it: &Envelope| self.is_selected(it);
         Message {
             id: event.id.0,
-            from: lane(self.simulation, passage.from),
-            to: lane(self.simulation, passage.to),
+            from: lane(self.simulation, envelope.from),
+            to: lane(self.simulation, envelope.to),
             sent: event.at,
             ends: event.at,
             is_lost: false,
             is_loose: false,
             kind: match answered {
                 Some(PacketKind::Heartbeat) => Kind::Heartbeat,
-                _ => kind(&passage.packet),
+                _ => kind(&envelope.packet),
             },
             is_reply,
-            term: match &*passage.packet {
+            term: match &*envelope.packet {
                 Packet::Raft(message, _) => message.term().0,
                 _ => 0,
             },
-            is_selected: is_selected(passage) || question.is_some_and(is_selected),
+            is_selected: is_selected(envelope) || question.is_some_and(is_selected),
         }
     }
 
     /// Finds the request that caused a reply. A disk write may lie between them in the causal
     /// chain.
-    fn question(&self, answer: &Event) -> Option<&Envelope> {
+    fn request_of(&self, answer: &Event) -> Option<&Envelope> {
         let mut cause = answer.cause;
         for _ in 0..3 {
             let event = self.simulation.trace().get(cause?)?;
-            if let Some(passage) = event.what.passage() {
-                return Some(passage);
+            if let Some(envelope) = event.what.passage() {
+                return Some(envelope);
             }
             cause = event.cause;
         }
         None
     }
 
-    fn is_selected(&self, passage: &Envelope) -> bool {
-        let carries = |holds: &dyn Fn(&crate::chain::Block) -> bool| match &*passage.packet {
+    fn is_selected(&self, envelope: &Envelope) -> bool {
+        let carries = |holds: &dyn Fn(&crate::chain::Block) -> bool| match &*envelope.packet {
             Packet::Raft(RaftMessage::AppendEntries(append), _) => append.entries.iter().any(holds),
             _ => false,
         };
         match self.selection {
-            Some(Selection::Message(id)) => passage.message == id,
-            Some(Selection::Block(_, height)) => carries(&|block| block.height() == height),
+            Some(Selection::Message(id)) => envelope.message == id,
+            Some(Selection::Block(_, index)) => carries(&|block| block.height() == index),
             Some(Selection::Request(id)) => {
-                carried(passage) == Selection::Request(id)
+                payload_selection(envelope) == Selection::Request(id)
                     || carries(&|block| block.body().transactions.iter().any(|it| it.id == id))
             }
             _ => false,

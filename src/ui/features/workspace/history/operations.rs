@@ -3,100 +3,103 @@
 use crate::bank::{Operation, RequestId, Verdict};
 use crate::base::{Index, Time};
 use crate::chain::Block;
-use crate::client::{Event as Told, Status};
+use crate::client::{Event as ClientEvent, Status};
 use crate::server::Fact;
 use crate::sim::Simulation;
 use crate::trace::{Event, EventKind};
 use crate::ui::features::workspace::axis::Window;
 
 /// Number of events before the window that are scanned for operations that overlap it.
-const LOOKED_BACK: usize = 4_000;
+const LOOK_BACK_EVENTS: usize = 4_000;
 
 /// Number of events after the window that are scanned for responses.
-const LOOKED_AHEAD: usize = 3_000;
+const LOOK_AHEAD_EVENTS: usize = 3_000;
 
+/// A client operation. Fields are `None` if their events lie outside the scanned part of the trace.
 #[derive(Clone, Copy, Debug)]
-pub struct Found {
+pub struct TracedOperation {
     pub id: RequestId,
     operation: Option<Operation>,
+    /// The time of submission.
     pub asked: Option<Time>,
+    /// The linearization point.
     pub effect: Option<Time>,
     pub answered: Option<(Time, Verdict)>,
 }
 
-impl Found {
+impl TracedOperation {
     /// Describes the operation and its result. `pay` is the verb for a transfer: `pay` or `pays`.
-    pub fn words(&self, pay: &str) -> String {
-        let words = match (self.operation, self.answered) {
+    pub fn describe(&self, pay: &str) -> String {
+        let text = match (self.operation, self.answered) {
             (Some(Operation::Transfer { to, amount }), _) => format!("{pay} {to} {amount}"),
             (_, Some((_, Verdict::Balance { committed, .. }))) => format!("balance: {committed}"),
             (Some(Operation::Balance), _) => "balance".to_owned(),
             (None, _) => format!("request {}", self.id.seq),
         };
-        words
-            + match self.answered {
-                None => ", no answer yet",
-                Some((_, Verdict::Refused { .. } | Verdict::Invalid { .. })) => ", refused",
-                Some(_) => "",
-            }
+        text + match self.answered {
+            None => ", no answer yet",
+            Some((_, Verdict::Refused { .. } | Verdict::Invalid { .. })) => ", refused",
+            Some(_) => "",
+        }
     }
 
+    /// Returns the log index that the response refers to.
     pub fn height(&self) -> Option<Index> {
         match self.answered?.1 {
-            Verdict::Committed { height }
-            | Verdict::Refused { height, .. }
-            | Verdict::Balance { height, .. } => Some(height),
+            Verdict::Committed { height: index }
+            | Verdict::Refused { height: index, .. }
+            | Verdict::Balance { height: index, .. } => Some(index),
             _ => None,
         }
     }
 }
 
 /// Returns the operations in and near a window: one list per client, sorted by sequence number.
-pub fn find(simulation: &Simulation, window: &Window) -> Vec<Vec<Found>> {
+pub fn find(simulation: &Simulation, window: &Window) -> Vec<Vec<TracedOperation>> {
     let clients = simulation.world().clients().count();
     let mut search = Search { found: vec![Vec::new(); clients], commits: Vec::new() };
     let trace = simulation.trace();
-    let earlier: Vec<&Event> = trace.before(window.from).rev().take(LOOKED_BACK).collect();
-    earlier.into_iter().rev().for_each(|event| search.hear(event));
+    let earlier: Vec<&Event> = trace.before(window.from).rev().take(LOOK_BACK_EVENTS).collect();
+    earlier.into_iter().rev().for_each(|event| search.record(event));
     let mut beyond = 0;
     for event in trace.since(window.from) {
         beyond += usize::from(event.at > window.to);
-        if beyond > LOOKED_AHEAD {
+        if beyond > LOOK_AHEAD_EVENTS {
             break;
         }
-        search.hear(event);
+        search.record(event);
     }
     // Add pending requests, which may be older than the scanned events.
     let waiting = simulation.world().clients().flat_map(|client| client.requests());
     for state in waiting.filter(|it| it.status == Status::Pending && it.submitted_at <= window.to) {
         search.asked(state.request.id, state.request.operation, state.submitted_at);
     }
-    search.place_reads();
+    search.linearize_reads();
     search.found
 }
 
 struct Search {
-    found: Vec<Vec<Found>>,
+    found: Vec<Vec<TracedOperation>>,
     /// The time at which each index was first applied.
     commits: Vec<(Index, Time)>,
 }
 
 impl Search {
     /// Returns the client's operations, and the result of a binary search for `id` among them.
-    fn place(&mut self, id: RequestId) -> (&mut Vec<Found>, Result<usize, usize>) {
+    fn locate(&mut self, id: RequestId) -> (&mut Vec<TracedOperation>, Result<usize, usize>) {
         let own = &mut self.found[usize::from(id.client.number() - 1)];
-        let place = own.binary_search_by_key(&id.seq, |one| one.id.seq);
-        (own, place)
+        let position = own.binary_search_by_key(&id.seq, |one| one.id.seq);
+        (own, position)
     }
 
-    fn of(&mut self, id: RequestId) -> &mut Found {
-        let (own, place) = self.place(id);
-        let place = place.unwrap_or_else(|place| {
+    fn of(&mut self, id: RequestId) -> &mut TracedOperation {
+        let (own, position) = self.locate(id);
+        let position = position.unwrap_or_else(|position| {
             let (operation, asked, effect, answered) = (None, None, None, None);
-            own.insert(place, Found { id, operation, asked, effect, answered });
-            place
+            own.insert(position, TracedOperation { id, operation, asked, effect, answered });
+            position
         });
-        &mut own[place]
+        &mut own[position]
     }
 
     fn asked(&mut self, id: RequestId, operation: Operation, at: Time) {
@@ -104,12 +107,12 @@ impl Search {
         (one.operation, one.asked) = (Some(operation), one.asked.or(Some(at)));
     }
 
-    fn hear(&mut self, event: &Event) {
+    fn record(&mut self, event: &Event) {
         match &event.what {
-            EventKind::Client(_, Told::Submitted { request, .. }) => {
+            EventKind::Client(_, ClientEvent::Submitted { request, .. }) => {
                 self.asked(request.id, request.operation, event.at);
             }
-            EventKind::Client(_, Told::Answered { id, verdict, .. }) => {
+            EventKind::Client(_, ClientEvent::Answered { id, verdict, .. }) => {
                 self.of(*id).answered = Some((event.at, *verdict));
             }
             EventKind::Server(_, Fact::Applied { block, .. }) => self.applied(block, event.at),
@@ -120,14 +123,14 @@ impl Search {
     /// Records a commit the first time any server applies the block. Other servers and restarts
     /// apply it again later, which is ignored.
     fn applied(&mut self, block: &Block, at: Time) {
-        let height = block.height();
-        if self.commits.last().is_some_and(|(known, _)| *known >= height) {
+        let index = block.height();
+        if self.commits.last().is_some_and(|(known, _)| *known >= index) {
             return;
         }
-        self.commits.push((height, at));
+        self.commits.push((index, at));
         for transaction in &block.body().transactions {
-            let (own, place) = self.place(transaction.id);
-            let one = place.ok().map(|place| &mut own[place]);
+            let (own, position) = self.locate(transaction.id);
+            let one = position.ok().map(|position| &mut own[position]);
             // If the operation is already answered, this is an old block being applied again.
             if let Some(one) = one.filter(|one| one.answered.is_none()) {
                 one.effect = one.effect.or(Some(at));
@@ -137,14 +140,16 @@ impl Search {
 
     /// Assigns each read a linearization point: the middle of the interval in which it was pending
     /// and the index that it saw was the latest. A stale read has no such interval and gets none.
-    fn place_reads(&mut self) {
+    fn linearize_reads(&mut self) {
         let Self { found, commits } = self;
         for one in found.iter_mut().flatten() {
-            let Some((end, Verdict::Balance { height, .. })) = one.answered else { continue };
+            let Some((end, Verdict::Balance { height: index, .. })) = one.answered else {
+                continue;
+            };
             let Some(begin) = one.asked else { continue };
-            let place = commits.partition_point(|(known, _)| *known < height);
-            let own = commits.get(place).filter(|(known, _)| *known == height);
-            let next = commits[place..].iter().find(|(known, _)| *known > height);
+            let position = commits.partition_point(|(known, _)| *known < index);
+            let own = commits.get(position).filter(|(known, _)| *known == index);
+            let next = commits[position..].iter().find(|(known, _)| *known > index);
             let from = own.map_or(begin, |(_, at)| begin.max(*at));
             let to = next.map_or(end, |(_, at)| end.min(*at));
             if from <= to {

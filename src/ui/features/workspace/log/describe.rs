@@ -11,30 +11,36 @@ use crate::sim::{Action, ActionKind};
 use crate::trace::{Envelope, Event, EventKind, StopReason};
 use crate::ui::model::queries::messages::{lost, name, with_article};
 use crate::ui::text::time::exact;
-use crate::ui::text::words::{count, list, thousands};
+use raftbank_text::{count, list_or_nobody, thousands};
 use std::fmt::Display;
 
 /// Returns an event's actor and description, such as `S1` and `leads term 1`.
-pub fn told(event: &Event) -> (String, String) {
+pub fn describe(event: &Event) -> (String, String) {
     let (who, what): (&dyn Display, String) = match &event.what {
-        EventKind::Acted(action) if event.cause.is_some() => (&"By itself", deed(action)),
-        EventKind::Acted(action) => (&"You", deed(action)),
-        EventKind::Sent(way) => {
-            (&way.from, format!("sent {} {}", way.to, with_article(&name(&way.packet))))
+        EventKind::Acted(action) if event.cause.is_some() => {
+            (&"Automatic", describe_action(action))
         }
-        EventKind::Duplicated(way) => {
-            (&way.from, format!("{} to {} was doubled", name(&way.packet), way.to))
+        EventKind::Acted(action) => (&"You", describe_action(action)),
+        EventKind::Sent(envelope) => (
+            &envelope.from,
+            format!("sent {} {}", envelope.to, with_article(&name(&envelope.packet))),
+        ),
+        EventKind::Duplicated(envelope) => (
+            &envelope.from,
+            format!("{} to {} was duplicated", name(&envelope.packet), envelope.to),
+        ),
+        EventKind::Arrived(envelope) => {
+            (&envelope.to, format!("got {}’s {}", envelope.from, name(&envelope.packet)))
         }
-        EventKind::Arrived(way) => (&way.to, format!("got {}’s {}", way.from, name(&way.packet))),
         EventKind::Tampered(Envelope { from, to, packet, .. }) => {
-            (&"Somebody", format!("changed {from}’s {} on its way to {to}", name(packet)))
+            (&"Attacker", format!("changed {from}’s {} in transit to {to}", name(packet)))
         }
         EventKind::Dropped(Envelope { from, to, packet, .. }, reason) => {
             (from, format!("{} to {to} was lost: {}", name(packet), lost(to, *reason)))
         }
-        EventKind::Timer(owner) => (owner, "timer ran out".to_owned()),
-        EventKind::Server(server, fact) => (server, of_server(fact)),
-        EventKind::Client(client, told) => (client, of_client(told)),
+        EventKind::Timer(owner) => (owner, "timer fired".to_owned()),
+        EventKind::Server(server, fact) => (server, describe_fact(fact)),
+        EventKind::Client(client, client_event) => (client, describe_client_event(client_event)),
         EventKind::Persisted(server, writes) => {
             (server, format!("saved {} to disk", count(writes.len(), "change")))
         }
@@ -48,13 +54,16 @@ pub fn told(event: &Event) -> (String, String) {
     (who.to_string(), what)
 }
 
-fn deed(action: &Action) -> String {
+fn describe_action(action: &Action) -> String {
     match action.kind() {
         ActionKind::Partition { groups } => {
-            format!("cut the network: {}", groups.to_string().replace('-', " ").replace(';', " | "))
+            format!(
+                "partition the network: {}",
+                groups.to_string().replace('-', " ").replace(';', " | ")
+            )
         }
         ActionKind::Cut { from, to } => format!("cut the link from {from} to {to}"),
-        ActionKind::Mend { from, to } => format!("mend the link from {from} to {to}"),
+        ActionKind::Mend { from, to } => format!("restore the link from {from} to {to}"),
         _ => action.to_string(),
     }
 }
@@ -70,7 +79,7 @@ fn stopped(reason: &StopReason) -> String {
     }
 }
 
-fn of_server(fact: &Fact) -> String {
+fn describe_fact(fact: &Fact) -> String {
     match fact {
         Fact::Recovered { term: Term(0), blocks, .. } if blocks.is_empty() => {
             "started with an empty disk".to_owned()
@@ -93,10 +102,10 @@ fn of_server(fact: &Fact) -> String {
             format!("started mining block {height} with {}", count(*transactions, "payment"))
         }
         Fact::Mined { block, attempts } => {
-            format!("mined block {} after {}", block.height(), tries(*attempts))
+            format!("mined block {} after {}", block.height(), hashes(*attempts))
         }
         Fact::MiningDropped { height, attempts } => {
-            format!("stopped mining block {height} after {}", tries(*attempts))
+            format!("stopped mining block {height} after {}", hashes(*attempts))
         }
         Fact::Truncated(from) => format!("dropped block {from} and everything after it"),
         Fact::Appended(block) => format!("added block {} to its log", block.height()),
@@ -112,11 +121,11 @@ fn of_server(fact: &Fact) -> String {
         }
         Fact::MembershipChanged(members) => {
             let members: Vec<String> = members.all().map(|id| id.to_string()).collect();
-            format!("now counts {} as members", list(&members))
+            format!("now counts {} as members", list_or_nobody(members))
         }
-        Fact::TransferBegan(to) => format!("hands the lead to {to}"),
+        Fact::TransferBegan(to) => format!("transfers leadership to {to}"),
         Fact::TransferGivenUp(to) => {
-            format!("keeps the lead, because {to} did not take it in time")
+            format!("stays leader, because the transfer to {to} timed out")
         }
         Fact::Committed(height) => format!("knows that block {height} is committed"),
         Fact::Applied { block, balances } => {
@@ -124,8 +133,8 @@ fn of_server(fact: &Fact) -> String {
                 balances.iter().map(|(who, has)| format!("{who} {has}")).collect();
             format!("applied block {}: {}", block.height(), balances.join(", "))
         }
-        Fact::Queued(request) => format!("put {} in line", request.id),
-        Fact::Relayed(request, leader) => format!("passed {request} on to {leader}"),
+        Fact::Queued(request) => format!("queued {}", request.id),
+        Fact::Relayed(request, leader) => format!("forwarded {request} to {leader}"),
         Fact::Held(request) => format!("keeps {request} until there is a leader"),
         Fact::Replied(Reply { id, verdict }) => {
             format!("told {}: {}", id.client, answer(id.seq, verdict, &id.client.to_string()))
@@ -133,16 +142,16 @@ fn of_server(fact: &Fact) -> String {
     }
 }
 
-fn tries(attempts: u64) -> String {
-    if attempts == 1 { "1 try".to_owned() } else { format!("{} tries", thousands(attempts)) }
+fn hashes(attempts: u64) -> String {
+    if attempts == 1 { "1 hash".to_owned() } else { format!("{} hashes", thousands(attempts)) }
 }
 
 fn snapshot_of(checkpoint: &Checkpoint) -> String {
     format!("a snapshot up to block {}", checkpoint.block.height())
 }
 
-fn of_client(told: &client::Event) -> String {
-    match told {
+fn describe_client_event(client_event: &client::Event) -> String {
+    match client_event {
         client::Event::Submitted { request: Request { id, operation, .. }, to: server } => {
             match operation {
                 Operation::Transfer { to, amount } => {
@@ -152,7 +161,7 @@ fn of_client(told: &client::Event) -> String {
             }
         }
         client::Event::Resent { id, attempt, to } => {
-            format!("asked again, this time {to} (#{}, try {attempt})", id.seq)
+            format!("asked again, this time {to} (#{}, attempt {attempt})", id.seq)
         }
         client::Event::Busy { id, from, resend_at } => {
             let at = exact(*resend_at);
@@ -160,21 +169,21 @@ fn of_client(told: &client::Event) -> String {
         }
         client::Event::Answered { id, from, verdict, attempts } => {
             let after =
-                if *attempts > 1 { format!(" after {attempts} tries") } else { String::new() };
-            format!("heard from {from}{after}: {}", answer(id.seq, verdict, "the account"))
+                if *attempts > 1 { format!(" after {attempts} attempts") } else { String::new() };
+            format!("got a reply from {from}{after}: {}", answer(id.seq, verdict, "the account"))
         }
         client::Event::Ignored { id, from, .. } => {
-            format!("ignored a second answer to #{} from {from}", id.seq)
+            format!("ignored a duplicate reply to #{} from {from}", id.seq)
         }
     }
 }
 
 /// Describes the reply to request `seq`. `payer` names the account if funds were insufficient.
-fn answer(seq: u64, verdict: &Verdict, who: &str) -> String {
+fn answer(seq: u64, verdict: &Verdict, payer: &str) -> String {
     match verdict {
         Verdict::Committed { height } => format!("#{seq} is committed in block {height}"),
         Verdict::Refused { height, refusal: Refusal::InsufficientFunds { balance } } => {
-            format!("#{seq} is refused in block {height}, because {who} had only {balance}")
+            format!("#{seq} is refused in block {height}, because {payer} had only {balance}")
         }
         Verdict::Balance { committed, pending, .. } if committed == pending => {
             format!("the balance is {committed}")

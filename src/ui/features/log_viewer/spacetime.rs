@@ -1,27 +1,28 @@
 //! Builds the space-time diagram of a parsed log. Only the visible time range is built, so the cost
 //! does not depend on the log's length.
 
-use super::{OwnLog, cite};
+use super::{LoadedLog, cite};
 use crate::base::{Span, Time, shared_sort};
 use crate::logs::{self, Content, Event, EventKind, Point, Role, Stretch};
 use crate::ui::features::workspace::axis::Window;
 use crate::ui::features::workspace::axis::drawing::Target;
 use crate::ui::features::workspace::spacetime::{
-    self, Diagram, Kind, Lane, Mark, MarkKind, Message, Spell,
+    self, Diagram, Kind, Lane, Mark, MarkKind, Message, RoleSpan,
 };
 
 /// Maximum number of messages in the visible range. Above it, only selected ones are shown.
 const MESSAGES_MAX: usize = 12_000;
 
 /// Default message latency, used when the log gives none.
-const TRAVEL: Span = Span::ms(10);
+const DEFAULT_LATENCY: Span = Span::ms(10);
 
+/// Message latencies of a log, for placing messages that only one side logged.
 pub(super) struct Timing {
-    usual: Span,
+    median: Span,
     longest: Span,
     /// Receiver and arrival time of each heartbeat. A reply sent at that time acknowledges the
     /// heartbeat.
-    beats: Vec<(u8, u64)>,
+    heartbeats: Vec<(u8, u64)>,
 }
 
 impl Timing {
@@ -32,27 +33,27 @@ impl Timing {
         });
         let mut times: Vec<u64> = whole.collect();
         shared_sort::sort(&mut times);
-        let usual = times.get(times.len() / 2).map_or(TRAVEL, |middle| Span(*middle));
-        let longest = times.last().map_or(usual, |longest| Span(*longest));
-        let beats = diagram.messages.iter().filter(|it| kind(it.content) == Kind::Heartbeat);
-        let mut beats: Vec<(u8, u64)> =
-            beats.filter_map(|it| Some((it.to.0, it.received?.at_us))).collect();
-        shared_sort::sort(&mut beats);
-        Self { usual, longest, beats }
+        let median = times.get(times.len() / 2).map_or(DEFAULT_LATENCY, |middle| Span(*middle));
+        let longest = times.last().map_or(median, |longest| Span(*longest));
+        let heartbeats = diagram.messages.iter().filter(|it| kind(it.content) == Kind::Heartbeat);
+        let mut heartbeats: Vec<(u8, u64)> =
+            heartbeats.filter_map(|it| Some((it.to.0, it.received?.at_us))).collect();
+        shared_sort::sort(&mut heartbeats);
+        Self { median, longest, heartbeats }
     }
 
     fn message(&self, it: &logs::Message, lanes: (u8, u8), is_selected: bool) -> Option<Message> {
         let first = it.sent.or(it.received)?;
-        let sent = it.sent.map_or(Time(first.at_us.saturating_sub(self.usual.0)), time);
+        let sent = it.sent.map_or(Time(first.at_us.saturating_sub(self.median.0)), time);
         let is_reply = !matches!(it.content, Content::Vote { .. } | Content::Append { .. });
         let answers_beat = matches!(it.content, Content::Ack { .. } | Content::Reject { .. })
-            && self.beats.binary_search(&(it.from.0, sent.0)).is_ok();
+            && self.heartbeats.binary_search(&(it.from.0, sent.0)).is_ok();
         Some(Message {
             id: first.line.into(),
             from: lanes.0,
             to: lanes.1,
             sent,
-            ends: it.received.map_or(sent + self.usual, time),
+            ends: it.received.map_or(sent + self.median, time),
             is_lost: false,
             is_loose: it.received.is_none(),
             kind: if answers_beat { Kind::Heartbeat } else { kind(it.content) },
@@ -63,7 +64,7 @@ impl Timing {
     }
 }
 
-impl OwnLog {
+impl LoadedLog {
     pub fn diagram(&self) -> Diagram {
         let axis = self.axis();
         let (messages, is_crowded) = self.messages(&axis.window);
@@ -85,16 +86,18 @@ impl OwnLog {
 
     fn messages(&self, window: &Window) -> (Vec<Message>, bool) {
         let all = &self.analysis.report.diagram.messages;
-        let heard = |it: &logs::Message| it.sent.or(it.received).map_or(Time::ZERO, time);
-        let Timing { usual, longest, .. } = self.timing;
-        let first = all.partition_point(|it| heard(it) + longest < window.from);
-        let last = all.partition_point(|it| heard(it) <= window.to + usual).max(first);
+        let first_seen = |it: &logs::Message| it.sent.or(it.received).map_or(Time::ZERO, time);
+        let Timing { median, longest, .. } = self.timing;
+        let first = all.partition_point(|it| first_seen(it) + longest < window.from);
+        let last = all.partition_point(|it| first_seen(it) <= window.to + median).max(first);
         let is_crowded = last - first > MESSAGES_MAX;
-        let is_told = |point: Option<Point>| point.is_some_and(|it| self.is_selected(it.line));
+        let is_selected_at =
+            |point: Option<Point>| point.is_some_and(|it| self.is_selected(it.line));
         let messages = all[first..last].iter().filter_map(|it| {
             // Votes count as received at the winner's line, so a proof with that line must not
             // select them.
-            let is_selected = is_told(it.sent) || (self.line.is_some() && is_told(it.received));
+            let is_selected =
+                is_selected_at(it.sent) || (self.line.is_some() && is_selected_at(it.received));
             if is_crowded && !is_selected {
                 return None;
             }
@@ -120,12 +123,12 @@ impl OwnLog {
             let end = facts.silent_since.map_or(end, |it| Time(self.log().events[it].at_us));
             let first = stretches.partition_point(|it| time(it.from) <= window.from);
             let last = stretches.partition_point(|it| time(it.from) <= window.to.min(end));
-            let spell = |place: usize| {
-                let to = stretches.get(place + 1).map_or(end, |next| time(next.from).min(end));
-                spell(&stretches[place], to)
+            let span_at = |position: usize| {
+                let to = stretches.get(position + 1).map_or(end, |next| time(next.from).min(end));
+                role_span(&stretches[position], to)
             };
-            let spells = (first.saturating_sub(1)..last).filter_map(spell).collect();
-            Lane { name: self.label(server).to_owned(), spells, ..Lane::default() }
+            let spans = (first.saturating_sub(1)..last).filter_map(span_at).collect();
+            Lane { name: self.label(server).to_owned(), spells: spans, ..Lane::default() }
         });
         lanes.collect()
     }
@@ -141,18 +144,19 @@ impl OwnLog {
             Some(Mark { lane, from: at, to: at, kind, text, target, is_selected })
         };
         let what = self.finding().map_or("the test fails", |finding| finding.promise.broken());
-        let broken = self.answered_in(last);
-        let broken = broken.unwrap_or_else(|| format!("{what}: {}", cite::place(self.log(), last)));
+        let label = self.answered_in(last);
+        let label =
+            label.unwrap_or_else(|| format!("{what}: {}", cite::location(self.log(), last)));
         let proof = proof.iter().filter(|_| self.line.is_none());
         let proof = proof.filter_map(|line| {
             let event = &self.log().events[self.event_of(*line)];
-            mark(*line, MarkKind::Proof, self.words(event)?)
+            mark(*line, MarkKind::Proof, self.event_label(event)?)
         });
-        proof.chain(mark(last, MarkKind::BrokenPromise, broken)).collect()
+        proof.chain(mark(last, MarkKind::BrokenPromise, label)).collect()
     }
 
     /// Returns a short label for an event, or `None` if the diagram already shows it.
-    fn words(&self, event: &Event) -> Option<String> {
+    fn event_label(&self, event: &Event) -> Option<String> {
         let name = |server| self.label(server);
         let does = match event.what {
             EventKind::Sent(message) => match message.content {
@@ -175,7 +179,7 @@ fn time(point: Point) -> Time {
 }
 
 /// Converts a role interval. Returns `None` for an unknown role, which leaves a gap in the lane.
-fn spell(stretch: &Stretch, to: Time) -> Option<Spell> {
+fn role_span(stretch: &Stretch, to: Time) -> Option<RoleSpan> {
     let role = match stretch.role {
         Role::Unknown => return None,
         Role::Follower => spacetime::Role::Follower,
@@ -183,7 +187,7 @@ fn spell(stretch: &Stretch, to: Time) -> Option<Spell> {
         Role::Candidate => spacetime::Role::Candidate,
         Role::Leader => spacetime::Role::Leader,
     };
-    Some(Spell { role, term: stretch.term.into(), from: time(stretch.from), to })
+    Some(RoleSpan { role, term: stretch.term.into(), from: time(stretch.from), to })
 }
 
 fn kind(content: Content) -> Kind {

@@ -1,19 +1,19 @@
 //! The log viewer's start screen: a paste field, a guide to the log format, and the progress bar.
 
 use super::{Message, OwnRaft, Reading, file};
-use crate::ui::features::log_viewer::{EXAMPLE, HELPERS, LINES};
+use crate::ui::features::log_viewer::{EXAMPLE, PRINT_SNIPPETS, SAMPLE_LINES};
 use crate::ui::model::command::Command;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
 use crate::ui::text::decimal::whole;
-use crate::ui::text::words::count;
 use crate::ui::widgets::press::{on, press};
 use crate::ui::widgets::{Icon, choices, close_button, deed};
+use raftbank_text::count;
 use web_sys::HtmlTextAreaElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-pub fn desk(link: &Scope<OwnRaft>) -> Html {
+pub fn paste_area(link: &Scope<OwnRaft>) -> Html {
     let onpaste = link.batch_callback(|event: Event| {
         // Intercept the paste, because a log may be too long for a text field.
         let text = browser::pasted_text(&event)?;
@@ -30,9 +30,9 @@ pub fn desk(link: &Scope<OwnRaft>) -> Html {
             <textarea id="own-log" aria-label="Your log" aria-describedby="own-lines" spellcheck="false" placeholder=" " {onpaste} {onchange} />
             <div id="own-lines">
                 <h2>{ "Paste a log, or drop files here" }</h2>
-                <p>{ "Logs of etcd, Consul, Vault, Nomad, TiKV and Kafka are read as they are, also in gzip. Your own Raft can print one event a line: when, what, who." }</p>
-                <dl>{ for LINES.iter().map(|(line, means)| html! { <div key={*line}><dt>{ *line }</dt><dd>{ *means }</dd></div> }) }</dl>
-                <p>{ "Other lines are skipped. If your log has other wording, say so once you have pasted it." }</p>
+                <p>{ "Logs from etcd, Consul, Vault, Nomad, TiKV and Kafka work unchanged, gzipped or not. Your own implementation can print one event per line: time, event, server." }</p>
+                <dl>{ for SAMPLE_LINES.iter().map(|(line, means)| html! { <div key={*line}><dt>{ *line }</dt><dd>{ *means }</dd></div> }) }</dl>
+                <p>{ "Other lines are skipped. If your log has another format, you can define patterns for it after pasting." }</p>
             </div>
         </section>
     }
@@ -42,38 +42,38 @@ pub fn welcome(page: &OwnRaft, context: &Context<OwnRaft>) -> Html {
     let link = context.link();
     let example = link.batch_callback(|_| file::of_text(EXAMPLE, "example.log").map(Message::Open));
     let choose = link.callback(|_| Message::Pick { adds: false });
-    let helper = page.helper.map_or(Some((0, false)), |_| None);
-    let print = link.callback(move |_| Message::Helper(helper));
+    let snippet = page.snippet.map_or(Some((0, false)), |_| None);
+    let print = link.callback(move |_| Message::Snippet(snippet));
     html! {
         <>
-            <p class="who"><b>{ "Your own Raft" }</b>{ close_button(press(&context.props().send, Command::Display(Display::Page))) }</p>
-            <h1 class="say">{ "Have logs of a Raft? See who led, why nobody did, and which promise broke." }</h1>
+            <p class="who"><b>{ "Log viewer" }</b>{ close_button(press(&context.props().send, Command::Display(Display::Page))) }</p>
+            <h1 class="say">{ "Open logs from a Raft cluster to see its leaders, its outages and any violated invariant." }</h1>
             <ul class="verbs">
                 { deed(Icon::Run, "Try the example", "a Raft that forgets its votes", None, example) }
                 { deed(Icon::File, "Open files", "or drop them on the page", None, choose) }
                 { deed(Icon::Code, "Print these lines", "from Go, Rust, Java or Python", None, print) }
             </ul>
-            if let Some((place, is_copied)) = page.helper {
-                { helper_code(place, is_copied, link) }
+            if let Some((position, is_copied)) = page.snippet {
+                { snippet_view(position, is_copied, link) }
             }
             <p class="foot"><span>{ "Your logs stay in this browser." }</span></p>
         </>
     }
 }
 
-fn helper_code(place: usize, is_copied: bool, link: &Scope<OwnRaft>) -> Html {
+fn snippet_view(position: usize, is_copied: bool, link: &Scope<OwnRaft>) -> Html {
     let languages: Vec<(usize, &str)> =
-        HELPERS.iter().enumerate().map(|(place, (name, _))| (place, *name)).collect();
-    let code = HELPERS[place].1;
+        PRINT_SNIPPETS.iter().enumerate().map(|(position, (name, _))| (position, *name)).collect();
+    let code = PRINT_SNIPPETS[position].1;
     let copy = on(link.clone(), move |link, _: MouseEvent| {
         let link = link.clone();
         browser::copy(code.to_owned(), move |is_copied| {
-            link.send_message(Message::Helper(Some((place, is_copied))));
+            link.send_message(Message::Snippet(Some((position, is_copied))));
         });
     });
     html! {
         <div class="helper">
-            { choices("Language", &languages, place, &link.callback(|place| Message::Helper(Some((place, false))))) }
+            { choices("Language", &languages, position, &link.callback(|position| Message::Snippet(Some((position, false))))) }
             <button class="button" onclick={copy}>{ if is_copied { "Copied" } else { "Copy" } }</button>
             <pre tabindex="0" aria-label="Code">{ code }</pre>
         </div>
@@ -88,7 +88,7 @@ pub fn progress(reading: &Reading, link: &Scope<OwnRaft>) -> Html {
     };
     html! {
         <>
-            <p class="who"><b>{ "Your own Raft" }</b></p>
+            <p class="who"><b>{ "Log viewer" }</b></p>
             <h1 class="say">{ format!("Reading {what} …") }</h1>
             <progress aria-label="Progress" max="100" value={percent}></progress>
             <div class="deeds"><button class="button" onclick={link.callback(|_| Message::Cancel)}>{ "Cancel" }</button></div>

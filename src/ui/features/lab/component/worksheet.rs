@@ -36,14 +36,14 @@ pub fn Worksheet(&Props { ref logs, pair, with_answers }: &Props) -> Html {
         <article class="paper lab-paper">
             <p>{ "Raftbank" }<span>{ if with_answers { "Log lab, with answers" } else { "Log lab" } }</span></p>
             <h1>{ words::assumption(logs) }</h1>
-            { table::fixed(logs, None, &[]) }
+            { table::read_only(logs, None, &[]) }
             <ol>{ for Question::ALL.into_iter().map(ask) }</ol>
         </article>
     }
 }
 
 fn answer(question: Question, quiz: &Quiz) -> Html {
-    let explained = if question.takes_several() { quiz.choices.len() } else { 1 };
+    let explained = if question.is_multi_select() { quiz.choices.len() } else { 1 };
     let reason = |explanation: Explanation| {
         html! {
             <>

@@ -36,53 +36,53 @@ pub fn kinds(
 pub fn verdict(verdict: &Verdict, send: &Callback<Command>) -> Html {
     html! {
         <>
-            { says(verdict, send) }
+            { verdict_summary(verdict, send) }
             <em>{ sign("money", "M7 1l6 6-6 6-6-6z", "took effect") }</em>
             <em>{ sign("money hollow", "M7 2l5 5-5 5-5-5z", "was read") }</em>
-            <em>{ sign("open hollow dashed", "M1 2h12v10h-12z", "no answer yet") }</em>
+            <em>{ sign("open hollow dashed", "M1 2h12v10h-12z", "pending") }</em>
         </>
     }
 }
 
-fn says(verdict: &Verdict, send: &Callback<Command>) -> Html {
-    let holds = |says: String| html! { <strong class="holds">{ says }</strong> };
+fn verdict_summary(verdict: &Verdict, send: &Callback<Command>) -> Html {
+    let holds = |text: String| html! { <strong class="holds">{ text }</strong> };
     match verdict {
-        Verdict::Untested => html! { <strong>{ "Nothing was answered yet" }</strong> },
+        Verdict::Untested => html! { <strong>{ "No responses yet" }</strong> },
         Verdict::Linearizable(1) => holds("Linearizable so far".to_owned()),
         Verdict::Linearizable(all) => {
-            holds(format!("Linearizable: all {all} answers fit one order"))
+            holds(format!("Linearizable: all {all} responses fit one order"))
         }
-        Verdict::Broken { what, event, request } => {
+        Verdict::Broken { what: description, event, request } => {
             let (event, request, send) = (*event, *request, send.clone());
             let show = Callback::from(move |_: MouseEvent| {
                 send.emit(Command::Dock(Ask::Jump(event)));
                 send.emit(Command::Select(request.map(Selection::Request)));
             });
             html! {
-                <button class="broken" title={what.clone()} onclick={show}>{ "Not linearizable: see the first wrong answer" }</button>
+                <button class="broken" title={description.clone()} onclick={show}>{ "Not linearizable: see the first wrong response" }</button>
             }
         }
     }
 }
 
 /// Number of most recent leaders listed in the legend.
-const REIGNS_MAX: usize = 4;
+const LEADERS_MAX: usize = 4;
 
 /// Renders the Charts view's legend: the kinds of fault and the leaders in the visible range.
 pub fn faults(faults: &Faults) -> Html {
-    let wrong: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
-    let older = faults.reigns.len().saturating_sub(REIGNS_MAX);
-    let reign = |LeaderSpan { leader, spell }: &LeaderSpan| {
-        let class = classes!("reign", term_tint(spell.term));
-        let words = format!("{leader} leads term {}", spell.term);
-        html! { <em key={words.clone()}>{ sign(class, "M0 5h14v4h-14z", words) }</em> }
+    let fault_names: Vec<&str> = faults.kinds().map(FaultKind::name).collect();
+    let older = faults.reigns.len().saturating_sub(LEADERS_MAX);
+    let leader_entry = |LeaderSpan { leader, spell: span }: &LeaderSpan| {
+        let class = classes!("reign", term_tint(span.term));
+        let label = format!("{leader} leads term {}", span.term);
+        html! { <em key={label.clone()}>{ sign(class, "M0 5h14v4h-14z", label) }</em> }
     };
     html! {
         <>
-            if !wrong.is_empty() {
-                <em>{ sign("shade", "M0 0h14v14h-14z", wrong.join(", ")) }</em>
+            if !fault_names.is_empty() {
+                <em>{ sign("shade", "M0 0h14v14h-14z", fault_names.join(", ")) }</em>
             }
-            { for faults.reigns[older..].iter().map(reign) }
+            { for faults.reigns[older..].iter().map(leader_entry) }
         </>
     }
 }

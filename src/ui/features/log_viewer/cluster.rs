@@ -3,7 +3,7 @@
 //! If there is space, servers are arranged in rows of two, each with a [`Card`] on its outer side.
 //! Large clusters and phones get the bank's ring layout with short captions.
 
-use super::OwnLog;
+use super::LoadedLog;
 use super::cards::Card;
 use crate::base::ServerId;
 use crate::logs::{Moment, Position};
@@ -27,6 +27,7 @@ const ENTRY: f64 = 38.0;
 
 const EDGE: f64 = 12.0;
 
+/// The rendered cluster diagram.
 pub struct Cluster {
     pub svg: String,
     /// A description of each server for screen readers.
@@ -34,24 +35,24 @@ pub struct Cluster {
     pub has_unknowns: bool,
 }
 
-impl OwnLog {
+impl LoadedLog {
     pub fn cluster(&self, pane: Pane) -> Cluster {
         let (log, moment) = (self.log(), self.moment());
         let names = self.names();
         let cards: Vec<Card> =
             names.iter().enumerate().map(|(at, name)| Card::of(log, &moment, at, name)).collect();
-        let mut picture = picture(&moment, pane);
-        let row = arrange(&mut picture, pane);
+        let mut diagram = lay_out(&moment, pane);
+        let row = arrange(&mut diagram, pane);
         let longest = self.labels.iter().map(|it| it.chars().count()).max().unwrap_or(1);
-        let sizes = &mut picture.layout.sizes;
+        let sizes = &mut diagram.layout.sizes;
         sizes.name = sizes.name.min(2.6 * sizes.radius / longest as f64);
 
-        let mut svg = requests(&moment, &picture);
-        svg += &figure::inside(&picture, &Moving::draw(&moment.view.messages, &picture));
+        let mut svg = requests(&moment, &diagram);
+        svg += &figure::inside(&diagram, &Moving::draw(&moment.view.messages, &diagram));
         let has_entries = cards.iter().any(|card| card.log_end.is_some());
         if let Some(row) = row {
-            for (card, spot) in cards.iter().zip(&picture.layout.servers) {
-                let gap = 1.45 * picture.layout.sizes.radius + EDGE;
+            for (card, spot) in cards.iter().zip(&diagram.layout.servers) {
+                let gap = 1.45 * diagram.layout.sizes.radius + EDGE;
                 svg += &draw_card(card, spot.at, (gap, row), f64::from(pane.width), has_entries);
             }
         }
@@ -71,15 +72,15 @@ impl OwnLog {
 
 /// Lays out the servers without their log entries. The cards and the Ledger view show those,
 /// because they can mark an entry as unknown.
-fn picture(moment: &Moment, pane: Pane) -> Picture {
+fn lay_out(moment: &Moment, pane: Pane) -> Picture {
     let mut view = moment.view.clone();
     view.servers.iter_mut().for_each(|it| (it.log, it.commit) = (LogView::default(), None));
     let look = ViewState { pane, ..ViewState::default() };
-    let mut picture = Picture::draw(&view, None, &look, &Emphasis::default(), None);
+    let mut diagram = Picture::draw(&view, None, &look, &Emphasis::default(), None);
     // A group's background would claim that its servers reach each other, which logs cannot prove.
-    picture.groups.clear();
-    for (place, (server, facts)) in view.servers.iter().zip(&moment.facts).enumerate() {
-        let mark = &mut picture.servers[place];
+    diagram.groups.clear();
+    for (position, (server, facts)) in view.servers.iter().zip(&moment.facts).enumerate() {
+        let mark = &mut diagram.servers[position];
         if let (Some(won), Some(quorum)) = (&mut mark.won, facts.quorum) {
             *won = (server.votes.len() as f64 / quorum.max(1) as f64).min(1.0);
         }
@@ -91,13 +92,13 @@ fn picture(moment: &Moment, pane: Pane) -> Picture {
         });
         let cut = facts.unreachable.iter().chain(&facts.cut).map(|peer| (peer, Way::Cut));
         let faulty = cut.chain(facts.degraded.iter().map(|peer| (peer, Way::Own)));
-        picture.links.extend(faulty.map(|(peer, way)| LinkMark {
-            ends: (place, place_of(*peer)),
+        diagram.links.extend(faulty.map(|(peer, way)| LinkMark {
+            ends: (position, place_of(*peer)),
             ways: [way, Way::Open],
             is_selected: false,
         }));
     }
-    picture
+    diagram
 }
 
 fn place_of(id: ServerId) -> usize {
@@ -106,20 +107,20 @@ fn place_of(id: ServerId) -> usize {
 
 /// Arranges the servers clockwise in rows and returns the row height, or `None` if cards do not
 /// fit.
-fn arrange(picture: &mut Picture, pane: Pane) -> Option<f64> {
+fn arrange(diagram: &mut Picture, pane: Pane) -> Option<f64> {
     let (width, height) = (f64::from(pane.width), f64::from(pane.height) - 2.0 * EDGE);
-    let count = picture.servers.len();
+    let count = diagram.servers.len();
     let rows = count.div_ceil(2);
     let row = (height / rows as f64).min(210.0);
     let has_cards = width >= WIDTH_MIN && row >= ROW_MIN;
-    let sizes = &mut picture.layout.sizes;
+    let sizes = &mut diagram.layout.sizes;
     if has_cards {
         sizes.radius = (row / 2.9).min(40.0);
         (sizes.name, sizes.term) =
             ((sizes.radius * 0.5).max(12.0), (sizes.radius * 0.32).max(10.5));
-        picture.servers.iter_mut().for_each(|mark| mark.caption = None);
+        diagram.servers.iter_mut().for_each(|mark| mark.caption = None);
     }
-    for mark in &mut picture.servers {
+    for mark in &mut diagram.servers {
         mark.note.take_if(|note| note.len() as f64 * sizes.term * 0.5 > 1.7 * sizes.radius);
     }
     if !has_cards {
@@ -127,9 +128,9 @@ fn arrange(picture: &mut Picture, pane: Pane) -> Option<f64> {
     }
     let spread = (width / 2.0 - 330.0).clamp(2.0 * sizes.radius, 190.0);
     let (top, odd) = (EDGE + (height - row * rows as f64) / 2.0, count % 2);
-    for (place, spot) in picture.layout.servers.iter_mut().enumerate() {
+    for (position, spot) in diagram.layout.servers.iter_mut().enumerate() {
         let (side, level) =
-            if place < rows { (1.0, place) } else { (-1.0, count - 1 + odd - place) };
+            if position < rows { (1.0, position) } else { (-1.0, count - 1 + odd - position) };
         let turn = (level as f64 + 0.5 * (1 - odd) as f64) / count as f64;
         let out = (2.0 * PI * turn).sin();
         let x = if out < 0.01 { 0.0 } else { side * (spread * out).max(1.6 * sizes.radius) };
@@ -140,13 +141,13 @@ fn arrange(picture: &mut Picture, pane: Pane) -> Option<f64> {
 
 /// Draws a dotted line for each unanswered vote request, and a line up to the arrow of each faulty
 /// link.
-fn requests(moment: &Moment, picture: &Picture) -> String {
-    let (spots, rim) = (&picture.layout.servers, 1.2 * picture.layout.sizes.radius);
-    let asked = moment.facts.iter().enumerate().flat_map(|(place, facts)| {
+fn requests(moment: &Moment, diagram: &Picture) -> String {
+    let (spots, rim) = (&diagram.layout.servers, 1.2 * diagram.layout.sizes.radius);
+    let asked = moment.facts.iter().enumerate().flat_map(|(position, facts)| {
         let open = facts.asked.iter().filter(|peer| !facts.unreachable.contains(peer));
         let faulty = facts.unreachable.iter().chain(&facts.cut).chain(&facts.degraded);
         let peers = open.map(|it| (it, false)).chain(faulty.map(|it| (it, true)));
-        peers.map(move |(peer, is_cut)| (spots[place].at, spots[place_of(*peer)].at, is_cut))
+        peers.map(move |(peer, is_cut)| (spots[position].at, spots[place_of(*peer)].at, is_cut))
     });
     let line = |(from, to, is_cut): (Point, Point, bool)| {
         let part = rim / from.distance(to).max(2.0 * rim);
@@ -167,7 +168,7 @@ fn draw_card(
 ) -> String {
     let is_left = at.x < width / 2.0 - 1.0;
     let x = if is_left { at.x - gap } else { at.x + gap };
-    let room = if is_left { x } else { width - x } - EDGE;
+    let max_width = if is_left { x } else { width - x } - EDGE;
     let caption = if card.is_open { "caption open" } else { "caption" };
     let lines = [
         (caption, Some(&card.caption), 8.2),
@@ -187,8 +188,9 @@ fn draw_card(
         tenths(x),
         tenths(top)
     );
-    for (place, (class, text, letter)) in lines.into_iter().enumerate() {
-        let (y, text) = (13 + place * LINE as usize, fitted(text, (room / letter) as usize));
+    for (position, (class, text, letter)) in lines.into_iter().enumerate() {
+        let (y, text) =
+            (13 + position * LINE as usize, truncate(text, (max_width / letter) as usize));
         svg += &format!("<text class=\"{class}\" y=\"{y}\">{}</text>", escaped(&text));
     }
     if has_entry {
@@ -197,7 +199,7 @@ fn draw_card(
     svg + "</g>"
 }
 
-fn fitted(text: &str, length: usize) -> String {
+fn truncate(text: &str, length: usize) -> String {
     match text.chars().count() > length {
         true => text.chars().take(length.saturating_sub(1)).chain(['…']).collect(),
         false => text.to_owned(),
@@ -210,7 +212,7 @@ fn last_entry(end: Option<Position>, is_left: bool, y: f64) -> String {
     let digits = end.map_or(0, |end| end.term.checked_ilog10().unwrap_or(0) + 1);
     let width = (f64::from(digits) * 7.5 + 16.0).max(38.0);
     let middle = LABEL + width / 2.0;
-    let words = |y: u8, text: &str| {
+    let text_at = |y: u8, text: &str| {
         format!("<text class=\"entry-t\" x=\"{}\" y=\"{y}\">{text}</text>", tenths(middle))
     };
     let entry = |class: &str| {
@@ -221,9 +223,9 @@ fn last_entry(end: Option<Position>, is_left: bool, y: f64) -> String {
     };
     let index = |index| index_text(index, middle, 11.0, 12.0, false);
     let inside = match end {
-        Some(Position { index: 0, term: 0 }) => words(30, "none"),
+        Some(Position { index: 0, term: 0 }) => text_at(30, "none"),
         Some(end @ Position { term: 0, .. }) => {
-            entry("hatched") + &words(30, "t?") + &index(end.index)
+            entry("hatched") + &text_at(30, "t?") + &index(end.index)
         }
         Some(end) => {
             let term = end.term.into();
@@ -231,7 +233,7 @@ fn last_entry(end: Option<Position>, is_left: bool, y: f64) -> String {
                 + &term_text(term, middle, 30.0, 12.0)
                 + &index(end.index)
         }
-        None => entry("hatched") + &words(30, "t?") + &words(11, "?"),
+        None => entry("hatched") + &text_at(30, "t?") + &text_at(11, "?"),
     };
     let (x, y) = (tenths(if is_left { -LABEL - width } else { 0.0 }), tenths(y));
     format!("<g transform=\"translate({x} {y})\"><text y=\"30\">last entry</text>{inside}</g>")
