@@ -1,14 +1,15 @@
-//! What axe-core says of the page.
+//! Accessibility checks with axe-core, and helpers that set up the view to be checked.
 
 use crate::page::Page;
 use serde_json::{Value, json};
 use std::{env, fs};
 
-/// Runs axe-core on a part of what is shown, also with a rule that it leaves off by itself, on the size
-/// of what can be pressed. One rule is off: it wants the name of a control to hold all that is seen on
-/// it, which for a server would be its blocks, too, and for a button its key. Lesser findings are
-/// advice, and are left out.
-const JUDGE: &str = "
+/// Script that runs axe-core on a selector and returns the serious and critical violations.
+///
+/// It enables `target-size`, which is off by default. It disables `label-content-name-mismatch`,
+/// which requires a control's name to include all its visible text: that would put a server's
+/// blocks, and a button's shortcut, into their names.
+const RUN_AXE: &str = "
     const rules = { 'target-size': { enabled: true }, 'label-content-name-mismatch': { enabled: false } };
     return axe.run(arguments[0], { resultTypes: ['violations'], rules }).then(({ violations }) => violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
@@ -19,8 +20,9 @@ const JUDGE: &str = "
       }));";
 
 impl Page {
-    /// Fails if axe-core has a serious or critical finding in what this CSS selector finds.
-    pub async fn is_accessible(&self, part: &str, moment: &str) {
+    /// Fails if axe-core finds a serious or critical violation within the CSS selector. `context`
+    /// is included in the failure message.
+    pub async fn assert_accessible(&self, selector: &str, context: &str) {
         if self.run("return Boolean(window.axe)", vec![]).await == json!(false) {
             let file = env::var_os("AXE").unwrap_or("node_modules/axe-core/axe.min.js".into());
             let file = crate::repository().join(file);
@@ -29,32 +31,32 @@ impl Page {
             });
             self.run(&axe, vec![]).await;
         }
-        let found = self.run(JUDGE, vec![json!(part)]).await;
-        let found: Vec<&str> =
-            found.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-        assert!(found.is_empty(), "{moment}:\n{}", found.join("\n"));
+        let violations = self.run(RUN_AXE, vec![json!(selector)]).await;
+        let violations: Vec<&str> =
+            violations.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+        assert!(violations.is_empty(), "{context}:\n{}", violations.join("\n"));
     }
 
-    /// Opens a view of the workspace.
+    /// Selects a tab of the workspace, opening the workspace first if necessary.
     pub async fn open_tab(&self, name: &str) {
-        if !self.region("Workspace").is_there().await {
+        if !self.region("Workspace").exists().await {
             self.run("document.activeElement.blur()", vec![]).await;
             self.type_keys("w").await;
         }
         self.region("Workspace").find("tab", name).click().await;
     }
 
-    /// Shows the page as it is for those who prefer this colour scheme, `light` or `dark`.
-    pub async fn prefer(&self, scheme: &str) {
+    /// Emulates `prefers-color-scheme`: `light` or `dark`.
+    pub async fn set_color_scheme(&self, scheme: &str) {
         let media = json!({ "features": [{ "name": "prefers-color-scheme", "value": scheme }] });
-        self.developer_tools("Emulation.setEmulatedMedia", media).await;
+        self.devtools("Emulation.setEmulatedMedia", media).await;
     }
 
-    /// Gives the page exactly this much room, in CSS pixels, as a telephone does if it is narrow.
-    pub async fn with_room(&self, width: u32, height: u32) {
+    /// Sets the viewport size in CSS pixels. A width below 500 also emulates a mobile device.
+    pub async fn set_viewport(&self, width: u32, height: u32) {
         let metrics = json!({
             "width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 500,
         });
-        self.developer_tools("Emulation.setDeviceMetricsOverride", metrics).await;
+        self.devtools("Emulation.setDeviceMetricsOverride", metrics).await;
     }
 }

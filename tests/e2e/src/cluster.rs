@@ -1,4 +1,5 @@
-//! What the tests ask of the cluster: through the page's own controls, and its `window.raftbank`.
+//! Helpers that operate and inspect the simulated cluster, through the page's controls and
+//! `window.raftbank`.
 
 use crate::locator::Locator;
 use crate::page::Page;
@@ -7,12 +8,12 @@ use serde_json::Value;
 
 impl Page {
     /// Presses Pause, and waits until the page has paused.
-    pub async fn stop_the_clock(&self) {
+    pub async fn pause(&self) {
         self.button("Pause").click().await;
         self.button("Play").appears().await;
     }
 
-    /// `window.raftbank.state()`, as soon as the engine runs.
+    /// Waits until the engine has started, and returns `window.raftbank.state()`.
     pub async fn state(&self) -> Value {
         self.wait_for("the engine runs", async || {
             Some(self.run("return window.raftbank?.state()", vec![]).await).filter(Value::is_object)
@@ -20,14 +21,14 @@ impl Page {
         .await
     }
 
-    /// Waits until the page runs, then lets time pass quickly.
-    pub async fn at_full_speed(&self) {
+    /// Waits until the page has started, and raises the speed to 1×.
+    pub async fn set_real_time_speed(&self) {
         self.find("combobox", "Speed").choose("1× speed").await;
-        // The driver chooses as a keyboard does, after which keys belong to the list.
+        // Choosing an option focuses the list, which would then receive the shortcut keys.
         self.run("document.activeElement.blur()", vec![]).await;
     }
 
-    /// Starts the bank again, paused, with so many servers and these rules off.
+    /// Replaces the bank by a new, paused one with this many servers and these rules off.
     pub async fn start_with(&self, servers: u8, rules_off: &[&str]) {
         const START: &str = "
             const { version, config, seed } = raftbank.export();
@@ -39,7 +40,7 @@ impl Page {
         self.run(START, vec![servers.into(), rules_off.into()]).await;
     }
 
-    /// Starts a search from the palette.
+    /// Starts *Find a failure* from the command palette.
     pub async fn find_a_failure(&self) {
         self.state().await;
         self.run("document.activeElement.blur()", vec![]).await;
@@ -48,7 +49,7 @@ impl Page {
         self.type_keys(&format!("find a failure{}", char::from(Key::Enter))).await;
     }
 
-    /// Waits until there is exactly one leader among the servers that are up, and gives its name.
+    /// Waits until exactly one running server is leader, and returns its name.
     pub async fn leader(&self) -> String {
         self.wait_for("one server leads", async || {
             let [leader] = self.leaders().await.try_into().ok()?;
@@ -57,36 +58,35 @@ impl Page {
         .await
     }
 
-    /// Lets a client pay another, by its card in the picture, and waits until the payment is
-    /// committed.
+    /// Submits a payment through the client's card in the diagram, and waits until it is committed.
     pub async fn pay(&self, from: &str, to: &str, amount: u64) {
         let paid = self.committed(from).await;
-        self.ask_to_pay(from, to, amount).await;
-        let what = format!("{from}'s payment of {amount} to {to} is committed");
-        self.wait_until(&what, async || self.committed(from).await > paid).await;
+        self.submit_payment(from, to, amount).await;
+        let description = format!("{from}'s payment of {amount} to {to} is committed");
+        self.wait_until(&description, async || self.committed(from).await > paid).await;
     }
 
-    /// The same, without waiting for what comes of it.
-    pub async fn ask_to_pay(&self, from: &str, to: &str, amount: u64) {
-        let form = self.card(from).await;
+    /// Submits a payment through the client's card, without waiting for the result.
+    pub async fn submit_payment(&self, from: &str, to: &str, amount: u64) {
+        let form = self.open_card(from).await;
         form.find("radio", to).click().await;
         form.text_field("Amount").fill(&amount.to_string()).await;
         form.button(&format!("Pay {to} {amount}")).click().await;
         form.text_field("Amount").press(&char::from(Key::Escape).to_string()).await;
-        self.wait_until("the card is closed", async || !form.is_there().await).await;
+        self.wait_until("the card is closed", async || !form.exists().await).await;
     }
 
-    /// A client's card, opened.
-    pub async fn card(&self, client: &str) -> Locator<'_> {
+    /// Opens a client's card and returns its payment form.
+    pub async fn open_card(&self, client: &str) -> Locator<'_> {
         let form = self.find("form", &format!("{client} pays"));
-        if !form.is_there().await {
+        if !form.exists().await {
             self.region("Cluster").named(&format!("{client}, ")).click().await;
         }
         form.appears().await;
         form
     }
 
-    /// How many of a client's listed transfers are committed.
+    /// Counts the committed requests among those listed for a client.
     pub async fn committed(&self, client: &str) -> usize {
         let state = self.state().await;
         let clients = state["clients"].as_array().cloned().unwrap_or_default();
@@ -95,14 +95,15 @@ impl Page {
         requests.iter().filter(|request| request["status"] == "committed").count()
     }
 
-    /// The highest height that some server knows to be committed.
-    pub async fn height(&self) -> u64 {
+    /// Returns the highest commit index of any server.
+    pub async fn commit_index(&self) -> u64 {
         let state = self.state().await;
         let servers = state["servers"].as_array().cloned().unwrap_or_default();
         servers.iter().filter_map(|server| server["commit"].as_u64()).max().unwrap_or(0)
     }
 
-    /// What an account holds by the server that knows the most; nothing if none is up.
+    /// Returns an account's balance on the running server with the highest commit index, or `None`
+    /// if all are down.
     pub async fn balance(&self, account: &str) -> Option<u64> {
         let state = self.state().await;
         let servers = state["servers"].as_array()?.iter().filter(|server| server["up"] == true);
@@ -110,13 +111,13 @@ impl Page {
         best["balances"][account].as_u64()
     }
 
-    /// Fails if a judge objects.
-    pub async fn is_safe(&self) {
+    /// Fails if any invariant is violated.
+    pub async fn assert_no_violations(&self) {
         let violations = self.state().await["safety"]["violations"].clone();
-        assert_eq!(violations, serde_json::json!([]), "the judges object");
+        assert_eq!(violations, serde_json::json!([]), "an invariant is violated");
     }
 
-    /// The place of a server in the picture.
+    /// Locates a server in the diagram.
     pub fn server(&self, id: &str) -> Locator<'_> {
         self.region("Cluster").named(&format!("Server {id},"))
     }
@@ -124,7 +125,7 @@ impl Page {
     async fn leaders(&self) -> Vec<String> {
         let state = self.state().await;
         let servers = state["servers"].as_array().cloned().unwrap_or_default();
-        let leads = servers.iter().filter(|server| server["role"] == "leader");
-        leads.filter_map(|server| server["id"].as_str()).map(str::to_owned).collect()
+        let leaders = servers.iter().filter(|server| server["role"] == "leader");
+        leaders.filter_map(|server| server["id"].as_str()).map(str::to_owned).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! The browser's driver, started for these tests and ended with them.
+//! Starts a WebDriver server (chromedriver, geckodriver or WebKitWebDriver) and stops it on drop.
 
 use std::env;
 use std::io::{BufRead, BufReader};
@@ -10,7 +10,7 @@ use std::time::Duration;
 /// A driver that chooses its own port can find it taken on IPv4 or IPv6, and then exits.
 const START_ATTEMPTS: usize = 3;
 
-/// A browser that the tests know how to drive.
+/// A supported browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Browser {
     Chromium,
@@ -18,16 +18,16 @@ pub enum Browser {
     WebKit,
 }
 
-/// A running driver.
+/// A running WebDriver server.
 pub struct Driver {
     browser: Browser,
-    /// The driver, and the display that it needs.
+    /// The driver's process and, for WebKit, its X display.
     children: Vec<Child>,
     address: String,
 }
 
 impl Browser {
-    /// Its driver's program, and the environment variable that may name another.
+    /// Returns the driver's default program name and the environment variable that overrides it.
     fn driver(self) -> (&'static str, &'static str) {
         match self {
             Self::Chromium => ("chromedriver", "CHROMEDRIVER"),
@@ -38,10 +38,11 @@ impl Browser {
 }
 
 impl Driver {
-    /// Starts the driver that its variable names, or the one on PATH, on a free port.
+    /// Starts the browser's driver on a free port. The program is taken from its environment
+    /// variable, or else from PATH.
     pub fn start(browser: Browser) -> Self {
-        let (usual, variable) = browser.driver();
-        let program = env::var(variable).unwrap_or_else(|_| usual.to_owned());
+        let (default_program, variable) = browser.driver();
+        let program = env::var(variable).unwrap_or_else(|_| default_program.to_owned());
         if browser == Browser::WebKit {
             return Self::start_webkit(&program);
         }
@@ -50,9 +51,10 @@ impl Driver {
             .unwrap_or_else(|| panic!("'{program}' failed to start {START_ATTEMPTS} times"))
     }
 
-    /// Prints the driver's output if it exits without announcing a port.
+    /// Makes one attempt to start the driver. Prints its output and returns `None` if it exits
+    /// without announcing a port.
     fn try_start(browser: Browser, program: &str) -> Option<Self> {
-        let (usual, variable) = browser.driver();
+        let (default_program, variable) = browser.driver();
         let spawned = Command::new(program)
             .arg("--port=0")
             .stdin(Stdio::null())
@@ -60,7 +62,7 @@ impl Driver {
             .stderr(Stdio::null())
             .spawn();
         let mut child = spawned.unwrap_or_else(|error| {
-            panic!("could not start '{program}' ({error}): install {usual}, or set {variable}")
+            panic!("could not start '{program}' ({error}): install {default_program}, or set {variable}")
         });
         let mut lines = BufReader::new(child.stdout.take().expect("it is piped")).lines();
         let mut output = Vec::new();
@@ -75,12 +77,13 @@ impl Driver {
             eprintln!("'{program}' ended without saying its port:\n{}", output.join("\n"));
             return None;
         };
-        // A full pipe would stop the driver.
+        // Drain the output, because a full pipe would block the driver.
         thread::spawn(move || lines.map_while(Result::ok).for_each(drop));
         Some(Self { browser, children: vec![child], address: format!("http://127.0.0.1:{port}") })
     }
 
-    /// WebKitGTK has no headless mode, and its driver does not announce a port.
+    /// Starts WebKit's driver under Xvfb. WebKitGTK has no headless mode, and its driver does not
+    /// announce a port.
     fn start_webkit(program: &str) -> Self {
         let mut xvfb = Command::new("Xvfb");
         xvfb.args([
@@ -123,12 +126,12 @@ impl Driver {
         driver
     }
 
-    /// What it drives.
+    /// Returns the browser that this driver controls.
     pub fn browser(&self) -> Browser {
         self.browser
     }
 
-    /// Where it takes commands.
+    /// Returns the driver's base URL.
     pub fn address(&self) -> &str {
         &self.address
     }
@@ -136,7 +139,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // One that has ended by itself needs no ending.
+        // Errors are ignored: the process may have exited already.
         for child in self.children.iter_mut().rev() {
             let _ = child.kill();
             let _ = child.wait();
@@ -144,8 +147,8 @@ impl Drop for Driver {
     }
 }
 
-/// The port in `ChromeDriver was started successfully on port 41123.` or in geckodriver's
-/// `Listening on 127.0.0.1:41123`.
+/// Parses the port from `ChromeDriver was started successfully on port 41123.` or from
+/// geckodriver's `Listening on 127.0.0.1:41123`.
 fn announced_port(line: &str) -> Option<u16> {
     let announced = ["successfully on port ", "Listening on 127.0.0.1:"]
         .iter()

@@ -1,18 +1,18 @@
-//! Files that go into the page and come out of it.
+//! Helpers that drop files on the page and capture its downloads.
 
 use crate::{Locator, Page};
 
 /// A file that the page offered for download.
 pub struct Download {
     pub name: String,
-    /// Its content, read as UTF-8.
+    /// The content, decoded as UTF-8.
     pub text: String,
 }
 
 impl Page {
-    /// Clicks a button, and catches the file that it saves.
+    /// Clicks a button and captures the download that it starts.
     pub async fn download(&self, button: &Locator<'_>) -> Download {
-        self.run(CATCH, vec![]).await;
+        self.run(CAPTURE_DOWNLOAD, vec![]).await;
         button.click().await;
         let file = self.run("return window.downloaded", vec![]).await;
         let (name, text) = serde_json::from_value(file).expect("a file has a name and a text");
@@ -21,11 +21,11 @@ impl Page {
 
     /// Drops a file with this content on the page.
     pub async fn drop_file(&self, content: impl AsRef<[u8]>) {
-        self.run(DROP, vec![content.as_ref().into()]).await;
+        self.run(DROP_FILE, vec![content.as_ref().into()]).await;
     }
 }
 
-const CATCH: &str = "
+const CAPTURE_DOWNLOAD: &str = "
     const blobs = new Map(), create = URL.createObjectURL;
     URL.createObjectURL = (blob) => {
       const address = create(blob);
@@ -38,7 +38,7 @@ const CATCH: &str = "
       };
     });";
 
-const DROP: &str = "
+const DROP_FILE: &str = "
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([new Uint8Array(arguments[0])], 'dropped.json'));
     document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));";

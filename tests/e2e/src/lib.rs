@@ -1,24 +1,24 @@
-//! What end-to-end tests of the page need: a driven browser, and the means to find
-//! things by role and accessible name and to act on them as a person does.
+//! Support library for the end-to-end tests: starts a browser through WebDriver, finds elements by
+//! role and accessible name, and operates them as a user would.
 
-// Deadlines are measured on the clock; no run of the engine depends on it.
+// Timeouts use the wall clock. No simulation depends on it.
 #![allow(clippy::disallowed_types)]
 
 mod axe;
 mod cluster;
 mod driver;
 mod files;
-mod fingers;
 mod locator;
 mod page;
+mod touch;
 
 pub use driver::{Browser, Driver};
 pub use files::Download;
-pub use fingers::Spot;
 pub use locator::{FINDER, Locator};
-pub use page::{PATIENCE, Page};
+pub use page::{Page, WAIT_TIMEOUT};
+pub use touch::Point;
 
-/// The top folder of the clone.
+/// Returns the root folder of the repository.
 pub fn repository() -> std::path::PathBuf {
     std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }

@@ -1,10 +1,11 @@
-//! Finding things as assistive technology does, and acting on them as a person does.
+//! Finds elements by role and accessible name, like assistive technology, and operates them like a
+//! user.
 //!
-//! A [`Locator`] is a description, not an element: it is looked up anew for each action, so that
-//! it outlives any rendering. An action waits until the thing is there, visible, and takes the
-//! action; what stays away or stays in the way fails the test.
+//! A [`Locator`] is a query, not an element. It is evaluated again for each action, so it survives
+//! re-rendering. An action is retried until exactly one visible element matches and accepts it, and
+//! fails the test after [`WAIT_TIMEOUT`].
 
-use crate::page::{PATIENCE, Page};
+use crate::page::{Page, WAIT_TIMEOUT};
 use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
 use fantoccini::elements::Element;
 use fantoccini::error::CmdError;
@@ -13,18 +14,18 @@ use serde_json::{Value, json};
 use std::fmt;
 use std::time::Instant;
 
-/// Computes roles and names in the page (`finder_agrees_with_chromium` compares them with the
-/// browser's own).
+/// Script that computes roles and accessible names in the page. The test
+/// `finder_agrees_with_chromium` compares them with the browser's own.
 pub const FINDER: &str = include_str!("find.js");
 
-/// The key under which WebDriver gives elements (WebDriver §12.1).
+/// The JSON key of an element reference (WebDriver §12.1).
 const ELEMENT_KEY: &str = "element-6066-11e4-a52e-4f735466cecf";
 
-/// A description of one thing on the page.
+/// A query for elements on the page.
 #[derive(Clone)]
 pub struct Locator<'a> {
     page: &'a Page,
-    /// From the outermost: each is inside the one before it.
+    /// Nested filters, outermost first. Each matches descendants of the one before it.
     steps: Vec<Value>,
 }
 
@@ -33,73 +34,73 @@ impl<'a> Locator<'a> {
         Self { page, steps: Vec::new() }
     }
 
-    /// Inside this, what has this role and this accessible name.
+    /// Locates a descendant by role and exact accessible name.
     pub fn find(&self, role: &str, name: &str) -> Self {
         self.then(json!({ "role": role, "name": name }))
     }
 
-    /// Inside this, what has this role.
+    /// Locates a descendant by role alone.
     pub fn any(&self, role: &str) -> Self {
         self.then(json!({ "role": role }))
     }
 
-    /// Inside this, what has an accessible name that starts so, whatever its role.
+    /// Locates a descendant of any role whose accessible name starts with `start`.
     pub fn named(&self, start: &str) -> Self {
         self.then(json!({ "start": start }))
     }
 
-    /// Inside this, a button.
+    /// Locates a descendant with the role `button`.
     pub fn button(&self, name: &str) -> Self {
         self.find("button", name)
     }
 
-    /// Inside this, a group.
+    /// Locates a descendant with the role `group`.
     pub fn group(&self, name: &str) -> Self {
         self.find("group", name)
     }
 
-    /// Inside this, a list.
+    /// Locates a descendant with the role `list`.
     pub fn list(&self, name: &str) -> Self {
         self.find("list", name)
     }
 
-    /// Inside this, a field for a line of text.
+    /// Locates a descendant with the role `textbox`.
     pub fn text_field(&self, name: &str) -> Self {
         self.find("textbox", name)
     }
 
-    /// Inside this, a field for a number.
+    /// Locates a descendant with the role `spinbutton`.
     pub fn number_field(&self, name: &str) -> Self {
         self.find("spinbutton", name)
     }
 
-    /// Inside this, a field to choose from.
+    /// Locates a descendant with the role `combobox`.
     pub fn choice(&self, name: &str) -> Self {
         self.find("combobox", name)
     }
 
     fn then(&self, step: Value) -> Self {
-        let mut longer = self.clone();
-        longer.steps.push(step);
-        longer
+        let mut nested = self.clone();
+        nested.steps.push(step);
+        nested
     }
 
-    /// Clicks it.
+    /// Clicks the element.
     pub async fn click(&self) {
         self.act(async |element| match element.click().await {
-            // The drivers of Firefox and WebKit cannot scroll to parts of a picture, or locate them.
-            Err(error) if error.is_element_not_interactable() => self.press_middle(element).await,
+            // The drivers of Firefox and WebKit cannot scroll to or locate elements inside an SVG.
+            Err(error) if error.is_element_not_interactable() => self.click_center(element).await,
             clicked => clicked,
         })
         .await;
     }
 
-    /// Presses the middle of an element with the mouse.
-    async fn press_middle(&self, element: &Element) -> Result<(), CmdError> {
-        let middle = "const { x, y, width, height } = arguments[0].getBoundingClientRect();
+    /// Clicks the center of an element with raw mouse actions.
+    async fn click_center(&self, element: &Element) -> Result<(), CmdError> {
+        let center = "const { x, y, width, height } = arguments[0].getBoundingClientRect();
                       return [x + width / 2, y + height / 2].map(Math.round)";
-        let middle = self.page.client().execute(middle, vec![json!(element)]).await?;
-        let (x, y) = serde_json::from_value(middle)?;
+        let center = self.page.client().execute(center, vec![json!(element)]).await?;
+        let (x, y) = serde_json::from_value(center)?;
         let to = PointerAction::MoveTo { duration: None, x, y };
         let (down, up) = (
             PointerAction::Down { button: MOUSE_BUTTON_LEFT },
@@ -109,15 +110,15 @@ impl<'a> Locator<'a> {
         self.page.client().perform_actions(press).await
     }
 
-    /// Replaces what is in it by this text, typed. What was there is selected and deleted by keys,
-    /// because the page hears of those.
+    /// Replaces a field's content by typing. The old content is selected and deleted with keys, so
+    /// that the page receives input events.
     pub async fn fill(&self, text: &str) {
         let (control, delete) = (char::from(Key::Control), char::from(Key::Backspace));
         let keys = format!("{control}a{control}{delete}{text}");
         self.act(async |element| element.send_keys(&keys).await).await;
     }
 
-    /// Presses keys while it has the focus (see [`fantoccini::key::Key`]).
+    /// Focuses the element and sends keys to it (see [`fantoccini::key::Key`]).
     pub async fn press(&self, keys: &str) {
         self.act(async |element| element.send_keys(keys).await).await;
     }
@@ -127,22 +128,22 @@ impl<'a> Locator<'a> {
         self.act(async |element| element.select_by_label(label).await).await;
     }
 
-    /// The text that it shows.
+    /// Returns the element's visible text.
     pub async fn text(&self) -> String {
         self.act(async |element| element.text().await).await
     }
 
-    /// Its value, if it is a field.
+    /// Returns a field's value.
     pub async fn value(&self) -> String {
         self.act(async |element| element.prop("value").await).await.unwrap_or_default()
     }
 
-    /// Whether it takes input.
+    /// Whether the element is enabled.
     pub async fn is_enabled(&self) -> bool {
         self.act(async |element| element.is_enabled().await).await
     }
 
-    /// Its accessible name.
+    /// Returns the element's accessible name.
     pub async fn name(&self) -> String {
         let find_name = format!("{FINDER}\nreturn names(arguments[0]);");
         self.page
@@ -154,51 +155,52 @@ impl<'a> Locator<'a> {
             .await
     }
 
-    /// The texts of all that this describes, in the page's order; none if there is none.
+    /// Returns the texts of all current matches in document order, without waiting.
     pub async fn texts(&self) -> Vec<String> {
         let find_texts = format!("{FINDER}\nreturn find(arguments[0]).map((it) => it.innerText);");
         let texts = self.page.run(&find_texts, vec![json!(self.steps)]).await;
         let texts = texts.as_array().cloned().unwrap_or_default();
-        // A number stays on its word's line by a space of another kind.
+        // The page joins a number to its word with a non-breaking space.
         texts.iter().filter_map(Value::as_str).map(|text| text.replace('\u{a0}', " ")).collect()
     }
 
-    /// How many there are now.
+    /// Counts the current matches, without waiting.
     pub async fn count(&self) -> usize {
         self.elements().await.len()
     }
 
-    /// Whether there is any now.
-    pub async fn is_there(&self) -> bool {
+    /// Whether any element matches, without waiting.
+    pub async fn exists(&self) -> bool {
         self.count().await > 0
     }
 
-    /// Waits until it is there.
+    /// Waits until an element matches.
     pub async fn appears(&self) {
-        self.page.wait_until(&format!("{self} appears"), async || self.is_there().await).await;
+        self.page.wait_until(&format!("{self} appears"), async || self.exists().await).await;
     }
 
-    /// Waits until its text contains this.
+    /// Waits until the text of a matching element contains `text`.
     pub async fn shows(&self, text: &str) {
         let shows = async || self.texts().await.iter().any(|shown| shown.contains(text));
         self.page.wait_until(&format!("{self} shows '{text}'"), shows).await;
     }
 
-    /// Looks it up and acts on it, until that works.
+    /// Finds the element and applies `action` to it, retrying until it succeeds or [`WAIT_TIMEOUT`]
+    /// has passed.
     async fn act<T>(&self, action: impl AsyncFn(&Element) -> Result<T, CmdError>) -> T {
         let start = Instant::now();
         loop {
-            let obstacle = match self.elements().await.as_slice() {
+            let problem = match self.elements().await.as_slice() {
                 [] => "is not there".to_owned(),
                 [element] => match action(element).await {
                     Ok(value) => return value,
-                    // It was rendered anew, is disabled or covered: a person would try again.
+                    // The element was re-rendered, disabled or covered. A user would try again.
                     Err(error) => error.to_string(),
                 },
                 several => format!("is not one but {}", several.len()),
             };
-            assert!(start.elapsed() < PATIENCE, "{self} {obstacle}, for {PATIENCE:?}");
-            self.page.pause().await;
+            assert!(start.elapsed() < WAIT_TIMEOUT, "{self} {problem}, for {WAIT_TIMEOUT:?}");
+            self.page.sleep_between_polls().await;
         }
     }
 
@@ -212,7 +214,7 @@ impl<'a> Locator<'a> {
     }
 }
 
-/// Such as `button "Send transfer" in group "Alice"`.
+/// Describes the query for failure messages, such as `button "Send transfer" in group "Alice"`.
 impl fmt::Display for Locator<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (position, step) in self.steps.iter().rev().enumerate() {

@@ -1,4 +1,5 @@
-//! The page in its browser.
+//! A browser session that shows the page: navigation, element lookup, scripts, waiting and failure
+//! reports.
 
 use crate::driver::{Browser, Driver};
 use crate::locator::Locator;
@@ -14,23 +15,23 @@ use std::time::{Duration, Instant};
 use std::{env, fs};
 use url::{ParseError, Url};
 
-/// How long to wait for what should happen. Generous: a busy machine is slow, not wrong.
-pub const PATIENCE: Duration = Duration::from_secs(20);
+/// Timeout for every wait. It is generous, so that tests pass on a busy machine.
+pub const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// How often to look whether it has.
+/// Interval between two checks of a condition.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// The window, in CSS pixels.
+/// Default window size, in CSS pixels.
 const WINDOW: (u32, u32) = (1280, 900);
 
-/// How much of a failed page's text to print, in characters.
+/// Maximum number of characters of the page's text in a failure report.
 const REPORTED_TEXT_MAX: usize = 6000;
 
-/// A name that Chromium and Firefox are told to resolve to loopback. Unlike `localhost`, it is no
-/// secure context.
+/// A host name that Chromium and Firefox are configured to resolve to loopback. Unlike `localhost`,
+/// it is not a secure context.
 const PLAIN_HOST: &str = "classroom.test";
 
-/// A browser of its own with the page in it.
+/// A WebDriver session with its own browser, showing the page under test.
 pub struct Page {
     client: Client,
     driver: String,
@@ -42,13 +43,13 @@ impl Page {
     pub async fn open(driver: &Driver, address: &str) -> Self {
         let capabilities = match driver.browser() {
             Browser::Chromium => capabilities(),
-            Browser::Firefox => capabilities_of_firefox(),
+            Browser::Firefox => firefox_capabilities(),
             Browser::WebKit => Capabilities::new(),
         };
         Self::open_with(driver.address(), address, capabilities).await
     }
 
-    /// Opens the same page in another browser, whose profile is this folder.
+    /// Opens the same address in another Chromium, with this folder as its profile.
     pub async fn open_in(&self, profile: &Path) -> Self {
         let mut capabilities = capabilities();
         let arguments = capabilities["goog:chromeOptions"]["args"].as_array_mut();
@@ -69,127 +70,133 @@ impl Page {
         page
     }
 
-    /// The address that the page was opened at.
+    /// Returns the address that the page was opened at.
     pub fn address(&self) -> &str {
         &self.address
     }
 
-    /// The same page as a classroom's network would serve it: without locks or a clipboard.
+    /// Returns an address of the page that is not a secure context, as on a classroom's network.
+    /// The Web Locks and Clipboard APIs are missing there.
     pub fn plain_http_address(&self) -> String {
         self.address.replace("127.0.0.1", PLAIN_HOST)
     }
 
-    /// Goes to an address, and waits until it has loaded.
+    /// Navigates to an address and waits until it has loaded.
     pub async fn go(&self, address: &str) {
-        done("going to an address", self.client.goto(address).await);
+        or_panic("going to an address", self.client.goto(address).await);
     }
 
-    /// Loads the page again, as a person who presses F5.
+    /// Reloads the page.
     pub async fn reload(&self) {
-        done("reloading", self.client.refresh().await);
+        or_panic("reloading", self.client.refresh().await);
     }
 
-    /// Gives the window this size, in CSS pixels.
+    /// Resizes the window, in CSS pixels.
     pub async fn resize(&self, width: u32, height: u32) {
-        done("resizing", self.client.set_window_size(width, height).await);
+        or_panic("resizing", self.client.set_window_size(width, height).await);
     }
 
-    /// Whatever has this role and this accessible name.
+    /// Locates an element by role and exact accessible name.
     pub fn find(&self, role: &str, name: &str) -> Locator<'_> {
         Locator::anywhere(self).find(role, name)
     }
 
-    /// Whatever has an accessible name that starts so, whatever its role.
+    /// Locates an element of any role whose accessible name starts with `start`.
     pub fn named(&self, start: &str) -> Locator<'_> {
         Locator::anywhere(self).named(start)
     }
 
-    /// The page's main part.
+    /// Locates the element with the role `main`.
     pub fn main(&self) -> Locator<'_> {
         Locator::anywhere(self).any("main")
     }
 
-    /// What the page insists on telling.
+    /// Locates the element with the role `alert`.
     pub fn alert(&self) -> Locator<'_> {
         Locator::anywhere(self).any("alert")
     }
 
-    /// A landmark.
+    /// Locates a landmark with the role `region`.
     pub fn region(&self, name: &str) -> Locator<'_> {
         self.find("region", name)
     }
 
-    /// Controls that belong together.
+    /// Locates an element with the role `group`.
     pub fn group(&self, name: &str) -> Locator<'_> {
         self.find("group", name)
     }
 
-    /// A button.
+    /// Locates an element with the role `button`.
     pub fn button(&self, name: &str) -> Locator<'_> {
         self.find("button", name)
     }
 
-    /// A field for a line of text.
+    /// Locates an element with the role `textbox`.
     pub fn text_field(&self, name: &str) -> Locator<'_> {
         self.find("textbox", name)
     }
 
-    /// The dialog that is open.
+    /// Locates the open dialog.
     pub fn dialog(&self) -> Locator<'_> {
         Locator::anywhere(self).any("dialog")
     }
 
-    /// Presses keys with the focus as it is.
+    /// Sends keys to the focused element.
     pub async fn type_keys(&self, keys: &str) {
-        // What has the focus may be drawn anew before it gets the keys.
+        // Retry, because the focused element may be re-rendered before it receives the keys.
         self.wait_until(&format!("'{keys}' can be typed"), async || {
-            let active = done("finding the focus", self.client.active_element().await);
+            let active = or_panic("finding the focus", self.client.active_element().await);
             active.send_keys(keys).await.is_ok()
         })
         .await;
     }
 
-    /// Waits until this holds, and fails if it does not for [`PATIENCE`].
-    pub async fn wait_until(&self, what: &str, holds: impl AsyncFn() -> bool) {
-        self.wait_for(what, async || holds().await.then_some(())).await;
+    /// Polls `condition` until it is true. Fails after [`WAIT_TIMEOUT`].
+    pub async fn wait_until(&self, description: &str, condition: impl AsyncFn() -> bool) {
+        self.wait_for(description, async || condition().await.then_some(())).await;
     }
 
-    /// Waits until `look` finds something, and returns that: a second look might come too late.
-    pub async fn wait_for<T>(&self, what: &str, look: impl AsyncFn() -> Option<T>) -> T {
+    /// Polls until `poll` returns a value, and returns that value, because the state may have
+    /// changed by a second query. Fails after [`WAIT_TIMEOUT`].
+    pub async fn wait_for<T>(&self, description: &str, poll: impl AsyncFn() -> Option<T>) -> T {
         let start = Instant::now();
         loop {
-            if let Some(found) = look().await {
+            if let Some(found) = poll().await {
                 return found;
             }
-            assert!(start.elapsed() < PATIENCE, "waited {PATIENCE:?} in vain until {what}");
-            self.pause().await;
+            assert!(
+                start.elapsed() < WAIT_TIMEOUT,
+                "timed out after {WAIT_TIMEOUT:?} waiting until {description}"
+            );
+            self.sleep_between_polls().await;
         }
     }
 
-    /// A moment between two looks at the page.
-    pub(crate) async fn pause(&self) {
+    /// Sleeps for [`POLL_INTERVAL`].
+    pub(crate) async fn sleep_between_polls(&self) {
         tokio::time::sleep(POLL_INTERVAL).await;
     }
 
-    /// Runs JavaScript in the page: the body of a function, whose `arguments` are these. A promise
-    /// is waited for.
+    /// Runs `script` in the page as the body of a function with these `arguments`. Awaits a
+    /// returned promise.
     pub async fn run(&self, script: &str, arguments: Vec<Value>) -> Value {
-        done("running a script", self.client.execute(script, arguments).await)
+        or_panic("running a script", self.client.execute(script, arguments).await)
     }
 
-    /// Errors that the page has logged on the console since this was last asked. Only Chromium tells.
+    /// Drains and returns the errors logged on the console. Only Chromium reports them.
     pub async fn console_errors(&self) -> Vec<String> {
         let command = VendorCommand("se/log", json!({ "type": "browser" }));
         let entries = self.client.issue_cmd(command).await.unwrap_or_default();
         let entries = entries.as_array().cloned().unwrap_or_default();
         let errors = entries.iter().filter(|entry| entry["level"] == "SEVERE");
         let errors = errors.map(|entry| entry["message"].as_str().unwrap_or_default().to_owned());
-        // The browser asks for this by itself when a test visits a document that is not the page.
+        // The browser requests the icon by itself when a test visits a document other than the
+        // page.
         errors.filter(|error| !error.contains("/favicon.ico ")).collect()
     }
 
-    /// Prints what the page shows, and keeps a picture of it. Nothing in here may panic: the
-    /// browser may be what failed.
+    /// Prints the page's text and console errors, and saves a screenshot. Must not panic, because
+    /// the browser itself may have failed.
     pub async fn report(&self, test: &str) {
         println!("---- {test}: what the page showed");
         match self.client.execute("return document.body.innerText", vec![]).await {
@@ -197,48 +204,48 @@ impl Page {
                 let text = text.as_str().unwrap_or_default();
                 println!("{}", text.chars().take(REPORTED_TEXT_MAX).collect::<String>());
             }
-            Err(error) => println!("(nothing to be had: {error})"),
+            Err(error) => println!("(unavailable: {error})"),
         }
         for error in self.console_errors().await {
-            println!("---- {test}: the console said {error}");
+            println!("---- {test}: console error: {error}");
         }
         let folder = env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".to_owned());
-        let picture = crate::repository().join(folder).join("e2e").join(format!("{test}.png"));
+        let screenshot = crate::repository().join(folder).join("e2e").join(format!("{test}.png"));
         if let Ok(image) = self.client.screenshot().await {
-            let folder = picture.parent().expect("it was put into a folder");
-            match fs::create_dir_all(folder).and_then(|()| fs::write(&picture, image)) {
-                Ok(()) => println!("---- {test}: a picture is in {}", picture.display()),
-                Err(error) => println!("---- {test}: the picture could not be kept: {error}"),
+            let folder = screenshot.parent().expect("the path has a parent");
+            match fs::create_dir_all(folder).and_then(|()| fs::write(&screenshot, image)) {
+                Ok(()) => println!("---- {test}: screenshot saved to {}", screenshot.display()),
+                Err(error) => println!("---- {test}: could not save the screenshot: {error}"),
             }
         }
     }
 
-    /// Runs a script at the beginning of each load of the page from now on, before the page's
-    /// own. Returns what [`Page::forget_before_each_load`] takes.
-    pub async fn before_each_load(&self, script: &str) -> Value {
+    /// Registers a script to run before the page's own on every later load. Returns a handle for
+    /// [`Page::remove_init_script`].
+    pub async fn add_init_script(&self, script: &str) -> Value {
         let source = json!({ "source": script });
-        self.developer_tools("Page.addScriptToEvaluateOnNewDocument", source).await
+        self.devtools("Page.addScriptToEvaluateOnNewDocument", source).await
     }
 
-    /// Ends what [`Page::before_each_load`] began.
-    pub async fn forget_before_each_load(&self, began: Value) {
-        self.developer_tools("Page.removeScriptToEvaluateOnNewDocument", began).await;
+    /// Removes a script that [`Page::add_init_script`] registered.
+    pub async fn remove_init_script(&self, handle: Value) {
+        self.devtools("Page.removeScriptToEvaluateOnNewDocument", handle).await;
     }
 
-    /// A command of Chromium's developer tools (DevTools protocol).
-    pub async fn developer_tools(&self, command: &str, parameters: Value) -> Value {
+    /// Sends a command of Chromium's DevTools protocol.
+    pub async fn devtools(&self, command: &str, parameters: Value) -> Value {
         let command =
             VendorCommand("goog/cdp/execute", json!({ "cmd": command, "params": parameters }));
-        done("a developer tools' command", self.client.issue_cmd(command).await)
+        or_panic("a DevTools command", self.client.issue_cmd(command).await)
     }
 
     /// Closes the browser.
     pub async fn close(self) {
-        // One that has crashed is closed already.
+        // Errors are ignored: the browser may have crashed.
         let _ = self.client.close().await;
     }
 
-    /// Ends the browser at once, as when the machine loses its power.
+    /// Kills the browser with SIGKILL, to simulate a power failure.
     pub async fn kill(self) {
         let process = self.client.capabilities().and_then(|it| it.get("goog:processID"));
         let process = process.expect("Chromium names its process").to_string();
@@ -247,18 +254,19 @@ impl Page {
         self.close().await;
     }
 
-    /// The browser's own commands, for what has no words here.
+    /// Returns the WebDriver client, for commands that have no helper here.
     pub fn client(&self) -> &Client {
         &self.client
     }
 }
 
-/// What a command to the browser gave; a browser that fails fails the test.
-fn done<T>(what: &str, result: Result<T, CmdError>) -> T {
-    result.unwrap_or_else(|error| panic!("{what} failed: {error}"))
+/// Returns the result of a WebDriver command, or fails the test.
+fn or_panic<T>(description: &str, result: Result<T, CmdError>) -> T {
+    result.unwrap_or_else(|error| panic!("{description} failed: {error}"))
 }
 
-/// What the browser is started with: what the tests inside the browser are, and its console's log.
+/// Returns Chromium's capabilities: `webdriver.json`, which the wasm-bindgen tests also use, plus
+/// console logging and the [`PLAIN_HOST`] mapping.
 fn capabilities() -> Capabilities {
     let shared = include_str!("../../../webdriver.json");
     let mut capabilities: Capabilities =
@@ -274,7 +282,7 @@ fn capabilities() -> Capabilities {
     capabilities
 }
 
-fn capabilities_of_firefox() -> Capabilities {
+fn firefox_capabilities() -> Capabilities {
     let prefs = json!({ "network.dns.localDomains": PLAIN_HOST });
     let mut options = json!({ "args": ["-headless"], "prefs": prefs });
     if let Ok(firefox) = env::var("FIREFOX") {
@@ -283,7 +291,7 @@ fn capabilities_of_firefox() -> Capabilities {
     Capabilities::from_iter([("moz:firefoxOptions".to_owned(), options)])
 }
 
-/// One of chromedriver's own commands: its path below the session, and its body.
+/// A chromedriver extension command: its path below the session, and its body.
 #[derive(Debug)]
 struct VendorCommand(&'static str, Value);
 

@@ -1,4 +1,5 @@
-//! `raftbank serve` as a child process, started in an empty folder.
+//! Runs a `raftbank` command that serves the page, as a child process in an empty folder. The
+//! process is killed on drop.
 
 use std::ffi::OsString;
 use std::io::{self, BufRead, BufReader};

@@ -1,24 +1,24 @@
-//! End-to-end tests: the built page in a real browser, used as a person would use it.
+//! End-to-end test runner: drives the built page in a real browser.
 //!
-//! `cargo test --workspace --test e2e -- chromium::NAME` runs a test in a browser with a fresh profile.
-//! A few also exist as `firefox::` and `webkit::`. They use the page that `cargo xtask test --only build`
-//! made, or the folder in `RAFTBANK_PAGE`, or `serve` of the program in `RAFTBANK_PROGRAM`.
+//! `cargo test --workspace --test e2e -- chromium::NAME` runs a test in a browser with a fresh
+//! profile. A few tests also exist as `firefox::` and `webkit::`. They use the page built by
+//! `cargo xtask test --only build`, or the folder in `RAFTBANK_PAGE`, or the `serve` command of the
+//! binary in `RAFTBANK_PROGRAM`.
 //!
-//! Things are found by role and accessible name, as assistive technology finds them, so
-//! that a test reads like what a person would be told to do:
+//! Elements are found by role and accessible name, so a test reads like instructions for a user:
 //!
 //! ```text
 //! page.text_field("Amount").fill("4").await;
 //! page.button("Pay Bob 4").click().await;
 //! ```
 //!
-//! A test that fails prints what the page showed and what the console said, and keeps a picture
-//! in `target/e2e`. A test also fails when the page logged an error on the console.
+//! A failing test prints the page's text and console errors, and saves a screenshot in
+//! `target/e2e`. A test also fails if the page logged an error on the console.
 //!
-//! To add a test, write an `async fn` in the file of its topic under `tests/`, and name it in
+//! To add a test, write an `async fn` in its topic's file under `tests/`, and list it in
 //! `tests/mod.rs`.
 
-// Deadlines are measured on the clock; no run of the engine depends on it.
+// Timeouts use the wall clock. No simulation depends on it.
 #![allow(clippy::disallowed_types)]
 
 mod program;
@@ -74,7 +74,7 @@ fn built_page() -> PathBuf {
     folder
 }
 
-/// Runs one test in a browser of its own, which is closed however the test ends.
+/// Runs one test in its own browser, and closes the browser even if the test panics.
 fn run(browser: Browser, test: &Test) -> Result<(), Failed> {
     let server = Server::local(Site::folder(built_page()))?;
     let program = env::var_os("RAFTBANK_PROGRAM").map(Program::serve).transpose()?;
@@ -84,7 +84,9 @@ fn run(browser: Browser, test: &Test) -> Result<(), Failed> {
     let page = runtime.block_on(Page::open(&driver, address));
     let result = catch_unwind(AssertUnwindSafe(|| {
         runtime.block_on(async {
-            tokio::time::timeout(TEST_TIMEOUT, (test.run)(&page)).await.expect("it ends in time");
+            tokio::time::timeout(TEST_TIMEOUT, (test.run)(&page))
+                .await
+                .expect("the test timed out");
             let errors = page.console_errors().await;
             assert!(errors.is_empty(), "the page logged errors: {}", errors.join("; "));
         });

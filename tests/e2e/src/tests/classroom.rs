@@ -1,5 +1,5 @@
-//! What a teacher needs of lessons: views and second runs, homework, steps as links, worksheets, the
-//! projector and the editor.
+//! Tests of the features for teachers: lessons with workspace views and several runs, homework
+//! links, links to a step, worksheets, the projector and the lesson editor.
 
 use e2e::Page;
 use fantoccini::key::Key;
@@ -21,29 +21,29 @@ step \"Now the rule is on.\"
 know \"With the rule, it steps down.\"
 ";
 
-/// Compresses a text into a link's code.
-const CODE: &str = "
+/// Script that encodes a text as the compressed payload of a link.
+const ENCODE: &str = "
     return (async () => {
       const packed = new Blob([arguments[0]]).stream().pipeThrough(new CompressionStream('deflate-raw'));
       const text = btoa(String.fromCharCode(...new Uint8Array(await new Response(packed).arrayBuffer())));
       return '2.' + text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
     })();";
 
-async fn code(page: &Page, text: &str) -> String {
-    page.run(CODE, vec![json!(text)]).await.as_str().expect("a code is text").to_owned()
+async fn encode(page: &Page, text: &str) -> String {
+    page.run(ENCODE, vec![json!(text)]).await.as_str().expect("a code is text").to_owned()
 }
 
-/// Loads the page anew with this fragment.
+/// Loads the page from scratch with this URL fragment.
 async fn open(page: &Page, fragment: &str) {
     page.go("about:blank").await;
     page.go(&format!("{}#{fragment}", page.address())).await;
 }
 
-async fn open_lesson(page: &Page, more: &str) {
-    open(page, &format!("run={}{more}", code(page, LESSON).await)).await;
+async fn open_lesson(page: &Page, parameters: &str) {
+    open(page, &format!("run={}{parameters}", encode(page, LESSON).await)).await;
 }
 
-/// The link that Share offers, once it contains this.
+/// Waits until the Share panel's link contains `part`, and returns the link.
 async fn shared_link(page: &Page, part: &str) -> String {
     let read = "return document.getElementById('share-link')?.value ?? ''";
     page.wait_for("the link is made", async || {
@@ -58,64 +58,64 @@ async fn is_visible(page: &Page, selector: &str) -> bool {
     page.run(script, vec![json!(selector)]).await == true
 }
 
-/// With fingers, on a phone: a step's view leaves its sentence in sight, and Next and Back cross from
-/// one run into the other.
+/// By touch, on a phone: a step can open a workspace view without hiding the lesson's controls, and
+/// Next and Back move between the lesson's two runs.
 pub async fn a_lesson_shows_a_view_and_a_second_run(page: &Page) {
     const NEXT: &str = ".story .foot .button:last-child";
-    page.with_room(390, 844).await;
-    page.with_fingers().await;
+    page.set_viewport(390, 844).await;
+    page.enable_touch().await;
     open_lesson(page, "").await;
-    let story = page.region("Story");
-    story.named("Step 1 of 2").appears().await;
+    let sidebar = page.region("Story");
+    sidebar.named("Step 1 of 2").appears().await;
     assert!(is_visible(page, ".dock").await && is_visible(page, NEXT).await);
-    page.is_accessible("html", "a step shows the Ledger").await;
+    page.assert_accessible("html", "a step shows the Ledger").await;
     page.tap(".bet").await;
-    story.shows("Right. Nothing tells it otherwise.").await;
+    sidebar.shows("Right. Nothing tells it otherwise.").await;
     page.tap(NEXT).await;
-    story.named("Step 2 of 2").appears().await;
+    sidebar.named("Step 2 of 2").appears().await;
     assert_eq!(page.state().await["servers"].as_array().map(Vec::len), Some(3));
     assert!(!is_visible(page, ".dock").await && !is_visible(page, ".top .off").await);
     page.tap(".story .foot .button").await;
-    story.named("Step 1 of 2").appears().await;
+    sidebar.named("Step 1 of 2").appears().await;
     assert!(is_visible(page, ".dock").await && is_visible(page, ".top .off").await);
     page.tap(".story .out").await;
     page.wait_until("the view is closed", async || !is_visible(page, ".dock").await).await;
 }
 
-/// By pointer: Alice chooses her server, presses are counted as moves, and the link is graded again
-/// without counting as the receiver's progress.
-pub async fn a_solved_challenge_is_homework(page: &Page) {
+/// A challenge is solved with the mouse and shared as a link. Opening the link grades the solution
+/// again, without adding to the recipient's progress.
+pub async fn a_solution_link_is_graded_again(page: &Page) {
     open(page, "lesson=take_a_block_back").await;
-    let (story, inspector) = (page.region("Story"), page.region("Inspector"));
-    story.button("Give me a hint").appears().await;
+    let (sidebar, inspector) = (page.region("Story"), page.region("Inspector"));
+    sidebar.button("Give me a hint").appears().await;
     page.server("S1").click().await;
     inspector.button("Cut off S1").click().await;
     inspector.button("Close").click().await;
-    let form = page.card("Alice").await;
+    let form = page.open_card("Alice").await;
     form.find("combobox", "Server to ask first").choose("via S1").await;
-    page.is_accessible("html", "Alice chooses her server").await;
+    page.assert_accessible("html", "Alice chooses her server").await;
     form.button("Pay Bob 10").click().await;
     page.run("return raftbank.run(2000)", vec![]).await;
-    story.shows("S1 drops it only once it hears from").await;
+    sidebar.shows("S1 drops it only once it hears from").await;
     page.server("S1").click().await;
     inspector.button("Rejoin S1").click().await;
     page.run("return raftbank.run(2000)", vec![]).await;
-    story.shows("It took you three moves.").await;
-    story.button("Share solution").click().await;
+    sidebar.shows("It took you three moves.").await;
+    sidebar.button("Share solution").click().await;
     let link = shared_link(page, "#lesson=take_a_block_back&solution=").await;
 
-    story.button("Close").click().await;
-    story.button("Leave").click().await;
+    sidebar.button("Close").click().await;
+    sidebar.button("Leave").click().await;
     page.run("localStorage.removeItem('raftbank-lessons')", vec![]).await;
     open(page, "").await;
-    story.appears().await;
+    sidebar.appears().await;
     let (start, end) = link.split_at(link.len() / 2);
     page.drop_file(&format!("> Here it is: {start}\r\n> {end}.\r\n")).await;
-    story.shows("This link solves the course’s challenge.").await;
-    story.shows("via S1").await;
-    page.is_accessible("html", "a solution is reviewed").await;
-    story.button("Watch it").click().await;
-    story.button("Watch it").appears().await;
+    sidebar.shows("This link solves the course’s challenge.").await;
+    sidebar.shows("via S1").await;
+    page.assert_accessible("html", "a solution is reviewed").await;
+    sidebar.button("Watch it").click().await;
+    sidebar.button("Watch it").appears().await;
     let progress = page.run("return localStorage.getItem('raftbank-lessons')", vec![]).await;
     assert_eq!(progress, json!(null));
 }
@@ -123,14 +123,14 @@ pub async fn a_solved_challenge_is_homework(page: &Page) {
 pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
     const EASIER: &str = "# A claim.\ntitle \"Two leaders\"\ncluster servers=3\n\
                           goal \"Get two leaders.\" reach a leader within 5s\nsolution\nrun 5s\n";
-    let story = page.region("Story");
-    let nothing = code(page, r#"{"version":1,"actions":[]}"#).await;
-    let boast = code(page, r#"{"version":1,"actions":[],"solved":true}"#).await;
+    let sidebar = page.region("Story");
+    let no_actions = encode(page, r#"{"version":1,"actions":[]}"#).await;
+    let forged = encode(page, r#"{"version":1,"actions":[],"solved":true}"#).await;
     let crash = r#"{"version":1,"actions":[{"at":9000000,"after_steps":999,"action":"crash S1"}]}"#;
-    let (crash, easier) = (code(page, crash).await, code(page, EASIER).await);
-    for (fragment, says, why) in [
+    let (crash, easier) = (encode(page, crash).await, encode(page, EASIER).await);
+    for (fragment, verdict, reason) in [
         (
-            format!("lesson=unseat_the_leader&solution={nothing}"),
+            format!("lesson=unseat_the_leader&solution={no_actions}"),
             "does not solve",
             "S1 still leads.",
         ),
@@ -139,38 +139,38 @@ pub async fn altered_homework_is_not_shown_as_solved(page: &Page) {
             "does not solve",
             "isn’t allowed here",
         ),
-        (format!("lesson=unseat_the_leader&solution={boast}"), "can’t be opened", "unknown field"),
-        (format!("lesson=terms&solution={nothing}"), "can’t be opened", "no challenge to solve"),
+        (format!("lesson=unseat_the_leader&solution={forged}"), "can’t be opened", "unknown field"),
+        (format!("lesson=terms&solution={no_actions}"), "can’t be opened", "no challenge to solve"),
         (
-            format!("run={easier}&solution={nothing}"),
+            format!("run={easier}&solution={no_actions}"),
             "not the course’s challenge",
             "other settings",
         ),
     ] {
         open(page, &fragment).await;
-        story.shows(says).await;
-        story.shows(why).await;
+        sidebar.shows(verdict).await;
+        sidebar.shows(reason).await;
         assert!(!is_visible(page, ".won-sign").await, "{fragment}");
     }
 }
 
 pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
     const PRINTED: &str = "return document.querySelector('.paper')?.textContent ?? ''";
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     open(page, "lesson=terms&step=99").await;
-    story.shows("The link asks for step “99”").await;
-    story.named("Step 1 of").appears().await;
+    sidebar.shows("The link asks for step “99”").await;
+    sidebar.named("Step 1 of").appears().await;
 
     open_lesson(page, "&step=2").await;
-    story.named("Step 2 of 2").appears().await;
+    sidebar.named("Step 2 of 2").appears().await;
     page.button("Share").click().await;
-    story.find("radio", "At this step").click().await;
+    sidebar.find("radio", "At this step").click().await;
     assert!(shared_link(page, "&step=").await.ends_with("&step=2"));
 
     page.run("window.print = () => {}", vec![]).await;
-    story.find("radio", "Paper").click().await;
-    page.is_accessible("html", "a lesson is about to be printed").await;
-    story.button("Print").click().await;
+    sidebar.find("radio", "Paper").click().await;
+    page.assert_accessible("html", "a lesson is about to be printed").await;
+    sidebar.button("Print").click().await;
     let printed = async || page.run(PRINTED, vec![]).await.as_str().unwrap_or_default().to_owned();
     page.wait_until("it is printed", async || printed().await.contains("It steps down")).await;
     let sheet = printed().await;
@@ -178,47 +178,49 @@ pub async fn a_lesson_is_shared_at_a_step_and_printed(page: &Page) {
         ["✓", "Nothing tells", "With the rule"].iter().all(|it| !sheet.contains(it)),
         "{sheet}"
     );
-    story.find("radio", "With").click().await;
+    sidebar.find("radio", "With").click().await;
     page.wait_until("answers are printed", async || printed().await.contains("✓It does")).await;
 }
 
-/// With a clicker: the options, then the right one, all large enough for a room.
-pub async fn a_room_sees_the_quiz(page: &Page) {
-    const SMALL: &str = "
+/// On the projector, a quiz shows its options, and a clicker reveals the answer. All text is large.
+pub async fn the_projector_shows_a_quiz(page: &Page) {
+    const SMALL_TEXT: &str = "
         return [...document.querySelectorAll('.hall :is(h1, p, li, kbd, text)')]
           .filter((it) => it.checkVisibility() && it.textContent)
           .filter((it) => parseFloat(getComputedStyle(it).fontSize) * (it.getScreenCTM?.().a ?? 1) < 27)
           .map((it) => it.textContent)";
-    const RIGHT: &str =
+    const RIGHT_ANSWER: &str =
         "return document.querySelector('.options .right span')?.textContent ?? null";
-    page.with_room(1920, 1080).await;
+    page.set_viewport(1920, 1080).await;
     open_lesson(page, "&view=lecture").await;
     page.region("Story").shows("It steps down").await;
     page.main().shows("leave").await;
-    assert_eq!(page.run(RIGHT, vec![]).await, json!(null));
+    assert_eq!(page.run(RIGHT_ANSWER, vec![]).await, json!(null));
     page.type_keys(&char::from(Key::PageDown).to_string()).await;
-    page.wait_until("the answer is shown", async || page.run(RIGHT, vec![]).await == "It does")
-        .await;
-    assert_eq!(page.run(SMALL, vec![]).await, json!([]));
-    page.is_accessible("html", "a quiz on a projector").await;
+    page.wait_until("the answer is shown", async || {
+        page.run(RIGHT_ANSWER, vec![]).await == "It does"
+    })
+    .await;
+    assert_eq!(page.run(SMALL_TEXT, vec![]).await, json!([]));
+    page.assert_accessible("html", "a quiz on a projector").await;
 }
 
-pub async fn the_editor_has_a_reference_and_spoils_nothing(page: &Page) {
+pub async fn the_editor_has_a_reference_and_hides_the_claim(page: &Page) {
     page.button("Learn").click().await;
     let learn = page.region("Learn");
     learn.named("Write").click().await;
     learn.shows("show ledger").await;
-    page.is_accessible("html", "the editor").await;
+    page.assert_accessible("html", "the editor").await;
     learn.text_field("Text of the lesson").fill(&LESSON.replace("title \"Cut off\"\n", "")).await;
     learn.button("Play it").click().await;
-    let story = page.region("Story");
-    story.shows("Untitled lesson").await;
-    assert!(!story.text().await.contains("without a majority"));
+    let sidebar = page.region("Story");
+    sidebar.shows("Untitled lesson").await;
+    assert!(!sidebar.text().await.contains("without a majority"));
 }
 
-/// A notice makes the picture smaller, which must not take the notice away.
+/// A notice shrinks the diagram. That resize must not dismiss the notice.
 pub async fn a_notice_stays_on_a_phone(page: &Page) {
-    page.with_room(390, 844).await;
+    page.set_viewport(390, 844).await;
     page.go(&format!("{}#lesson=terms&step=99", page.address())).await;
     page.region("Story").named("Step 1 of").appears().await;
     let frames = "return (async () => { for (let n = 0; n < 10; n++) await new Promise(requestAnimationFrame); })()";

@@ -1,13 +1,14 @@
-//! Faults and lies are caused, explained and repaired.
+//! Tests that inject crashes, partitions and Byzantine faults through the page, read their
+//! explanations, and recover from them.
 
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::Value;
 
-/// A server that is selected says why it is what it is, and what can be done about it: with keys
-/// and by the pointer. Scripts are told the same.
-pub async fn why_is_answered(page: &Page) {
-    page.at_full_speed().await;
+/// The inspector explains a selected server's state and offers actions for it. `raftbank.why` gives
+/// scripts an explanation too.
+pub async fn the_inspector_explains_a_server(page: &Page) {
+    page.set_real_time_speed().await;
     let leader = page.leader().await;
     page.type_keys(&leader[1..]).await;
     let inspector = page.region("Inspector");
@@ -16,39 +17,39 @@ pub async fn why_is_answered(page: &Page) {
     inspector.shows("won the election").await;
     page.type_keys(&char::from(Key::Escape).to_string()).await;
 
-    // What is said and offered changes with the world.
+    // The explanation and the actions follow the server's state.
     inspector.button(&format!("Crash {leader}")).click().await;
     inspector.shows(&format!("{leader} crashed.")).await;
     inspector.button("Why?").click().await;
     inspector.button(&format!("Restart {leader}")).click().await;
     inspector.button("Close").click().await;
-    page.wait_until("it is closed", async || !inspector.is_there().await).await;
+    page.wait_until("it is closed", async || !inspector.exists().await).await;
 
     let script = "const why = window.raftbank.why(arguments[0]);
         let refused = '';
         try { window.raftbank.why('the moon'); } catch (error) { refused = error.message; }
         return { why, refused }";
-    let told = page.run(script, vec!["no leader".into()]).await;
-    assert!(told["why"]["claim"]["is"].is_string(), "{told}");
-    assert!(told["refused"].as_str().is_some_and(|why| why.contains("no question")), "{told}");
-    page.is_safe().await;
+    let result = page.run(script, vec!["no leader".into()]).await;
+    assert!(result["why"]["claim"]["is"].is_string(), "{result}");
+    assert!(result["refused"].as_str().is_some_and(|why| why.contains("no question")), "{result}");
+    page.assert_no_violations().await;
 }
 
-/// The leader is cut off, and Alice pays there. What happened is looked at while time stands still.
+/// Script that isolates the leader, sends Alice's payment to it, and advances the paused simulation
+/// by 300 ms.
 const STUCK: &str = "
     const [leader, ...others] = arguments;
     raftbank.act(`partition ${leader};${others.join('-')}`);
     raftbank.act(`Alice: transfer Bob 10 via ${leader}`);
     return raftbank.run(300).then(() => null)";
 
-/// A payment that is stuck is found, explained and freed: by the pointer in four presses, and by keys
-/// alone in two.
-pub async fn a_stuck_payment_is_freed(page: &Page) {
-    page.at_full_speed().await;
+/// A stuck payment is found, explained and unblocked: in four clicks, and then with two keys.
+pub async fn a_stuck_payment_is_explained_and_unblocked(page: &Page) {
+    page.set_real_time_speed().await;
     let inspector = page.region("Inspector");
-    let is_whole = async || page.state().await["channel"]["groups"] == Value::Null;
+    let is_healed = async || page.state().await["channel"]["groups"] == Value::Null;
 
-    get_stuck(page).await;
+    make_payment_stuck(page).await;
     page.button("Workspace").click().await;
     let workspace = page.region("Workspace");
     workspace.find("tab", "Follow").click().await;
@@ -56,38 +57,38 @@ pub async fn a_stuck_payment_is_freed(page: &Page) {
     inspector.shows("is stuck because").await;
     workspace.shows("cut off").await;
     inspector.button("Heal the network").click().await;
-    page.wait_until("the network is whole", is_whole).await;
-    go_on(page, 1).await;
+    page.wait_until("the network is healed", is_healed).await;
+    play_until_committed(page, 1).await;
 
     page.type_keys(&char::from(Key::Escape).to_string()).await;
-    get_stuck(page).await;
+    make_payment_stuck(page).await;
     page.type_keys("y").await;
     inspector.shows("is stuck because").await;
     page.type_keys("h").await;
-    page.wait_until("the network is whole", is_whole).await;
-    go_on(page, 2).await;
-    page.is_safe().await;
+    page.wait_until("the network is healed", is_healed).await;
+    play_until_committed(page, 2).await;
+    page.assert_no_violations().await;
 }
 
-async fn get_stuck(page: &Page) {
+async fn make_payment_stuck(page: &Page) {
     let leader = page.leader().await;
-    page.stop_the_clock().await;
+    page.pause().await;
     let others = (1..=5).map(|number| format!("S{number}")).filter(|id| *id != leader);
     let servers = [leader.clone()].into_iter().chain(others).map(Value::from).collect();
     page.run(STUCK, servers).await;
     page.run("document.activeElement.blur()", vec![]).await;
 }
 
-async fn go_on(page: &Page, payments: usize) {
+async fn play_until_committed(page: &Page, payments: usize) {
     page.button("Play").click().await;
     let paid = async || page.committed("Alice").await == payments;
     page.wait_until("the payment is committed", paid).await;
 }
 
-/// Payments and faults that come by themselves are switched in the run's panel, by pointer and by
-/// keys, and go on after a reload.
-pub async fn load_and_chaos_are_part_of_the_run(page: &Page) {
-    page.at_full_speed().await;
+/// Generated load and random faults are switched on in Settings, by mouse and keyboard, and
+/// continue after a reload.
+pub async fn load_and_chaos_survive_a_reload(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.button("More").click().await;
     page.named("This run").click().await;
@@ -101,10 +102,10 @@ pub async fn load_and_chaos_are_part_of_the_run(page: &Page) {
     faults.find("radio", "Off").press(&char::from(Key::Left).to_string()).await;
     page.wait_until("faults come", async || page.state().await["chaos"] == "hostile").await;
     page.run("return raftbank.run(20000).then(() => 0)", vec![]).await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.wait_until("both go on after a reload", async || {
         let state = page.state().await;
         state["load"] == 20.0 && state["chaos"] == "hostile"
@@ -117,85 +118,87 @@ pub async fn load_and_chaos_are_part_of_the_run(page: &Page) {
         up && !state["clients"].to_string().contains("pending")
     })
     .await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// With signatures, Alice's receipt proves her payment. Then the leader is made to lie: its own signatures convict it, and
-/// the others go on without it.
-pub async fn a_liar_is_convicted(page: &Page) {
-    page.at_full_speed().await;
-    let (story, inspector) = (page.region("Story"), page.region("Inspector"));
+/// Alice's signed receipt proves her payment, and an altered one does not. Then the leader
+/// equivocates: its own signatures prove it, and the cluster continues without it.
+pub async fn signatures_expose_a_byzantine_leader(page: &Page) {
+    page.set_real_time_speed().await;
+    let (sidebar, inspector) = (page.region("Story"), page.region("Inspector"));
     let receipt = pay_for_receipt(page).await;
     page.drop_file(&receipt).await;
-    story.shows("Alice paid Bob 4").await;
-    story.shows("This bank agrees").await;
+    sidebar.shows("Alice paid Bob 4").await;
+    sidebar.shows("This bank agrees").await;
     page.drop_file(&receipt.replace(r#""amount":4"#, r#""amount":9"#)).await;
-    story.shows("This receipt proves nothing").await;
-    story.button("Close").click().await;
+    sidebar.shows("This receipt proves nothing").await;
+    sidebar.button("Close").click().await;
 
     let liar = page.leader().await;
     page.server(&liar).click().await;
     inspector.button(&format!("Let {liar} lie")).click().await;
     inspector.named("Show two chains").click().await;
     page.run("raftbank.act('Alice: transfer Bob 5')", vec![]).await;
-    story.shows(&format!("{liar} lied")).await;
-    story.shows("Alice pays Bob 5").await;
-    story.shows("Nobody pays").await;
-    story.named("Check the signatures").click().await;
-    for says in ["The first signature is genuine", "The second signature is genuine", "it lied"] {
-        story.button("Next").click().await;
-        story.shows(says).await;
+    sidebar.shows(&format!("{liar} lied")).await;
+    sidebar.shows("Alice pays Bob 5").await;
+    sidebar.shows("Nobody pays").await;
+    sidebar.named("Check the signatures").click().await;
+    for expected in ["The first signature is genuine", "The second signature is genuine", "it lied"]
+    {
+        sidebar.button("Next").click().await;
+        sidebar.shows(expected).await;
     }
-    story.button("Done").click().await;
-    story.named(&format!("Take {liar} out of the bank")).click().await;
-    let is_led = async || {
+    sidebar.button("Done").click().await;
+    sidebar.named(&format!("Take {liar} out of the bank")).click().await;
+    let has_new_leader = async || {
         let state = page.state().await;
         let servers = state["servers"].as_array().cloned().unwrap_or_default();
         servers.iter().any(|it| it["role"] == "leader" && it["id"] != liar.as_str())
     };
-    page.wait_until("another server leads", is_led).await;
+    page.wait_until("another server leads", has_new_leader).await;
 }
 
 async fn pay_for_receipt(page: &Page) -> String {
     let inspector = page.region("Inspector");
     page.leader().await;
     page.pay("Alice", "Bob", 4).await;
-    page.card("Alice").await;
+    page.open_card("Alice").await;
     page.button("Payments").click().await;
     inspector.named("Pay Bob 4").click().await;
     page.download(&inspector.button("Save Alice’s receipt")).await.text
 }
 
-/// Two first visits have one seed, and neither takes the other's receipt for its own.
+/// Two new banks have the same seed but different signing keys, so one does not accept the other's
+/// receipt.
 pub async fn each_new_bank_has_its_own_keys(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     let receipt = pay_for_receipt(page).await;
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.drop_file(&receipt).await;
     page.region("Story").shows("This bank agrees").await;
 
-    // Another origin has another storage.
+    // A different origin has separate storage.
     page.go(&page.plain_http_address()).await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.pay("Alice", "Carol", 9).await;
     assert_eq!(page.state().await["seed"], 42);
     page.drop_file(&receipt).await;
     page.region("Story").shows("It is from another bank").await;
 }
 
-/// No machine signs 20,000 payments a second.
-pub async fn the_clock_says_when_it_cannot_keep_up(page: &Page) {
+/// The timeline warns when the simulation lags. No machine signs 20,000 payments a second.
+pub async fn the_timeline_warns_when_the_simulation_lags(page: &Page) {
     page.find("combobox", "Speed").choose("100× speed").await;
     page.run("raftbank.act('load 200/s')", vec![]).await;
     page.region("Timeline").shows("Can’t keep up").await;
-    page.stop_the_clock().await;
+    page.pause().await;
     assert_eq!(page.run("return document.querySelector('.lag') === null", vec![]).await, true);
 }
 
-/// Two servers are cut off by key, and each rejoins by itself.
+/// Two servers are isolated with the keyboard, and each can rejoin independently.
 pub async fn servers_are_cut_off_and_rejoin_one_by_one(page: &Page) {
-    page.stop_the_clock().await;
+    page.pause().await;
     let inspector = page.region("Inspector");
     page.type_keys("4i").await;
     inspector.button("Rejoin S4").appears().await;

@@ -1,11 +1,12 @@
-//! The tests find things as the browser names them.
+//! Checks that `find.js`, which all locators rely on, computes the same roles and accessible names
+//! as Chromium.
 
 use e2e::{FINDER, Page};
 use fantoccini::wd::WebDriverCompatibleCommand;
 use http::Method;
 use url::{ParseError, Url};
 
-/// Something of each kind that the tests look for.
+/// One sample of each kind of element that the tests locate.
 const SAMPLES: &str = r#"
     <main>
       <section aria-labelledby="title"><h2 id="title">The <b>Clu</b>ster</h2>
@@ -29,8 +30,6 @@ const SAMPLES: &str = r#"
       <a href="readme">Read <em>me</em></a>
     </main>"#;
 
-/// The roles and names that the tests find things by are those that the browser tells assistive
-/// technology.
 pub async fn finder_agrees_with_chromium(page: &Page) {
     page.go("about:blank").await;
     page.run("document.body.innerHTML = arguments[0]", vec![SAMPLES.into()]).await;
@@ -58,23 +57,23 @@ pub async fn finder_agrees_with_chromium(page: &Page) {
     }
 }
 
-async fn computed(page: &Page, element: &str, what: &'static str) -> String {
-    let command = Computed { element: element.to_owned(), what };
+async fn computed(page: &Page, element: &str, endpoint: &'static str) -> String {
+    let command = GetComputed { element: element.to_owned(), endpoint };
     let text = page.client().issue_cmd(command).await.expect("the browser knows its elements");
     text.as_str().expect("it is a text").to_owned()
 }
 
-/// The browser's own role or name of an element (WebDriver §12.4).
+/// WebDriver command that gets an element's computed role or label (WebDriver §12.4).
 #[derive(Debug)]
-struct Computed {
+struct GetComputed {
     element: String,
-    what: &'static str,
+    endpoint: &'static str,
 }
 
-impl WebDriverCompatibleCommand for Computed {
+impl WebDriverCompatibleCommand for GetComputed {
     fn endpoint(&self, base: &Url, session: Option<&str>) -> Result<Url, ParseError> {
         let session = session.unwrap_or_default();
-        base.join(&format!("session/{session}/element/{}/{}", self.element, self.what))
+        base.join(&format!("session/{session}/element/{}/{}", self.element, self.endpoint))
     }
 
     fn method_and_body(&self, _: &Url) -> (Method, Option<String>) {

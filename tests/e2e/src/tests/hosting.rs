@@ -1,4 +1,5 @@
-//! The published page: offline use, new versions and its security policy.
+//! Tests of the published page: offline use, updates through the service worker, and the
+//! Content-Security-Policy.
 
 use e2e::Page;
 use raftbank_host::{Server, Site};
@@ -6,34 +7,34 @@ use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A newer version is offered and not forced; whatever version is there opens without a network,
-/// with the bank as it was.
+/// A new version is offered but not forced. The cached version then opens offline, with the saved
+/// bank.
 pub async fn the_page_opens_without_a_network(page: &Page) {
-    let copy = copy_of_the_page();
+    let copy = copy_built_page();
     let folder = copy.path().to_owned();
     let server = Server::local(Site::folder(&folder)).expect("some port is free");
     page.go(server.address()).await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 7).await;
-    is_kept(page, 1).await;
+    wait_until_cached(page, 1).await;
 
-    mark(&folder, "second");
+    set_version(&folder, "second");
     page.reload().await;
     page.region("Story").shows("new version").await;
     assert_eq!(version(page).await, json!(null), "the new version is not forced");
     page.leader().await;
     page.button("Load it").click().await;
     page.wait_until("the new version is shown", async || version(page).await == "second").await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.wait_until("the bank is there again", async || page.balance("Bob").await == Some(107))
         .await;
-    is_kept(page, 2).await;
+    wait_until_cached(page, 2).await;
 
     drop(server);
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     assert_eq!(version(page).await, json!("second"));
     page.pay("Bob", "Carol", 5).await;
@@ -41,12 +42,13 @@ pub async fn the_page_opens_without_a_network(page: &Page) {
     page.button("Learn").click().await;
     page.region("Learn").named("Take the tour").click().await;
     page.region("Story").shows("Five servers run one bank.").await;
-    // That the server is gone is what this is about.
+    // Discard the network errors, which are expected.
     page.console_errors().await;
 }
 
-/// Waits until so many versions of the page are kept whole, and the service worker answers for the page.
-pub async fn is_kept(page: &Page, versions: usize) {
+/// Waits until this many versions of the page are fully cached and the service worker controls the
+/// page.
+pub async fn wait_until_cached(page: &Page, versions: usize) {
     let count = "return (async () => {
                    let whole = 0;
                    for (const name of await caches.keys()) {
@@ -66,57 +68,57 @@ async fn version(page: &Page) -> serde_json::Value {
     page.run(mark, vec![]).await
 }
 
-/// A copy of the built page that may be changed.
-pub fn copy_of_the_page() -> tempfile::TempDir {
-    let folder = tempfile::tempdir().expect("there is room for a copy");
+/// Copies the built page to a temporary folder that a test may modify.
+pub fn copy_built_page() -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("the temporary folder is writable");
     copy(&crate::built_page(), folder.path());
     folder
 }
 
 fn copy(from: &Path, to: &Path) {
-    fs::create_dir_all(to).expect("there is room for a copy");
+    fs::create_dir_all(to).expect("the temporary folder is writable");
     for entry in fs::read_dir(from).expect("the built page is there") {
         let path = entry.expect("the built page can be listed").path();
         let copied = to.join(path.file_name().expect("what is listed has a name"));
         if path.is_dir() {
             copy(&path, &copied);
         } else {
-            fs::copy(&path, copied).expect("there is room for a copy");
+            fs::copy(&path, copied).expect("the temporary folder is writable");
         }
     }
 }
 
-/// Makes another version of the page.
-fn mark(folder: &Path, version: &str) {
+/// Turns the copy into a new version by adding a `meta` tag to its `index.html`.
+fn set_version(folder: &Path, version: &str) {
     let index = folder.join("index.html");
     let text = fs::read_to_string(&index).expect("the page has an index");
     let mark = format!("<meta name=\"version\" content=\"{version}\"></head>");
-    fs::write(&index, text.replace("</head>", &mark)).expect("there is room for it");
+    fs::write(&index, text.replace("</head>", &mark)).expect("the file is writable");
 }
 
-/// While a new version is being published, this host answers with `index.html` for each file that
-/// is missing; while it is being mended, with a notice for everything. Neither is a new version.
+/// The service worker must not mistake two things for a new version: a maintenance notice, and a
+/// partial deployment in which the host answers with `index.html` for missing files.
 pub async fn a_half_published_version_is_not_shown(page: &Page) {
-    let copy = copy_of_the_page();
+    let copy = copy_built_page();
     let folder = copy.path().to_owned();
     let index = folder.join("index.html");
     let server = Server::local(Site::folder(&folder)).expect("some port is free");
     page.go(server.address()).await;
-    is_kept(page, 1).await;
+    wait_until_cached(page, 1).await;
 
-    let whole = fs::read_to_string(&index).expect("the page has an index");
-    fs::write(&index, "<!doctype html><title>Back soon</title>").expect("there is room for it");
+    let original = fs::read_to_string(&index).expect("the page has an index");
+    fs::write(&index, "<!doctype html><title>Back soon</title>").expect("the file is writable");
     assert_eq!(newer_version(page).await, json!("there is none"), "a notice is no version");
 
-    fs::write(&index, whole).expect("there is room for it");
-    mark(&folder, "second");
-    let engine = engine(&folder);
+    fs::write(&index, original).expect("the file is writable");
+    set_version(&folder, "second");
+    let engine = engine_path(&folder);
     let aside = engine.with_extension("aside");
     fs::rename(&engine, &aside).expect("it can be renamed");
-    fs::copy(&index, folder.join("200.html")).expect("there is room for it");
+    fs::copy(&index, folder.join("200.html")).expect("the file is writable");
     assert_eq!(newer_version(page).await, json!("there is none"), "its engine is missing");
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     assert_eq!(version(page).await, json!(null), "the version before is shown");
 
@@ -125,13 +127,13 @@ pub async fn a_half_published_version_is_not_shown(page: &Page) {
     page.region("Story").shows("new version").await;
     page.button("Load it").click().await;
     page.wait_until("the new version is shown", async || version(page).await == "second").await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
-    // What was not there was looked for.
+    // Discard the errors about the missing files, which are expected.
     page.console_errors().await;
 }
 
-/// What the service worker says when it is asked for a newer version.
+/// Asks the service worker whether a newer version exists, and returns its reply.
 async fn newer_version(page: &Page) -> serde_json::Value {
     let ask = "return new Promise(async (answer) => {
                  const workers = navigator.serviceWorker;
@@ -141,7 +143,7 @@ async fn newer_version(page: &Page) -> serde_json::Value {
     page.run(ask, vec![]).await
 }
 
-fn engine(folder: &Path) -> PathBuf {
+fn engine_path(folder: &Path) -> PathBuf {
     let mut files = fs::read_dir(folder).expect("it can be listed").flatten();
     let is_engine = |path: &PathBuf| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -150,12 +152,12 @@ fn engine(folder: &Path) -> PathBuf {
     files.find_map(|file| Some(file.path()).filter(is_engine)).expect("the page has an engine")
 }
 
-/// The page's own Content-Security-Policy keeps out what somebody slips into the page. That the page
-/// itself can live with it every test shows: a violation is an error on the console.
-pub async fn a_foreign_script_does_not_run(page: &Page) {
-    page.at_full_speed().await;
+/// The Content-Security-Policy blocks injected scripts, styles and event handlers. All other tests
+/// check that the page itself complies, because a violation is a console error.
+pub async fn an_injected_script_does_not_run(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
-    let slip_in = "
+    let inject = "
         const script = document.createElement('script');
         script.textContent = 'window.slipped = true';
         document.body.append(script);
@@ -165,7 +167,7 @@ pub async fn a_foreign_script_does_not_run(page: &Page) {
         paragraph.click();
         const ran = window.slipped ?? false;
         return [ran, getComputedStyle(paragraph).color === 'rgb(1, 2, 3)'];";
-    assert_eq!(page.run(slip_in, vec![]).await, json!([false, false]));
+    assert_eq!(page.run(inject, vec![]).await, json!([false, false]));
     let errors = page.console_errors().await;
     assert!(errors.iter().all(|it| it.contains("Content Security Policy")), "{errors:?}");
     assert_eq!(errors.len(), 3, "each attempt is reported: {errors:?}");

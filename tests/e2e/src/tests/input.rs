@@ -1,24 +1,24 @@
-//! The bank is driven by pointer, keys, fingers and scripts.
+//! Tests of each input method: mouse, keyboard, touch and the `window.raftbank` script API.
 
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::{Value, json};
 
-/// A client's card grows into the form. Nonsense is answered where it is typed, and the space bar
-/// never pays again after a click.
-pub async fn money_moves_from_the_picture(page: &Page) {
-    page.at_full_speed().await;
+/// A client's card opens the payment form. Invalid amounts are reported in the form, and the space
+/// bar does not repeat a payment after a click.
+pub async fn a_payment_is_made_from_the_diagram(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
-    let form = page.card("Alice").await;
-    let wrong = [
+    let form = page.open_card("Alice").await;
+    let invalid_amounts = [
         ("0", "at least 1"),
         ("-5", "at least 1"),
         ("2.5", "fraction"),
         ("18446744073709551616", "too large"),
     ];
-    for (text, says) in wrong {
+    for (text, expected) in invalid_amounts {
         form.text_field("Amount").fill(text).await;
-        form.shows(says).await;
+        form.shows(expected).await;
         assert!(!form.button("Pay").is_enabled().await, "'{text}' can be paid");
     }
     form.find("radio", "Carol").click().await;
@@ -26,7 +26,7 @@ pub async fn money_moves_from_the_picture(page: &Page) {
     form.button("Pay Carol 7").click().await;
     page.wait_until("it is committed", async || page.committed("Alice").await == 1).await;
 
-    // The space bar plays and pauses, whatever was clicked before.
+    // The space bar toggles playback, whichever button was clicked last.
     page.type_keys(" ").await;
     page.button("Play").appears().await;
     page.type_keys(" ").await;
@@ -34,7 +34,8 @@ pub async fn money_moves_from_the_picture(page: &Page) {
     page.run("return raftbank.run(2000).then(() => 0)", vec![]).await;
     assert_eq!(page.balance("Carol").await, Some(107), "it was paid once");
 
-    // More than there is: the bank decides, at the payment's place in the chain.
+    // Insufficient funds are decided by the bank, at the payment's index in the chain, and not by
+    // the form.
     form.text_field("Amount").fill("1000").await;
     form.shows("may be refused").await;
     form.button("Pay Carol 1000").click().await;
@@ -44,13 +45,13 @@ pub async fn money_moves_from_the_picture(page: &Page) {
     })
     .await;
     assert_eq!(page.state().await["servers"][0]["balances"]["Alice"], json!(93));
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// Everything that matters with keys alone, as the list of keys has them. In a field they are
-/// letters, and they can be switched off.
-pub async fn the_keyboard_is_enough(page: &Page) {
-    page.at_full_speed().await;
+/// The main actions work through keyboard shortcuts alone. Shortcuts are inactive in a text field,
+/// and can be switched off.
+pub async fn the_page_works_by_keyboard(page: &Page) {
+    page.set_real_time_speed().await;
     let leader = page.leader().await;
     let key = |key: Key| char::from(key).to_string();
     let (enter, escape) = (key(Key::Enter), key(Key::Escape));
@@ -65,9 +66,9 @@ pub async fn the_keyboard_is_enough(page: &Page) {
     page.wait_until("a payment is committed", async || page.committed("Alice").await == 1).await;
     page.type_keys("x").await;
     let groups = async || page.state().await["channel"]["groups"].clone();
-    page.wait_until("the network is cut", async || groups().await != Value::Null).await;
+    page.wait_until("the network is partitioned", async || groups().await != Value::Null).await;
     page.type_keys("h").await;
-    page.wait_until("it is whole again", async || groups().await == Value::Null).await;
+    page.wait_until("the network is healed", async || groups().await == Value::Null).await;
     page.type_keys(&leader[1..]).await;
     page.region("Inspector").shows(&leader).await;
     page.type_keys("c").await;
@@ -75,27 +76,26 @@ pub async fn the_keyboard_is_enough(page: &Page) {
     page.type_keys("c").await;
     page.wait_until("it is up", async || server(&leader).await["up"] == true).await;
     page.type_keys(&escape).await;
-    page.wait_until("nothing is selected", async || !page.region("Inspector").is_there().await)
-        .await;
+    page.wait_until("nothing is selected", async || !page.region("Inspector").exists().await).await;
 
-    // Time: stop, step, back, and on to now.
+    // Pause, step, go back in time, and return to the present.
     page.type_keys(" ").await;
     page.button("Play").appears().await;
     let now = page.state().await["now_ms"].clone();
     page.type_keys(".").await;
     page.wait_until("a step was made", async || page.state().await["now_ms"] != now).await;
     page.type_keys("b").await;
-    let looks_back = async || page.state().await["looking_at_ms"] != Value::Null;
-    page.wait_until("the past is shown", looks_back).await;
+    let is_in_past = async || page.state().await["looking_at_ms"] != Value::Null;
+    page.wait_until("the past is shown", is_in_past).await;
     page.type_keys("0").await;
-    page.wait_until("now is shown", async || !looks_back().await).await;
+    page.wait_until("now is shown", async || !is_in_past().await).await;
 
-    // The picture is a list of servers for the arrow keys.
+    // The arrow keys move between the servers of the diagram.
     page.server("S1").press(&key(Key::Right)).await;
     page.server("S2").press(&enter).await;
     page.region("Inspector").shows("S2").await;
 
-    // In a field they are letters. Ctrl and K finds from anywhere.
+    // In the palette's text field, keys are text and not shortcuts.
     page.type_keys("/").await;
     let palette = page.find("dialog", "Find anything");
     page.type_keys("crash s3").await;
@@ -110,22 +110,22 @@ pub async fn the_keyboard_is_enough(page: &Page) {
     list.find("switch", "Use the keys").click().await;
     page.type_keys("k").await;
     page.button("Play").appears().await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// The first link of the page leads into the picture, and leaves the address as it is.
+/// The skip link moves the focus to the diagram without changing the address.
 pub async fn the_top_bar_can_be_skipped(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.named("Skip to the cluster").press(&Key::Enter).await;
-    let place = "return [location.hash, document.activeElement.closest('section')?.ariaLabel]";
-    assert_eq!(page.run(place, vec![]).await, json!(["", "Cluster"]));
+    let focus = "return [location.hash, document.activeElement.closest('section')?.ariaLabel]";
+    assert_eq!(page.run(focus, vec![]).await, json!(["", "Cluster"]));
 }
 
-/// Keys that come faster than the page is drawn are neither lost nor taken for shortcuts.
+/// Keys that arrive faster than the page renders are neither lost nor treated as shortcuts.
 pub async fn fast_typing_loses_no_key(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
-    // Nothing is drawn while a script runs.
+    // The page cannot render while a script runs.
     let burst = "
         for (const key of [...'/crash s3', 'Enter', '?']) {
           const press = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true });
@@ -138,7 +138,7 @@ pub async fn fast_typing_loses_no_key(page: &Page) {
     assert_eq!(page.run(&burst, vec![]).await, json!(["S3"]));
     page.region("Story").shows("Use the keys").await;
 
-    // The palette keeps the focus while it is open, and then gives it back.
+    // The palette traps the focus while it is open, and restores it on closing.
     let focused = async || page.run("return document.activeElement.ariaLabel", vec![]).await;
     page.button("More").press("/").await;
     page.wait_until("the palette has the focus", async || focused().await == "Find anything").await;
@@ -148,47 +148,48 @@ pub async fn fast_typing_loses_no_key(page: &Page) {
     assert_eq!(focused().await, "More");
 }
 
-/// On a phone, with fingers alone: a server is dragged out of its group and back, a client pays, and
-/// the film is scrubbed.
-pub async fn fingers_are_enough(page: &Page) {
-    page.at_full_speed().await;
-    page.with_room(390, 844).await;
-    page.with_fingers().await;
+/// By touch, on a phone: a server is dragged out of its network group and back, a client pays, and
+/// the timeline is scrubbed.
+pub async fn the_page_works_by_touch(page: &Page) {
+    page.set_real_time_speed().await;
+    page.set_viewport(390, 844).await;
+    page.enable_touch().await;
     page.leader().await;
     let groups = async || {
         let state = page.state().await;
         state["channel"]["groups"].as_str().map_or(1, |groups| groups.split(';').count())
     };
-    let home = page.middle_of("[data-server=S3]").await;
+    let home = page.center_of("[data-server=S3]").await;
     page.swipe(&[(home, (16.0, 70.0))]).await;
-    page.wait_until("S3 stands alone", async || groups().await == 2).await;
+    page.wait_until("S3 is isolated", async || groups().await == 2).await;
     let (from, to) =
-        (page.middle_of("[data-server=S3]").await, page.middle_of("[data-server=S4]").await);
+        (page.center_of("[data-server=S3]").await, page.center_of("[data-server=S4]").await);
     page.swipe(&[(from, (to.0 + 20.0, to.1 - 10.0))]).await;
     page.wait_until("S3 is back", async || groups().await == 1).await;
 
     let form = page.find("form", "Alice pays");
-    // The browser takes a tap right after a swipe for a part of it.
+    // Retry, because the browser treats a tap right after a swipe as part of the swipe.
     page.wait_until("the card is open", async || {
         page.tap("[data-client=Alice]").await;
-        form.is_there().await
+        form.exists().await
     })
     .await;
     page.tap(".pay [type=submit]").await;
     page.wait_until("it is committed", async || page.committed("Alice").await == 1).await;
 
-    let film = page.middle_of(".film").await;
-    page.swipe(&[(film, (film.0 - 60.0, film.1))]).await;
+    let timeline = page.center_of(".film").await;
+    page.swipe(&[(timeline, (timeline.0 - 60.0, timeline.1))]).await;
     page.wait_until("the past is shown", async || {
         page.state().await["looking_at_ms"] != Value::Null
     })
     .await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// `window.raftbank`: acting, running, exporting and loading a run that then repeats itself.
-pub async fn scripts_use_the_page(page: &Page) {
-    page.at_full_speed().await;
+/// `window.raftbank` applies actions, advances time, exports and reloads a run with the same state,
+/// and reports invalid input.
+pub async fn the_script_api_drives_the_page(page: &Page) {
+    page.set_real_time_speed().await;
     page.button("Pause").click().await;
     let script = "const bank = window.raftbank;
         bank.act('Alice: transfer Bob 25');
@@ -208,14 +209,19 @@ pub async fn scripts_use_the_page(page: &Page) {
         let broken = '';
         try { await bank.load({ version: 99 }); } catch (error) { broken = error.message; }
         return { before, after, refused, unread, broken }";
-    let told = page.run(&format!("return (async () => {{ {script} }})()"), vec![]).await;
-    assert_eq!(told["before"], told["after"], "a run that is loaded is the run that was exported");
-    for (what, says) in [("refused", "S1 is down"), ("unread", "explode"), ("broken", "version")] {
-        let message = told[what].as_str().unwrap_or_default();
-        assert!(message.contains(says), "{what}: {message}");
+    let result = page.run(&format!("return (async () => {{ {script} }})()"), vec![]).await;
+    assert_eq!(
+        result["before"], result["after"],
+        "a run that is loaded is the run that was exported"
+    );
+    for (field, expected) in
+        [("refused", "S1 is down"), ("unread", "explode"), ("broken", "version")]
+    {
+        let message = result[field].as_str().unwrap_or_default();
+        assert!(message.contains(expected), "{field}: {message}");
     }
-    assert_eq!(page.balance("Bob").await, Some(122), "{}", told["after"]);
+    assert_eq!(page.balance("Bob").await, Some(122), "{}", result["after"]);
     let state = page.state().await;
     assert_eq!(state["servers"][0]["up"], json!(false));
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }

@@ -1,4 +1,4 @@
-//! The Log lab, and the browser's Back and Forward.
+//! Tests of the Log lab's exercises, and of navigation with the browser's Back and Forward.
 
 use e2e::Page;
 use fantoccini::key::Key;
@@ -8,8 +8,8 @@ async fn fragment(page: &Page) -> String {
 }
 
 pub async fn wait_for_fragment(page: &Page, expected: &str) {
-    let what = format!("the address ends in {expected}");
-    page.wait_until(&what, async || fragment(page).await == expected).await;
+    let description = format!("the address ends in {expected}");
+    page.wait_until(&description, async || fragment(page).await == expected).await;
 }
 
 async fn printed(page: &Page) -> String {
@@ -17,81 +17,83 @@ async fn printed(page: &Page) -> String {
     text.as_str().unwrap().to_owned()
 }
 
-/// By pointer: an answer is checked, a future is shown, the exercise is printed, and the real cluster
-/// does what the lab said.
+/// With the mouse: an answer is checked, the exercise is printed, and a possible future is shown.
+/// Playing that future in the simulator elects the predicted leader.
 pub async fn an_exercise_is_answered_and_played(page: &Page) {
-    let (logs, story) = (page.region("Logs"), page.region("Story"));
+    let (logs, sidebar) = (page.region("Logs"), page.region("Story"));
     page.button("Learn").click().await;
     page.region("Learn").named("Log lab").click().await;
-    story.shows("restarted in term").await;
+    sidebar.shows("restarted in term").await;
     assert!(!page.main().text().await.contains("It needs 3"), "nothing is answered beforehand");
     for server in ["S1", "S2", "S3", "S4"] {
-        story.find("checkbox", server).click().await;
+        sidebar.find("checkbox", server).click().await;
     }
-    story.button("Check my answer").click().await;
-    story.shows("Not quite. S1, S2, S3 and S5 can win.").await;
+    sidebar.button("Check my answer").click().await;
+    sidebar.shows("Not quite. S1, S2, S3 and S5 can win.").await;
     logs.shows("S4 gets 1 vote. It needs 3.").await;
     logs.button("S5: who would vote for it?").click().await;
     logs.shows("S5 gets 4 votes.").await;
     for scheme in ["dark", "light"] {
-        page.prefer(scheme).await;
-        page.is_accessible("main", "votes in the lab").await;
+        page.set_color_scheme(scheme).await;
+        page.assert_accessible("main", "votes in the lab").await;
     }
 
     page.run("window.print = () => {}", vec![]).await;
     page.button("Share").click().await;
-    story.button("Print with answers").click().await;
+    sidebar.button("Print with answers").click().await;
     assert!(printed(page).await.contains("The safe entries end at index 1."));
-    story.button("Print the questions").click().await;
+    sidebar.button("Print the questions").click().await;
     assert!(!printed(page).await.contains("can win."));
     assert!(
-        story.text_field("Link").value().await.ends_with("#lab=1.2.4-1.2-1.2-1-1.3&ask=election")
+        sidebar.text_field("Link").value().await.ends_with("#lab=1.2.4-1.2-1.2-1-1.3&ask=election")
     );
-    story.button("Close").click().await;
+    sidebar.button("Close").click().await;
 
-    story.button("Which entries are safe?").click().await;
-    story.named("t1 at index").click().await;
-    story.named("t2 at index").click().await;
-    story.button("Check my answer").click().await;
-    story.shows("But S5 can win without it").await;
-    story.named("Term 5").click().await;
+    sidebar.button("Which entries are safe?").click().await;
+    sidebar.named("t1 at index").click().await;
+    sidebar.named("t2 at index").click().await;
+    sidebar.button("Check my answer").click().await;
+    sidebar.shows("But S5 can win without it").await;
+    sidebar.named("Term 5").click().await;
     logs.shows("After term 5").await;
-    page.is_accessible("main", "a future in the lab").await;
+    page.assert_accessible("main", "a future in the lab").await;
 
-    story.button("Play it").click().await;
-    page.at_full_speed().await;
+    sidebar.button("Play it").click().await;
+    page.set_real_time_speed().await;
     assert_eq!(page.leader().await, "S5");
-    page.is_safe().await;
+    page.assert_no_violations().await;
     page.client().back().await.unwrap();
-    story.shows("Which entries are safe?").await;
+    sidebar.shows("Which entries are safe?").await;
 }
 
-/// By keys: logs are typed, a bad term is marked in its cell, and a reload keeps the exercise.
+/// With the keyboard: logs are typed, an invalid term is marked in its cell, and a reload keeps the
+/// exercise.
 pub async fn logs_are_typed(page: &Page) {
-    let (logs, story) = (page.region("Logs"), page.region("Story"));
+    let (logs, sidebar) = (page.region("Logs"), page.region("Story"));
     page.go(&format!("{}#lab=1-1-0&ask=occur", page.address())).await;
     logs.text_field("S1, index 1").click().await;
     page.type_keys("1 2 x").await;
     page.alert().shows("S1, index 3: “x” is not a term").await;
     let marked = "return document.querySelector('[aria-invalid]').ariaLabel";
     assert_eq!(page.run(marked, vec![]).await, "S1, index 3");
-    page.is_accessible("main", "a bad term").await;
+    page.assert_accessible("main", "a bad term").await;
     page.type_keys(&format!("{}3{}1 1 3", Key::Backspace, Key::Enter)).await;
     wait_for_fragment(page, "#lab=1.2.3-1.1.3-0&ask=occur").await;
     page.reload().await;
-    story.button("No").press(&Key::Enter).await;
-    story.shows("Right. No, they cannot occur.").await;
-    story.shows("Log Matching: S1 and S2 both have").await;
-    assert!(!story.button("Play it").is_there().await);
+    sidebar.button("No").press(&Key::Enter).await;
+    sidebar.shows("Right. No, they cannot occur.").await;
+    sidebar.shows("Log Matching: S1 and S2 both have").await;
+    assert!(!sidebar.button("Play it").exists().await);
 }
 
-/// By touch, on a phone: pasted logs, and a repair message by message.
+/// By touch, on a phone: logs are pasted, and a follower's repair is stepped through message by
+/// message.
 pub async fn a_repair_is_followed_on_a_phone(page: &Page) {
-    let (logs, story) = (page.region("Logs"), page.region("Story"));
-    page.with_room(390, 844).await;
-    page.with_fingers().await;
+    let (logs, sidebar) = (page.region("Logs"), page.region("Story"));
+    page.set_viewport(390, 844).await;
+    page.enable_touch().await;
     page.go(&format!("{}#lab&ask=repair", page.address())).await;
-    story.shows("How does the leader repair a follower?").await;
+    sidebar.shows("How does the leader repair a follower?").await;
     page.tap("#lab-paste-button").await;
     logs.any("textbox").fill("(a) 1 1 3\n(b) 1 1\n(c) 1 2 2 2").await;
     page.tap(".lab-paste .go").await;
@@ -100,27 +102,27 @@ pub async fn a_repair_is_followed_on_a_phone(page: &Page) {
         fragment(page).await.starts_with("#lab=1.1.3-1.1.1-1.2.2.2")
     })
     .await;
-    story.choice("Follower").choose("S3").await;
+    sidebar.choice("Follower").choose("S3").await;
     page.tap(".lab-choices button:nth-child(3)").await;
-    story.shows("Right. S3 rejects").await;
+    sidebar.shows("Right. S3 rejects").await;
     let last = ".lab-steps li:last-child";
     page.run(&format!("document.querySelector('{last}').scrollIntoView(false)"), vec![]).await;
     page.tap(last).await;
     logs.shows("After message 3").await;
     let fits = "return document.documentElement.scrollWidth <= innerWidth";
     assert_eq!(page.run(fits, vec![]).await, true);
-    page.is_accessible("main", "a repair on a phone").await;
+    page.assert_accessible("main", "a repair on a phone").await;
 }
 
-/// Back and Forward lead through bank, Learn, lesson and lab, and a lesson keeps its step.
+/// Back and Forward move between the bank, Learn, a lesson and the lab. The lesson keeps its step.
 pub async fn back_and_forward_stay_on_the_site(page: &Page) {
-    let (learn, story) = (page.region("Learn"), page.region("Story"));
+    let (learn, sidebar) = (page.region("Learn"), page.region("Story"));
     page.button("Learn").click().await;
     learn.named("Take the tour").click().await;
-    story.named("Step 1 of").appears().await;
+    sidebar.named("Step 1 of").appears().await;
     page.wait_until("the second step", async || {
         page.run("document.querySelector('.story .foot .button:last-child').click()", vec![]).await;
-        story.named("Step 2 of").is_there().await
+        sidebar.named("Step 2 of").exists().await
     })
     .await;
     page.button("More").click().await;
@@ -128,21 +130,21 @@ pub async fn back_and_forward_stay_on_the_site(page: &Page) {
     page.region("Logs").button("Figure 7").click().await;
 
     page.client().back().await.unwrap();
-    story.named("Step 2 of").appears().await;
+    sidebar.named("Step 2 of").appears().await;
     assert_eq!(fragment(page).await, "#lesson=tour");
     page.client().back().await.unwrap();
     learn.appears().await;
     page.client().back().await.unwrap();
     page.region("Cluster").appears().await;
     assert_eq!(fragment(page).await, "");
-    assert!(!story.named("Step").is_there().await);
+    assert!(!sidebar.named("Step").exists().await);
 
     page.client().forward().await.unwrap();
     learn.appears().await;
     page.client().forward().await.unwrap();
-    story.named("Step 2 of").appears().await;
+    sidebar.named("Step 2 of").appears().await;
     page.reload().await;
-    story.named("Step 2 of").appears().await;
+    sidebar.named("Step 2 of").appears().await;
     page.client().forward().await.unwrap();
     page.region("Logs").text_field("S7, index 11").appears().await;
 }
@@ -171,7 +173,7 @@ pub async fn the_address_follows_a_burst_of_edits(page: &Page) {
 
     edit(6, "history.back()").await;
     page.region("Learn").appears().await;
-    // Longer than a write is delayed.
+    // Wait longer than the page delays an address update.
     page.run("return new Promise((done) => setTimeout(done, 1500))", vec![]).await;
     assert_eq!(fragment(page).await, "#learn");
     page.client().forward().await.unwrap();

@@ -1,17 +1,18 @@
-//! The page opens, and fits any window.
+//! Tests of the first screen, the layout at different window sizes, and the color themes.
 
 use super::accessibility::VIEWS;
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::json;
 
-/// What can be pressed at first sight, clients and servers aside.
+/// Script that lists the visible controls outside the diagram.
 pub const CONTROLS: &str = "
     return [...document.querySelectorAll('button, a, select, input, [tabindex=\"0\"]')]
       .filter((it) => it.checkVisibility() && !it.closest('#picture') && !it.matches('.skip'))
       .map((it) => it.ariaLabel ?? it.textContent.trim());";
 
-/// What of the picture lies outside the window, and whether the window can be scrolled.
+/// Script that reports which of the diagram's buttons lie outside the viewport, and whether the
+/// page scrolls.
 const OUTSIDE: &str = "
     const root = document.documentElement;
     const parts = [...document.querySelectorAll('#picture [role=button]')];
@@ -22,14 +23,15 @@ const OUTSIDE: &str = "
     const scrolls = root.scrollHeight > root.clientHeight + 1 || root.scrollWidth > root.clientWidth + 1;
     return { out, scrolls, parts: parts.length };";
 
-/// Notes what shows before the engine is there.
-const STILL: &str = "
+/// Script that records the placeholder's text, which is shown until the engine starts.
+const RECORD_PLACEHOLDER: &str = "
     document.addEventListener('readystatechange',
       () => window.still ??= document.getElementById('boot').innerText);";
 
-/// One picture, one voice, one clock: a dozen controls at first sight, and the whole picture in view.
+/// The first screen has the diagram, the sidebar, the timeline and at most twelve controls. The
+/// whole diagram is visible at each window size.
 pub async fn the_page_opens(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     for region in ["Cluster", "Story", "Timeline"] {
         page.named(region).appears().await;
@@ -37,26 +39,30 @@ pub async fn the_page_opens(page: &Page) {
     let controls = page.run(CONTROLS, vec![]).await;
     assert!(controls.as_array().is_some_and(|all| (6..=12).contains(&all.len())), "{controls}");
     for (width, height) in [(1280, 720), (390, 844), (1440, 900), (360, 640), (1920, 1080)] {
-        page.with_room(width, height).await;
-        let whole = json!({ "out": [], "scrolls": false, "parts": 8 });
+        page.set_viewport(width, height).await;
+        let expected = json!({ "out": [], "scrolls": false, "parts": 8 });
         page.wait_until(&format!("all is in view at {width} by {height}"), async || {
-            page.run(OUTSIDE, vec![]).await == whole
+            page.run(OUTSIDE, vec![]).await == expected
         })
         .await;
     }
-    page.is_safe().await;
+    page.assert_no_violations().await;
 
-    // Until the bank is open again, its picture stands as it was left.
-    page.before_each_load(STILL).await;
+    // During a reload, the placeholder shows the diagram's last state.
+    page.add_init_script(RECORD_PLACEHOLDER).await;
     page.reload().await;
-    let still = page.run("return window.still", vec![]).await;
-    let still = still.as_str().expect("the page notes it");
-    assert!(still.contains("leader") && still.contains("Opening the bank"), "{still}");
+    let placeholder = page.run("return window.still", vec![]).await;
+    let placeholder = placeholder.as_str().expect("the page notes it");
+    assert!(
+        placeholder.contains("leader") && placeholder.contains("Opening the bank"),
+        "{placeholder}"
+    );
     page.leader().await;
 }
 
-/// Whether the window can be scrolled, and what is wider than it.
-const SIDEWAYS: &str = "
+/// Script that returns `[]` if the page does not scroll, and otherwise its size and the elements
+/// that overflow.
+const OVERFLOW: &str = "
     const root = document.documentElement;
     if (root.scrollWidth <= root.clientWidth && root.scrollHeight <= root.clientHeight + 1) return [];
     const wide = [...document.body.querySelectorAll('*')].filter((it) =>
@@ -64,15 +70,15 @@ const SIDEWAYS: &str = "
     return [`${root.scrollWidth} of ${root.clientWidth}, ${root.scrollHeight} of ${root.clientHeight}`,
       ...wide.slice(0, 8).map((it) => it.outerHTML.slice(0, 120))];";
 
-/// What a finger must hit and is smaller than it, among the main controls.
-const SMALL: &str = "
+/// Script that lists the main controls that are smaller than a 44-pixel touch target.
+const SMALL_TARGETS: &str = "
     return [...document.querySelectorAll('.top button, .play, .verb, .story .button, .tabs button')]
       .filter((it) => it.checkVisibility())
       .map((it) => [it, it.getBoundingClientRect()])
       .filter(([, box]) => box.height < 43.5 || box.width < 43.5)
       .map(([it, box]) => `${it.ariaLabel ?? it.innerText}: ${Math.round(box.width)} x ${Math.round(box.height)}`);";
 
-/// Which of the elements that match a selector are not wholly in sight.
+/// Script that lists the matches of a selector that are covered or outside the viewport.
 const COVERED: &str = "
     const shows = (it, x, y) => it.contains(document.elementFromPoint(x, y));
     return [...document.querySelectorAll(arguments[0])]
@@ -80,31 +86,35 @@ const COVERED: &str = "
       .filter(([it, box]) => !shows(it, box.x + 9, box.y + 9) || !shows(it, box.right - 9, box.bottom - 9))
       .map(([it]) => it.innerText);";
 
-/// The window never scrolls: on a phone, a tablet, a laptop at 200% or a wide screen, in any view. What
-/// can be done next is in sight. On a phone the main controls are as large as a finger.
+/// The page never scrolls, in any workspace view, on a phone, a tablet or a laptop at 200% zoom.
+/// The main actions stay visible, and on a phone they are large enough to tap.
 pub async fn the_page_fits_its_window(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 10).await;
-    // 640 is a screen of 1,280 at 200%, and 844 a phone on its side.
+    // 640 is a 1,280-pixel screen at 200% zoom, and 844 is a phone in landscape.
     let windows =
         [(320, 568), (390, 844), (640, 360), (844, 390), (768, 1024), (1280, 720), (360, 740)];
     for (width, height) in windows {
-        page.with_room(width, height).await;
+        page.set_viewport(width, height).await;
         let at = format!("{width} by {height}");
-        let fits = async || page.run(SIDEWAYS, vec![]).await == json!([]);
+        let fits = async || page.run(OVERFLOW, vec![]).await == json!([]);
         page.wait_until(&format!("the page fits, {at}"), fits).await;
-        let is_in_sight = async |selector: &str| {
-            let is_so = async || page.run(COVERED, vec![json!(selector)]).await == json!([]);
-            page.wait_until(&format!("{selector} is in sight, {at}"), is_so).await;
+        let wait_until_visible = async |selector: &str| {
+            let is_visible = async || page.run(COVERED, vec![json!(selector)]).await == json!([]);
+            page.wait_until(&format!("{selector} is in sight, {at}"), is_visible).await;
         };
-        is_in_sight(".verb").await;
+        wait_until_visible(".verb").await;
         page.type_keys(&format!("/{}", Key::Up)).await;
         page.named("Found").appears().await;
-        is_in_sight(".palette input, .palette [aria-selected]").await;
+        wait_until_visible(".palette input, .palette [aria-selected]").await;
         page.type_keys(&Key::Escape).await;
         if width < 500 {
-            assert_eq!(page.run(SMALL, vec![]).await, json!([]), "too small for a finger, {at}");
+            assert_eq!(
+                page.run(SMALL_TARGETS, vec![]).await,
+                json!([]),
+                "too small for a finger, {at}"
+            );
         }
         for view in VIEWS {
             page.open_tab(view).await;
@@ -114,14 +124,14 @@ pub async fn the_page_fits_its_window(page: &Page) {
     }
 }
 
-/// Where the top bar has no room for the workspace, the menu offers it.
+/// The menu offers the workspace when the top bar has no room for its button.
 pub async fn a_tablet_reaches_the_workspace(page: &Page) {
-    page.with_room(768, 1024).await;
+    page.set_viewport(768, 1024).await;
     page.button("More").click().await;
     page.region("Story").named("Workspace").click().await;
     page.region("Workspace").shows("Ledger").await;
 
-    // The menu also opens where there is no story for it to replace.
+    // The menu also opens on a screen that has no sidebar.
     page.button("More").click().await;
     page.named("Your own Raft").click().await;
     page.region("Log").appears().await;
@@ -129,20 +139,24 @@ pub async fn a_tablet_reaches_the_workspace(page: &Page) {
     page.named("Find anything").appears().await;
 }
 
-/// Nine servers and eight clients, several of them asking for votes: in the browser's own fonts no
-/// word in the picture lies on another, nor outside of it.
-pub async fn a_crowd_has_room(page: &Page) {
-    page.at_full_speed().await;
+/// With nine servers, eight clients and several candidates, no label in the diagram overlaps
+/// another or overflows, using the browser's real fonts.
+pub async fn labels_do_not_overlap_in_a_large_cluster(page: &Page) {
+    page.set_real_time_speed().await;
     page.button("Pause").click().await;
-    page.run(CROWD, vec![]).await;
+    page.run(LARGE_CLUSTER, vec![]).await;
     page.wait_until("nine servers are there", async || {
         page.state().await["servers"].as_array().is_some_and(|servers| servers.len() == 9)
     })
     .await;
-    assert_eq!(page.run(STAND, vec![]).await, json!(true), "several ask for votes at once");
+    assert_eq!(
+        page.run(RUN_UNTIL_TWO_CANDIDATES, vec![]).await,
+        json!(true),
+        "several ask for votes at once"
+    );
     for (width, height) in [(1440, 900), (1280, 720), (390, 844), (360, 740)] {
-        page.with_room(width, height).await;
-        // Servers take a moment to get to their places.
+        page.set_viewport(width, height).await;
+        // Servers take a moment to move to their new positions.
         page.wait_until(&format!("nothing overlaps, {width} pixels wide"), async || {
             page.run(OVERLAPS, vec![]).await == json!([])
         })
@@ -150,16 +164,16 @@ pub async fn a_crowd_has_room(page: &Page) {
     }
 }
 
-/// A crowd, far apart, where nothing has happened yet.
-const CROWD: &str = "
+/// Script that starts a new run with nine servers, eight clients and long delays.
+const LARGE_CLUSTER: &str = "
     const run = raftbank.export();
     Object.assign(run, { actions: [], until: 0, steps: 0 });
     delete run.seal;
     Object.assign(run.config, { servers: 9, clients: 8 });
     return raftbank.load(run).then(() => raftbank.act('network delay=150ms-250ms'));";
 
-/// Lets time pass until at least two ask for votes.
-const STAND: &str = "
+/// Script that advances time until at least two servers are candidates.
+const RUN_UNTIL_TWO_CANDIDATES: &str = "
     return (async () => {
       for (let step = 0; step < 600; step++) {
         await raftbank.run(10);
@@ -169,7 +183,7 @@ const STAND: &str = "
       return false;
     })();";
 
-/// What lies on what, or sticks out of the picture.
+/// Script that lists the labels that overlap each other or overflow the diagram.
 const OVERLAPS: &str = "
     const picture = document.querySelector('#picture').getBoundingClientRect();
     const all = [...document.querySelectorAll('#picture text')]
@@ -182,34 +196,35 @@ const OVERLAPS: &str = "
       ...all.slice(place + 1).filter(([, other]) => !apart(box, other)).map(([other]) => `${name} on ${other}`),
     ]);";
 
-/// The theme that was chosen is there again after a reload, before anything else is.
-pub async fn the_theme_is_kept(page: &Page) {
-    let ground =
+/// The chosen theme is applied after a reload, before the engine starts.
+pub async fn the_theme_survives_a_reload(page: &Page) {
+    let background =
         async || page.run("return getComputedStyle(document.body).backgroundColor", vec![]).await;
-    page.prefer("light").await;
-    let light = ground().await;
+    page.set_color_scheme("light").await;
+    let light = background().await;
     page.button("More").click().await;
     page.find("radio", "Dark").click().await;
-    page.wait_until("it is dark", async || ground().await != light).await;
-    let dark = ground().await;
+    page.wait_until("it is dark", async || background().await != light).await;
+    let dark = background().await;
 
-    // Looks as soon as there is a body, long before the engine is there.
-    let look = "new MutationObserver((_, it) => {
+    // Record the theme as soon as the body exists.
+    let record_theme = "new MutationObserver((_, it) => {
                   if (!document.body) return;
                   it.disconnect();
                   window.first = [document.documentElement.dataset.theme, Boolean(window.raftbank)];
                 }).observe(document, { childList: true, subtree: true })";
-    let began = page.before_each_load(look).await;
+    let init_script = page.add_init_script(record_theme).await;
     page.reload().await;
     page.button("More").appears().await;
     assert_eq!(page.run("return window.first", vec![]).await, json!(["dark", false]));
-    assert_eq!(ground().await, dark);
-    page.forget_before_each_load(began).await;
+    assert_eq!(background().await, dark);
+    page.remove_init_script(init_script).await;
 }
 
-/// Under another name, `light-dark()` is as unknown to this browser as it is to an older one.
-pub async fn colours_do_without_light_dark(page: &Page) {
-    page.stop_the_clock().await;
+/// Colors are the same in a browser without CSS `light-dark()`. The test simulates one by renaming
+/// the function in the style sheets.
+pub async fn themes_work_without_css_light_dark(page: &Page) {
+    page.pause().await;
     let colours = "return ['light', 'dark'].map((theme) => {
         document.documentElement.dataset.theme = theme;
         document.getAnimations().forEach((it) => it.cancel());
@@ -217,13 +232,13 @@ pub async fn colours_do_without_light_dark(page: &Page) {
       })";
     let usual = page.run(colours, vec![]).await;
     assert_ne!(usual[0], usual[1]);
-    let forget =
+    let disable_light_dark =
         "document.adoptedStyleSheets = [...document.querySelectorAll('style')].map((style) => {
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(style.textContent.replaceAll('light-dark(', 'unknown('));
         style.remove();
         return sheet;
       })";
-    page.run(forget, vec![]).await;
+    page.run(disable_light_dark, vec![]).await;
     assert_eq!(page.run(colours, vec![]).await, usual);
 }

@@ -1,42 +1,42 @@
-//! Lessons, the tour and challenges.
+//! Tests of lessons, the tour and challenges.
 
 use e2e::Page;
 use fantoccini::key::Key;
 
-/// Whether the page has fetched the lessons.
+/// Script that returns whether the page has fetched the lessons.
 const FETCHED: &str =
     "return performance.getEntriesByType('resource').some((it) => it.name.includes('lessons'));";
 
-/// A lesson has a short link of its own. Its text comes once it is wanted, and whoever cannot get it is
-/// told so.
+/// A lesson opens from its short link. Lesson texts are fetched on demand, and a failed fetch is
+/// reported and can be retried.
 pub async fn the_page_opens_a_lesson(page: &Page) {
-    let story = page.region("Story");
-    story.appears().await;
+    let sidebar = page.region("Story");
+    sidebar.appears().await;
     assert_eq!(page.run(FETCHED, vec![]).await, false, "nobody wants a lesson yet");
     page.go(&format!("{}#lesson=terms", page.address())).await;
-    story.shows("Every election starts a new term").await;
+    sidebar.shows("Every election starts a new term").await;
     assert_eq!(page.run(FETCHED, vec![]).await, true);
 
     page.go(&format!("{}#lesson=penguins", page.address())).await;
-    story.shows("There is no such lesson.").await;
-    story.button("Go on").click().await;
+    sidebar.shows("There is no such lesson.").await;
+    sidebar.button("Go on").click().await;
 
-    // A page that has no lessons yet.
+    // Load the page again, so that it has not fetched the lessons.
     page.go(page.address()).await;
     page.run("window.kept = fetch; window.fetch = () => Promise.reject('offline');", vec![]).await;
     page.button("Learn").click().await;
     page.region("Learn").named("Take the tour").click().await;
-    story.shows("This lesson can’t be loaded.").await;
+    sidebar.shows("This lesson can’t be loaded.").await;
     page.run("window.fetch = window.kept;", vec![]).await;
-    story.button("Try again").click().await;
-    story.shows("Five servers run one bank.").await;
-    page.is_safe().await;
+    sidebar.button("Try again").click().await;
+    sidebar.shows("Five servers run one bank.").await;
+    page.assert_no_violations().await;
 }
 
-/// By pointer: a lesson is found and answered, left and taken up again. Its link is the lesson, in
-/// another page, too.
-pub async fn a_lesson_is_read(page: &Page) {
-    let (learn, story) = (page.region("Learn"), page.region("Story"));
+/// With the mouse: a lesson is found, answered, left and resumed. Its shared link also works in the
+/// embedded view.
+pub async fn a_lesson_is_answered_resumed_and_shared(page: &Page) {
+    let (learn, sidebar) = (page.region("Learn"), page.region("Story"));
     page.button("Learn").click().await;
     let search = learn.find("searchbox", "Find a lesson");
     search.fill("double spend penguin").await;
@@ -44,43 +44,43 @@ pub async fn a_lesson_is_read(page: &Page) {
     search.fill("split brain").await;
     learn.named("Two leaders at once").click().await;
 
-    story.named("Step 1 of 4").appears().await;
-    story.button("It has to wait").click().await;
-    story.shows("Right. S2 must copy its new block to three of five servers.").await;
-    story.button("Next").click().await;
-    story.named("Step 2 of 4").appears().await;
+    sidebar.named("Step 1 of 4").appears().await;
+    sidebar.button("It has to wait").click().await;
+    sidebar.shows("Right. S2 must copy its new block to three of five servers.").await;
+    sidebar.button("Next").click().await;
+    sidebar.named("Step 2 of 4").appears().await;
 
     page.button("Learn").click().await;
     learn.shows("Step 2 of 4").await;
     learn.named("Continue").click().await;
-    story.named("Step 2 of 4").appears().await;
-    story.button("Back").click().await;
-    story.named("Step 1 of 4").appears().await;
+    sidebar.named("Step 2 of 4").appears().await;
+    sidebar.button("Back").click().await;
+    sidebar.named("Step 1 of 4").appears().await;
 
     page.button("Share").click().await;
     page.text_field("Link").appears().await;
     let link = page.run("return document.getElementById('share-link').value", vec![]).await;
     let link = link.as_str().expect("the link is text").to_owned();
     page.go(&format!("{link}&view=embed")).await;
-    story.button("It has to wait").click().await;
-    story.shows("Right.").await;
-    page.is_safe().await;
+    sidebar.button("It has to wait").click().await;
+    sidebar.shows("Right.").await;
+    page.assert_no_violations().await;
 }
 
-/// With the keys of a clicker, on a projector: a few words to each step.
-pub async fn a_clicker_leads_through_a_lesson(page: &Page) {
-    let (learn, story) = (page.region("Learn"), page.region("Story"));
+/// On the projector, a presentation clicker's keys move through a lesson's short captions.
+pub async fn a_clicker_steps_through_a_lesson(page: &Page) {
+    let (learn, sidebar) = (page.region("Learn"), page.region("Story"));
     page.button("Learn").click().await;
     learn.find("searchbox", "Find a lesson").fill("split brain").await;
     learn.named("Two leaders at once").click().await;
-    story.button("Leave").appears().await;
+    sidebar.button("Leave").appears().await;
     page.button("More").click().await;
     page.named("Projector").click().await;
-    story.shows("One bank, two leaders.").await;
+    sidebar.shows("One bank, two leaders.").await;
     let press = async |key: Key, until: &str| {
         page.wait_until(until, async || {
             page.type_keys(&char::from(key).to_string()).await;
-            story.text().await.contains(until)
+            sidebar.text().await.contains(until)
         })
         .await;
     };
@@ -88,84 +88,85 @@ pub async fn a_clicker_leads_through_a_lesson(page: &Page) {
     press(Key::PageUp, "One bank, two leaders.").await;
     press(Key::Right, "Two of five are not enough.").await;
     press(Key::Left, "One bank, two leaders.").await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// With fingers, on a phone: the tour from its offer to its end.
+/// By touch, on a phone: the tour is taken from start to end.
 pub async fn the_tour_fits_a_phone(page: &Page) {
-    // An answer, or else the way on.
-    const ON: &str = ".bet[aria-disabled=false], .story .foot .button:last-child";
-    page.with_room(390, 844).await;
-    page.with_fingers().await;
-    let story = page.region("Story");
-    story.button("Take the tour").appears().await;
+    // An unanswered quiz option, or else the Next button.
+    const ADVANCE: &str = ".bet[aria-disabled=false], .story .foot .button:last-child";
+    page.set_viewport(390, 844).await;
+    page.enable_touch().await;
+    let sidebar = page.region("Story");
+    sidebar.button("Take the tour").appears().await;
     page.tap(".story .foot .button").await;
     for step in 1..=7 {
         let name = format!("Step {step} of 7");
-        story.named(&name).appears().await;
+        sidebar.named(&name).appears().await;
         page.wait_until(&format!("{name} is over"), async || {
-            page.tap(ON).await;
-            !story.named(&name).is_there().await
+            page.tap(ADVANCE).await;
+            !sidebar.named(&name).exists().await
         })
         .await;
     }
-    story.shows("The bank survives crashes, cuts and power failures").await;
-    story.button("Try it yourself").click().await;
-    story.button("Back to the lesson").appears().await;
-    page.is_safe().await;
+    sidebar.shows("The bank survives crashes, cuts and power failures").await;
+    sidebar.button("Try it yourself").click().await;
+    sidebar.button("Back to the lesson").appears().await;
+    page.assert_no_violations().await;
 }
 
-/// What a challenge forbids cannot be pressed; an attempt leaves a sentence; success says why.
+/// A challenge hides forbidden actions, gives feedback on an attempt, and explains the solution.
 pub async fn a_challenge_is_won(page: &Page) {
-    let (learn, story) = (page.region("Learn"), page.region("Story"));
-    page.at_full_speed().await;
+    let (learn, sidebar) = (page.region("Learn"), page.region("Story"));
+    page.set_real_time_speed().await;
     page.button("Learn").click().await;
     learn.find("searchbox", "Find a lesson").fill("unseat the leader\n").await;
-    story.button("Give me a hint").click().await;
-    story.shows("What does a leader need from the others?").await;
+    sidebar.button("Give me a hint").click().await;
+    sidebar.shows("What does a leader need from the others?").await;
 
     let inspector = page.region("Inspector");
     page.server("S1").click().await;
     let cut = inspector.button("Cut off S1");
     cut.appears().await;
-    assert!(!inspector.button("Crash S1").is_there().await, "that is forbidden");
-    assert!(!inspector.button("Let S1 lie").is_there().await, "no challenge is won by a lie");
-    story.shows("Your goal: Make S1 lose the lead").await;
+    assert!(!inspector.button("Crash S1").exists().await, "that is forbidden");
+    assert!(!inspector.button("Let S1 lie").exists().await, "no challenge is won by a lie");
+    sidebar.shows("Your goal: Make S1 lose the lead").await;
     cut.click().await;
     inspector.button("Close").click().await;
-    story.shows("S1 still leads. Press Play to go on.").await;
-    story.button("Start again").click().await;
-    story.shows("S1 still leads.").await;
+    sidebar.shows("S1 still leads. Press Play to go on.").await;
+    sidebar.button("Start again").click().await;
+    sidebar.shows("S1 still leads.").await;
 
     page.server("S1").click().await;
     cut.click().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.button("Play").click().await;
-    story.shows("You did it.").await;
-    story.shows("it stepped down").await;
-    story.named("Next: ").appears().await;
+    sidebar.shows("You did it.").await;
+    sidebar.shows("it stepped down").await;
+    sidebar.named("Next: ").appears().await;
 }
 
-/// An undo that is left over from one lesson does not put another in the place of the visitor's bank.
-pub async fn the_bank_waits_behind_two_lessons(page: &Page) {
-    page.at_full_speed().await;
+/// An undo entry left over from one lesson must not replace the user's bank with another lesson.
+pub async fn the_bank_is_restored_after_each_of_two_lessons(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 7).await;
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     for _ in 0..2 {
         page.type_keys(&format!("/unseat{}", Key::Enter)).await;
-        story.shows("Make S1 lose the lead").await;
+        sidebar.shows("Make S1 lose the lead").await;
         page.button("More").click().await;
         page.named("This run").click().await;
-        story.shows("Seed").await;
-        assert!(!story.button("Undo").is_there().await, "nothing was done in this lesson");
-        story.button("Close").click().await;
-        story.button("Leave").click().await;
+        sidebar.shows("Seed").await;
+        assert!(!sidebar.button("Undo").exists().await, "nothing was done in this lesson");
+        sidebar.button("Close").click().await;
+        sidebar.button("Leave").click().await;
         page.wait_until("the bank is back", async || page.balance("Bob").await == Some(107)).await;
     }
 }
 
-/// The lesson's text arrives after Back, whether a button or a link asked for it.
+/// A lesson whose text arrives after the user pressed Back does not open, whether a button or a
+/// link requested it.
 pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
     let seed = page.state().await["seed"].clone();
     let delay = "const fetchLesson = raftbankLesson;
@@ -199,7 +200,7 @@ pub async fn back_cancels_a_lesson_that_is_loading(page: &Page) {
     page.client().forward().await.expect("the browser goes forward");
     page.wait_until("Forward opens the lesson", async || {
         page.run("waiting.splice(0).forEach((give) => give())", vec![]).await;
-        page.region("Story").named("Step 1 of").is_there().await
+        page.region("Story").named("Step 1 of").exists().await
     })
     .await;
 }

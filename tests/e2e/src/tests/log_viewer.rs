@@ -1,26 +1,25 @@
-//! The log of somebody else's Raft.
+//! Tests of the log viewer, which checks logs from other Raft implementations.
 
-use super::hosting::{copy_of_the_page, is_kept};
+use super::hosting::{copy_built_page, wait_until_cached};
 use crate::program::Program;
 use e2e::Page;
 use raftbank_host::{Server, Site};
 use serde_json::json;
 use std::{env, fs};
 
-/// The log of somebody's own Raft: the example and the first promise that it broke, its lines and its
-/// film; the same again after a reload; a log that was typed, with words of its own, and the next
-/// promise that it broke.
-pub async fn a_foreign_log_is_judged(page: &Page) {
+/// The example log shows its first violation, its lines and its timeline, and survives a reload. A
+/// typed log with a custom keyword then shows two violations.
+pub async fn violations_in_a_log_are_shown(page: &Page) {
     page.button("More").click().await;
     page.named("Your own Raft").click().await;
     page.named("Try the example").click().await;
-    let story = page.region("Story");
-    story.shows("The first broken promise").await;
-    story.shows("S2 forgot its vote").await;
+    let sidebar = page.region("Story");
+    sidebar.shows("The first broken promise").await;
+    sidebar.shows("S2 forgot its vote").await;
     page.find("application", "Space-time diagram").appears().await;
     let is_wide = "return 2 * document.querySelector('.picture').clientWidth > innerWidth";
     assert_eq!(page.run(is_wide, vec![]).await, json!(true), "the diagram has the bank's place");
-    page.is_safe().await;
+    page.assert_no_violations().await;
 
     page.find("tab", "Ledger").click().await;
     page.find("grid", "All logs, aligned by index").appears().await;
@@ -37,7 +36,7 @@ pub async fn a_foreign_log_is_judged(page: &Page) {
     timeline.button("Play").appears().await;
 
     page.reload().await;
-    story.shows("S2 forgot its vote").await;
+    sidebar.shows("S2 forgot its vote").await;
     page.button("Close example.log").click().await;
 
     let lines = [
@@ -47,22 +46,22 @@ pub async fn a_foreign_log_is_judged(page: &Page) {
         "4 GRANT S3 -> S2 term=2",
     ];
     page.text_field("Your log").fill(&lines.join("\n")).await;
-    // Whoever leaves the field has typed all of it.
+    // Tab out of the field, which submits the text.
     page.type_keys("\u{e004}").await;
     page.find("tab", "Unread lines").click().await;
     page.main().choice("Elected").choose("LEAD S1 term=4").await;
-    story.shows("S1 and S2 both led term 1").await;
+    sidebar.shows("S1 and S2 both led term 1").await;
     page.button("Next broken promise").click().await;
-    story.shows("Broken promise 2 of 2").await;
+    sidebar.shows("Broken promise 2 of 2").await;
     page.button("Close typed log").click().await;
     page.button("Close").click().await;
     page.region("Cluster").appears().await;
 }
 
-/// Files are dropped together, one of them in gzip. They come back after a reload, and so does the
-/// single file that an earlier release kept.
-pub async fn several_logs_are_diagnosed_and_kept(page: &Page) {
-    open_tool(page).await;
+/// Two files, one of them gzipped, are dropped together and survive a reload. A single file stored
+/// by an earlier release is restored too.
+pub async fn several_logs_are_diagnosed_and_stored(page: &Page) {
+    open_log_viewer(page).await;
     let (a, b) = ("a1b2c3d4e5f60718", "b7e1f00d12345678");
     let line =
         |second: u32, text: String| format!("raft2031/05/06 09:10:{second:02} INFO: {text}\n");
@@ -75,44 +74,44 @@ pub async fn several_logs_are_diagnosed_and_kept(page: &Page) {
         two += &line(second, asks);
     }
     drop_files(page, &[("one.log", &one), ("two.log.gz", &two)]).await;
-    let (story, cluster) = (page.region("Story"), page.region("Cluster of the logs"));
-    story.shows("2 etcd logs").await;
+    let (sidebar, cluster) = (page.region("Story"), page.region("Cluster of the logs"));
+    sidebar.shows("2 etcd logs").await;
     cluster.shows("Unknown since 09:10:03").await;
     cluster.shows("two.log.gz").await;
     for scheme in ["light", "dark"] {
-        page.prefer(scheme).await;
-        page.is_accessible("main", "a diagnosis").await;
+        page.set_color_scheme(scheme).await;
+        page.assert_accessible("main", "a diagnosis").await;
     }
-    story.list("What happened").button("09:10:01, one.log:1").click().await;
+    sidebar.list("What happened").button("09:10:01, one.log:1").click().await;
     cluster.shows("Leads term 2").await;
 
-    is_stored(page, 2).await;
+    wait_until_stored(page, 2).await;
     page.reload().await;
-    story.shows("2 etcd logs").await;
+    sidebar.shows("2 etcd logs").await;
     page.button("Close 2 etcd logs").click().await;
-    is_stored(page, 0).await;
+    wait_until_stored(page, 0).await;
 
-    let keep_one =
+    let store_single_file =
         "return raftbankIndexedDb.connect('raftbank-own-log', 'log').then((database) => {
           const file = new File(['1 LEAD S1 term=4\\n2 LEAD S2 term=4\\n'], 'old.log');
           const store = database.transaction('log', 'readwrite').objectStore('log');
           return raftbankIndexedDb.result(store.put(file, 0));
         })";
-    page.run(keep_one, vec![]).await;
+    page.run(store_single_file, vec![]).await;
     page.reload().await;
-    story.shows("S1 and S2 both led term 4").await;
+    sidebar.shows("S1 and S2 both led term 4").await;
 }
 
-/// A log of which no line is understood gets no all-clear. A pattern gives its lines a meaning, after
-/// one with a mistake was refused in place.
-pub async fn unread_lines_get_a_pattern(page: &Page) {
-    open_tool(page).await;
+/// A log with no recognized line gets no verdict. An invalid pattern is rejected in the form, and a
+/// valid one makes the lines readable.
+pub async fn a_pattern_parses_unrecognized_lines(page: &Page) {
+    open_log_viewer(page).await;
     let log = "<b>crown</b> goes to 1 in round 7\n<b>crown</b> goes to 2 in round 7\n";
     drop_files(page, &[("court.log", log)]).await;
-    let (story, shape) = (page.region("Story"), page.group("Shape 1"));
-    story.shows("Cannot tell").await;
+    let (sidebar, shape) = (page.region("Story"), page.group("Shape 1"));
+    sidebar.shows("Cannot tell").await;
     shape.shows("<b>crown</b>").await;
-    page.is_accessible("main", "unread lines").await;
+    page.assert_accessible("main", "unread lines").await;
 
     shape.choice("Kind").choose("LEAD S1 term=4").await;
     shape.text_field("Pattern").fill("goes to {server} in round {nonsense").await;
@@ -120,19 +119,19 @@ pub async fn unread_lines_get_a_pattern(page: &Page) {
     shape.any("alert").appears().await;
     shape.text_field("Pattern").fill("goes to {server} in round {term}").await;
     shape.button("Apply").click().await;
-    story.shows("both led term 7").await;
+    sidebar.shows("both led term 7").await;
 
-    is_stored(page, 1).await;
+    wait_until_stored(page, 1).await;
     page.reload().await;
-    story.shows("both led term 7").await;
+    sidebar.shows("both led term 7").await;
 }
 
-/// The files of `raftbank check --open` are fetched once and never cached. The reader is cached once
-/// it was used, so the log opens again without a network.
+/// The files of `raftbank check --open` are fetched once and never cached. The log worker is cached
+/// on first use, so the log opens again offline.
 pub async fn logs_are_taken_from_the_command_line(page: &Page) {
-    let copy = copy_of_the_page();
+    let copy = copy_built_page();
     let folder = copy.path().join("logs/c0de");
-    fs::create_dir_all(&folder).expect("there is room for logs");
+    fs::create_dir_all(&folder).expect("the temporary folder is writable");
     let index = json!({
         "files": ["a.log", "b.log"],
         "words": [["Elected", "LEAD"]],
@@ -145,13 +144,17 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
         ("1", "crown goes to S2 in round 3\n"),
     ];
     for (name, text) in files {
-        fs::write(folder.join(name), text).expect("there is room for logs");
+        fs::write(folder.join(name), text).expect("the temporary folder is writable");
     }
     let server = Server::local(Site::folder(copy.path())).expect("some port is free");
     let address = server.address().to_owned();
     page.go(&address).await;
-    is_kept(page, 1).await;
-    assert_eq!(cached(page, "log-worker").await, 0, "a visit alone does not fetch the reader");
+    wait_until_cached(page, 1).await;
+    assert_eq!(
+        count_cached(page, "log-worker").await,
+        0,
+        "a visit alone does not fetch the reader"
+    );
 
     for (token, message) in [("dead", "could not be fetched"), ("..%2Fc0de", "is damaged")] {
         page.go(&format!("{address}?logs={token}#own-raft")).await;
@@ -161,16 +164,19 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
     page.region("Story").shows("both led term 3").await;
     let rest = page.run("return location.search + location.hash", vec![]).await;
     assert_eq!(rest, json!("#own-raft"));
-    assert_eq!((cached(page, "/logs/").await, cached(page, "log-worker").await), (0, 2));
+    assert_eq!(
+        (count_cached(page, "/logs/").await, count_cached(page, "log-worker").await),
+        (0, 2)
+    );
 
-    is_stored(page, 2).await;
+    wait_until_stored(page, 2).await;
     drop(server);
     page.reload().await;
     page.region("Story").shows("both led term 3").await;
-    // The missing token and the missing server are logged.
+    // Discard the errors about the missing token and the stopped server, which are expected.
     page.console_errors().await;
 
-    // The step that builds the program with the page also opens the same files through it.
+    // If the binary with the embedded page was built, open the same files through it.
     if let Some(program) = env::var_os("RAFTBANK_PROGRAM") {
         let [a, b] = ["0", "1"].map(|name| folder.join(name).display().to_string());
         let pattern = "LEAD=crown goes to {server} in round {term}";
@@ -181,37 +187,38 @@ pub async fn logs_are_taken_from_the_command_line(page: &Page) {
     }
 }
 
-/// A stale read of a leader that was cut off; and a skeleton's failure, straight from the program.
+/// The log viewer draws a failure found by `raftbank test`: a recorded stale read from an isolated
+/// leader, and then a live run of the starter implementation.
 pub async fn a_tests_failure_is_drawn(page: &Page) {
-    open_tool(page).await;
+    open_log_viewer(page).await;
     drop_files(page, &[("failure.log", include_str!("../../../tester/stale_read.log"))]).await;
-    let story = page.region("Story");
-    story.shows("The test’s failure").await;
-    story.shows("although").await;
+    let sidebar = page.region("Story");
+    sidebar.shows("The test’s failure").await;
+    sidebar.shows("although").await;
     let diagram = page.find("application", "Space-time diagram");
     for words in ["cut", "c1", "read key=0"] {
         diagram.shows(words).await;
     }
-    page.is_accessible("main", "a test's failure").await;
+    page.assert_accessible("main", "a test's failure").await;
 
     if let Some(program) = env::var_os("RAFTBANK_PROGRAM").filter(|_| cfg!(unix)) {
         let node = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/tester/starters/node.mjs");
-        // The program has no PATH, so that it finds no browser to open.
+        // `raftbank` runs without PATH, so that it finds no browser to open. Only `node` gets one.
         let path = format!("PATH={}", env::var("PATH").unwrap_or_default());
         let arguments = ["test", "--lockstep", "--open", "--", "/usr/bin/env", &path, "node", node];
         let program = Program::start(program, &arguments).expect("it starts");
         page.go(&program.address).await;
-        story.shows("does not exist, although").await;
+        sidebar.shows("does not exist, although").await;
     }
 }
 
-async fn open_tool(page: &Page) {
+async fn open_log_viewer(page: &Page) {
     page.button("More").click().await;
     page.named("Your own Raft").click().await;
     page.text_field("Your log").appears().await;
 }
 
-/// A file whose name ends in `.gz` is compressed first.
+/// Drops files on the page, compressing those whose name ends in `.gz`.
 async fn drop_files(page: &Page, files: &[(&str, &str)]) {
     let script = "return (async () => {
           const dataTransfer = new DataTransfer();
@@ -226,15 +233,15 @@ async fn drop_files(page: &Page, files: &[(&str, &str)]) {
     page.run(script, vec![json!(files)]).await;
 }
 
-/// Waits until the browser keeps so many files.
-async fn is_stored(page: &Page, files: usize) {
+/// Waits until this many log files are stored in IndexedDB.
+async fn wait_until_stored(page: &Page, files: usize) {
     let count = "return raftbankOwnLog.first().then((kept) => kept?.files.length ?? 0)";
     page.wait_until("the files are kept", async || page.run(count, vec![]).await == json!(files))
         .await;
 }
 
-/// How many cached addresses contain this.
-async fn cached(page: &Page, part: &str) -> u64 {
+/// Counts the cached URLs that contain `part`.
+async fn count_cached(page: &Page, part: &str) -> u64 {
     let script = "return (async () => {
           const all = await Promise.all((await caches.keys()).map(async (it) => (await caches.open(it)).keys()));
           return all.flat().filter((request) => request.url.includes(arguments[0])).length;

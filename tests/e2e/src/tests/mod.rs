@@ -1,4 +1,5 @@
-//! The tests, in the order in which they run.
+//! The list of end-to-end tests, in the order in which they run, and the browsers that each runs
+//! in.
 
 mod accessibility;
 mod branches;
@@ -11,99 +12,100 @@ mod lab;
 mod layout;
 mod learn;
 mod log_viewer;
-mod paper;
-mod previous;
-mod random;
+mod monkey;
+mod paper_terms;
+mod previous_bank;
 mod recovery;
 mod released;
 mod repair;
 mod search;
 mod share;
+mod single_writer;
 mod slow_machine;
 mod storage;
 mod workspace;
-mod writers;
 
 use e2e::Page;
 use std::pin::Pin;
 
-/// A test of the page.
+/// An end-to-end test and its name.
 pub struct Test {
     pub name: &'static str,
     pub run: for<'a> fn(&'a Page) -> Pin<Box<dyn Future<Output = ()> + 'a>>,
 }
 
-/// Names each test after its function.
+/// Builds the list of tests, naming each after its function.
 macro_rules! tests {
     ($($topic:ident::$name:ident),* $(,)?) => {
         &[$(Test { name: stringify!($name), run: |page| Box::pin($topic::$name(page)) }),*]
     };
 }
 
-/// What must work in every browser. These tests use no developer tools of Chromium's.
+/// Tests that also run in Firefox and WebKit. They must not use Chromium's DevTools protocol.
 pub const FOR_EVERY_BROWSER: &[&str] = &[
-    "money_moves_from_the_picture",
+    "a_payment_is_made_from_the_diagram",
     "the_bank_survives_a_reload",
     "a_cached_page_loses_no_payment",
     "released_banks_are_replaced_and_restored",
     "starting_again_in_a_full_storage_loses_nothing",
-    "a_lesson_is_read",
-    "the_keyboard_is_enough",
+    "a_lesson_is_answered_resumed_and_shared",
+    "the_page_works_by_keyboard",
     "fast_typing_loses_no_key",
     "the_past_can_be_branched",
-    "a_link_cut_one_way_is_seen",
+    "a_one_way_link_cut_shows_in_three_views",
     "back_and_forward_stay_on_the_site",
     "the_address_follows_a_burst_of_edits",
-    "a_failure_is_found_beside_the_bank",
+    "a_search_finds_a_failure_and_leaves_the_bank_unchanged",
 ];
 
-/// These run in Firefox too. WebKit cannot be told to resolve a name to loopback.
+/// Tests that also run in Firefox, but not in WebKit, which cannot be configured to resolve a host
+/// name to loopback.
 pub const OVER_PLAIN_HTTP: &[&str] =
     &["two_tabs_without_locks_lose_no_payment", "a_link_is_copied_over_plain_http"];
 
-/// All tests.
+/// All tests. Each runs in Chromium.
 pub const TESTS: &[Test] = tests![
     finder::finder_agrees_with_chromium,
     layout::the_page_opens,
     layout::the_page_fits_its_window,
-    layout::a_crowd_has_room,
+    layout::labels_do_not_overlap_in_a_large_cluster,
     layout::a_tablet_reaches_the_workspace,
-    layout::the_theme_is_kept,
-    input::money_moves_from_the_picture,
-    input::the_keyboard_is_enough,
+    layout::the_theme_survives_a_reload,
+    input::a_payment_is_made_from_the_diagram,
+    input::the_page_works_by_keyboard,
     input::the_top_bar_can_be_skipped,
     input::fast_typing_loses_no_key,
-    input::fingers_are_enough,
-    input::scripts_use_the_page,
-    random::no_press_stops_the_engine,
-    accessibility::nobody_is_kept_out,
+    input::the_page_works_by_touch,
+    input::the_script_api_drives_the_page,
+    monkey::random_input_causes_no_panic,
+    accessibility::axe_finds_no_serious_violation,
     accessibility::motion_can_be_reduced,
-    accessibility::a_room_follows,
-    faults::why_is_answered,
-    faults::a_stuck_payment_is_freed,
-    faults::load_and_chaos_are_part_of_the_run,
-    faults::the_clock_says_when_it_cannot_keep_up,
-    faults::a_liar_is_convicted,
+    accessibility::the_projector_is_legible_and_follows_a_clicker,
+    faults::the_inspector_explains_a_server,
+    faults::a_stuck_payment_is_explained_and_unblocked,
+    faults::load_and_chaos_survive_a_reload,
+    faults::the_timeline_warns_when_the_simulation_lags,
+    faults::signatures_expose_a_byzantine_leader,
     faults::servers_are_cut_off_and_rejoin_one_by_one,
-    paper::a_message_has_the_papers_names,
-    paper::a_server_has_the_papers_names,
-    paper::a_lesson_shows_the_papers_names,
-    paper::the_papers_terms_are_found,
-    paper::a_phone_has_a_legend,
+    paper_terms::a_message_shows_the_papers_terms,
+    paper_terms::a_server_shows_the_papers_terms,
+    paper_terms::a_lesson_shows_the_papers_terms,
+    paper_terms::the_papers_terms_are_found,
+    paper_terms::a_phone_has_a_legend,
     branches::the_past_can_be_branched,
     branches::two_branches_are_compared,
     workspace::the_ledger_shows_all_logs,
     workspace::a_stored_block_is_tampered_with,
-    workspace::the_diagram_leads_to_its_events,
+    workspace::the_space_time_diagram_zooms_pans_and_selects,
     workspace::the_clients_history_shows_the_first_error,
-    workspace::charts_are_read,
-    workspace::a_link_cut_one_way_is_seen,
+    workspace::charts_show_values_and_jump_to_a_moment,
+    workspace::a_one_way_link_cut_shows_in_three_views,
     learn::the_page_opens_a_lesson,
-    learn::a_lesson_is_read,
-    learn::a_clicker_leads_through_a_lesson,
+    learn::a_lesson_is_answered_resumed_and_shared,
+    learn::a_clicker_steps_through_a_lesson,
     learn::the_tour_fits_a_phone,
     learn::a_challenge_is_won,
-    learn::the_bank_waits_behind_two_lessons,
+    learn::the_bank_is_restored_after_each_of_two_lessons,
     learn::back_cancels_a_lesson_that_is_loading,
     lab::an_exercise_is_answered_and_played,
     lab::logs_are_typed,
@@ -117,58 +119,58 @@ pub const TESTS: &[Test] = tests![
     slow_machine::a_slow_workspace_keeps_every_field,
     slow_machine::a_slow_editor_plays_what_was_typed,
     classroom::a_lesson_shows_a_view_and_a_second_run,
-    classroom::a_solved_challenge_is_homework,
+    classroom::a_solution_link_is_graded_again,
     classroom::altered_homework_is_not_shown_as_solved,
     classroom::a_lesson_is_shared_at_a_step_and_printed,
     classroom::a_notice_stays_on_a_phone,
-    classroom::a_room_sees_the_quiz,
-    classroom::the_editor_has_a_reference_and_spoils_nothing,
+    classroom::the_projector_shows_a_quiz,
+    classroom::the_editor_has_a_reference_and_hides_the_claim,
     share::a_shared_link_shows_the_same_run,
-    share::a_link_that_is_broken_changes_nothing,
+    share::a_broken_link_changes_nothing,
     share::a_file_is_imported,
-    share::the_picture_is_saved,
-    log_viewer::a_foreign_log_is_judged,
-    log_viewer::several_logs_are_diagnosed_and_kept,
+    share::the_diagram_is_saved_as_svg_and_png,
+    log_viewer::violations_in_a_log_are_shown,
+    log_viewer::several_logs_are_diagnosed_and_stored,
     log_viewer::a_tests_failure_is_drawn,
-    log_viewer::unread_lines_get_a_pattern,
+    log_viewer::a_pattern_parses_unrecognized_lines,
     log_viewer::logs_are_taken_from_the_command_line,
-    search::a_failure_is_found_beside_the_bank,
+    search::a_search_finds_a_failure_and_leaves_the_bank_unchanged,
     search::a_search_is_cancelled,
     search::a_search_that_finds_nothing_says_so,
     search::a_failure_is_found_without_a_network,
     search::a_search_that_cannot_run_says_why,
     search::a_search_is_accessible,
-    recovery::nothing_is_lost_by_a_slip,
+    recovery::starting_again_and_leaving_a_lesson_can_be_undone,
     recovery::the_bank_survives_a_reload,
     recovery::an_unanswered_request_survives_a_reload,
     recovery::a_killed_browser_loses_nothing,
-    recovery::a_bug_loses_nothing,
-    previous::released_banks_are_replaced_and_restored,
-    previous::keeping_a_shared_run_keeps_the_old_bank,
-    previous::starting_again_in_a_full_storage_loses_nothing,
-    previous::a_bank_that_fills_the_storage_can_be_left,
-    previous::the_previous_bank_survives_a_killed_browser,
+    recovery::an_engine_panic_loses_nothing,
+    previous_bank::released_banks_are_replaced_and_restored,
+    previous_bank::keeping_a_shared_run_keeps_the_old_bank,
+    previous_bank::starting_again_in_a_full_storage_loses_nothing,
+    previous_bank::a_bank_that_fills_the_storage_can_be_replaced,
+    previous_bank::the_previous_bank_survives_a_killed_browser,
     repair::a_repair_can_be_undone,
     repair::a_repair_can_be_cancelled,
     repair::one_disk_can_be_slow,
     repair::a_server_without_its_vote_comes_back_as_a_learner,
-    storage::what_cannot_be_read_is_named,
-    storage::what_is_deleted_is_missed,
-    storage::a_storage_that_fails_is_told_of,
-    storage::one_tab_keeps_the_bank,
+    storage::damaged_keys_are_reported,
+    storage::deleted_keys_are_reported,
+    storage::blocked_or_full_storage_is_reported,
+    storage::a_second_tab_gets_an_unsaved_copy,
     storage::a_missing_journal_is_reported,
     storage::persistence_is_requested_with_the_first_payment,
-    writers::a_cached_page_loses_no_payment,
-    writers::two_tabs_without_locks_lose_no_payment,
-    writers::a_superseded_tab_writes_nothing,
-    released::released_runs_open_through_every_entrance,
+    single_writer::a_cached_page_loses_no_payment,
+    single_writer::two_tabs_without_locks_lose_no_payment,
+    single_writer::a_superseded_tab_writes_nothing,
+    released::released_runs_open_by_script_file_and_link,
     released::released_links_open_a_step_a_solution_and_the_lab,
-    released::files_open_as_people_save_them,
+    released::files_open_despite_encoding_and_line_wrapping,
     released::a_newer_bank_is_left_untouched,
     faults::each_new_bank_has_its_own_keys,
     share::a_link_is_copied_over_plain_http,
-    layout::colours_do_without_light_dark,
+    layout::themes_work_without_css_light_dark,
     hosting::the_page_opens_without_a_network,
     hosting::a_half_published_version_is_not_shown,
-    hosting::a_foreign_script_does_not_run,
+    hosting::an_injected_script_does_not_run,
 ];

@@ -1,4 +1,5 @@
-//! What other versions wrote, on today's page.
+//! Compatibility tests: today's page opens the runs, links and receipts of earlier releases
+//! (`tests/released`), and leaves a newer version's bank untouched.
 
 use e2e::Page;
 use serde_json::Value;
@@ -10,38 +11,39 @@ pub fn read(path: &str) -> String {
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Goes to a document of the same origin in which no bank runs.
-pub async fn leave(page: &Page, address: &str) {
+/// Navigates to a same-origin document that does not run the bank.
+pub async fn navigate_away(page: &Page, address: &str) {
     page.go(&format!("{address}icon.svg")).await;
 }
 
-/// Replaces what is stored by a release's bank, in which Alice has 82 and Bob 89.
+/// Replaces localStorage with a release's saved bank, in which Alice has 82 and Bob 89.
 pub async fn install_bank(page: &Page, address: &str, release: &str) {
     // WebKit may cache a page that is left while it starts, and the next one then waits for it.
     page.state().await;
-    leave(page, address).await;
-    // Without its mark, the bank is not compared with the journal of the bank before it.
+    navigate_away(page, address).await;
+    // Removing the journal marker keeps the page from comparing this bank with the previous bank's
+    // journal.
     let install = "localStorage.clear();
         for (const pair of Object.entries(JSON.parse(arguments[0]))) localStorage.setItem(...pair);
         localStorage.removeItem('raftbank-journal')";
     page.run(install, vec![read(&format!("{release}/localStorage.json")).into()]).await;
 }
 
-pub async fn alice_has(page: &Page, balance: u64) {
-    let what = format!("Alice has {balance}");
-    page.wait_until(&what, async || page.balance("Alice").await == Some(balance)).await;
+pub async fn wait_for_alice_balance(page: &Page, balance: u64) {
+    let description = format!("Alice has {balance}");
+    page.wait_until(&description, async || page.balance("Alice").await == Some(balance)).await;
 }
 
-pub async fn released_runs_open_through_every_entrance(page: &Page) {
+pub async fn released_runs_open_by_script_file_and_link(page: &Page) {
     page.state().await;
     let current = page.run("return raftbank.export().config.revision", vec![]).await;
     for (revision, release) in RELEASES.into_iter().enumerate() {
         let opens = async |balance| {
-            alice_has(page, balance).await;
+            wait_for_alice_balance(page, balance).await;
             page.wait_until("only an older engine is noted", async || {
-                let says = page.region("Story").texts().await.concat();
-                says.contains("An older engine") == (current != revision)
-                    && !says.contains("Careful")
+                let text = page.region("Story").texts().await.concat();
+                text.contains("An older engine") == (current != revision)
+                    && !text.contains("Careful")
             })
             .await;
         };
@@ -69,43 +71,43 @@ pub async fn released_runs_open_through_every_entrance(page: &Page) {
 }
 
 pub async fn released_links_open_a_step_a_solution_and_the_lab(page: &Page) {
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     let open = async |file: &str| {
         page.go(&format!("{}{}", page.address(), read(&format!("b2d0f07/{file}")))).await;
     };
     open("lesson_step.link").await;
-    story.named("Step 3 of").appears().await;
+    sidebar.named("Step 3 of").appears().await;
     open("solution.link").await;
-    story.shows("This link solves the course’s challenge.").await;
+    sidebar.shows("This link solves the course’s challenge.").await;
     open("lab.link").await;
-    story.shows("How does the leader repair a follower?").await;
-    assert_eq!(story.choice("Follower").value().await, "S5");
+    sidebar.shows("How does the leader repair a follower?").await;
+    assert_eq!(sidebar.choice("Follower").value().await, "S5");
 }
 
-pub async fn files_open_as_people_save_them(page: &Page) {
+pub async fn files_open_despite_encoding_and_line_wrapping(page: &Page) {
     page.state().await;
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     let run = read("fa2ac1b/payments.run.json").replace(r#""speed":20"#, r#""caption":"2*3*4""#);
     let utf16: Vec<u8> =
         format!("\u{feff}{run}").encode_utf16().flat_map(u16::to_be_bytes).collect();
     page.drop_file(utf16).await;
-    story.shows("2*3*4").await;
+    sidebar.shows("2*3*4").await;
 
     let link = read("fa2ac1b/faults.link");
     let (first, second) = link.trim().split_at(70);
     page.go(&format!("{}{first}%20{second}).", page.address())).await;
-    alice_has(page, 83).await;
+    wait_for_alice_balance(page, 83).await;
 
     let receipt: Value = serde_json::from_str(&read("fa2ac1b/receipt.json")).expect("it is JSON");
     page.drop_file(format!("\u{feff}{receipt:#}")).await;
-    story.shows("Alice paid Bob 2").await;
-    story.shows("Cannot tell").await;
+    sidebar.shows("Alice paid Bob 2").await;
+    sidebar.shows("Cannot tell").await;
 
     let lesson = "\r\r# A claim.\rtitle “From Word”\rcluster servers=3\rrun 1s\r";
     page.drop_file(format!("{lesson}expect {}quiet", "not ".repeat(30_000))).await;
-    story.shows("nesting limit").await;
+    sidebar.shows("nesting limit").await;
     page.drop_file(lesson).await;
-    story.shows("From Word").await;
+    sidebar.shows("From Word").await;
 }
 
 pub async fn a_newer_bank_is_left_untouched(page: &Page) {
@@ -115,7 +117,7 @@ pub async fn a_newer_bank_is_left_untouched(page: &Page) {
     let before = stored().await;
     page.go(page.address()).await;
     page.region("Story").shows("A newer Raftbank saved your bank").await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.pay("Alice", "Bob", 1).await;
     page.go(&format!("{}#lesson=tour", page.address())).await;
     page.button("Leave").appears().await;

@@ -1,4 +1,4 @@
-//! A damaged server is repaired from the others.
+//! Tests of disk faults: repairing a damaged server from its peers, and slowing down a disk.
 
 use e2e::Page;
 use fantoccini::key::Key;
@@ -6,9 +6,10 @@ use serde_json::json;
 
 const READ: &str = "return localStorage.getItem(arguments[0])";
 
-/// Crashes a follower, damages a key of its disk in the browser's storage, and restarts it.
+/// Crashes a follower, corrupts one of its localStorage keys, and restarts it. Returns the server
+/// and the full key.
 async fn damage(page: &Page, key: &str) -> (&'static str, String) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     let server = if page.leader().await == "S2" { "S3" } else { "S2" };
     page.pay("Alice", "Bob", 30).await;
     let key = format!("raftbank/{server}/{key}");
@@ -21,19 +22,19 @@ async fn damage(page: &Page, key: &str) -> (&'static str, String) {
     (server, key)
 }
 
-async fn follows(page: &Page, server: &str) {
+async fn wait_until_repaired(page: &Page, server: &str) {
     page.named(&format!("Server {server}, follower")).appears().await;
-    let order = json!(format!("raftbank/{server}/repair"));
-    let is_over = async || page.run(READ, vec![order.clone()]).await.is_null();
+    let repair_key = json!(format!("raftbank/{server}/repair"));
+    let is_over = async || page.run(READ, vec![repair_key.clone()]).await.is_null();
     page.wait_until("the repair is over", is_over).await;
 }
 
 /// The banner repairs a damaged block. Undo brings the damaged disk back, in the storage too.
 pub async fn a_repair_can_be_undone(page: &Page) {
     let (server, key) = damage(page, "block/2").await;
-    let story = page.region("Story");
-    story.button("Repair from the others").click().await;
-    follows(page, server).await;
+    let sidebar = page.region("Story");
+    sidebar.button("Repair from the others").click().await;
+    wait_until_repaired(page, server).await;
     let is_refilled = async || {
         page.run(READ, vec![json!(key)])
             .await
@@ -41,14 +42,15 @@ pub async fn a_repair_can_be_undone(page: &Page) {
             .is_some_and(|it| it.contains("\"amount\":30"))
     };
     page.wait_until("the block is back", is_refilled).await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 
-    story.button("Undo").click().await;
+    sidebar.button("Undo").click().await;
     page.named(&format!("Server {server}, unreadable")).appears().await;
     assert_eq!(page.run(READ, vec![json!(key)]).await, json!("garbage"));
 }
 
-/// The inspector repairs a server without its term and vote. A reload in the middle does no harm.
+/// The inspector repairs a server that lost its term and vote. A reload during the repair does no
+/// harm.
 pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
     let (server, _) = damage(page, "state").await;
     page.button("Pause").click().await;
@@ -58,16 +60,16 @@ pub async fn a_server_without_its_vote_comes_back_as_a_learner(page: &Page) {
     inspector.shows("Its repair first removes it from the cluster").await;
 
     page.reload().await;
-    page.at_full_speed().await;
-    follows(page, server).await;
+    page.set_real_time_speed().await;
+    wait_until_repaired(page, server).await;
     let stored = page.run("return Object.values(localStorage).join()", vec![]).await;
     let as_learner = format!("\"learners\":[\"{server}\"]");
     assert!(stored.as_str().is_some_and(|it| it.contains(&as_learner)), "{stored}");
     assert_eq!(page.balance("Bob").await, Some(130));
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// The inspector cancels a repair that waits, and the damaged disk stays as it is.
+/// The inspector cancels a pending repair, which leaves the damaged disk unchanged.
 pub async fn a_repair_can_be_cancelled(page: &Page) {
     let (server, key) = damage(page, "state").await;
     page.button("Pause").click().await;
@@ -76,14 +78,14 @@ pub async fn a_repair_can_be_cancelled(page: &Page) {
     inspector.button("Repair from the others").click().await;
     inspector.button("Cancel the repair").click().await;
     inspector.button("Repair from the others").appears().await;
-    let order = json!(format!("raftbank/{server}/repair"));
-    assert!(page.run(READ, vec![order]).await.is_null());
+    let repair_key = json!(format!("raftbank/{server}/repair"));
+    assert!(page.run(READ, vec![repair_key]).await.is_null());
     assert_eq!(page.run(READ, vec![json!(key)]).await, json!("garbage"));
 }
 
 /// The inspector slows down one disk and restores its speed. Neither leaves a key in the storage.
 pub async fn one_disk_can_be_slow(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     let leader = page.leader().await;
     page.server(&leader).press(&char::from(Key::Enter).to_string()).await;
     let inspector = page.region("Inspector");
@@ -94,5 +96,5 @@ pub async fn one_disk_can_be_slow(page: &Page) {
     inspector.button("Restore disk speed").click().await;
     inspector.button("Slow down its disk").appears().await;
     page.pay("Alice", "Bob", 30).await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }

@@ -1,13 +1,13 @@
-//! Runs travel as links, files and pictures.
+//! Tests of sharing a run as a link, a file or an image.
 
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::{Value, json};
 
-/// A run is shared at a moment that the clock picks, and its link opened in a new tab: it begins at
-/// that moment, with the same events, while the visitor's own bank waits as it is.
+/// A link shared at an earlier moment opens in a new tab at that moment, with the same state. The
+/// user's own bank is unaffected.
 pub async fn a_shared_link_shows_the_same_run(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Share").click().await;
@@ -23,7 +23,7 @@ pub async fn a_shared_link_shows_the_same_run(page: &Page) {
     let shared = page.state().await;
     assert!(shared["looking_at_ms"].is_number(), "{shared}");
     page.wait_until("the link follows the clock", async || {
-        link.is_there().await && link.value().await != to_the_end
+        link.exists().await && link.value().await != to_the_end
     })
     .await;
     let link = link.value().await;
@@ -31,11 +31,11 @@ pub async fn a_shared_link_shows_the_same_run(page: &Page) {
     page.button("Close").click().await;
     page.type_keys("0").await;
 
-    // The own bank goes on, and stops.
+    // Advance the user's own bank, then pause it.
     page.button("Play").click().await;
     page.pay("Bob", "Carol", 5).await;
     page.button("Pause").click().await;
-    let kept = blocks(page).await;
+    let stored = stored_blocks(page).await;
 
     let tab = page.client().new_window(true).await.expect("the browser opens a tab");
     page.client().switch_to_window(tab.handle).await.expect("the tab is there");
@@ -45,67 +45,70 @@ pub async fn a_shared_link_shows_the_same_run(page: &Page) {
     for part in ["now_ms", "servers", "clients", "channel"] {
         assert_eq!(state[part], shared[part], "{part}");
     }
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.button("Watch").click().await;
     page.pay("Carol", "Alice", 7).await;
-    let now_kept = blocks(page).await;
-    assert!(kept.iter().all(|block| now_kept.contains(block)), "the own bank's blocks are kept");
+    let now_stored = stored_blocks(page).await;
+    assert!(
+        stored.iter().all(|block| now_stored.contains(block)),
+        "the own bank's blocks are kept"
+    );
 
     page.button("Leave").click().await;
-    page.at_full_speed().await;
-    page.wait_until("the own bank is there", async || page.balance("Carol").await == Some(105))
+    page.set_real_time_speed().await;
+    page.wait_until("the user's bank is there", async || page.balance("Carol").await == Some(105))
         .await;
     assert_eq!(page.run("return location.hash", vec![]).await, json!(""));
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.wait_until("and after a reload", async || page.balance("Carol").await == Some(105)).await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// The blocks that the browser keeps, by key and value.
-async fn blocks(page: &Page) -> Vec<Value> {
+/// Returns the localStorage entries of all blocks.
+async fn stored_blocks(page: &Page) -> Vec<Value> {
     let script = "return Object.entries(localStorage).filter(([key]) => key.includes('/block/'))";
     page.run(script, vec![]).await.as_array().cloned().unwrap_or_default()
 }
 
-/// A link whose run cannot be read is told of, and the visitor's own bank goes on and is kept.
-pub async fn a_link_that_is_broken_changes_nothing(page: &Page) {
-    page.at_full_speed().await;
+/// An unreadable link is reported, and the user's own bank keeps running and being saved.
+pub async fn a_broken_link_changes_nothing(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 30).await;
 
-    let bomb = page.run(BOMB, vec![]).await;
-    // '{"version":99}', something that is no code at all, and 20 MB of zeros in few letters.
+    let bomb = page.run(DEFLATE_BOMB, vec![]).await;
+    // '{"version":99}', invalid base64, and 20 MB of compressed zeros.
     for link in ["eyJ2ZXJzaW9uIjo5OX0", "***", bomb.as_str().expect("the bomb is text")] {
         page.go("about:blank").await;
         page.go(&format!("{}#run={link}", page.address())).await;
         page.region("Story").shows("can’t be opened").await;
-        page.at_full_speed().await;
+        page.set_real_time_speed().await;
         page.leader().await;
     }
     page.pay("Bob", "Carol", 5).await;
     let keys = "return Object.keys(localStorage).filter((key) => key.includes('/block/')).length";
-    let kept = page.run(keys, vec![]).await;
-    assert!(kept.as_u64() >= Some(5), "only {kept} blocks are kept");
-    // Until somebody has read of it, a reload tries the link again.
+    let stored = page.run(keys, vec![]).await;
+    assert!(stored.as_u64() >= Some(5), "only {stored} blocks are kept");
+    // The link stays in the address until the error is dismissed.
     page.button("Go on").click().await;
     page.wait_until("the link is out of the address", async || {
         page.run("return location.hash", vec![]).await == ""
     })
     .await;
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
-    // A server that has just come up knows what is committed a moment before it has executed it.
+    // A restarted server learns the commit index shortly before it applies the blocks.
     page.wait_until("the bank is there again", async || {
         page.balance("Carol").await == Some(105) && page.balance("Alice").await == Some(70)
     })
     .await;
 }
 
-/// A link that inflates to more than a run may have.
-const BOMB: &str = "
+/// Script that builds a link payload that inflates beyond the size limit of a run.
+const DEFLATE_BOMB: &str = "
     return (async () => {
       const zeros = new Blob([new Uint8Array(20_000_000)]).stream();
       const packed = zeros.pipeThrough(new CompressionStream('deflate-raw'));
@@ -114,10 +117,10 @@ const BOMB: &str = "
       return '2.' + text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
     })();";
 
-/// A run that was exported is imported again: the same moment, while the visitor's own bank waits.
-/// A file that is none is told of, and changes nothing.
+/// An exported run is imported at the same moment, and the user's own bank is kept. An invalid file
+/// is reported and changes nothing.
 pub async fn a_file_is_imported(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Pause").click().await;
@@ -129,11 +132,11 @@ pub async fn a_file_is_imported(page: &Page) {
     page.button("Pause").click().await;
 
     page.drop_file("no run at all").await;
-    let story = page.region("Story");
-    story.shows("neither a run nor a lesson").await;
-    // The next one is told of in its place.
+    let sidebar = page.region("Story");
+    sidebar.shows("neither a run nor a lesson").await;
+    // A second error replaces the first.
     page.drop_file("{\"version\":99}").await;
-    story.shows("version 99").await;
+    sidebar.shows("version 99").await;
     page.button("Go on").click().await;
 
     page.drop_file(&exported).await;
@@ -143,23 +146,23 @@ pub async fn a_file_is_imported(page: &Page) {
         assert_eq!(state[part], before[part], "{part}");
     }
     page.button("Leave").click().await;
-    page.wait_until("the own bank is there", async || page.balance("Carol").await == Some(105))
+    page.wait_until("the user's bank is there", async || page.balance("Carol").await == Some(105))
         .await;
 }
 
-/// The moment as a slide with its sentence and a key: a drawing that stands by itself, and a photograph.
-pub async fn the_picture_is_saved(page: &Page) {
-    page.at_full_speed().await;
+/// The diagram is exported with a caption and a legend, as a self-contained SVG and as a PNG.
+pub async fn the_diagram_is_saved_as_svg_and_png(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.button("Share").click().await;
-    let story = page.region("Story");
-    story.find("radio", "Picture").click().await;
-    story.find("switch", "Key").click().await;
-    story.find("switch", "The sentence, as a caption").click().await;
+    let sidebar = page.region("Story");
+    sidebar.find("radio", "Picture").click().await;
+    sidebar.find("switch", "Key").click().await;
+    sidebar.find("switch", "The sentence, as a caption").click().await;
     page.find("switch", "Key").appears().await;
 
-    let drawing = page.download(&page.button("Save as SVG")).await;
-    let name = &drawing.name;
+    let svg = page.download(&page.button("Save as SVG")).await;
+    let name = &svg.name;
     assert!(name.starts_with("raftbank-") && name.ends_with("ms.svg"), "{name}");
     let parse = "
         const drawing = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');
@@ -171,7 +174,7 @@ pub async fn the_picture_is_saved(page: &Page) {
           caption: texts.at(-1),
           left: drawing.querySelectorAll('[class], [style]').length,
         };";
-    let parsed = page.run(parse, vec![json!(drawing.text)]).await;
+    let parsed = page.run(parse, vec![json!(svg.text)]).await;
     assert_eq!(parsed["wrong"], Value::Null);
     assert_eq!((&parsed["servers"], &parsed["left"]), (&json!(true), &json!(0)), "{parsed}");
     assert!(parsed["title"].as_str().is_some_and(|it| it.contains("seed 42")), "{parsed}");

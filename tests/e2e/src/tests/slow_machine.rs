@@ -1,12 +1,13 @@
-//! Keys that arrive before the page has drawn the earlier ones.
+//! Tests that forms lose no input on a slow machine, where keys arrive before the page has rendered
+//! the earlier ones.
 
 use super::lab::wait_for_fragment;
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::json;
 
-/// Stops Yew from rendering during some steps. Yew yields with a timeout of 0 once its clock has
-/// advanced by 16 ms, so the clock races and those timeouts are held back.
+/// Keeps Yew from rendering while `steps` runs. Yew's scheduler yields with a zero timeout once 16
+/// ms have passed, so this makes `Date.now` jump ahead and holds back those timeouts.
 async fn without_rendering(page: &Page, steps: impl AsyncFnOnce()) {
     let hold = "
         const [now, later, held] = [Date.now, setTimeout, []];
@@ -28,9 +29,9 @@ pub async fn a_slow_lab_loses_no_key(page: &Page) {
     let logs = page.region("Logs");
     page.go(&format!("{}#lab=1-1&ask=occur", page.address())).await;
     logs.text_field("S1, index 1").click().await;
-    page.developer_tools("Emulation.setCPUThrottlingRate", json!({ "rate": 10 })).await;
+    page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 10 })).await;
     page.type_keys("1 1 2 2 3 3 4 4 5 5 6 6").await;
-    page.developer_tools("Emulation.setCPUThrottlingRate", json!({ "rate": 1 })).await;
+    page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 1 })).await;
     wait_for_fragment(page, "#lab=1.1.2.2.3.3.4.4.5.5.6.6-1&ask=occur").await;
 
     logs.text_field("S2, index 1").click().await;
@@ -54,9 +55,9 @@ pub async fn a_slow_lab_loses_no_key(page: &Page) {
 }
 
 pub async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
-    let form = page.card("Alice").await;
+    let form = page.open_card("Alice").await;
     form.text_field("Amount").fill("").await;
     page.wait_until("nothing can be paid", async || !form.button("Pay").is_enabled().await).await;
     without_rendering(page, async || {
@@ -72,20 +73,20 @@ pub async fn a_slow_pay_form_pays_what_was_typed(page: &Page) {
 }
 
 pub async fn slow_settings_take_what_was_typed(page: &Page) {
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     let run = async || page.run("return raftbank.export()", vec![]).await;
     page.button("More").click().await;
     page.named("This run").click().await;
-    let seed = story.text_field("Seed");
+    let seed = sidebar.text_field("Seed");
     seed.appears().await;
     without_rendering(page, async || seed.fill(&format!("1234{}", Key::Enter)).await).await;
     assert_eq!(run().await["seed"], 1234);
 
-    story.named("Servers and clients").click().await;
-    story.text_field("Servers, 1 to 9").appears().await;
+    sidebar.named("Servers and clients").click().await;
+    sidebar.text_field("Servers, 1 to 9").appears().await;
     without_rendering(page, async || {
-        story.text_field("Servers, 1 to 9").fill("3").await;
-        story.text_field("Clients, 1 to 8").fill(&format!("2{}", Key::Enter)).await;
+        sidebar.text_field("Servers, 1 to 9").fill("3").await;
+        sidebar.text_field("Clients, 1 to 8").fill(&format!("2{}", Key::Enter)).await;
     })
     .await;
     let config = run().await["config"].take();
@@ -93,24 +94,24 @@ pub async fn slow_settings_take_what_was_typed(page: &Page) {
 }
 
 pub async fn a_slow_share_form_keeps_every_field(page: &Page) {
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     page.button("Share").click().await;
     page.text_field("Link").appears().await;
-    let (name, caption) = (story.text_field("Name"), story.text_field("What to watch for"));
+    let (name, caption) = (sidebar.text_field("Name"), sidebar.text_field("What to watch for"));
     without_rendering(page, async || {
         name.fill("Friday").await;
         caption.fill("The leader").await;
-        story.find("radio", "File").click().await;
+        sidebar.find("radio", "File").click().await;
     })
     .await;
-    story.button("Save the file").appears().await;
+    sidebar.button("Save the file").appears().await;
     assert_eq!([name.value().await, caption.value().await], ["Friday", "The leader"]);
 
-    story.find("radio", "Embed").click().await;
-    story.text_field("Height").fill("5").await;
+    sidebar.find("radio", "Embed").click().await;
+    sidebar.text_field("Height").fill("5").await;
     page.run("dispatchEvent(new Event('resize'))", vec![]).await;
     page.type_keys(&format!("55{}", Key::Enter)).await;
-    story.shows("height=\"555\"").await;
+    sidebar.shows("height=\"555\"").await;
 }
 
 pub async fn a_slow_workspace_keeps_every_field(page: &Page) {

@@ -1,10 +1,10 @@
-//! The browser's storage is damaged, emptied, full or shared.
+//! Tests of localStorage that is damaged, cleared, blocked, full, or shared between tabs.
 
 use e2e::Page;
 use serde_json::{Value, json};
 
 /// A script that fills the storage with other data, under the key `filler`.
-pub const FILL: &str = "let size = 1 << 22;
+pub const FILL_STORAGE: &str = "let size = 1 << 22;
     let text = '';
     while (size > 0) {
       try { localStorage.setItem('filler', text + 'x'.repeat(size)); text += 'x'.repeat(size); }
@@ -12,14 +12,14 @@ pub const FILL: &str = "let size = 1 << 22;
     }
     return text.length > 1 << 20";
 
-/// Keys tampered with while the page was closed are named, kept, and cost nobody else anything.
-pub async fn what_cannot_be_read_is_named(page: &Page) {
-    page.at_full_speed().await;
+/// Damaged keys are reported by name and preserved. A damaged block stops only its own server.
+pub async fn damaged_keys_are_reported(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Pause").click().await;
 
-    // A block of one server: that server does not start; the others go on.
+    // Damage one server's block. That server does not start, and the others continue.
     let edit = "const text = localStorage.getItem(arguments[0]);
                 localStorage.setItem(arguments[0], text.replace('30', '31'));
                 return localStorage.getItem(arguments[0]) !== text";
@@ -29,7 +29,7 @@ pub async fn what_cannot_be_read_is_named(page: &Page) {
     let key = keys[0].clone();
     assert_eq!(page.run(edit, vec![key.clone()]).await, json!(true), "{keys}");
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     let state = page.state().await;
     assert_eq!(state["servers"][1]["up"], json!(false), "{state}");
@@ -37,43 +37,43 @@ pub async fn what_cannot_be_read_is_named(page: &Page) {
     page.region("Inspector").shows("block").await;
     page.pay("Alice", "Bob", 1).await;
 
-    // The cluster's settings: the page says so, keeps what is there, and offers to start anew.
+    // Damage the cluster's settings. The page reports it, keeps the data, and offers a new bank.
     page.run("localStorage.setItem('raftbank/cluster', '{\"rubbish\":1}')", vec![]).await;
     page.reload().await;
     page.region("Story").shows("raftbank/cluster").await;
-    let kept = async |key: &str| {
+    let stored = async |key: &str| {
         page.run("return localStorage.getItem(arguments[0])", vec![json!(key)]).await
     };
-    assert_eq!(kept("raftbank/cluster").await, json!("{\"rubbish\":1}"));
-    assert_ne!(kept("raftbank/S1/block/1").await, Value::Null);
+    assert_eq!(stored("raftbank/cluster").await, json!("{\"rubbish\":1}"));
+    assert_ne!(stored("raftbank/S1/block/1").await, Value::Null);
     page.named("Start a new bank").click().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 10).await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// Somebody deletes all that the browser keeps, or a part of it: the page says so.
-pub async fn what_is_deleted_is_missed(page: &Page) {
-    page.at_full_speed().await;
+/// The page reports it when some or all of its stored keys are deleted.
+pub async fn deleted_keys_are_reported(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 30).await;
     page.button("Pause").click().await;
 
-    // All of it, while the bank is open: it can be kept again.
+    // Everything is deleted while the page is open. The bank can be saved again.
     page.run("localStorage.clear()", vec![]).await;
-    let story = page.region("Story");
-    story.shows("Your saved bank was deleted").await;
-    story.named("Save it again").click().await;
+    let sidebar = page.region("Story");
+    sidebar.shows("Your saved bank was deleted").await;
+    sidebar.named("Save it again").click().await;
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Bob", "Carol", 1).await;
     assert_eq!(page.balance("Alice").await, Some(70));
-    assert!(!says(page).await.contains("saved bank"), "all is kept");
+    assert!(!sidebar_text(page).await.contains("saved bank"), "all is kept");
 
-    // A client's session, damaged or removed, costs nobody else anything.
-    for (change, what) in [
+    // A damaged or missing client session does not affect the other clients.
+    for (change, expected) in [
         ("localStorage.setItem('raftbank/Bob/requests', '{')", "raftbank/Bob/requests: it is not"),
         (
             "localStorage.removeItem('raftbank/Carol/requests')",
@@ -88,18 +88,19 @@ pub async fn what_is_deleted_is_missed(page: &Page) {
         page.button("Pause").click().await;
         page.run(change, vec![]).await;
         page.reload().await;
-        story.shows(what).await;
-        page.at_full_speed().await;
+        sidebar.shows(expected).await;
+        page.set_real_time_speed().await;
         page.leader().await;
         page.pay("Alice", "Carol", 1).await;
     }
     let aside = "return localStorage.getItem('raftbank/Bob/damaged')?.includes('Alice')";
     assert_eq!(page.run(aside, vec![]).await, json!(true));
 
-    // The newest blocks.
+    // The newest block of a server is deleted.
     page.button("Pause").click().await;
     let at_rest = "return localStorage.getItem('raftbank-journal').includes(' ')";
-    page.wait_until("the journal has all", async || page.run(at_rest, vec![]).await == true).await;
+    page.wait_until("the journal is flushed", async || page.run(at_rest, vec![]).await == true)
+        .await;
     let newest =
         "const heights = Object.keys(localStorage).map((key) => +key.split('S1/block/')[1]);
                   const key = `raftbank/S1/block/${Math.max(...heights.filter((it) => it))}`;
@@ -107,43 +108,43 @@ pub async fn what_is_deleted_is_missed(page: &Page) {
                   return key";
     let key = page.run(newest, vec![]).await;
     page.reload().await;
-    story.shows(&format!("somebody removed {}", key.as_str().expect("a key"))).await;
+    sidebar.shows(&format!("somebody removed {}", key.as_str().expect("a key"))).await;
 
-    // Everything, and the page is gone before it can say so: then it is gone.
+    // Everything is deleted just before a reload. The bank is not restored.
     page.run("localStorage.clear()", vec![]).await;
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
-    assert_eq!(page.balance("Alice").await, Some(100), "nobody brings it back");
-    assert!(!says(page).await.contains("saved bank"));
-    page.is_safe().await;
+    assert_eq!(page.balance("Alice").await, Some(100), "the bank is not restored");
+    assert!(!sidebar_text(page).await.contains("saved bank"));
+    page.assert_no_violations().await;
 }
 
-async fn says(page: &Page) -> String {
+async fn sidebar_text(page: &Page) -> String {
     page.region("Story").texts().await.concat()
 }
 
-/// A blocked storage: the bank runs in memory and says so. A full one: servers stop rather than
-/// acknowledge what they could not keep, and go on when there is room.
-pub async fn a_storage_that_fails_is_told_of(page: &Page) {
+/// With storage blocked, the bank runs in memory and says so. With storage full, servers stop
+/// rather than acknowledge unsaved data, and can be restarted once there is space.
+pub async fn blocked_or_full_storage_is_reported(page: &Page) {
     let block = "Object.defineProperty(window, 'localStorage', { configurable: true,
                    get() { throw new DOMException('denied', 'SecurityError'); } })";
-    let blocked = page.before_each_load(block).await;
+    let blocked = page.add_init_script(block).await;
     page.reload().await;
-    let story = page.region("Story");
-    story.shows("Your bank won’t be saved").await;
-    story.button("Go on").click().await;
-    page.at_full_speed().await;
+    let sidebar = page.region("Story");
+    sidebar.shows("Your bank won’t be saved").await;
+    sidebar.button("Go on").click().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 10).await;
-    page.forget_before_each_load(blocked).await;
+    page.remove_init_script(blocked).await;
 
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
-    assert_eq!(page.run(FILL, vec![]).await, json!(true));
-    page.ask_to_pay("Alice", "Bob", 10).await;
-    story.shows("storage is full").await;
+    assert_eq!(page.run(FILL_STORAGE, vec![]).await, json!(true));
+    page.submit_payment("Alice", "Bob", 10).await;
+    sidebar.shows("storage is full").await;
     assert_eq!(page.committed("Alice").await, 0, "nothing was acknowledged");
 
     page.run("localStorage.removeItem('filler')", vec![]).await;
@@ -158,83 +159,84 @@ pub async fn a_storage_that_fails_is_told_of(page: &Page) {
             .await;
     }
     page.wait_until("the request is committed", async || page.committed("Alice").await == 1).await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 
-    // Who comes for the first time, and finds no room, has a bank in memory.
-    let no_room = format!("localStorage.clear(); indexedDB.deleteDatabase('raftbank'); {FILL}");
-    page.before_each_load(&format!("(() => {{ {no_room} }})()")).await;
+    // A first visit with full storage gets an in-memory bank.
+    let no_room =
+        format!("localStorage.clear(); indexedDB.deleteDatabase('raftbank'); {FILL_STORAGE}");
+    page.add_init_script(&format!("(() => {{ {no_room} }})()")).await;
     page.reload().await;
-    story.shows("This site’s storage is full").await;
-    page.at_full_speed().await;
+    sidebar.shows("This site’s storage is full").await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 10).await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// A second tab shows a copy and says so; what is done there leaves the first one's bank alone.
-pub async fn one_tab_keeps_the_bank(page: &Page) {
-    page.at_full_speed().await;
+/// A second tab shows an unsaved copy and says so. Its payments do not affect the first tab's bank.
+pub async fn a_second_tab_gets_an_unsaved_copy(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 5).await;
-    let height = page.height().await;
+    let commit_index = page.commit_index().await;
     page.button("Pause").click().await;
 
     let first = page.client().window().await.expect("the tab has a name");
     let second = page.client().new_window(true).await.expect("another tab opens").handle;
     page.client().switch_to_window(second).await.expect("a tab can be chosen");
     page.go(page.address()).await;
-    let story = page.region("Story");
-    story.shows("open in another tab").await;
+    let sidebar = page.region("Story");
+    sidebar.shows("open in another tab").await;
     assert_eq!(page.state().await["live"], false, "a copy is not saved");
-    story.button("Go on").click().await;
-    page.wait_until("the copy has the chain", async || page.height().await >= height).await;
-    page.at_full_speed().await;
+    sidebar.button("Go on").click().await;
+    page.wait_until("the copy has the chain", async || page.commit_index().await >= commit_index)
+        .await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Carol", 7).await;
     page.client().close_window().await.expect("a tab can be closed");
 
     page.client().switch_to_window(first).await.expect("the first tab is still there");
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.wait_until("the bank is as it was", async || {
         page.balance("Alice").await == Some(95) && page.balance("Carol").await == Some(100)
     })
     .await;
-    let told = story.texts().await.concat();
-    assert!(!told.contains("another tab"), "the first tab keeps the bank: {told}");
-    page.is_safe().await;
+    let text = sidebar.texts().await.concat();
+    assert!(!text.contains("another tab"), "the first tab keeps the bank: {text}");
+    page.assert_no_violations().await;
 
-    // A browser with much to do answers late, and there is no other tab.
+    // A slow answer to the lock request must not be mistaken for another tab.
     let slow = "const { request } = LockManager.prototype;
                 LockManager.prototype.request = function (...all) {
                   return new Promise((answer) => setTimeout(answer, 1500)).then(() => request.apply(this, all));
                 }";
-    page.before_each_load(slow).await;
+    page.add_init_script(slow).await;
     page.reload().await;
-    page.at_full_speed().await;
-    let told = story.texts().await.concat();
-    assert!(!told.contains("another tab"), "nobody else has the bank: {told}");
+    page.set_real_time_speed().await;
+    let text = sidebar.texts().await.concat();
+    assert!(!text.contains("another tab"), "nobody else has the bank: {text}");
 }
 
 pub async fn a_missing_journal_is_reported(page: &Page) {
-    page.before_each_load(
+    page.add_init_script(
         "indexedDB.open = () => { throw new DOMException('denied', 'SecurityError'); }",
     )
     .await;
     page.reload().await;
     page.region("Story").shows("blocks IndexedDB").await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.pay("Alice", "Bob", 10).await;
     page.reload().await;
-    page.at_full_speed().await;
-    super::released::alice_has(page, 90).await;
+    page.set_real_time_speed().await;
+    super::released::wait_for_alice_balance(page, 90).await;
 }
 
 pub async fn persistence_is_requested_with_the_first_payment(page: &Page) {
-    page.before_each_load("window.asked = 0; navigator.storage.persist = async () => ++asked")
-        .await;
+    page.add_init_script("window.asked = 0; navigator.storage.persist = async () => ++asked").await;
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     for asked in [0, 1, 1] {
         assert_eq!(page.run("return asked", vec![]).await, asked);

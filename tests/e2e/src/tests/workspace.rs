@@ -1,12 +1,14 @@
-//! The views of the workspace.
+//! Tests of the workspace's views: Ledger, Chain, Space-time, History, Charts, Links, Log and
+//! Follow.
 
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::json;
 
-/// All logs side by side: a block is selected by pointer, its neighbours with keys.
+/// The Ledger shows all logs side by side. A block is selected with the mouse, and its neighbours
+/// with the keyboard.
 pub async fn the_ledger_shows_all_logs(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     for amount in 1..=3 {
         page.pay("Alice", "Bob", amount).await;
@@ -29,13 +31,13 @@ pub async fn the_ledger_shows_all_logs(page: &Page) {
 
     page.run("raftbank.act('crash S3')", vec![]).await;
     logs.named("S3 crashed").appears().await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// A block is found in the chain and changed on a disk: its server refuses to start, until the change
-/// is taken back.
+/// A block is found in the chain and modified on one disk. That server refuses to start until the
+/// change is undone.
 pub async fn a_stored_block_is_tampered_with(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     for amount in 1..=3 {
         page.pay("Alice", "Bob", amount).await;
@@ -65,31 +67,32 @@ pub async fn a_stored_block_is_tampered_with(page: &Page) {
     inspector.shows("refuses to start").await;
     inspector.button("Undo").click().await;
     inspector.shows("committed").await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// Space-time is zoomed and panned, by pointer and by keys, and what is pressed in it is selected.
-pub async fn the_diagram_leads_to_its_events(page: &Page) {
-    page.at_full_speed().await;
+/// The space-time diagram is zoomed and panned by mouse and keyboard, and an event in it is
+/// selected.
+pub async fn the_space_time_diagram_zooms_pans_and_selects(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 5).await;
-    page.stop_the_clock().await;
+    page.pause().await;
     page.open_tab("Space-time").await;
     let workspace = page.region("Workspace");
     let diagram = workspace.find("application", "Space-time diagram");
     diagram.appears().await;
 
-    // The film shades the stretch that is shown.
-    let shade = async || page.run(SHADE, vec![]).await;
-    for (way, expected) in [("drag", "another stretch"), ("wheel", "a shorter stretch")] {
+    // The timeline shades the time range that the diagram shows.
+    let shade = async || page.run(SHADED_RANGE, vec![]).await;
+    for (gesture, expected) in [("drag", "another time range"), ("wheel", "a shorter time range")] {
         let before = shade().await;
-        page.run(POINTER, vec![json!(way)]).await;
+        page.run(POINTER, vec![json!(gesture)]).await;
         page.wait_until(expected, async || shade().await != before).await;
     }
     for keys in ["-", "+", "0", "0"] {
         let before = shade().await;
         diagram.press(keys).await;
-        page.wait_until("another stretch", async || shade().await != before).await;
+        page.wait_until("another time range", async || shade().await != before).await;
     }
 
     let key = |key: Key| char::from(key).to_string();
@@ -102,11 +105,11 @@ pub async fn the_diagram_leads_to_its_events(page: &Page) {
     let votes = workspace.button("Votes");
     votes.click().await;
     page.wait_until("votes are hidden", async || page.run(VOTES, vec![]).await == "false").await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// Where the film is shaded.
-const SHADE: &str = "
+/// Script that returns the position and width of the timeline's shaded range.
+const SHADED_RANGE: &str = "
     const shade = document.querySelector('.film .window');
     return shade && shade.getAttribute('x') + ' ' + shade.getAttribute('width')";
 
@@ -114,7 +117,7 @@ const VOTES: &str = "
     const votes = [...document.querySelectorAll('.sift button')].find((it) => it.textContent == 'Votes');
     return votes.getAttribute('aria-pressed')";
 
-/// Drags the diagram to the right, or zooms with the wheel.
+/// Script that drags the diagram to the right, or zooms it with the wheel.
 const POINTER: &str = "
     const drawing = document.querySelector('.picture > svg'), place = drawing.getBoundingClientRect();
     const send = (kind, type, x, more) => drawing.dispatchEvent(new kind(type, {
@@ -126,17 +129,17 @@ const POINTER: &str = "
     send(PointerEvent, 'pointerup', 400);
 ";
 
-/// The history says whether it is linearizable, and leads to the first answer that is wrong.
+/// The client history reports whether it is linearizable, and links to the first wrong response.
 pub async fn the_clients_history_shows_the_first_error(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", 5).await;
-    page.stop_the_clock().await;
+    page.pause().await;
     let workspace = page.region("Workspace");
     page.open_tab("History").await;
     workspace.shows("Linearizable").await;
 
-    // A leader that asks nobody whether it still leads tells what is no longer true.
+    // In this lesson, a leader that skips read confirmation serves a stale read.
     let enter = char::from(Key::Enter).to_string();
     page.button("Learn").press(&enter).await;
     let search = page.find("searchbox", "Find a lesson");
@@ -144,27 +147,32 @@ pub async fn the_clients_history_shows_the_first_error(page: &Page) {
     search.press(&enter).await;
     page.region("Story").button("Leave").appears().await;
     page.open_tab("History").await;
-    page.wait_until("a promise is broken", async || page.run(THROUGH, vec![]).await == true).await;
+    page.wait_until("linearizability is violated", async || {
+        page.run(ADVANCE_LESSON, vec![]).await == true
+    })
+    .await;
     workspace.named("Not linearizable").press(&enter).await;
     page.region("Cluster").shows("Balance check").await;
     page.button("Leave").click().await;
-    page.wait_until("the own bank is back", async || page.balance("Bob").await == Some(105)).await;
+    page.wait_until("the user's bank is back", async || page.balance("Bob").await == Some(105))
+        .await;
 }
 
-/// Reads on in the story, guessing wherever it asks, until the verdict is no longer that all holds.
-const THROUGH: &str = "
+/// Script that advances the lesson by one step, skipping quizzes, and returns whether the history
+/// is no longer linearizable.
+const ADVANCE_LESSON: &str = "
     const next = [...document.querySelectorAll('.story .foot button')]
         .find((button) => ['Next', 'Skip'].includes(button.textContent.trim()));
     next?.click();
     return /Not linearizable/.test(document.querySelector('#workspace').textContent);
 ";
 
-/// Charts say what was measured at a moment, and lead there.
-pub async fn charts_are_read(page: &Page) {
-    page.at_full_speed().await;
+/// The charts read out their values at a selected moment, and can jump to it.
+pub async fn charts_show_values_and_jump_to_a_moment(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     page.run("raftbank.act('load 20/s'); return raftbank.run(25000).then(() => 0)", vec![]).await;
-    page.stop_the_clock().await;
+    page.pause().await;
     page.open_tab("Charts").await;
     let charts = page.region("Workspace").find("application", "Charts of the run");
     let key = |key: Key| char::from(key).to_string();
@@ -177,38 +185,38 @@ pub async fn charts_are_read(page: &Page) {
         page.state().await["looking_at_ms"].is_number()
     })
     .await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// A link is cut in one direction, by the pointer and mended by keys. Three views tell of it: the
-/// links, the log, and the way of a payment.
-pub async fn a_link_cut_one_way_is_seen(page: &Page) {
-    page.at_full_speed().await;
+/// A link is cut in one direction with the mouse and restored with the keyboard. The Links, Log and
+/// Follow views all show the cut.
+pub async fn a_one_way_link_cut_shows_in_three_views(page: &Page) {
+    page.set_real_time_speed().await;
     let leader = page.leader().await;
     let other = if leader == "S1" { "S2" } else { "S1" };
-    let (there, back) = (format!("{leader} to {other}"), format!("{other} to {leader}"));
+    let (outgoing, back) = (format!("{leader} to {other}"), format!("{other} to {leader}"));
     page.open_tab("Links").await;
     let workspace = page.region("Workspace");
 
-    workspace.button(&format!("{there}: 10–30 ms")).click().await;
-    let direction = page.region("Inspector").find("region", &there);
+    workspace.button(&format!("{outgoing}: 10–30 ms")).click().await;
+    let direction = page.region("Inspector").find("region", &outgoing);
     direction.shows("open").await;
-    workspace.button(&format!("{there}: 10–30 ms")).click().await;
-    workspace.button(&format!("{there}: cut")).appears().await;
+    workspace.button(&format!("{outgoing}: 10–30 ms")).click().await;
+    workspace.button(&format!("{outgoing}: cut")).appears().await;
     workspace.button(&format!("{back}: 10–30 ms")).appears().await;
     direction.shows("cut").await;
 
     page.open_tab("Log").await;
     workspace.find("searchbox", "Find in the log").fill("cut link").await;
-    workspace.list("Events").shows(&format!("cut the link from {there}")).await;
+    workspace.list("Events").shows(&format!("cut the link from {outgoing}")).await;
     page.pay("Alice", "Bob", 5).await;
     page.open_tab("Follow").await;
     workspace.shows("cut off").await;
 
     let enter = char::from(Key::Enter).to_string();
     page.open_tab("Links").await;
-    // It is still selected, so that one press mends it.
-    workspace.button(&format!("{there}: cut")).press(&enter).await;
-    workspace.button(&format!("{there}: 10–30 ms")).appears().await;
-    page.is_safe().await;
+    // The link is still selected, so one press restores it.
+    workspace.button(&format!("{outgoing}: cut")).press(&enter).await;
+    workspace.button(&format!("{outgoing}: 10–30 ms")).appears().await;
+    page.assert_no_violations().await;
 }

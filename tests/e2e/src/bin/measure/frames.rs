@@ -1,36 +1,37 @@
-//! What a frame costs: script, style and layout.
+//! Measures the cost of a frame: script, style and layout.
 //!
-//! Each view of the workspace is measured beside the next one, at the speed at which one watches
-//! messages, and at the true one, at which the engine has fifty times as much to do and nearly
-//! everything on the page changes with each look.
+//! Each workspace view is measured side by side with the next one, at 1/50 speed and in real time.
+//! In real time the engine has fifty times as much work, and nearly everything on the page changes
+//! with each render.
 //!
-//! The page works in the callbacks of animation frames, and renders its components in the
-//! microtasks after them. The probe stands around both: its first callback notes the time, its
-//! second one, which runs after the page's and its microtasks, asks for the document's height, so
-//! that all style and layout that is due is done there, and notes the time again. Beside these, for
-//! comparison, stands what Chromium itself counts as script, style and layout in the same seconds,
-//! divided by the frames: time of the processor, where the first is time of the clock, so a machine
-//! that does something else meanwhile stretches the one and not the other.
+//! The page does its work in animation frame callbacks and renders its components in the microtasks
+//! that follow. The probe brackets both. Its first callback records the start time. Its second runs
+//! after the page's microtasks, reads the document's height to force pending style and layout, and
+//! records the end time.
+//!
+//! For comparison, the report adds Chromium's own script, style and layout counters, divided by the
+//! number of frames. Those are CPU time, so unlike the probe's wall-clock time they do not grow on
+//! a busy machine.
 
 use crate::{Bench, percentile};
 use e2e::Page;
 use serde_json::{Value, json};
 use std::time::Duration;
 
-/// The longest that a frame's script and layout should take at the 95th percentile.
+/// Limit for a frame's script and layout time, at the 95th percentile.
 const LIMIT_MS: f64 = 8.0;
 
-/// How many messages are to be in flight at least.
+/// Minimum number of messages in flight before measuring starts.
 const IN_FLIGHT: u64 = 200;
 
-/// How long each is measured.
+/// Duration of each measurement.
 const SECONDS: u64 = 8;
 
 /// The views of the workspace.
 const VIEWS: [&str; 9] =
     ["Ledger", "Chain", "Follow", "Space-time", "History", "Charts", "Links", "Log", "Safety"];
 
-/// A window with room for two of them.
+/// Window size that fits two views side by side.
 const WINDOW: (u32, u32) = (1920, 1080);
 
 const PROBE: &str = "
@@ -47,7 +48,8 @@ const PROBE: &str = "
       return id;
     };";
 
-/// Nine servers with long delays, so that much is in flight, and room for it.
+/// Script that starts nine servers with long delays, so that many messages are in flight. The
+/// timeouts and balances are raised to match.
 const CLUSTER: &str = "
     const run = raftbank.export();
     Object.assign(run, { actions: [], steps: 0, until: 0, disks: undefined, seal: undefined });
@@ -57,7 +59,8 @@ const CLUSTER: &str = "
     Object.assign(run.config.network, { delay_min: 400000, delay_max: 800000 });
     return raftbank.load(JSON.parse(JSON.stringify(run))).then(() => raftbank.run(20000)).then(() => null)";
 
-/// Sixty transfers for each second of virtual time, as an action of the run where there is one.
+/// Script that generates 60 transfers per virtual second. It uses the `load` action if the build
+/// has one, and a timer otherwise.
 const LOAD: &str = "
     try { raftbank.act('load 60/s'); return 'an action'; } catch {}
     const names = raftbank.state().clients.map((it) => it.name);
@@ -73,38 +76,39 @@ const LOAD: &str = "
 
 pub fn measure(bench: &mut Bench) {
     let address = bench.server.address().to_owned();
-    let mut found = Vec::new();
+    let mut samples = Vec::new();
     bench.in_new_browser(async |page| {
-        page.before_each_load(PROBE).await;
+        page.add_init_script(PROBE).await;
         page.resize(WINDOW.0, WINDOW.1).await;
         page.go(&address).await;
-        page.at_full_speed().await;
+        page.set_real_time_speed().await;
         page.run(CLUSTER, vec![]).await;
         let load = page.run(LOAD, vec![]).await;
         page.button("Play").click().await;
         page.wait_until("enough is in flight", async || in_flight(page).await >= IN_FLIGHT).await;
         println!("9 servers, load from {load}, {} messages in flight", in_flight(page).await);
-        // Time of the processor, which other programs do not stretch.
+        // Count CPU time, which other processes do not affect.
         let time = json!({ "timeDomain": "threadTicks" });
-        page.developer_tools("Performance.enable", time).await;
+        page.devtools("Performance.enable", time).await;
         for speed in ["1/50 speed", "1× speed"] {
             page.find("combobox", "Speed").choose(speed).await;
             page.open_tab(VIEWS[0]).await;
             for pair in VIEWS.windows(2) {
-                // The one before it stays open.
+                // The previous view stays open.
                 page.open_tab(pair[1]).await;
-                found.push((format!("{speed}, {}", pair.join(" and ")), spend(page).await));
+                samples
+                    .push((format!("{speed}, {}", pair.join(" and ")), sample_frames(page).await));
             }
         }
     });
-    for (what, (frames, counted, flying)) in found {
+    for (label, (frames, cpu_seconds, messages)) in samples {
         let count = frames.len();
-        let note = format!("frame, 95th percentile: {what} ({flying} in flight)");
-        bench.note(note, percentile(frames.clone(), 0.95), "ms", Some(LIMIT_MS));
-        bench.note(format!("       median of {count}"), percentile(frames, 0.5), "ms", None);
-        bench.note(
+        let label = format!("frame, 95th percentile: {label} ({messages} in flight)");
+        bench.record(label, percentile(frames.clone(), 0.95), "ms", Some(LIMIT_MS));
+        bench.record(format!("       median of {count}"), percentile(frames, 0.5), "ms", None);
+        bench.record(
             "       mean of the processor's time",
-            counted * 1000.0 / count.max(1) as f64,
+            cpu_seconds * 1000.0 / count.max(1) as f64,
             "ms",
             None,
         );
@@ -115,24 +119,25 @@ async fn in_flight(page: &Page) -> u64 {
     page.state().await["channel"]["in_flight"].as_u64().unwrap_or(0)
 }
 
-/// What each frame of some seconds took, what Chromium counted, and how much was in flight.
-async fn spend(page: &Page) -> (Vec<f64>, f64, u64) {
-    // The first frames after a change are not like the others.
+/// Returns the duration of each frame over [`SECONDS`], Chromium's CPU time for the same period,
+/// and the number of messages in flight.
+async fn sample_frames(page: &Page) -> (Vec<f64>, f64, u64) {
+    // Skip the first frames after a change, which are not typical.
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let before = counted(page).await;
+    let before = cpu_seconds(page).await;
     page.run("window.spent.length = 0", vec![]).await;
     tokio::time::sleep(Duration::from_secs(SECONDS)).await;
     let spent = page.run("return window.spent", vec![]).await;
-    let after = counted(page).await;
+    let after = cpu_seconds(page).await;
     let frames = spent.as_array().into_iter().flatten().filter_map(Value::as_f64).collect();
     (frames, after - before, in_flight(page).await)
 }
 
-/// Seconds of script, style and layout so far, as Chromium counts them.
-async fn counted(page: &Page) -> f64 {
-    let metrics = page.developer_tools("Performance.getMetrics", json!({})).await;
+/// Returns the seconds that Chromium has spent on script, style and layout so far.
+async fn cpu_seconds(page: &Page) -> f64 {
+    let metrics = page.devtools("Performance.getMetrics", json!({})).await;
     let metrics = metrics["metrics"].as_array().cloned().unwrap_or_default();
     let parts = ["ScriptDuration", "RecalcStyleDuration", "LayoutDuration"];
-    let counted = metrics.iter().filter(|it| parts.iter().any(|part| it["name"] == *part));
-    counted.filter_map(|it| it["value"].as_f64()).sum()
+    let durations = metrics.iter().filter(|it| parts.iter().any(|part| it["name"] == *part));
+    durations.filter_map(|it| it["value"].as_f64()).sum()
 }

@@ -1,9 +1,10 @@
-//! Measures the built page in a browser, and prints the figures beside their limits.
+//! Benchmarks the built page in a browser and prints each result next to its limit.
 //!
-//! `cargo xtask measure` builds the page and runs this. It judges nothing: how fast a machine is,
-//! and what else it does meanwhile, is in every figure. Each part says at its head how it measures.
+//! `cargo xtask measure` builds the page and runs this program. Exceeding a limit is not an error,
+//! because every result depends on the machine's speed and load. Each module's header describes its
+//! method.
 
-// How long things take is what is measured; no run of the engine depends on it.
+// This program measures wall-clock time. No simulation depends on it.
 #![allow(clippy::disallowed_types)]
 
 mod frames;
@@ -20,44 +21,44 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use tokio::runtime::{Builder, Runtime};
 
-/// One measured thing.
-struct Figure {
-    what: String,
+/// One benchmark result.
+struct Measurement {
+    label: String,
     value: f64,
     unit: &'static str,
-    /// The most that it should be.
+    /// The highest acceptable value.
     limit: Option<f64>,
 }
 
-/// What measuring needs.
+/// The browser driver, the server of the page, and the results so far.
 struct Bench {
     runtime: Runtime,
     driver: Driver,
     server: Server,
-    figures: Vec<Figure>,
+    measurements: Vec<Measurement>,
 }
 
 impl Bench {
-    /// Does something in a browser with a fresh profile that has not opened the page yet.
+    /// Runs `work` in a new browser with a fresh profile, starting at `about:blank`.
     fn in_new_browser<T>(&self, work: impl AsyncFnOnce(&Page) -> T) -> T {
         self.runtime.block_on(async {
             let page = Page::open(&self.driver, "about:blank").await;
-            let done = work(&page).await;
+            let result = work(&page).await;
             page.close().await;
-            done
+            result
         })
     }
 
-    fn note(
+    fn record(
         &mut self,
-        what: impl Into<String>,
+        label: impl Into<String>,
         value: f64,
         unit: &'static str,
         limit: Option<f64>,
     ) {
-        let figure = Figure { what: what.into(), value, unit, limit };
-        println!("{}", line(&figure));
-        self.figures.push(figure);
+        let measurement = Measurement { label: label.into(), value, unit, limit };
+        println!("{}", format_row(&measurement));
+        self.measurements.push(measurement);
     }
 }
 
@@ -74,7 +75,7 @@ struct Arguments {
     /// The program `raftbank`, to compare the search with.
     #[arg(long, default_value = "target/release/raftbank")]
     native: PathBuf,
-    /// How often a failure is searched for each rule.
+    /// Number of failure searches for each rule.
     #[arg(long, default_value_t = 5)]
     searches: usize,
     #[arg(long, value_parser = ["paint", "speed", "frames", "search", "memory"])]
@@ -85,8 +86,12 @@ fn main() -> Result<(), Box<dyn Error>> {
     let Arguments { page, hours, peer, native, searches, only } = Arguments::parse();
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let (server, peer) = (serve(&page)?, peer.as_deref().map(serve).transpose()?);
-    let mut bench =
-        Bench { runtime, driver: Driver::start(Browser::Chromium), server, figures: Vec::new() };
+    let mut bench = Bench {
+        runtime,
+        driver: Driver::start(Browser::Chromium),
+        server,
+        measurements: Vec::new(),
+    };
     let mut part = |name: &str, measure: &dyn Fn(&mut Bench)| {
         if only.is_empty() || only.iter().any(|it| it == name) {
             measure(&mut bench);
@@ -99,31 +104,31 @@ fn main() -> Result<(), Box<dyn Error>> {
     part("memory", &|bench| memory::measure(bench, hours));
 
     println!("\n{:<62} {:>12}  limit", "all figures", "measured");
-    for figure in &bench.figures {
-        println!("{}", line(figure));
+    for measurement in &bench.measurements {
+        println!("{}", format_row(measurement));
     }
     Ok(())
 }
 
-/// Serves a built page with compression, as a public host does.
+/// Serves a built page with compression, like a public host.
 fn serve(folder: &Path) -> Result<Server, Box<dyn Error>> {
     let files = fs::read_dir(folder)?
         .map(|entry| entry.and_then(|it| Ok((it.file_name(), fs::read(it.path())?))));
     Ok(Server::local(Site::memory(files.collect::<Result<Vec<_>, _>>()?))?)
 }
 
-fn line(figure: &Figure) -> String {
-    let Figure { what, value, unit, limit } = figure;
+fn format_row(measurement: &Measurement) -> String {
+    let Measurement { label, value, unit, limit } = measurement;
     let limit = limit.map_or(String::new(), |limit| {
         let verdict = if *value <= limit { "" } else { "  OVER" };
         format!("{limit} {unit}{verdict}")
     });
-    format!("{what:<62} {:>12}  {limit}", format!("{value:.1} {unit}"))
+    format!("{label:<62} {:>12}  {limit}", format!("{value:.1} {unit}"))
 }
 
-/// The value below which this part of all values lies; 0 of none.
-fn percentile(mut values: Vec<f64>, part: f64) -> f64 {
+/// Returns the percentile given by `fraction`, from 0 to 1, or 0 if there are no values.
+fn percentile(mut values: Vec<f64>, fraction: f64) -> f64 {
     values.sort_by(f64::total_cmp);
     let last = values.len().saturating_sub(1);
-    values.get((last as f64 * part).round() as usize).copied().unwrap_or(0.0)
+    values.get((last as f64 * fraction).round() as usize).copied().unwrap_or(0.0)
 }

@@ -1,32 +1,31 @@
-//! Whether a day of virtual time leaves the memory as it is.
+//! Measures whether memory grows over a day of virtual time.
 //!
-//! The five servers of a first visit run as fast as they can, with a transfer each second where a
-//! run can have load. After each hour garbage is collected, and counted are the engine's linear
-//! memory, which never shrinks, the used part of JavaScript's heap, and the nodes of the document.
-//! In the first hours the engine still takes the room that its checkpoints are allowed; so what may
-//! not grow is the second half. The last hour should take no longer than the first.
+//! The default five servers run as fast as possible, with one transfer a second if the build
+//! supports `load`. After each hour the benchmark collects garbage and records the engine's linear
+//! memory (which never shrinks), the used JavaScript heap and the number of DOM nodes. In the first
+//! hours the engine is still filling its checkpoint budget, so the growth limit applies to the
+//! second half only. The last hour should take no longer than the first.
 
 use crate::Bench;
 use e2e::Page;
 use serde_json::json;
 use std::time::{Duration, Instant};
 
-/// The most by which the memory may grow in the second half, in MB: what an allocator may need to
-/// settle.
-const GROWTH_MB: f64 = 4.0;
+/// Allowed growth during the second half, in MB. It leaves slack for the allocator.
+const GROWTH_LIMIT_MB: f64 = 4.0;
 
-/// The most that the engine and JavaScript may hold together, in MB.
-const MOST_MB: f64 = 100.0;
+/// Limit for the engine's memory plus the JavaScript heap, in MB.
+const TOTAL_LIMIT_MB: f64 = 100.0;
 
-/// How long an hour may take to pass.
-const HOUR_PATIENCE: Duration = Duration::from_secs(600);
+/// Wall-clock timeout for simulating one hour.
+const HOUR_TIMEOUT: Duration = Duration::from_secs(600);
 
 const PROBE: &str =
     "addEventListener('TrunkApplicationStarted', ({ detail }) => window.engine = detail.wasm)";
 
-/// What is held, in MB, and in nodes.
+/// Memory in use: the engine and the JavaScript heap in MB, and the number of DOM nodes.
 #[derive(Clone, Copy)]
-struct Held {
+struct MemoryUsage {
     engine: f64,
     heap: f64,
     nodes: f64,
@@ -34,59 +33,59 @@ struct Held {
 
 pub fn measure(bench: &mut Bench, hours: u32) {
     let address = bench.server.address().to_owned();
-    let (passed, load) = bench.in_new_browser(async |page| {
-        page.before_each_load(PROBE).await;
+    let (samples, load) = bench.in_new_browser(async |page| {
+        page.add_init_script(PROBE).await;
         page.go(&address).await;
-        page.at_full_speed().await;
+        page.set_real_time_speed().await;
         page.leader().await;
         page.button("Pause").click().await;
         let load = "try { raftbank.act('load 1/s'); return 'a transfer a second' } catch { return 'no load' }";
         let load = page.run(load, vec![]).await;
-        page.developer_tools("Performance.enable", json!({})).await;
-        let mut passed = Vec::new();
+        page.devtools("Performance.enable", json!({})).await;
+        let mut samples = Vec::new();
         for hour in 1..=hours {
             let started = Instant::now();
-            pass_an_hour(page).await;
-            let (took, held) = (started.elapsed().as_secs_f64(), held(page).await);
-            println!("hour {hour:2}: {took:.0} s, {:.0} MB, {:.1} MB", held.engine, held.heap);
-            passed.push((took, held));
+            simulate_hour(page).await;
+            let (took, memory_usage) = (started.elapsed().as_secs_f64(), memory_usage(page).await);
+            println!("hour {hour:2}: {took:.0} s, {:.0} MB, {:.1} MB", memory_usage.engine, memory_usage.heap);
+            samples.push((took, memory_usage));
         }
-        (passed, load)
+        (samples, load)
     });
-    let (Some(first), Some(last)) = (passed.first(), passed.last()) else { return };
-    let middle = &passed[(passed.len() - 1) / 2];
-    let took: f64 = passed.iter().map(|(took, _)| took).sum();
-    let what = format!("{hours} h of virtual time, {}", load.as_str().unwrap_or_default());
-    bench.note(what, took, "s", None);
-    bench.note("the first hour", first.0, "s", None);
-    bench.note("the last hour", last.0, "s", None);
-    let half = passed.len().div_ceil(2);
-    for (what, one, other) in [
+    let (Some(first), Some(last)) = (samples.first(), samples.last()) else { return };
+    let middle = &samples[(samples.len() - 1) / 2];
+    let took: f64 = samples.iter().map(|(took, _)| took).sum();
+    let label = format!("{hours} h of virtual time, {}", load.as_str().unwrap_or_default());
+    bench.record(label, took, "s", None);
+    bench.record("the first hour", first.0, "s", None);
+    bench.record("the last hour", last.0, "s", None);
+    let half = samples.len().div_ceil(2);
+    for (label, one, other) in [
         ("engine's memory", middle.1.engine, last.1.engine),
         ("JavaScript's heap", middle.1.heap, last.1.heap),
     ] {
-        bench.note(format!("{what} after {half} h"), one, "MB", None);
-        bench.note(format!("{what} after {hours} h"), other, "MB", Some(one + GROWTH_MB));
+        bench.record(format!("{label} after {half} h"), one, "MB", None);
+        bench.record(format!("{label} after {hours} h"), other, "MB", Some(one + GROWTH_LIMIT_MB));
     }
-    bench.note("both together", last.1.engine + last.1.heap, "MB", Some(MOST_MB));
-    bench.note("nodes after 1 h", first.1.nodes, "", None);
-    bench.note(format!("nodes after {hours} h"), last.1.nodes, "", None);
+    bench.record("both together", last.1.engine + last.1.heap, "MB", Some(TOTAL_LIMIT_MB));
+    bench.record("nodes after 1 h", first.1.nodes, "", None);
+    bench.record(format!("nodes after {hours} h"), last.1.nodes, "", None);
 }
 
-async fn pass_an_hour(page: &Page) {
+async fn simulate_hour(page: &Page) {
     let begin = "window.passed = false;
                  raftbank.run(3600000).then(() => window.passed = true);";
     page.run(begin, vec![]).await;
     let start = Instant::now();
     while page.run("return window.passed", vec![]).await != json!(true) {
-        assert!(start.elapsed() < HOUR_PATIENCE, "an hour took longer than {HOUR_PATIENCE:?}");
+        assert!(start.elapsed() < HOUR_TIMEOUT, "an hour took longer than {HOUR_TIMEOUT:?}");
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
 }
 
-async fn held(page: &Page) -> Held {
-    page.developer_tools("HeapProfiler.collectGarbage", json!({})).await;
-    let metrics = page.developer_tools("Performance.getMetrics", json!({})).await;
+async fn memory_usage(page: &Page) -> MemoryUsage {
+    page.devtools("HeapProfiler.collectGarbage", json!({})).await;
+    let metrics = page.devtools("Performance.getMetrics", json!({})).await;
     let metrics = metrics["metrics"].as_array().cloned().unwrap_or_default();
     let metric = |name: &str| {
         let found = metrics.iter().find(|it| it["name"] == name);
@@ -94,7 +93,7 @@ async fn held(page: &Page) -> Held {
     };
     let engine = page.run("return window.engine.memory.buffer.byteLength", vec![]).await;
     let megabytes = |bytes: f64| bytes / (1 << 20) as f64;
-    Held {
+    MemoryUsage {
         engine: megabytes(engine.as_f64().unwrap_or(0.0)),
         heap: megabytes(metric("JSHeapUsedSize")),
         nodes: metric("Nodes"),

@@ -1,11 +1,12 @@
-//! *Find a failure*: seeds a second, frames meanwhile, and the time to a shrunk failure.
+//! Benchmarks *Find a failure*: seeds per second, the frame rate during a search, and the time to a
+//! shrunk failure.
 //!
-//! For the rate, all rules are on, so that every seed is played. The page and `raftbank search`
-//! take turns, on the same settings and seeds. Both times include the start of the worker or process.
-//! Frames are counted in a search of their own, while the bank plays.
+//! The rate is measured with all rules on, so that every seed runs. The page and `raftbank search`
+//! alternate, with the same settings and seeds. Both times include starting the worker or process.
+//! The frame rate is measured in a separate search, while the simulation plays.
 //!
-//! The time to a failure runs from the start of the worker until the result is on the page. A search
-//! that finds nothing counts as endless.
+//! The time to a failure runs from the start of the worker until the result is on the page. A
+//! search that finds nothing counts as infinite.
 
 use crate::{Bench, percentile};
 use e2e::Page;
@@ -17,7 +18,7 @@ use std::{env, fs};
 
 const RATE_ROUNDS: usize = 3;
 
-/// The seeds of one search in the page.
+/// Number of seeds in one search in the page.
 const SEEDS: u64 = 2_000;
 
 /// The page may be three times as slow as one native job.
@@ -40,7 +41,7 @@ const SAFETY_RULES: [&str; 12] = [
     "joint-consensus",
 ];
 
-/// Records each search's request and duration.
+/// Script that records each search's request and duration.
 const PROBE: &str = "
     const post = Worker.prototype.postMessage;
     Worker.prototype.postMessage = function (message) {
@@ -56,7 +57,7 @@ const PROBE: &str = "
       post.call(this, message);
     };";
 
-/// The intervals between the frames of three seconds.
+/// Script that returns the intervals between frames over three seconds.
 const FRAMES: &str = "
     return (async () => {
       const times = [await new Promise(requestAnimationFrame)];
@@ -64,7 +65,7 @@ const FRAMES: &str = "
       return times.slice(1).map((time, place) => time - times[place]);
     })()";
 
-/// `rounds` is the number of searches for each rule.
+/// Runs all search benchmarks. `rounds` is the number of searches for each rule.
 pub fn measure(bench: &mut Bench, native: &Path, rounds: usize) {
     rate(bench, native);
     frames(bench);
@@ -78,23 +79,23 @@ fn rate(bench: &mut Bench, native: &Path) {
     in_page_with(bench, &[], async |page| {
         for _ in 0..RATE_ROUNDS {
             let search = search(page).await;
-            assert!(says(&search, "No failure in 2,000 runs"), "{search}");
+            assert!(result_starts_with(&search, "No failure in 2,000 runs"), "{search}");
             in_page.push(SEEDS as f64 / number(&search["seconds"]));
             let request = search["request"].as_str().expect("the probe keeps the request");
             natively.push(SEEDS as f64 / native_seconds(native, request));
         }
     });
     let (in_page, natively) = (percentile(in_page, 0.5), percentile(natively, 0.5));
-    bench.note("search, seeds a second in the page", in_page, "/s", None);
-    bench.note("       in one native job", natively, "/s", None);
-    bench.note("       native against the page", natively / in_page, "×", Some(SLOWDOWN_LIMIT));
+    bench.record("search, seeds a second in the page", in_page, "/s", None);
+    bench.record("       in one native job", natively, "/s", None);
+    bench.record("       native against the page", natively / in_page, "×", Some(SLOWDOWN_LIMIT));
 }
 
 fn native_seconds(native: &Path, request: &str) -> f64 {
     let run: Value = serde_json::from_str(request).expect("the request is a run");
     let first = run["seed"].as_u64().expect("first seeds are small enough for a JSON number");
     let file = env::temp_dir().join(format!("raftbank-search-{first}.json"));
-    fs::write(&file, request).expect("there is room for it");
+    fs::write(&file, request).expect("the file is writable");
     let mut command = Command::new(native);
     command.arg("search").arg(&file).arg("--seeds").arg(format!("{first}..{}", first + SEEDS));
     let start = Instant::now();
@@ -112,14 +113,14 @@ fn frames(bench: &mut Bench) {
         page.find_a_failure().await;
         page.button("Play").click().await;
         let during = page.run(FRAMES, vec![]).await;
-        assert!(page.button("Cancel").is_there().await, "the search ended before the frames");
+        assert!(page.button("Cancel").exists().await, "the search ended before the frames");
         [("without a search", without), ("during a search", during)]
     });
     for (when, intervals) in measured {
         let intervals: Vec<f64> = intervals.as_array().into_iter().flatten().map(number).collect();
         let rate = 1000.0 * intervals.len() as f64 / intervals.iter().sum::<f64>();
-        bench.note(format!("frames a second {when}"), rate, "/s", None);
-        bench.note("       interval, 95th percentile", percentile(intervals, 0.95), "ms", None);
+        bench.record(format!("frames a second {when}"), rate, "/s", None);
+        bench.record("       interval, 95th percentile", percentile(intervals, 0.95), "ms", None);
     }
 }
 
@@ -128,31 +129,31 @@ fn time_to_failure(bench: &mut Bench, rule: &str, rounds: usize) {
     in_page_with(bench, &[rule], async |page| {
         for _ in 0..rounds {
             let search = search(page).await;
-            if says(&search, "Found one.") {
+            if result_starts_with(&search, "Found one.") {
                 seconds.push(number(&search["seconds"]));
                 actions.push(number(&search["actions"]));
             } else {
-                assert!(says(&search, "No failure"), "{search}");
+                assert!(result_starts_with(&search, "No failure"), "{search}");
                 seconds.push(f64::INFINITY);
             }
         }
     });
     let (found, actions) = (actions.len(), percentile(actions, 0.5));
-    let what = format!("failure, median: {rule} ({found} of {rounds}, {actions} actions)");
-    bench.note(what, percentile(seconds, 0.5), "s", Some(FAILURE_LIMIT_S));
+    let label = format!("failure, median: {rule} ({found} of {rounds}, {actions} actions)");
+    bench.record(label, percentile(seconds, 0.5), "s", Some(FAILURE_LIMIT_S));
 }
 
-/// Works with a new visitor's bank, paused and with these rules off.
+/// Runs `work` in a new browser, on a paused five-server bank with these rules off.
 fn in_page_with<T>(bench: &Bench, rules_off: &[&str], work: impl AsyncFnOnce(&Page) -> T) -> T {
     bench.in_new_browser(async |page| {
-        page.before_each_load(PROBE).await;
+        page.add_init_script(PROBE).await;
         page.go(bench.server.address()).await;
         page.start_with(5, rules_off).await;
         work(page).await
     })
 }
 
-/// Searches to the end, however long that takes, and returns what the probe has recorded.
+/// Runs a search to completion, without a timeout, and returns the probe's record.
 async fn search(page: &Page) -> Value {
     const WAIT: &str = "
         return new Promise((resolve) => setTimeout(() => resolve(window.search ?? {}), 500))";
@@ -167,8 +168,8 @@ async fn search(page: &Page) -> Value {
     }
 }
 
-fn says(search: &Value, beginning: &str) -> bool {
-    search["says"].as_str().is_some_and(|says| says.starts_with(beginning))
+fn result_starts_with(search: &Value, prefix: &str) -> bool {
+    search["says"].as_str().is_some_and(|text| text.starts_with(prefix))
 }
 
 fn number(value: &Value) -> f64 {

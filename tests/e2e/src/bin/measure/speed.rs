@@ -1,13 +1,16 @@
-//! How much virtual time the default bank covers per second, at 20 requests a second and the top speed.
+//! Measures simulation speed: virtual time per real second for the default bank, at 20 requests a
+//! second and the top speed setting.
 //!
-//! This build and its peer take turns, each in a fresh browser. The median counts.
+//! This build alternates with the one given by `--peer`, each in a fresh browser. The median is
+//! reported.
 
 use crate::{Bench, percentile};
 use raftbank_host::Server;
 
 const ROUNDS: usize = 3;
 
-/// The first seconds are left out, because the browser still optimises the code.
+/// Script that returns the speed. It skips the first seconds, while the browser is still optimising
+/// the code.
 const PROBE: &str = "
     const after = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
       .then(() => [raftbank.state().now_ms, performance.now()]);
@@ -21,10 +24,10 @@ pub fn measure(bench: &mut Bench, peer: Option<&Server>) {
         theirs.extend(peer.map(|peer| speed(bench, peer)));
     }
     let (ours, theirs) = (percentile(ours, 0.5), percentile(theirs, 0.5));
-    bench.note("speed at 20 requests a second, against real time", ours, "×", None);
+    bench.record("speed at 20 requests a second, against real time", ours, "×", None);
     if peer.is_some() {
-        bench.note("       the peer", theirs, "×", None);
-        bench.note("       against the peer", ours / theirs, "×", None);
+        bench.record("       the peer", theirs, "×", None);
+        bench.record("       against the peer", ours / theirs, "×", None);
     }
 }
 

@@ -1,36 +1,37 @@
-//! Only one tab ever writes, with or without the browser's lock.
+//! Tests that only one tab writes to the saved bank at a time, with or without the Web Locks API.
 
-use super::released::{RELEASES, alice_has, install_bank, leave};
+use super::released::{RELEASES, install_bank, navigate_away, wait_for_alice_balance};
 use e2e::Page;
 use std::time::Duration;
 
 async fn pay(page: &Page, amount: u64) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", amount).await;
 }
 
-/// After a reload, every server is up and shows this balance.
+/// Reloads the page, and waits until every server is up and has this balance for Alice.
 async fn all_servers_recover(page: &Page, balance: u64) {
     page.reload().await;
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.wait_until(&format!("Alice has {balance} on all five servers"), async || {
         let state = page.state().await;
         (0..5)
-            .map(|place| &state["servers"][place])
+            .map(|server| &state["servers"][server])
             .all(|it| it["up"] == true && it["balances"]["Alice"] == balance)
     })
     .await;
-    page.is_safe().await;
+    page.assert_no_violations().await;
 }
 
-/// WebKit takes the lock from a page that it caches, and brings the page back without it.
+/// WebKit releases the lock of a page that enters its back/forward cache, and restores the page
+/// without it.
 pub async fn a_cached_page_loses_no_payment(page: &Page) {
     for release in RELEASES {
         install_bank(page, page.address(), release).await;
         page.go(page.address()).await;
         pay(page, 1).await;
-        leave(page, page.address()).await;
+        navigate_away(page, page.address()).await;
         page.go(page.address()).await;
         for amount in [2, 4, 8] {
             pay(page, amount).await;
@@ -44,7 +45,8 @@ pub async fn a_cached_page_loses_no_payment(page: &Page) {
     }
 }
 
-/// The page reloads itself, and a script that runs just then fails.
+/// Waits until the page has reloaded itself and shows this balance for Alice. Scripts fail during
+/// the reload, so errors are ignored.
 async fn wait_for_reload(page: &Page, balance: u64) {
     let script =
         "return raftbank.state().servers.some((it) => it.balances?.Alice === arguments[0])";
@@ -55,7 +57,8 @@ async fn wait_for_reload(page: &Page, balance: u64) {
 }
 
 pub async fn two_tabs_without_locks_lose_no_payment(page: &Page) {
-    let (address, client, story) = (page.plain_http_address(), page.client(), page.region("Story"));
+    let (address, client, sidebar) =
+        (page.plain_http_address(), page.client(), page.region("Story"));
     for release in RELEASES {
         install_bank(page, &address, release).await;
         page.go(&address).await;
@@ -69,23 +72,24 @@ pub async fn two_tabs_without_locks_lose_no_payment(page: &Page) {
         pay(page, 2).await;
 
         client.switch_to_window(first.clone()).await.expect("it is there");
-        story.shows("this tab has stopped").await;
-        page.card("Alice").await.button("Pay Bob 10").click().await;
-        story.shows("Nothing was done").await;
-        story.button("Continue here").click().await;
+        sidebar.shows("this tab has stopped").await;
+        page.open_card("Alice").await.button("Pay Bob 10").click().await;
+        sidebar.shows("Nothing was done").await;
+        sidebar.button("Continue here").click().await;
         wait_for_reload(page, 82 - 3).await;
         pay(page, 4).await;
 
         client.switch_to_window(second).await.expect("it is there");
-        story.shows("this tab has stopped").await;
+        sidebar.shows("this tab has stopped").await;
         client.close_window().await.expect("a tab can be closed");
         client.switch_to_window(first).await.expect("it is there");
-        alice_has(page, 82 - 7).await;
+        wait_for_alice_balance(page, 82 - 7).await;
         all_servers_recover(page, 82 - 7).await;
     }
 }
 
-/// The token changes under load, and no event announces it.
+/// Another tab takes over the writer token while this one is under load, without a `storage` event.
+/// This tab must stop writing.
 pub async fn a_superseded_tab_writes_nothing(page: &Page) {
     pay(page, 1).await;
     let stored =

@@ -1,10 +1,11 @@
-//! The paper's names: on messages and servers, in lessons, and in the searches.
+//! Tests that the page shows the Raft paper's terminology: on messages and servers, in lessons, and
+//! in search results.
 
 use e2e::Page;
 use fantoccini::key::Key;
 use serde_json::{Value, json};
 
-/// Lets time pass until a block is in flight.
+/// Script that advances time until a block is in flight.
 const SEND_BLOCK: &str = "
     raftbank.act('Alice: transfer Bob 5');
     return (async () => {
@@ -17,7 +18,7 @@ const SEND_BLOCK: &str = "
       await frame(); await frame();
     })();";
 
-/// Where a message is that matches a selector, in the window.
+/// Script that returns the viewport position of a message that matches a selector.
 const MESSAGE: &str = "
     const path = [...document.querySelectorAll(arguments[0])].find((it) => it.getAttribute('d'));
     const pane = document.querySelector('#picture').getBoundingClientRect();
@@ -25,11 +26,11 @@ const MESSAGE: &str = "
     return at && [pane.x + at.x, pane.y + at.y];";
 
 async fn tap_message(page: &Page, selector: &str) {
-    let place = async || {
+    let position = async || {
         let at = page.run(MESSAGE, vec![json!(selector)]).await;
         at[0].as_f64().zip(at[1].as_f64())
     };
-    let at = page.wait_for("a message is in flight", place).await;
+    let at = page.wait_for("a message is in flight", position).await;
     page.touch("touchStart", &[at]).await;
     page.touch("touchEnd", &[]).await;
 }
@@ -42,12 +43,13 @@ async fn text_of(page: &Page, selector: &str) -> Value {
     .await
 }
 
-/// A block in flight tells what its receiver will do. Afterwards it tells the same, and leads to its reply.
-pub async fn a_message_has_the_papers_names(page: &Page) {
-    page.at_full_speed().await;
+/// A selected AppendEntries in flight predicts its receiver's decision. After delivery it shows the
+/// same decision and links to the reply.
+pub async fn a_message_shows_the_papers_terms(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
-    page.stop_the_clock().await;
-    page.with_fingers().await;
+    page.pause().await;
+    page.enable_touch().await;
     page.run("return raftbank.run(500).then(() => null)", vec![]).await;
     page.run(SEND_BLOCK, vec![]).await;
     tap_message(page, "#picture path.m-blk").await;
@@ -59,8 +61,8 @@ pub async fn a_message_has_the_papers_names(page: &Page) {
     let deciding = text_of(page, ".gates [aria-current]").await;
     assert!(deciding.as_str().is_some_and(|it| it.contains("So I accept")), "{deciding}");
     for scheme in ["light", "dark"] {
-        page.prefer(scheme).await;
-        page.is_accessible("html", &format!("a message is selected, {scheme}")).await;
+        page.set_color_scheme(scheme).await;
+        page.assert_accessible("html", &format!("a message is selected, {scheme}")).await;
     }
 
     page.run("return raftbank.run(200).then(() => null)", vec![]).await;
@@ -70,11 +72,11 @@ pub async fn a_message_has_the_papers_names(page: &Page) {
     paper.shows("AppendEntries result").await;
 }
 
-/// By keys: the leader has all of Figure 2's state, and only the persistent part after a crash.
-pub async fn a_server_has_the_papers_names(page: &Page) {
-    page.at_full_speed().await;
+/// The leader shows all the state of Figure 2. After a crash it shows only the persistent part.
+pub async fn a_server_shows_the_papers_terms(page: &Page) {
+    page.set_real_time_speed().await;
     let leader = page.leader().await;
-    page.stop_the_clock().await;
+    page.pause().await;
     page.type_keys(&leader[1..]).await;
     let paper = page.region("In the paper");
     for name in [
@@ -99,7 +101,7 @@ pub async fn a_server_has_the_papers_names(page: &Page) {
     assert!(!paper.text().await.contains("commitIndex"));
 }
 
-/// Its first step stops with a block half-way to S2.
+/// A lesson whose first step stops with a block half-way to S2.
 const LESSON: &str = r#"# A block travels.
 title "A block travels"
 cluster servers=2 seed=2 leader=S1
@@ -114,36 +116,37 @@ run 5ms
 step "It is nearly there."
 "#;
 
-/// On a phone: a server's names are in its card, and a message takes the column, above the lesson's buttons.
-pub async fn a_lesson_shows_the_papers_names(page: &Page) {
-    page.with_room(390, 844).await;
-    page.with_fingers().await;
-    page.stop_the_clock().await;
+/// In a lesson on a phone, a server's card has the paper's terms, and a selected message appears in
+/// the sidebar above the lesson's buttons.
+pub async fn a_lesson_shows_the_papers_terms(page: &Page) {
+    page.set_viewport(390, 844).await;
+    page.enable_touch().await;
+    page.pause().await;
     page.drop_file(LESSON).await;
-    let (story, inspector) = (page.region("Story"), page.region("Inspector"));
-    story.named("Step 1 of").appears().await;
+    let (sidebar, inspector) = (page.region("Story"), page.region("Inspector"));
+    sidebar.named("Step 1 of").appears().await;
     page.tap("[data-server=S1]").await;
     page.tap(".facts-card summary").await;
     inspector.shows("currentTerm").await;
-    page.is_accessible("html", "a server's card in a lesson").await;
+    page.assert_accessible("html", "a server's card in a lesson").await;
     inspector.button("Close").click().await;
 
-    page.middle_of("[data-server=S1]").await;
+    page.center_of("[data-server=S1]").await;
     tap_message(page, "#picture path.m-blk").await;
-    story.find("region", "In the paper").appears().await;
-    page.is_accessible("html", "a message in a lesson").await;
+    sidebar.find("region", "In the paper").appears().await;
+    page.assert_accessible("html", "a message in a lesson").await;
     page.tap(".story .foot .button:last-child").await;
-    story.shows("It is nearly there.").await;
+    sidebar.shows("It is nearly there.").await;
 }
 
-/// The palette and Learn know the paper's terms, and the glossary maps ours to them.
+/// The palette and Learn find the paper's terms, and the glossary maps them to the page's.
 pub async fn the_papers_terms_are_found(page: &Page) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.type_keys("/next index").await;
     page.dialog().named("nextIndex For each follower").click().await;
     page.region("Story").shows("log entry · here: block").await;
-    page.is_accessible("html", "the glossary").await;
+    page.assert_accessible("html", "the glossary").await;
 
     page.button("Learn").click().await;
     let search = page.region("Learn").find("searchbox", "Find a lesson");
@@ -152,17 +155,18 @@ pub async fn the_papers_terms_are_found(page: &Page) {
     page.region("Story").named("Step 1 of").appears().await;
 }
 
-/// The legend is a tap away on a phone, whose first screen keeps to a dozen controls.
+/// On a phone the legend opens with one tap, and the first screen still has at most twelve
+/// controls.
 pub async fn a_phone_has_a_legend(page: &Page) {
-    page.with_room(390, 844).await;
-    page.with_fingers().await;
+    page.set_viewport(390, 844).await;
+    page.enable_touch().await;
     page.button("Legend").appears().await;
     let controls = page.run(super::layout::CONTROLS, vec![]).await;
     assert!(controls.as_array().is_some_and(|all| all.len() <= 12), "{controls}");
     page.tap(".key-button").await;
-    let story = page.region("Story");
-    story.shows("a block’s index").await;
-    page.is_accessible("html", "the legend").await;
-    story.named("Glossary").click().await;
-    story.shows("Leader Completeness").await;
+    let sidebar = page.region("Story");
+    sidebar.shows("a block’s index").await;
+    page.assert_accessible("html", "the legend").await;
+    sidebar.named("Glossary").click().await;
+    sidebar.shows("Leader Completeness").await;
 }

@@ -1,13 +1,13 @@
-//! Random use of the page, which finds the paths that no other test takes.
+//! Monkey test: presses random controls and keys, to reach paths that no other test takes.
 
 use e2e::Page;
 use serde_json::json;
 
-/// How many controls or keys are pressed in each window.
+/// Number of presses at each window size.
 const PRESSES: u32 = 400;
 
-/// Presses the key or the visible control that a number picks, and returns its name after the next frame.
-/// Controls that were pressed least often come first.
+/// Script that presses the key or visible control selected by a random number, and returns its name
+/// after the next frame. It prefers the controls that were pressed least often.
 const PRESS: &str = r#"
     const [number] = arguments;
     const pick = (list) => list[(number >>> 3) % list.length];
@@ -32,14 +32,14 @@ const PRESS: &str = r#"
     else control.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     return drawn(name(control));"#;
 
-/// Whatever is pressed, in whatever order, the engine does not stop.
-pub async fn no_press_stops_the_engine(page: &Page) {
-    page.at_full_speed().await;
+/// No sequence of presses makes the engine panic.
+pub async fn random_input_causes_no_panic(page: &Page) {
+    page.set_real_time_speed().await;
     page.leader().await;
     let mut state: u64 = 1;
     let mut pressed = Vec::new();
     for (width, height) in [(1440, 900), (390, 844)] {
-        page.with_room(width, height).await;
+        page.set_viewport(width, height).await;
         for _ in 0..PRESSES {
             // Park and Miller's generator.
             state = state * 48_271 % 2_147_483_647;

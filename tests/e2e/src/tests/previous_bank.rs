@@ -1,7 +1,8 @@
-//! The previous bank is kept, and a bank that is not saved is never called saved.
+//! Tests of the backup that is kept when a bank is replaced. Also checks that an unsaved bank is
+//! never reported as saved.
 
-use super::released::{RELEASES, alice_has, install_bank};
-use super::storage::FILL;
+use super::released::{RELEASES, install_bank, wait_for_alice_balance};
+use super::storage::FILL_STORAGE;
 use e2e::Page;
 use fantoccini::key::Key;
 
@@ -18,7 +19,7 @@ async fn start_again(page: &Page) {
 }
 
 async fn pay(page: &Page, amount: u64) {
-    page.at_full_speed().await;
+    page.set_real_time_speed().await;
     page.leader().await;
     page.pay("Alice", "Bob", amount).await;
 }
@@ -30,89 +31,89 @@ async fn is_live(page: &Page) -> bool {
 /// Reloads the page, and checks Alice's balance in the bank that opens.
 async fn reload_to(page: &Page, balance: u64) {
     page.reload().await;
-    page.at_full_speed().await;
-    alice_has(page, balance).await;
+    page.set_real_time_speed().await;
+    wait_for_alice_balance(page, balance).await;
     assert!(is_live(page).await, "the bank is saved");
 }
 
 pub async fn released_banks_are_replaced_and_restored(page: &Page) {
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     for release in RELEASES {
         install_bank(page, page.address(), release).await;
         page.go(page.address()).await;
         pay(page, 2).await;
-        alice_has(page, 80).await;
+        wait_for_alice_balance(page, 80).await;
         start_again(page).await;
-        story.shows("Your old bank is kept").await;
+        sidebar.shows("Your old bank is kept").await;
         pay(page, 5).await;
         reload_to(page, 95).await;
 
         open_settings(page).await;
-        story.button(RESTORE).click().await;
-        alice_has(page, 80).await;
+        sidebar.button(RESTORE).click().await;
+        wait_for_alice_balance(page, 80).await;
         pay(page, 1).await;
         reload_to(page, 79).await;
 
-        // The bank that it replaced is the previous one now.
+        // Restoring swaps the two banks, so it can be done again.
         page.type_keys("/").await;
         page.dialog().appears().await;
         page.type_keys(&format!("{RESTORE}{}", Key::Enter)).await;
-        alice_has(page, 95).await;
-        page.is_safe().await;
+        wait_for_alice_balance(page, 95).await;
+        page.assert_no_violations().await;
     }
 }
 
 pub async fn keeping_a_shared_run_keeps_the_old_bank(page: &Page) {
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     pay(page, 30).await;
     page.drop_file(super::released::read("fa2ac1b/faults.run.json")).await;
-    story.button("Watch").click().await;
-    assert!(!is_live(page).await, "a guest is not saved");
-    story.button("Keep this one").click().await;
-    story.shows("Your old one is kept").await;
+    sidebar.button("Watch").click().await;
+    assert!(!is_live(page).await, "an imported run is not saved");
+    sidebar.button("Keep this one").click().await;
+    sidebar.shows("Your old one is kept").await;
 
     page.go(&format!("{}#lesson=tour", page.address())).await;
-    story.button("Leave").click().await;
+    sidebar.button("Leave").click().await;
     reload_to(page, 83).await;
     open_settings(page).await;
-    story.button(RESTORE).click().await;
-    alice_has(page, 70).await;
+    sidebar.button(RESTORE).click().await;
+    wait_for_alice_balance(page, 70).await;
 }
 
 pub async fn starting_again_in_a_full_storage_loses_nothing(page: &Page) {
-    let story = page.region("Story");
+    let sidebar = page.region("Story");
     pay(page, 30).await;
-    assert_eq!(page.run(FILL, vec![]).await, true);
-    page.ask_to_pay("Bob", "Carol", 1).await;
-    story.shows("full of other data").await;
+    assert_eq!(page.run(FILL_STORAGE, vec![]).await, true);
+    page.submit_payment("Bob", "Carol", 1).await;
+    sidebar.shows("full of other data").await;
 
     start_again(page).await;
-    story.shows("The new bank is not saved").await;
+    sidebar.shows("The new bank is not saved").await;
     assert!(!is_live(page).await);
-    story.button("Undo").click().await;
+    sidebar.button("Undo").click().await;
     page.wait_until("the old bank is saved", async || is_live(page).await).await;
 
-    story.button("Start again").click().await;
-    story.button("Show why").click().await;
-    story.shows("Your old bank is still saved").await;
-    assert!(!story.named("Delete the old bank").is_there().await, "that would not make room");
-    story.button("Go on").click().await;
+    sidebar.button("Start again").click().await;
+    sidebar.button("Show why").click().await;
+    sidebar.shows("Your old bank is still saved").await;
+    assert!(!sidebar.named("Delete the old bank").exists().await, "that would not make room");
+    sidebar.button("Go on").click().await;
     pay(page, 5).await;
-    story.shows("This bank is not saved").await;
+    sidebar.shows("This bank is not saved").await;
 
-    // With room, both banks are saved.
+    // Once there is space, both banks are saved.
     page.run("localStorage.removeItem('filler')", vec![]).await;
-    story.button("Show why").click().await;
-    story.named("Save this bank").click().await;
+    sidebar.button("Show why").click().await;
+    sidebar.named("Save this bank").click().await;
     reload_to(page, 95).await;
     open_settings(page).await;
-    story.button(RESTORE).click().await;
-    alice_has(page, 70).await;
+    sidebar.button(RESTORE).click().await;
+    wait_for_alice_balance(page, 70).await;
 }
 
-pub async fn a_bank_that_fills_the_storage_can_be_left(page: &Page) {
-    let story = page.region("Story");
-    // Keys that no server reads stand in for a long chain.
+pub async fn a_bank_that_fills_the_storage_can_be_replaced(page: &Page) {
+    let sidebar = page.region("Story");
+    // Unused keys simulate the size of a long chain.
     let grow = "const end = arguments[0] + localStorage.length;
         try {
           while (localStorage.length < end)
@@ -121,23 +122,24 @@ pub async fn a_bank_that_fills_the_storage_can_be_left(page: &Page) {
     pay(page, 30).await;
     page.run(grow, vec![400.into()]).await;
     start_again(page).await;
-    story.shows("Your old bank is kept").await;
+    sidebar.shows("Your old bank is kept").await;
     reload_to(page, 100).await;
     open_settings(page).await;
-    story.button(RESTORE).click().await;
-    alice_has(page, 70).await;
+    sidebar.button(RESTORE).click().await;
+    wait_for_alice_balance(page, 70).await;
 
     page.run(grow, vec![400.into()]).await;
-    story.button("Start again").click().await;
-    story.button("Show why").click().await;
-    story.shows("no room for it beside your old one").await;
-    story.named("Delete the old bank").click().await;
-    story.shows("The old one is not saved").await;
+    sidebar.button("Start again").click().await;
+    sidebar.button("Show why").click().await;
+    sidebar.shows("no room for it beside your old one").await;
+    sidebar.named("Delete the old bank").click().await;
+    sidebar.shows("The old one is not saved").await;
     pay(page, 5).await;
     reload_to(page, 95).await;
 }
 
-/// The journal brings both banks back, although the browser had written neither to its disk.
+/// The crash journal restores both banks, although the browser was killed before it flushed
+/// localStorage.
 pub async fn the_previous_bank_survives_a_killed_browser(page: &Page) {
     let profile = std::env::temp_dir().join(format!("raftbank-previous-{}", std::process::id()));
     let killed = page.open_in(&profile).await;
@@ -148,12 +150,12 @@ pub async fn the_previous_bank_survives_a_killed_browser(page: &Page) {
     tokio::time::sleep(std::time::Duration::from_secs(1)).await;
     killed.kill().await;
 
-    let back = page.open_in(&profile).await;
-    back.at_full_speed().await;
-    alice_has(&back, 95).await;
-    open_settings(&back).await;
-    back.region("Story").button(RESTORE).click().await;
-    alice_has(&back, 70).await;
-    back.close().await;
+    let reopened = page.open_in(&profile).await;
+    reopened.set_real_time_speed().await;
+    wait_for_alice_balance(&reopened, 95).await;
+    open_settings(&reopened).await;
+    reopened.region("Story").button(RESTORE).click().await;
+    wait_for_alice_balance(&reopened, 70).await;
+    reopened.close().await;
     std::fs::remove_dir_all(profile).expect("the browser has ended");
 }
