@@ -1,5 +1,9 @@
-//! The import rules that Cargo cannot enforce: those between the modules of one crate.
+//! Enforces the import rules between the modules of one crate, which Cargo cannot do.
+//!
+//! [`rules`] checks each file against the layers, and [`cycles`] checks the imports within each
+//! layer of the page. Both work on the paths that [`scan`] finds in the source text.
 
+mod cycles;
 mod rules;
 mod scan;
 
@@ -8,26 +12,38 @@ use std::path::{Path, PathBuf};
 
 #[test]
 fn the_engine_keeps_its_layers() {
-    check("crates/engine/src", "");
+    check_layers(&sources("crates/engine/src", ""));
 }
 
 #[test]
 fn the_page_keeps_its_layers() {
-    check("src", "ui");
+    check_layers(&sources("src", "ui"));
 }
 
-fn check(root: &str, module: &str) {
+#[test]
+fn no_layer_of_the_page_has_an_import_cycle() {
+    if let Some(cycle) = cycles::find(&sources("src", "ui")) {
+        panic!("import cycle:\n{cycle}");
+    }
+}
+
+fn check_layers(sources: &[(String, String)]) {
+    let violations: Vec<String> =
+        sources.iter().flat_map(|(file, source)| rules::violations(file, source)).collect();
+    assert!(violations.is_empty(), "{} violations:\n{}", violations.len(), violations.join("\n"));
+}
+
+/// Reads the Rust files under `root/module`. Returns each one's path relative to `root`, and its text.
+fn sources(root: &str, module: &str) -> Vec<(String, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(root);
     let files = rust_files(&root.join(module));
     assert!(files.len() > 10, "only {} sources were found", files.len());
-    let mut violations = Vec::new();
-    for file in files {
-        let source = fs::read_to_string(&file).expect("a source is readable text");
-        let name = file.strip_prefix(&root).expect("it was found below the root");
-        let name = name.to_string_lossy().replace('\\', "/");
-        violations.extend(rules::violations(&name, &source));
-    }
-    assert!(violations.is_empty(), "{} violations:\n{}", violations.len(), violations.join("\n"));
+    let read = |file: &PathBuf| {
+        let source = fs::read_to_string(file).expect("a source is readable text");
+        let name = file.strip_prefix(&root).expect("the file is below the root");
+        (name.to_string_lossy().replace('\\', "/"), source)
+    };
+    files.iter().map(read).collect()
 }
 
 fn rust_files(folder: &Path) -> Vec<PathBuf> {

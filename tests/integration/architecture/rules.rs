@@ -1,6 +1,7 @@
-//! What each module may import, and what none may use.
+//! The rules for a single source file: the modules that it may import, whether it may use browser
+//! crates, and how it sets styles.
 
-use super::scan::{Token, crate_paths, tokens};
+use super::scan::{CratePath, Token, crate_paths, tokens};
 
 /// The engine's modules, each with those that it may import besides [`EVERYWHERE`].
 const ENGINE: &[(&str, &str)] = &[
@@ -24,27 +25,31 @@ const ENGINE: &[(&str, &str)] = &[
     ),
 ];
 
+/// Modules that any module of the engine may import.
 const EVERYWHERE: [&str; 4] = ["base", "input", "legacy", "text"];
 
 /// The layers of the page. Each imports only from those before it.
 const PAGE: [&str; 8] =
     ["platform", "text", "widgets", "model", "features", "runtime", "app", "compat"];
 
-/// Paths that may use browser crates, besides components. The page's other files are tested natively.
-const BROWSER_PLACES: [&str; 6] = [
+/// Path prefixes of the files that may use browser crates, besides components. The page's other
+/// files are tested natively.
+const BROWSER_PATHS: [&str; 8] = [
     "disk/local_storage.rs",
-    "ui/platform/",
+    "ui/platform/browser",
+    "ui/platform/compression.rs",
+    "ui/platform/crash_journal.rs",
     "ui/widgets/",
     "ui/features/share/picture.rs",
     "ui/runtime/driver/",
     "ui/app/",
 ];
 
-/// Crates that exist in a browser alone; and all whose name starts with `gloo`.
+/// Browser-only crates. Any crate whose name starts with `gloo` counts too.
 const BROWSER_CRATES: [&str; 6] =
     ["js_sys", "serde_wasm_bindgen", "wasm_bindgen", "wasm_bindgen_futures", "web_sys", "yew"];
 
-/// What is wrong in one source; `file` is its path under `src`.
+/// Returns a message for each rule that a source file violates. `file` is its path under `src`.
 pub fn violations(file: &str, source: &str) -> Vec<String> {
     let tokens = tokens(source);
     let mut found = Vec::new();
@@ -57,9 +62,10 @@ pub fn violations(file: &str, source: &str) -> Vec<String> {
     if tokens.iter().any(|token| token.text == "html") {
         found.extend(style_attributes(&tokens));
     }
-    found.into_iter().map(|(line, what)| format!("src/{file}:{line}: {what}")).collect()
+    found.into_iter().map(|(line, message)| format!("src/{file}:{line}: {message}")).collect()
 }
 
+/// A line number and a message.
 type Violation = (usize, String);
 
 fn engine_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
@@ -77,7 +83,7 @@ fn engine_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
             Some(name)
                 if name != own && !below.split(' ').chain(EVERYWHERE).any(|it| it == name) =>
             {
-                found.push((path.line, format!("{own} must not know {name}")));
+                found.push((path.line, format!("{own} must not import {name}")));
             }
             Some(_) => {}
         }
@@ -85,34 +91,51 @@ fn engine_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
     found
 }
 
-/// Tests may compare one feature with another.
+/// Checks a file of the page. Test files may import from any layer, but only `compat` may use the
+/// paths of earlier releases.
 fn page_imports(file: &str, tokens: &[Token]) -> Vec<Violation> {
-    let layer = |part: &str| PAGE.iter().position(|layer| *layer == part);
+    let layer = |name: &str| PAGE.iter().position(|layer| *layer == name);
     let module = module_of(file);
-    let is_test = module.iter().any(|name| name.ends_with("tests") || name == "testing");
-    let Some(own) = module.get(1).filter(|_| !is_test) else { return Vec::new() };
-    if layer(own).is_none() {
+    let Some(own) = module.get(1).filter(|own| *own != "compat") else { return Vec::new() };
+    let is_test = is_test(&module);
+    if !is_test && layer(own).is_none() {
         return vec![(1, format!("no layer is known for the module '{own}'"))];
     }
-    let paths = crate_paths(tokens, &module).into_iter();
-    let wrong = paths.filter_map(|path| match &path.segments[..] {
-        [ui, part, ..] if ui == "ui" && part != own && layer(part) >= layer(own) => {
-            Some((path.line, format!("{own} must not know {part}")))
-        }
-        _ => None,
-    });
-    wrong.collect()
+    let in_session = own == "runtime" && module.get(2).is_some_and(|name| name == "session");
+    let check = |path: CratePath| {
+        let segments: Vec<&str> = path.segments.iter().map(String::as_str).collect();
+        let message = match segments[..] {
+            [] | ["*"] | ["ui"] | ["ui", "*"] => "all of ui is imported: name the layer".to_owned(),
+            ["ui", "testing", ..] => return None,
+            ["ui", name, ..] if name == "compat" || layer(name).is_none() => {
+                format!("ui::{name} is a path of an earlier release: import from the item's layer")
+            }
+            _ if is_test => return None,
+            ["ui", name, ..] if layer(name) > layer(own) => format!("{own} must not import {name}"),
+            ["ui", "runtime", "driver", ..] if in_session => {
+                "session must not import driver".to_owned()
+            }
+            _ => return None,
+        };
+        Some((path.line, message))
+    };
+    crate_paths(tokens, &module).into_iter().filter_map(check).collect()
 }
 
-/// The path of the module that a file holds: `["bank", "request"]` for `bank/request.rs`.
-fn module_of(file: &str) -> Vec<String> {
+/// Whether a file with this module path contains only tests or test helpers.
+pub fn is_test(module: &[String]) -> bool {
+    module.iter().any(|name| name.ends_with("tests") || name == "testing")
+}
+
+/// Returns a file's module path: `["bank", "request"]` for `bank/request.rs`.
+pub fn module_of(file: &str) -> Vec<String> {
     let stem = file.strip_suffix(".rs").unwrap_or(file);
     let stem = stem.strip_suffix("/mod").unwrap_or(stem);
     stem.split('/').map(str::to_owned).collect()
 }
 
-/// The published page's Content-Security-Policy lets nobody set styles by an attribute: a component
-/// sets the property, `~style={…}`.
+/// Finds `style` attributes, which the published page's Content-Security-Policy blocks. Components
+/// must set the DOM property instead, with `~style={…}`.
 fn style_attributes(tokens: &[Token]) -> Vec<Violation> {
     let is_attribute = |around: &&[Token]| {
         let texts: Vec<&str> = around.iter().map(|token| token.text.as_str()).collect();
@@ -129,7 +152,7 @@ fn style_attributes(tokens: &[Token]) -> Vec<Violation> {
 
 fn browser_crates(file: &str, tokens: &[Token]) -> Vec<Violation> {
     let is_component = file.starts_with("ui/") && file.contains("/component");
-    if is_component || BROWSER_PLACES.iter().any(|place| file.starts_with(place)) {
+    if is_component || BROWSER_PATHS.iter().any(|prefix| file.starts_with(prefix)) {
         return Vec::new();
     }
     let is_browser_crate = |token: &&Token| {
@@ -138,70 +161,122 @@ fn browser_crates(file: &str, tokens: &[Token]) -> Vec<Violation> {
     tokens
         .iter()
         .filter(is_browser_crate)
-        .map(|token| (token.line, format!("{} belongs to the page", token.text)))
+        .map(|token| (token.line, format!("{} is a browser-only crate", token.text)))
         .collect()
 }
 
 mod tests {
     use super::*;
 
-    /// Whether exactly one violation is found, and it says this.
-    fn fires(file: &str, source: &str, what: &str) {
+    /// Asserts that there is exactly one violation, and that its message contains `expected`.
+    fn assert_rejected(file: &str, source: &str, expected: &str) {
         let found = violations(file, source);
         assert_eq!(found.len(), 1, "{source}: {found:?}");
-        assert!(found[0].contains(what), "{source}: {found:?}");
+        assert!(found[0].contains(expected), "{source}: {found:?}");
     }
 
     #[test]
-    fn an_upward_import_fires() {
-        fires("bank/request.rs", "\nuse crate::raft::Raft;", "src/bank/request.rs:2: bank must");
-        fires("ui/text/link.rs", "use crate::ui::features::lab;", "text must not know features");
-        fires("ui/model/mod.rs", "use super::runtime::session;", "model must not know runtime");
-        fires("disk/mod.rs", "mod tests { use super::super::raft::Raft; }", "disk must not know");
-        fires("check/mod.rs", "fn f(world: &crate::sim::World) {}", "check must not know sim");
-        fires("channel/mod.rs", "use crate::client::Client;", "channel must not know client");
-        fires("base/mod.rs", "use crate::*;", "the whole crate");
-        fires("base/mod.rs", "use crate as it;", "the whole crate");
+    fn an_upward_import_is_rejected() {
+        assert_rejected(
+            "bank/request.rs",
+            "\nuse crate::raft::Raft;",
+            "src/bank/request.rs:2: bank must",
+        );
+        assert_rejected(
+            "ui/text/link.rs",
+            "use crate::ui::features::lab;",
+            "text must not import features",
+        );
+        assert_rejected(
+            "ui/model/mod.rs",
+            "use super::runtime::session;",
+            "model must not import runtime",
+        );
+        assert_rejected(
+            "disk/mod.rs",
+            "mod tests { use super::super::raft::Raft; }",
+            "disk must not import",
+        );
+        assert_rejected(
+            "check/mod.rs",
+            "fn f(world: &crate::sim::World) {}",
+            "check must not import sim",
+        );
+        assert_rejected(
+            "channel/mod.rs",
+            "use crate::client::Client;",
+            "channel must not import client",
+        );
+        assert_rejected("base/mod.rs", "use crate::*;", "the whole crate");
+        assert_rejected("base/mod.rs", "use crate as it;", "the whole crate");
     }
 
     #[test]
-    fn a_downward_import_does_not() {
+    fn a_downward_import_is_allowed() {
         for (file, source) in [
             ("bank/request.rs", "use super::Ledger; use crate::base::{AccountId, ClientId};"),
             ("server/mod.rs", "use crate::{bank, chain::Block, disk, raft::{self, Raft}};"),
-            ("sim/world.rs", "use crate::check::Judges; /* crate::ui */ // crate::scenario"),
+            ("sim/world.rs", "use crate::check::Checkers; /* crate::ui */ // crate::scenario"),
             ("ui/features/diagram/cluster.rs", "use crate::scenario::Library;"),
+            ("ui/runtime/driver/mod.rs", "use super::session::Session;"),
+            ("ui/text/tests.rs", "use crate::ui::{features::lab, testing};"),
+            ("ui/compat/dock.rs", "pub use crate::ui::compat::kit;"),
         ] {
             assert_eq!(violations(file, source), Vec::<String>::new());
         }
     }
 
     #[test]
-    fn a_module_without_a_layer_fires() {
-        fires("bench/mod.rs", "fn f() {}", "no layer is known for the module 'bench'");
+    fn the_session_may_not_import_the_driver() {
+        assert_rejected(
+            "ui/runtime/session/mod.rs",
+            "use super::driver;",
+            "must not import driver",
+        );
     }
 
     #[test]
-    fn a_browser_in_the_engine_fires() {
-        fires("sim/mod.rs", "use yew::prelude::*;", "yew");
-        fires("disk/mod.rs", "use web_sys::Storage;", "web_sys");
-        fires("client/mod.rs", "gloo_timers::callback::Timeout::new(1, f);", "gloo_timers");
-        fires("trace/mod.rs", "#[wasm_bindgen] fn f() {}", "wasm_bindgen");
-        fires("ui/features/diagram/picture.rs", "use yew::AttrValue;", "yew");
-        fires("ui/features/sidebar/mod.rs", "use js_sys::Date;", "js_sys");
+    fn a_path_of_an_earlier_release_is_rejected() {
+        assert_rejected("ui/app/mod.rs", "use crate::ui::compat::kit;", "ui::compat is a path of");
+        assert_rejected("ui/model/mod.rs", "use crate::ui::dock::View;", "ui::dock is a path of");
+        assert_rejected("ui/model/tests.rs", "use crate::ui::kit;", "ui::kit is a path of");
+        assert_rejected("ui/model/mod.rs", "use crate::ui::*;", "name the layer");
+        assert_rejected("ui/model/mod.rs", "use crate::ui;", "name the layer");
     }
 
     #[test]
-    fn a_style_attribute_fires() {
-        fires("ui/app.rs", "html! { <p style={left(1)}>{ 2 }</p> }", "write ~style");
-        fires("ui/app.rs", "html! { <p style=\"left:0\" /> }", "write ~style");
-        fires("ui/app.rs", "html! { <p {style} /> }", "write ~style");
+    fn a_module_without_a_layer_is_rejected() {
+        assert_rejected("bench/mod.rs", "fn f() {}", "no layer is known for the module 'bench'");
+    }
+
+    #[test]
+    fn a_browser_crate_in_native_code_is_rejected() {
+        assert_rejected("sim/mod.rs", "use yew::prelude::*;", "yew");
+        assert_rejected("disk/mod.rs", "use web_sys::Storage;", "web_sys");
+        assert_rejected(
+            "client/mod.rs",
+            "gloo_timers::callback::Timeout::new(1, f);",
+            "gloo_timers",
+        );
+        assert_rejected("trace/mod.rs", "#[wasm_bindgen] fn f() {}", "wasm_bindgen");
+        assert_rejected("ui/features/diagram/picture.rs", "use yew::AttrValue;", "yew");
+        assert_rejected("ui/features/sidebar/mod.rs", "use js_sys::Date;", "js_sys");
+        assert_rejected("ui/platform/address.rs", "use web_sys::Location;", "web_sys");
+        assert_rejected("ui/platform/screen_size.rs", "use web_sys::Window;", "web_sys");
+        assert_rejected("ui/runtime/session/mod.rs", "use yew::Callback;", "yew");
+    }
+
+    #[test]
+    fn a_style_attribute_is_rejected() {
+        assert_rejected("ui/app/mod.rs", "html! { <p style={left(1)}>{ 2 }</p> }", "write ~style");
+        assert_rejected("ui/app/mod.rs", "html! { <p style=\"left:0\" /> }", "write ~style");
+        assert_rejected("ui/app/mod.rs", "html! { <p {style} /> }", "write ~style");
         let source = "let style = { 1 }; html! { <p ~style={style} class={style} /> }";
         assert_eq!(violations("ui/app/mod.rs", source), Vec::<String>::new());
     }
 
     #[test]
-    fn a_browser_in_the_page_does_not() {
+    fn a_browser_crate_in_browser_code_is_allowed() {
         for file in ["ui/app/mod.rs", "ui/features/diagram/component.rs", "disk/local_storage.rs"] {
             let source = "use yew::prelude::*; use web_sys::Storage; use gloo_timers::future;";
             assert_eq!(violations(file, source), Vec::<String>::new());

@@ -1,23 +1,23 @@
-//! Finds the paths in a source, including those inside macros.
+//! Tokenizes Rust source and finds its crate-relative paths, including those inside macros.
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
-/// A word, or a sign. `::` is one sign; a literal is the sign `"`, whatever it holds.
+/// An identifier, keyword or punctuation mark. `::` is one token, and every literal becomes `"`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Token {
     pub text: String,
-    /// Its line, from 1.
+    /// The line number, starting at 1.
     pub line: usize,
 }
 
 impl Token {
-    /// Whether it is a name or a keyword.
+    /// Whether this is an identifier or a keyword.
     pub fn is_word(&self) -> bool {
         self.text.starts_with(|first: char| first.is_alphabetic() || first == '_')
     }
 }
 
-/// The tokens of a source, without its comments and without what its literals hold.
+/// Tokenizes a source file, dropping comments and the contents of literals.
 pub fn tokens(source: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     flatten(source.parse().expect("the source is Rust"), &mut tokens);
@@ -36,7 +36,7 @@ fn flatten(stream: TokenStream, tokens: &mut Vec<Token>) {
                 tokens.push(token(if is_brace { "}" } else { ")" }));
             }
             TokenTree::Literal(_) => tokens.push(token("\"")),
-            TokenTree::Punct(sign) if sign.as_char() == ':' => {
+            TokenTree::Punct(punct) if punct.as_char() == ':' => {
                 let is_second = tokens.pop_if(|last| last.text == ":").is_some();
                 tokens.push(token(if is_second { "::" } else { ":" }));
             }
@@ -49,15 +49,15 @@ fn flatten(stream: TokenStream, tokens: &mut Vec<Token>) {
 #[derive(Debug, PartialEq, Eq)]
 pub struct CratePath {
     pub segments: Vec<String>,
-    /// The line in which it starts.
+    /// The line on which the path starts.
     pub line: usize,
 }
 
-/// All paths in these tokens that start with `crate` or `super`. `module` is the path of the
-/// module that the file holds.
+/// Finds all paths that start with `crate`, `super` or `self`, and resolves them against `module`,
+/// the file's own module path.
 pub fn crate_paths(tokens: &[Token], module: &[String]) -> Vec<CratePath> {
     let mut paths = Vec::new();
-    // The module at each open brace: a `mod name {` goes down, any other brace stays.
+    // The module at each open brace: `mod name {` enters a child, any other brace does not.
     let mut scopes = vec![module.to_vec()];
     let mut position = 0;
     while position < tokens.len() {
@@ -71,10 +71,12 @@ pub fn crate_paths(tokens: &[Token], module: &[String]) -> Vec<CratePath> {
                 _ => here,
             }),
             "}" if scopes.len() > 1 => drop(scopes.pop()),
+            // The path in `pub(in crate::ui)` is not an import.
+            "in" if position > 0 && tokens[position - 1].text == "(" => position += 1,
             "crate" | "super" | "self" if !is_inner && starts_path(&tokens[position..]) => {
                 let mut tree = Tree { tokens, position, module: &here, paths: &mut paths };
                 tree.read(here.clone());
-                // Braces of a group are balanced, so that the scopes stay right.
+                // A group's braces are balanced, so skipping it keeps `scopes` correct.
                 position = tree.position;
                 continue;
             }
@@ -85,13 +87,13 @@ pub fn crate_paths(tokens: &[Token], module: &[String]) -> Vec<CratePath> {
     paths
 }
 
-/// Whether this `crate`, `super` or `self` is followed by more, or gets another name. Otherwise it
-/// is a visibility or a value.
+/// Whether this `crate`, `super` or `self` is followed by `::` or `as`. Otherwise it is a
+/// visibility or a value.
 fn starts_path(tokens: &[Token]) -> bool {
     tokens.get(1).is_some_and(|next| next.text == "::" || next.text == "as")
 }
 
-/// Reads one path, or a group of paths, from where it starts.
+/// Parser for one path or `use` tree.
 struct Tree<'a> {
     tokens: &'a [Token],
     position: usize,
@@ -134,12 +136,12 @@ impl Tree<'_> {
                     return;
                 }
                 "," => self.position += 1,
-                // `a as b`: the other name says nothing about the path.
+                // `a as b`: the alias is not part of the path.
                 "as" => self.position += 2,
                 _ => {
                     let before = self.position;
                     self.read(segments.to_vec());
-                    // What is no path would otherwise be looked at for ever.
+                    // Always advance, or a token that starts no path would loop forever.
                     self.position = self.position.max(before + 1);
                 }
             }
@@ -156,8 +158,8 @@ mod tests {
     }
 
     #[test]
-    fn paths_are_found_wherever_they_stand() {
-        let cases: [(&str, &[&str], &[&str]); 15] = [
+    fn paths_are_found_in_imports_types_and_expressions() {
+        let cases: [(&str, &[&str], &[&str]); 17] = [
             ("use crate::raft::Raft;", &["bank"], &["raft::Raft"]),
             ("pub(crate) fn f(x: crate::raft::Log) {}", &["bank"], &["raft::Log"]),
             ("use crate::{bank::Ledger, raft};", &["chain"], &["bank::Ledger", "raft"]),
@@ -171,6 +173,8 @@ mod tests {
             ("use crate::*;", &["bank"], &["*"]),
             ("fn f(&self) { self.x }", &["bank"], &[]),
             ("pub(super) struct Log;", &["bank"], &[]),
+            ("pub(in crate::ui) struct Log;", &["bank"], &[]),
+            ("for id in crate::raft::IDS {}", &["bank"], &["raft::IDS"]),
             ("use crate as it;", &["bank"], &[""]),
             ("let r = crate::raft::Raft { id };", &["bank"], &["raft::Raft"]),
         ];
