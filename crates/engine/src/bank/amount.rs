@@ -1,7 +1,7 @@
-//! Amounts of money as people write them.
+//! Parses amounts of money from user input.
 
-/// Reads an amount: a whole number from 1 to `u64::MAX`, digits only. Blanks around it are
-/// skipped.
+/// Parses an amount: a whole number from 1 to `u64::MAX`, digits only. Surrounding whitespace is
+/// ignored.
 pub fn parse_amount(text: &str) -> Result<u64, AmountError> {
     let text = text.trim();
     if text.is_empty() {
@@ -23,25 +23,25 @@ pub fn parse_amount(text: &str) -> Result<u64, AmountError> {
     })
 }
 
-/// Why a text is no amount.
+/// An error from [`parse_amount`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AmountError {
-    /// There is nothing.
-    #[error("the amount is missing: write a whole number from 1 on")]
+    /// The text is empty or blank.
+    #[error("the amount is missing: write a whole number, at least 1")]
     Empty,
-    /// It is no number at all.
+    /// The text is not a number.
     #[error("the amount is not a number: write a whole number, digits only")]
     NotANumber,
-    /// It is below zero.
+    /// The number is negative.
     #[error("the amount is negative: it must be at least 1")]
     Negative,
-    /// It has a part behind the point.
+    /// The number has a decimal point or a comma.
     #[error("the amount has a fraction or a separator: write whole coins, as in 1000")]
     Fractional,
-    /// It is zero.
+    /// The number is zero.
     #[error("the amount is zero: it must be at least 1")]
     Zero,
-    /// It does not fit a `u64`.
+    /// The number does not fit a `u64`.
     #[error("the amount is too large: at most {}", u64::MAX)]
     TooLarge,
 }
@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_are_whole_numbers_from_one_on() {
+    fn amounts_are_positive_whole_numbers() {
         use AmountError::*;
         for (text, amount) in [
             ("1", Ok(1)),
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn every_error_says_what_to_write() {
+    fn every_error_suggests_a_fix() {
         for text in ["", "x", "-1", "1.5", "0", "99999999999999999999"] {
             let message = parse_amount(text).expect_err("no amount").to_string();
             assert!(message.starts_with("the amount "), "{message}");

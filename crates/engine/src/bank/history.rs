@@ -1,93 +1,93 @@
-//! A bank's past as text: one payment a line, `from to amount`.
+//! Imports earlier payments from a text file with one `from to amount` per line.
 //!
 //! ```text
-//! # What happened before the cluster.
+//! # Payments made before the cluster existed.
 //! Alice Bob 10
 //! 2 3 5          # accounts may be numbers, too
 //! ```
 //!
-//! Empty lines and what follows a `#` are skipped. The payments are made on the opening balances
-//! before the chain begins, so they leave no trace in the sessions; genesis holds the result.
+//! Empty lines and `#` comments are skipped. The payments are applied to the opening balances
+//! before the chain starts, so they do not appear in any session. Genesis commits to the result.
 
 use super::{AmountError, Ledger, Refusal, parse_amount};
 use crate::base::{AccountId, quote};
 use crate::input;
 use std::fmt;
 
-/// The most lines that a history may have.
+/// Maximum number of lines in a history file.
 pub const MAX_LINES: usize = 100_000;
 
-/// The most bytes that a history may have: 4 MiB, ample for [`MAX_LINES`].
+/// Maximum size of a history file: 4 MiB, ample for [`MAX_LINES`].
 pub const MAX_BYTES: usize = 4 << 20;
 
-/// One payment of the past.
+/// One payment in a history file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Payment {
-    /// The line that it stands on, from 1 on.
+    /// Line number, starting at 1.
     pub line: usize,
-    /// Who paid.
+    /// The payer.
     pub from: AccountId,
-    /// Who got it.
+    /// The receiver.
     pub to: AccountId,
-    /// How much, at least 1.
+    /// The amount, at least 1.
     pub amount: u64,
 }
 
-/// What is wrong with a history, and where.
+/// An error from parsing or replaying a history file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HistoryError {
-    /// It has more than [`MAX_BYTES`] bytes.
+    /// The file has more than [`MAX_BYTES`] bytes.
     #[error("the history is too long: at most {} MiB", MAX_BYTES >> 20)]
     TooLong,
-    /// It has more than [`MAX_LINES`] lines.
+    /// The file has more than [`MAX_LINES`] lines.
     #[error("the history has too many lines: at most {MAX_LINES}")]
     TooManyLines,
-    /// One line is wrong. It is the first such line.
+    /// A line is invalid. Only the first such line is reported.
     #[error("line {number} of the history, '{text}': {problem}")]
     Line {
-        /// Its number, from 1 on.
+        /// Line number, starting at 1.
         number: usize,
-        /// What stands there, shortened if it is long.
+        /// The line's text, truncated if it is long.
         text: String,
-        /// What is wrong with it.
+        /// The reason that the line is invalid.
         problem: Problem,
     },
 }
 
-/// What is wrong with a line. Where several hold, the first in this order is given.
+/// The reason that a line is invalid. If several apply, the first in this order is reported.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
-    /// It has fewer than three words.
+    /// The line has fewer than three words.
     #[error("something is missing: write 'from to amount', like 'Alice Bob 10'")]
     MissingWords,
-    /// It has more than three words.
+    /// The line has more than three words.
     #[error("there are too many words: write 'from to amount', one payment a line")]
     ExtraWords,
-    /// A word is no account.
-    #[error("'{0}' is no account: write {choices}", choices = account_choices())]
+    /// A word is not an account name or number.
+    #[error("'{0}' is not an account: write {choices}", choices = account_choices())]
     NoAccount(String),
     /// The payer is also the receiver.
     #[error("payer and receiver are the same: name two different accounts")]
     ToOneself,
-    /// The third word is no amount.
+    /// The third word is not a valid amount.
     #[error(transparent)]
     Amount(AmountError),
-    /// The bank was not opened with this account.
-    #[error("this bank has no account of {0}: add a client or drop the line")]
+    /// The bank has no such account.
+    #[error("this bank has no account for {0}: add a client or drop the line")]
     NotOpened(AccountId),
-    /// The payer did not have so much at that point.
+    /// The payer has insufficient funds at that point.
     #[error(
         "{from} has only {balance} at that point: lower the amount or raise the opening balance"
     )]
     Overdraft {
-        /// Who would have paid.
+        /// The payer.
         from: AccountId,
-        /// What the payer had.
+        /// The payer's balance before this line.
         balance: u64,
     },
 }
 
-/// Reads a history.
+/// Parses a history file.
 pub fn parse(text: &str) -> Result<Vec<Payment>, HistoryError> {
     if text.len() > MAX_BYTES {
         return Err(HistoryError::TooLong);
@@ -104,7 +104,8 @@ pub fn parse(text: &str) -> Result<Vec<Payment>, HistoryError> {
     payments.collect()
 }
 
-/// Makes the payments on a ledger, in order. If one cannot be made, none of them counts.
+/// Applies the payments in order to a copy of `opening`. Fails at the first one that cannot be
+/// made.
 pub fn replay(opening: &Ledger, payments: &[Payment]) -> Result<Ledger, HistoryError> {
     let mut ledger = opening.clone();
     for payment in payments {
@@ -120,15 +121,15 @@ pub fn replay(opening: &Ledger, payments: &[Payment]) -> Result<Ledger, HistoryE
 
 fn pay(ledger: &mut Ledger, payment: &Payment) -> Result<(), Problem> {
     let Payment { line: _, from, to, amount } = *payment;
-    if let Some(stranger) = [from, to].into_iter().find(|id| ledger.balance(*id).is_none()) {
-        return Err(Problem::NotOpened(stranger));
+    if let Some(unknown) = [from, to].into_iter().find(|id| ledger.balance(*id).is_none()) {
+        return Err(Problem::NotOpened(unknown));
     }
     ledger
         .pay(from, to, amount)
         .map_err(|Refusal::InsufficientFunds { balance }| Problem::Overdraft { from, balance })
 }
 
-/// Reads a line: nothing if it holds no payment.
+/// Parses one line. Returns `None` for a blank line or a comment.
 fn parse_line(number: usize, line: &str) -> Result<Option<Payment>, Problem> {
     let content = line.split('#').next().unwrap_or_default();
     let mut words = content.split_whitespace();

@@ -1,4 +1,4 @@
-//! Good histories are replayed; of bad ones, the line and the remedy are told.
+//! Tests of parsing and replaying history files, and of their error messages.
 
 use super::*;
 
@@ -29,18 +29,18 @@ fn blanks_and_comments_are_ignored() {
 fn errors_in_a_history_name_the_line() {
     use AmountError::*;
     use Problem::*;
-    let stranger = |word: &str| NoAccount(word.to_owned());
+    let unknown = |word: &str| NoAccount(word.to_owned());
     for (line, problem) in [
         ("Alice", MissingWords),
         ("Alice Bob", MissingWords),
         ("Alice Bob # 3", MissingWords),
         ("Alice Bob 3 4", ExtraWords),
         ("Alice pays Bob 3", ExtraWords),
-        ("Mallory Bob 3", stranger("Mallory")),
-        ("Alice Mallory 3", stranger("Mallory")),
-        ("0 1 3", stranger("0")),
-        ("1 9 3", stranger("9")),
-        ("Alice,Bob 3 4", stranger("Alice,Bob")),
+        ("Mallory Bob 3", unknown("Mallory")),
+        ("Alice Mallory 3", unknown("Mallory")),
+        ("0 1 3", unknown("0")),
+        ("1 9 3", unknown("9")),
+        ("Alice,Bob 3 4", unknown("Alice,Bob")),
         ("Alice alice 3", ToOneself),
         ("1 Alice 3", ToOneself),
         ("Alice Bob x", Amount(NotANumber)),
@@ -56,7 +56,7 @@ fn errors_in_a_history_name_the_line() {
 }
 
 #[test]
-fn messages_say_where_what_and_what_to_do() {
+fn messages_give_the_line_the_problem_and_a_fix() {
     let message = |text| parse(text).expect_err("a bad history").to_string();
     assert_eq!(
         message("\nAlice Bob 1.5"),
@@ -65,8 +65,8 @@ fn messages_say_where_what_and_what_to_do() {
     );
     assert_eq!(
         message("Mallory Bob 1"),
-        "line 1 of the history, 'Mallory Bob 1': 'Mallory' is no account: \
-         write a name from Alice to Heidi, or a number from 1 to 8"
+        "line 1 of the history, 'Mallory Bob 1': 'Mallory' is not an account: write a name from \
+         Alice to Heidi, or a number from 1 to 8"
     );
 }
 
@@ -108,7 +108,7 @@ fn an_overdraft_in_a_history_names_its_line() {
 }
 
 #[test]
-fn only_accounts_of_the_opening_can_pay_and_be_paid() {
+fn payments_need_existing_accounts() {
     for text in ["Alice Heidi 1", "Heidi Alice 1"] {
         let payments = parse(text).expect("a history");
         let problem = Problem::NotOpened(account(8));

@@ -1,4 +1,4 @@
-//! Balances and sessions: the state that all servers agree on.
+//! The replicated state: account balances and client sessions.
 
 use super::{
     Invalid, Operation, Outcome, Recorded, Refusal, Request, RequestId, Seen, Session, Transaction,
@@ -7,51 +7,51 @@ use super::{
 use crate::base::{AccountId, ClientId, Digest, Hash, Index, Map};
 use serde::{Deserialize, Serialize};
 
-/// Every account's balance and every client's session after some transactions.
+/// Every account's balance and every client's session, after some sequence of transactions.
 ///
-/// It is a value: small, cheap to clone, equal if what was executed is equal.
+/// A ledger is small and cheap to clone. Executing the same transactions gives equal ledgers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Written", into = "Written")]
+#[serde(try_from = "SerializedLedger", into = "SerializedLedger")]
 pub struct Ledger {
-    /// Each account's money. The accounts are those of the opening.
+    /// Each account's balance. The set of accounts is fixed at genesis.
     balances: Map<AccountId, u64>,
-    /// Each account owner's session; none at all in a bank that keeps no sessions.
+    /// Each account owner's session. Empty if sessions are switched off.
     sessions: Map<ClientId, Session>,
     /// The sum of all balances. It never changes.
     total: u64,
 }
 
-/// Why a bank cannot open with some balances. Where both hold, the first is given.
+/// An error from [`Ledger::open`]. If both apply, the first is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
-    /// There is no account at all.
+    /// There are no accounts.
     #[error("a bank needs at least one account")]
     NoAccount,
-    /// All the money together does not fit a `u64`.
+    /// The sum of the balances does not fit a `u64`.
     #[error("all balances together must not be above {}: lower some", u64::MAX)]
     TotalTooLarge,
 }
 
-/// Why a transaction cannot stand at its place in the chain. Where several hold, the first is
-/// given. A block with such a transaction is no valid block.
+/// The reason that a transaction is not allowed at its position in the chain. A block that contains
+/// such a transaction is invalid. If several reasons apply, the first is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Inadmissible {
-    /// It could stand nowhere.
+    /// The transaction is invalid at any index.
     #[error("{0}")]
     Invalid(Invalid),
-    /// Its number was executed before.
+    /// Its sequence number was already executed.
     #[error("it was executed before, at height {height}")]
     Recorded {
-        /// At this height.
+        /// Index of the block that executed it.
         height: Index,
     },
-    /// Its client has acknowledged that it has the answer.
+    /// The client has already acknowledged the reply to this sequence number.
     #[error("its client has acknowledged that it is answered")]
     Forgotten,
 }
 
 impl Ledger {
-    /// A bank with these accounts, and nothing executed yet.
+    /// Creates a ledger with these opening balances and empty sessions.
     pub fn open(balances: &Map<AccountId, u64>) -> Result<Self, OpenError> {
         if balances.is_empty() {
             return Err(OpenError::NoAccount);
@@ -65,17 +65,16 @@ impl Ledger {
         Ok(Self { balances: balances.clone(), sessions, total })
     }
 
-    /// The same bank without sessions: no number is known again, and whatever comes twice is paid
-    /// twice. It shows what sessions are for
-    /// ([`Rule::ExactlyOnce`](crate::base::Rule::ExactlyOnce)).
+    /// Removes the sessions, so that a duplicate transfer is paid twice. This demonstrates why
+    /// sessions are needed (see [`Rule::ExactlyOnce`](crate::base::Rule::ExactlyOnce)).
     pub fn without_sessions(self) -> Self {
         Self { sessions: Map::new(), ..self }
     }
 
-    /// Executes a transaction at its place in the chain: moves the money, or refuses to, and
-    /// records which.
+    /// Executes a transaction as part of the block at `height`: moves the money or refuses to, and
+    /// records the outcome in the client's session.
     ///
-    /// If it cannot stand here, nothing changes.
+    /// On error, the ledger is unchanged.
     pub fn execute(
         &mut self,
         transaction: &Transaction,
@@ -99,9 +98,10 @@ impl Ledger {
         Ok(outcome)
     }
 
-    /// Says whether a request can ever be valid. See [`Invalid`] for the order of the answers.
+    /// Checks whether a request can ever be valid. [`Invalid`] lists the errors in order of
+    /// precedence.
     ///
-    /// The answer depends on nothing that execution changes.
+    /// The result does not depend on any state that execution changes.
     pub fn vet(&self, request: &Request) -> Result<(), Invalid> {
         let from = request.id.client.account();
         if !self.balances.contains_key(&from) {
@@ -130,8 +130,8 @@ impl Ledger {
         }
     }
 
-    /// What the client's session knows of a request. A client without a session has only fresh
-    /// requests; if it has no account either, [`Ledger::vet`] refuses them.
+    /// Looks up a request in its client's session. Without a session every request is fresh; if the
+    /// client has no account either, [`Ledger::vet`] rejects the request.
     pub fn seen(&self, id: RequestId) -> Seen {
         self.session(id.client).map_or(Seen::Fresh, |session| session.seen(id.seq))
     }
@@ -140,46 +140,47 @@ impl Ledger {
         &self.balances
     }
 
-    /// An account's balance, if the bank has the account.
+    /// Returns an account's balance, or `None` if there is no such account.
     pub fn balance(&self, account: AccountId) -> Option<u64> {
         self.balances.get(&account).copied()
     }
 
-    /// All the money there is, the same for ever.
+    /// Returns the sum of all balances, which never changes.
     pub fn total(&self) -> u64 {
         self.total
     }
 
-    /// A client's session, if it has an account and the bank keeps sessions.
+    /// Returns a client's session, if it has an account and sessions are enabled.
     pub fn session(&self, client: ClientId) -> Option<&Session> {
         self.sessions.get(&client)
     }
 
-    /// The hash of everything in it: two ledgers with the same root behave the same from here on.
+    /// Returns the state root: the hash of all balances and sessions. Two ledgers with the same
+    /// root behave identically from here on.
     ///
-    /// It costs as much as the ledger is large, which does not grow with the chain.
+    /// The cost is proportional to the ledger's size, which does not grow with the chain.
     pub fn state_root(&self) -> Hash {
         let mut digest = Digest::new();
         digest.number(self.balances.len() as u64);
         for (account, balance) in &self.balances {
             digest.number(account.number().into()).number(*balance);
         }
-        // Each account has one session or none has, which the opening has settled: the count
-        // above serves for both.
+        // Either every account has a session or none has, which is fixed at genesis. So the count
+        // above also serves as the length prefix of the sessions.
         for session in self.sessions.values() {
             session.digest_into(&mut digest);
         }
         digest.finish()
     }
 
-    /// Moves money between two accounts that exist, or refuses and moves nothing.
+    /// Moves money between two existing accounts, or refuses and changes nothing.
     pub(super) fn pay(
         &mut self,
         from: AccountId,
         to: AccountId,
         amount: u64,
     ) -> Result<(), Refusal> {
-        assert_ne!(from, to, "nobody pays themselves");
+        assert_ne!(from, to, "payer and receiver differ");
         let balance = self.balance(from).expect("the payer has an account");
         let received = self.balance(to).expect("the receiver has an account");
 
@@ -194,36 +195,48 @@ impl Ledger {
     }
 }
 
-/// All balances together, if that fits.
+/// Adds up the balances. Returns `None` on overflow.
 fn sum(balances: &Map<AccountId, u64>) -> Option<u64> {
     balances.values().try_fold(0u64, |sum, balance| sum.checked_add(*balance))
 }
 
-/// A ledger as it is written down. What is read was perhaps edited, so it is checked on the way
-/// back in.
+/// The serialized form of a [`Ledger`]. It may have been edited, so it is validated when read.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct SerializedLedger {
     balances: Map<AccountId, u64>,
     sessions: Map<ClientId, Session>,
 }
 
-impl From<Ledger> for Written {
+/// A serialized ledger that execution cannot have produced. The messages appear in trace events.
+#[derive(Debug, thiserror::Error)]
+enum DamagedLedger {
+    #[error(transparent)]
+    Balances(#[from] OpenError),
+    #[error("the sessions are not those of the accounts' owners")]
+    ForeignSessions,
+    #[error("{0}'s session remembers numbers outside its window")]
+    UnboundedSession(ClientId),
+}
+
+impl From<Ledger> for SerializedLedger {
     fn from(Ledger { balances, sessions, total: _ }: Ledger) -> Self {
         Self { balances, sessions }
     }
 }
 
-impl TryFrom<Written> for Ledger {
-    type Error = String;
+impl TryFrom<SerializedLedger> for Ledger {
+    type Error = DamagedLedger;
 
-    fn try_from(Written { balances, sessions }: Written) -> Result<Self, String> {
-        let opened = Self::open(&balances).map_err(|error| error.to_string())?;
+    fn try_from(
+        SerializedLedger { balances, sessions }: SerializedLedger,
+    ) -> Result<Self, DamagedLedger> {
+        let opened = Self::open(&balances)?;
         if !sessions.is_empty() && !sessions.keys().eq(opened.sessions.keys()) {
-            return Err("the sessions are not those of the accounts' owners".to_owned());
+            return Err(DamagedLedger::ForeignSessions);
         }
         if let Some((client, _)) = sessions.iter().find(|(_, session)| !session.is_bounded()) {
-            return Err(format!("{client}'s session remembers numbers outside its window"));
+            return Err(DamagedLedger::UnboundedSession(*client));
         }
         Ok(Self { sessions, ..opened })
     }

@@ -1,4 +1,4 @@
-//! What the ledger promises: nothing twice, nothing lost, nothing below zero.
+//! Tests of the ledger's invariants: no double payment, no lost money, no overdraft.
 
 use super::*;
 use crate::bank::MAX_OUTSTANDING;
@@ -12,7 +12,7 @@ fn client(number: u8) -> ClientId {
     ClientId::new(number).expect("a client's number")
 }
 
-/// A bank in which Alice, Bob, … open with these balances.
+/// Creates a ledger in which Alice, Bob, … have these balances.
 fn bank_of(balances: &[u64]) -> Ledger {
     let accounts = AccountId::first(u8::MAX);
     Ledger::open(&accounts.zip(balances.iter().copied()).collect()).expect("a bank")
@@ -28,7 +28,7 @@ fn transfer(from: u8, seq: u64, lowest_unanswered: u64, to: u8, amount: u64) -> 
 }
 
 #[test]
-fn a_bank_opens_if_its_total_fits() {
+fn opening_needs_an_account_and_a_total_that_fits_u64() {
     let open = |balances: &[u64]| {
         let accounts = AccountId::first(u8::MAX);
         Ledger::open(&accounts.zip(balances.iter().copied()).collect())
@@ -51,7 +51,7 @@ fn transfers_are_applied_or_refused() {
 }
 
 #[test]
-fn all_the_money_there_can_be_moves_without_overflow() {
+fn the_maximum_amount_moves_without_overflow() {
     let mut ledger = bank_of(&[u64::MAX, 0]);
     let all = transfer(1, 1, 1, 2, u64::MAX);
     assert_eq!(ledger.execute(&all, Index(1)), Ok(Outcome::Applied));
@@ -59,7 +59,7 @@ fn all_the_money_there_can_be_moves_without_overflow() {
 }
 
 #[test]
-fn a_resent_transfer_pays_nothing_and_gets_its_answer() {
+fn a_retried_transfer_is_not_paid_again() {
     let mut ledger = bank_of(&[10, 10]);
     let payment = transfer(1, 1, 1, 2, 4);
     ledger.execute(&payment, Index(5)).expect("fresh");
@@ -73,7 +73,7 @@ fn a_resent_transfer_pays_nothing_and_gets_its_answer() {
 }
 
 #[test]
-fn a_refusal_is_final() {
+fn a_refused_transfer_stays_refused() {
     let mut ledger = bank_of(&[1, 10]);
     let payment = transfer(1, 1, 1, 2, 4);
     ledger.execute(&payment, Index(1)).expect("fresh");
@@ -158,13 +158,13 @@ fn the_state_root_is_the_same_on_every_machine() {
     let mut ledger = bank_of(&[100, 100, 100]);
     ledger.execute(&transfer(1, 2, 1, 2, 30), Index(1)).expect("fresh");
     ledger.execute(&transfer(3, 1, 1, 2, 300), Index(2)).expect("fresh");
-    // Computed from the documented layout by another program.
+    // Computed independently from the documented layout.
     let root = ledger.state_root().to_string();
     assert_eq!(root, "e700ac6a7f67251120c75f6c5adc78aad0854b6d2f9e6b1cf85ac74690fc37ec");
 }
 
 #[test]
-fn a_ledger_comes_back_from_json() {
+fn a_ledger_round_trips_through_json() {
     let mut ledger = bank_of(&[u64::MAX - 10, 10]);
     ledger.execute(&transfer(1, 2, 1, 2, 5), Index(1)).expect("fresh");
     ledger.execute(&transfer(2, 1, 1, 1, 500), Index(2)).expect("fresh");
@@ -210,7 +210,8 @@ mod properties {
     use proptest::prelude::*;
     use std::collections::BTreeSet;
 
-    /// Transfers of an honest or a wild client: small numbers, so that they meet.
+    /// Generates valid and invalid transfers. The ranges are small, so that sequence numbers
+    /// collide.
     fn any_transfer() -> impl Strategy<Value = Transaction> {
         (1..=4u8, 0..90u64, 0..90u64, 1..=4u8, 0..30u64)
             .prop_map(|(from, seq, lowest, to, amount)| transfer(from, seq, lowest, to, amount))

@@ -1,42 +1,45 @@
-//! Accounts, requests, and the promise that no transfer is paid twice.
+//! The bank's state machine: accounts, transfers, and exactly-once execution.
 //!
-//! A client asks by sending a [`Request`]. A balance check is only read; a transfer becomes a
-//! [`Transaction`], takes a place in the chain, and there the [`Ledger`] decides it. The ledger
-//! is a deterministic state machine: whoever executes the same transactions in the same order
-//! holds the same balances, has recorded the same outcomes, and computes the same
-//! [`Ledger::state_root`]. That is all that replication needs from it.
+//! A client sends a [`Request`]. A balance check is a read and never enters the chain. A transfer
+//! becomes a [`Transaction`] in a block, and the [`Ledger`] executes it at that position. The
+//! ledger is deterministic: servers that execute the same transactions in the same order have the
+//! same balances, the same recorded outcomes and the same [state root](Ledger::state_root).
+//! Replication needs nothing else from it.
 //!
-//! # Two judgements
+//! # Validation and execution
 //!
-//! What can *never* be valid (no such account, nothing to move, to oneself) is told from the
-//! request and the opening of the bank alone, so [`Ledger::vet`] gives the same answer on every
-//! server at every time, and a server may say so at once. Whether the money is there depends on
-//! the place in the chain, so only [`Ledger::execute`] decides it, and a refusal takes its place
-//! there like a payment: were it answered from one server's guess, a resend of the same request
-//! could still succeed later, elsewhere.
+//! A transfer is checked in two stages:
+//!
+//! 1. [`Ledger::vet`] rejects a request that can never be valid, such as one with an unknown
+//!    account, a zero amount, or the sender as receiver. The result depends only on the request and
+//!    the opening balances, so every server agrees on it and any server may reply at once.
+//! 2. [`Ledger::execute`] checks for sufficient funds, which depends on the position in the chain.
+//!    A refusal is committed just like a payment. If one server refused from its own view of the
+//!    balances, a retry of the same request could still succeed on another.
 //!
 //! # Exactly once
 //!
-//! Networks lose answers, so clients resend, and a transfer may reach the chain's door twice, by
-//! two servers, in any order. Each client therefore has a [`Session`] (Raft dissertation §6.3):
-//! the outcome of every number that was executed, under its number, until the client says, by a
-//! later transaction's `lowest_unanswered`, that it has the answer. A number that is recorded, or
-//! that lies below what the client has acknowledged, never executes again. A session stays small
-//! because a client's numbers may not run more than [`MAX_OUTSTANDING`] ahead of its lowest
-//! unanswered one.
+//! Replies get lost, so clients retry, and the same transfer can reach the leader several times,
+//! through different servers and in any order. The ledger therefore keeps a [`Session`] for each
+//! client (Raft dissertation §6.3), which maps the sequence number of each executed request to its
+//! outcome. A retry gets the recorded outcome and is not executed again.
+//!
+//! Each transaction carries its client's `lowest_unanswered` sequence number. This acknowledges all
+//! earlier replies: the session drops their outcomes, and rejects those numbers from then on. A
+//! client may run at most [`MAX_OUTSTANDING`] numbers ahead, which bounds the session's size.
 //!
 //! # Money
 //!
-//! An amount is a whole number of coins in a `u64`. The sum of all balances is fixed when the
-//! bank opens and fits a `u64`; a transfer only moves money. So no addition can overflow, and
-//! the code checks each of them anyway.
+//! An amount is a whole number of coins in a `u64`. The total of all balances is fixed when the
+//! bank opens and must fit a `u64`. Transfers only move money, so no addition can overflow; the
+//! code checks each one anyway.
 //!
 //! # Caveats
 //!
-//! - Whoever can send can claim to be any client, unless requests are signed (`Rule::Signatures`).
-//! - Accounts are those of the opening; none is opened or closed later.
-//! - A balance check shares its client's numbers, yet is never recorded: to answer it twice does
-//!   no harm, and each answer is true when it is given.
+//! - Any sender can claim to be any client, unless requests are signed (`Rule::Signatures`).
+//! - The set of accounts is fixed at genesis.
+//! - A balance check uses up a sequence number but is not recorded in the session. Answering it
+//!   twice is harmless, and each answer is correct when it is given.
 
 mod amount;
 pub mod history;

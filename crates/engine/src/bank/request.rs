@@ -1,132 +1,134 @@
-//! What clients ask and what they are answered.
+//! Client requests and the bank's replies.
 
 use crate::base::{AccountId, ClientId, Index};
 use crate::sign::Signature;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// How far a client's numbers may run ahead: a request's number lies less than this above the
-/// lowest one that its client still waits for. It bounds what a session stores.
+/// Size of a client's window of sequence numbers, counted from its lowest unanswered one. This
+/// bounds the size of a session.
 pub const MAX_OUTSTANDING: u64 = 64;
 
-/// True if a client whose lowest unanswered number is `lowest_unanswered` may use `seq`.
+/// Returns whether a client whose lowest unanswered sequence number is `lowest_unanswered` may use
+/// `seq`.
 ///
-/// Numbers run from 1 on, and [`MAX_OUTSTANDING`] of them are open at a time: one old request
-/// without an answer holds new ones up, even if all between them are answered.
+/// Numbers start at 1, and the window holds [`MAX_OUTSTANDING`] of them. One old unanswered request
+/// can therefore block new ones, even if all requests in between were answered.
 pub fn in_window(seq: u64, lowest_unanswered: u64) -> bool {
     let ahead = seq.checked_sub(lowest_unanswered);
     lowest_unanswered >= 1 && ahead.is_some_and(|ahead| ahead < MAX_OUTSTANDING)
 }
 
-/// A request's name: its client and the client's running number, from 1 on.
+/// A request's unique id: its client and a sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RequestId {
     pub client: ClientId,
-    /// The client's running number. It is never used for another request.
+    /// The client's sequence number, starting at 1. It is never reused for another request.
     pub seq: u64,
 }
 
-/// What a client wants.
+/// The operation that a client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Operation {
     /// Moves money from the client's own account.
     Transfer {
-        /// Who gets it.
+        /// The receiver.
         to: AccountId,
-        /// How much, at least 1.
+        /// The amount, at least 1.
         amount: u64,
     },
     /// Asks for the balance of the client's own account.
     Balance,
 }
 
-/// A request as it travels. A resend is the same request again, with the same id.
+/// A client's request. A retry has the same id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Request {
     pub id: RequestId,
-    /// The lowest number that the client still waits for. Outcomes below it may be forgotten
-    /// (Raft dissertation §6.3).
+    /// The lowest sequence number that the client has no reply for. The bank may forget the
+    /// outcomes below it (Raft dissertation §6.3).
     pub lowest_unanswered: u64,
     pub operation: Operation,
-    /// The client's signature for a transfer, where clients sign.
+    /// The client's signature on a transfer, if signatures are enabled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub signature: Option<Signature>,
 }
 
-/// Why the ledger refused a transfer at its place in the chain.
+/// The reason that the ledger refused a valid transfer when it executed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// The account held less than the amount.
     InsufficientFunds {
-        /// What it held at that place.
+        /// The balance at that point in the chain.
         balance: u64,
     },
 }
 
-/// Why a request can never be valid. Any server says so at once; it takes no place in the chain.
+/// The reason that a request can never be valid. Any server rejects such a request at once, and it
+/// does not enter the chain.
 ///
-/// Where several hold, the first in this order is given.
+/// If several reasons apply, the first in this order is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Invalid {
-    /// The bank has no account of the client.
+    /// The client has no account.
     UnknownSender,
-    /// The bank has no such account to pay to.
+    /// The receiving account does not exist.
     UnknownReceiver,
-    /// Sender and receiver are one.
+    /// The sender is also the receiver.
     ToOneself,
-    /// Nothing to move.
+    /// The amount is zero.
     ZeroAmount,
-    /// More than all the money that exists.
+    /// The amount exceeds the total of all balances.
     AboveSupply,
-    /// The number lies [`MAX_OUTSTANDING`] or more above the lowest unanswered one, or below it;
-    /// or it is 0. [`in_window`] tells it beforehand.
+    /// The sequence number is 0, is below the lowest unanswered one, or is [`MAX_OUTSTANDING`] or
+    /// more above it. See [`in_window`].
     OutsideWindow,
 }
 
-/// The answer to a request.
+/// The bank's reply to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reply {
-    /// The request that it answers.
+    /// The request being answered.
     pub id: RequestId,
     pub verdict: Verdict,
 }
 
-/// What a reply says. All but [`Verdict::Busy`] end the request.
+/// The result in a reply. Every variant except [`Verdict::Busy`] completes the request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// The transfer was applied in the committed block at this height.
+    /// The transfer was applied in the committed block at this index.
     Committed { height: Index },
-    /// The ledger refused the transfer, in the committed block at this height.
+    /// The ledger refused the transfer in the committed block at this index.
     Refused { height: Index, refusal: Refusal },
-    /// The balance, linearizable as of the height that had been applied when it was read.
+    /// The result of a linearizable balance check.
     Balance {
-        /// In committed blocks.
+        /// The balance after the committed blocks.
         committed: u64,
-        /// With the leader's blocks that are not committed yet.
+        /// The balance including the leader's uncommitted blocks.
         pending: u64,
-        /// The height at which `committed` was read.
+        /// The applied index at which `committed` was read.
         height: Index,
     },
     /// The request can never be valid.
     Invalid { reason: Invalid },
-    /// The session has already seen this number, answered and forgotten, or for another request:
-    /// the client's own record is older than the bank's.
+    /// The sequence number was already acknowledged, or was used for another request. This means
+    /// that the client's saved state is out of date.
     Stale {
-        /// The lowest number above all that the session has seen.
+        /// The lowest sequence number above all that the session has seen.
         lowest_accepted: u64,
     },
-    /// The leader's queue is full. Nothing was done; ask again later.
+    /// The leader's queue is full. Nothing was executed, and the client should retry later.
     Busy,
 }
 
 impl Verdict {
-    /// True if the request is over once the client has this.
+    /// Returns whether this verdict completes the request.
     pub fn is_final(&self) -> bool {
         !matches!(self, Self::Busy)
     }
@@ -199,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_and_refusals_are_printed_for_people() {
+    fn requests_and_refusals_have_readable_text() {
         let id = RequestId { client: ClientId::new(1).expect("Alice"), seq: 3 };
         assert_eq!(id.to_string(), "Alice #3");
         let refusal = Refusal::InsufficientFunds { balance: 5 };

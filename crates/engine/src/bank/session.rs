@@ -1,54 +1,54 @@
-//! What the bank remembers of a client so that nothing is executed twice.
+//! Client sessions, which deduplicate retried transfers (Raft dissertation §6.3).
 
 use super::{MAX_OUTSTANDING, Outcome, Verdict, in_window};
 use crate::base::{Digest, Index, Map};
 use serde::{Deserialize, Serialize};
 
-/// One client's session: which of its numbers were executed, and how they came out.
+/// One client's session: the outcomes of its executed requests, by sequence number.
 ///
-/// Numbers may execute in any order, since the network reorders and clients do not wait for one
-/// answer before they ask again. So one "last number executed" would not do; there is a record
-/// for each, until the client acknowledges that it needs it no longer.
+/// Requests may execute in any order, because the network reorders them and a client can have
+/// several outstanding. A single "last executed number" is therefore not enough. The session keeps
+/// each outcome until the client acknowledges it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Session {
-    /// Everything below this number is over: its outcome was acknowledged and is forgotten.
+    /// All sequence numbers below this one are acknowledged, and their outcomes dropped.
     answered_below: u64,
-    /// The outcomes from `answered_below` on.
+    /// The outcomes from `answered_below` upwards.
     recorded: Map<u64, Recorded>,
 }
 
-/// An outcome, and where in the chain it came about.
+/// A transaction's outcome and its position in the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Recorded {
-    /// The height of the block that holds the transaction.
+    /// Index of the block that contains the transaction.
     pub height: Index,
     pub outcome: Outcome,
 }
 
-/// What a session knows of a number.
+/// The status of a sequence number in a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Seen {
-    /// Never executed.
+    /// Not executed yet.
     Fresh,
-    /// Executed; this came of it.
+    /// Executed, with this outcome.
     Recorded {
-        /// The height of the block that holds it.
+        /// Index of the block that contains the transaction.
         height: Index,
         outcome: Outcome,
     },
-    /// The client once said that it had the answer, and the outcome is forgotten.
+    /// Acknowledged by the client, so the outcome was dropped.
     Forgotten {
-        /// The lowest number above all that the session has seen.
+        /// The lowest sequence number above all that the session has seen.
         lowest_accepted: u64,
     },
 }
 
 impl Seen {
-    /// The answer that the client gets again, if the request is over.
+    /// Returns the reply to a retry of this request, or `None` if the request is fresh.
     ///
-    /// It may be sent only once the ledger that it was seen in is committed.
+    /// The reply may be sent only once the ledger that it came from is committed.
     pub fn verdict(self) -> Option<Verdict> {
         match self {
             Self::Fresh => None,
@@ -59,22 +59,22 @@ impl Seen {
 }
 
 impl Session {
-    /// A session that has seen nothing. Numbers start at 1.
+    /// Creates an empty session. Sequence numbers start at 1.
     pub(super) fn new() -> Self {
         Self { answered_below: 1, recorded: Map::new() }
     }
 
-    /// The lowest number that the session still accepts or remembers.
+    /// Returns the lowest sequence number that the session still accepts or remembers.
     pub fn answered_below(&self) -> u64 {
         self.answered_below
     }
 
-    /// The outcomes that it remembers, under their numbers.
+    /// Returns the unacknowledged outcomes, by sequence number.
     pub fn recorded(&self) -> &Map<u64, Recorded> {
         &self.recorded
     }
 
-    /// What it knows of a number.
+    /// Returns the status of a sequence number.
     pub fn seen(&self, seq: u64) -> Seen {
         if seq < self.answered_below {
             return Seen::Forgotten { lowest_accepted: self.first_unseen() };
@@ -87,28 +87,30 @@ impl Session {
         }
     }
 
-    /// The lowest number above all that it has seen. A client that has lost count goes on there.
+    /// Returns the lowest sequence number above all that the session has seen. A client that has
+    /// lost its state resumes there.
     pub fn first_unseen(&self) -> u64 {
         let last = self.recorded.last_key_value();
         last.map_or(self.answered_below, |(seq, _)| seq.saturating_add(1))
     }
 
-    /// Keeps the outcome of a fresh number, and forgets what its transaction acknowledged.
+    /// Records the outcome of a fresh sequence number, and drops the outcomes that its transaction
+    /// acknowledges.
     pub(super) fn record(&mut self, seq: u64, lowest_unanswered: u64, recorded: Recorded) {
         assert!(in_window(seq, lowest_unanswered), "an executed transaction was vetted");
         assert_eq!(self.seen(seq), Seen::Fresh, "a number executes once");
 
-        // An older transaction that comes late acknowledges less; it cannot take back.
+        // A delayed older transaction acknowledges less, and must not lower the bound.
         self.answered_below = self.answered_below.max(lowest_unanswered);
         self.recorded.forget_below(&self.answered_below);
         self.recorded.insert(seq, recorded);
         assert!(self.is_bounded(), "the window bounds the session");
     }
 
-    /// True if all that it remembers lies in the window of [`MAX_OUTSTANDING`] numbers.
+    /// Returns whether all recorded outcomes lie in the window of [`MAX_OUTSTANDING`] numbers.
     ///
-    /// Recording keeps it so, whatever a client sends: each recorded number lay in the window
-    /// above its own `lowest_unanswered`, and `answered_below` is the highest of these.
+    /// [`Self::record`] maintains this whatever a client sends: each recorded number was in the
+    /// window above its own `lowest_unanswered`, and `answered_below` is the highest of those.
     pub(super) fn is_bounded(&self) -> bool {
         let inside = |seq: &u64| in_window(*seq, self.answered_below);
         self.answered_below >= 1
@@ -116,7 +118,7 @@ impl Session {
             && self.recorded.len() as u64 <= MAX_OUTSTANDING
     }
 
-    /// Adds it to a digest, its length before its content.
+    /// Feeds the session into a digest, with a length prefix.
     pub(super) fn digest_into(&self, digest: &mut Digest) {
         digest.number(self.answered_below).number(self.recorded.len() as u64);
         for (seq, Recorded { height, outcome }) in &self.recorded {
@@ -160,7 +162,7 @@ mod tests {
         assert_eq!(session.seen(3), forgotten, "never executed, and never will be");
         assert_eq!(session.answered_below(), 4);
 
-        // An older transaction that arrives late does not reopen what is closed.
+        // A delayed older transaction does not reopen acknowledged numbers.
         session.record(4, 2, at(12));
         assert_eq!(session.seen(3), forgotten);
         assert_eq!(session.seen(5), seen_at(11));
@@ -168,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_number_of_all_is_recorded_too() {
+    fn the_maximum_sequence_number_is_recorded() {
         let mut session = Session::new();
         session.record(u64::MAX, u64::MAX, at(1));
         assert_eq!(session.seen(u64::MAX), seen_at(1));

@@ -1,4 +1,4 @@
-//! A transfer as it stands in the chain, and what became of it there.
+//! Transactions, which are transfers as stored in a block, and their outcomes.
 
 use super::{Operation, Refusal, Request, RequestId, Verdict};
 use crate::base::{AccountId, Digest, Index};
@@ -6,22 +6,22 @@ use crate::sign::Text;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A transfer out of the account of the client who asked for it.
+/// A transfer from the account of the client that requested it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Transaction {
-    /// The request that it came from; its client is the payer.
+    /// The id of the original request. Its client is the payer.
     pub id: RequestId,
-    /// The lowest number that the client still waited for when it asked. Executing the
-    /// transaction lets the session forget what lies below.
+    /// The client's lowest unanswered sequence number when it sent the request. Executing the
+    /// transaction drops the session's outcomes below it.
     pub lowest_unanswered: u64,
-    /// Who gets the money.
+    /// The receiver.
     pub to: AccountId,
     pub amount: u64,
 }
 
 impl Transaction {
-    /// The transaction that a request asks for: none if it only reads.
+    /// Converts a transfer request. Returns `None` for a balance check.
     pub fn from_request(request: &Request) -> Option<Self> {
         let Request { id, lowest_unanswered, operation, .. } = *request;
         match operation {
@@ -30,25 +30,25 @@ impl Transaction {
         }
     }
 
-    /// The request that it came from.
+    /// Returns the original request, without its signature.
     pub fn to_request(&self) -> Request {
         let operation = Operation::Transfer { to: self.to, amount: self.amount };
         let (id, lowest_unanswered) = (self.id, self.lowest_unanswered);
         Request { id, lowest_unanswered, operation, signature: None }
     }
 
-    /// What the client signs.
+    /// Returns the statement that the client signs.
     pub fn text(&self) -> Text {
         let Self { id, lowest_unanswered, to, amount } = *self;
         Text::Transfer { client: id.client, number: id.seq, lowest_unanswered, to, amount }
     }
 
-    /// The account that pays.
+    /// Returns the payer's account.
     pub fn from(&self) -> AccountId {
         self.id.client.account()
     }
 
-    /// Adds it to a digest, in five numbers.
+    /// Feeds the transaction into a digest, as five numbers.
     pub fn digest_into(&self, digest: &mut Digest) {
         digest
             .number(self.id.client.number().into())
@@ -59,18 +59,19 @@ impl Transaction {
     }
 }
 
-/// What became of a transaction at its place in the chain: its receipt.
+/// The result of executing a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
     /// The money moved.
     Applied,
-    /// Nothing moved, and nothing ever will under this number.
+    /// No money moved. A retry with the same sequence number is refused too.
     Refused(Refusal),
 }
 
 impl Outcome {
-    /// What the client is told once the block at `height`, which holds the outcome, is committed.
+    /// Returns the reply to send once the block at `height`, which contains this outcome, is
+    /// committed.
     pub fn verdict(self, height: Index) -> Verdict {
         match self {
             Self::Applied => Verdict::Committed { height },
@@ -78,7 +79,7 @@ impl Outcome {
         }
     }
 
-    /// Adds it to a digest, in two numbers.
+    /// Feeds the outcome into a digest, as two numbers.
     pub fn digest_into(&self, digest: &mut Digest) {
         match self {
             Self::Applied => digest.number(0).number(0),
@@ -109,17 +110,17 @@ mod tests {
     use super::*;
     use crate::base::ClientId;
 
-    fn alice_asks(operation: Operation) -> Request {
+    fn request_from_alice(operation: Operation) -> Request {
         let id = RequestId { client: ClientId::new(1).expect("Alice"), seq: 3 };
         Request { id, lowest_unanswered: 2, operation, signature: None }
     }
 
     #[test]
     fn only_transfers_become_transactions() {
-        assert_eq!(Transaction::from_request(&alice_asks(Operation::Balance)), None);
+        assert_eq!(Transaction::from_request(&request_from_alice(Operation::Balance)), None);
 
         let bob = AccountId::new(2).expect("Bob");
-        let request = alice_asks(Operation::Transfer { to: bob, amount: 4 });
+        let request = request_from_alice(Operation::Transfer { to: bob, amount: 4 });
         let transaction = Transaction::from_request(&request).expect("a transfer");
         assert_eq!(transaction.to_request(), request);
         assert_eq!(transaction.to_string(), "Alice→Bob 4");

@@ -1,35 +1,36 @@
-//! Proofs that a majority agreed.
+//! Certificates: a majority's signatures that prove an election or a commit.
 
 use super::{BlockId, Signature, Text, Verifier};
 use crate::base::{Endpoint, Hash, Index, Map, Membership, ServerId, Set, Term, reached_by_quorum};
 use serde::{Deserialize, Serialize};
 
-/// Equal votes of a majority: proof that `candidate` was elected in `term`, on the block `last`.
+/// A majority's identical votes, which prove that `candidate` was elected in `term` with a log that
+/// ended at `last`.
 ///
-/// It stands in the opening block of that term, which must follow `last`.
+/// The term's opening block carries the certificate, and must directly follow `last`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ElectionCertificate {
     pub term: Term,
     pub candidate: ServerId,
-    /// The last block of the candidate's log when it stood.
+    /// The candidate's last block when it started the election.
     pub last: BlockId,
-    /// Who made that block, and its signature for it. Nobody made genesis.
+    /// The leader that mined `last`, with its signature on it. `None` if `last` is genesis.
     ///
-    /// It convicts a leader who has shown others another block in its place.
+    /// This is evidence against a leader that sent other servers a different block at that index.
     pub maker: Option<(ServerId, Signature)>,
-    /// Each voter's signature, the candidate's too.
+    /// Each voter's signature, including the candidate's.
     pub votes: Map<ServerId, Signature>,
 }
 
-/// Answers of a majority in one term: proof that a block of this term is committed, with all before
-/// it. The answers may be for different blocks, as long as they are on one chain.
+/// A majority's acknowledgements in one term, which prove that a block of that term and all earlier
+/// blocks are committed. They may be for different blocks of the same chain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommitCertificate {
     pub term: Term,
     pub answers: Map<ServerId, Answer>,
 }
 
-/// A server's answer for a block of the certificate's term.
+/// A server's signed acknowledgement of a block of the certificate's term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
     pub height: Index,
@@ -37,29 +38,30 @@ pub struct Answer {
     pub signature: Signature,
 }
 
-/// Why a certificate proves nothing.
+/// The reason that a certificate is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateError {
-    /// A signature is not that server's, or for another text.
+    /// This server's signature does not verify.
     #[error("the signature of {0} is wrong")]
     Signature(ServerId),
-    /// Nobody has signed the block that was voted for.
+    /// The candidate's last block lacks its leader's signature.
     #[error("nobody has signed the block that was voted for")]
     NoMaker,
-    /// Those who signed are no majority of the members, or not of both sets while they change.
+    /// The signers are not a majority of the members, or of both sets under joint consensus.
     #[error("those who signed are no majority")]
     NoMajority,
 }
 
 impl ElectionCertificate {
-    /// The text that each voter signed.
+    /// Returns the statement that each voter signed.
     pub fn text(&self) -> Text {
         Text::Vote { term: self.term, candidate: self.candidate, last: self.last }
     }
 
-    /// Checks the signatures, and that they are a majority of `members`: those at the block `last`.
+    /// Checks the signatures, and that the voters are a majority of `members`, the membership at
+    /// `last`.
     ///
-    /// The caller knows the chain, and checks that the opening block follows `last`.
+    /// The caller must also check that the opening block follows `last`.
     pub fn verify(
         &self,
         verifier: &Verifier,
@@ -89,12 +91,12 @@ impl ElectionCertificate {
 }
 
 impl CommitCertificate {
-    /// The block that a server answered for.
+    /// Returns the block that `answer` acknowledges.
     pub fn block(&self, answer: &Answer) -> BlockId {
         BlockId { term: self.term, height: answer.height, hash: answer.hash }
     }
 
-    /// Checks the signatures. What they prove on some chain, [`Self::commits`] says.
+    /// Checks the signatures. Use [`Self::commits`] to find the block that they prove committed.
     pub fn verify(&self, verifier: &Verifier) -> Result<(), CertificateError> {
         for (server, answer) in &self.answers {
             let text = Text::Answer(self.block(answer));
@@ -105,10 +107,11 @@ impl CommitCertificate {
         Ok(())
     }
 
-    /// The highest block that it proves committed on a chain. `downwards` are the chain's blocks from its
-    /// end on, each with the members at it. Answers for other blocks do not count.
+    /// Returns the highest block of a chain that this certificate proves committed. `downwards`
+    /// yields the chain's blocks from the tip backwards, each with its membership. Acknowledgements
+    /// of other blocks are ignored.
     ///
-    /// It does not check the signatures.
+    /// The signatures are not checked.
     pub fn commits<'a>(
         &self,
         downwards: impl IntoIterator<Item = (BlockId, &'a Membership)>,

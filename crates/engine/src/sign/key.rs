@@ -1,6 +1,6 @@
-//! Keys, and what is done with them.
+//! Ed25519 keys, signing and verification.
 
-use super::{Text, memory};
+use super::{Text, cache};
 use crate::base::{
     ClientId, Digest, Endpoint, Hash, MAX_CLIENTS, MAX_SERVERS, Map, ServerId, base64url, quote,
     random,
@@ -12,7 +12,7 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
-/// The key that others check signatures with.
+/// An Ed25519 public key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct PublicKey(pub [u8; 32]);
@@ -22,20 +22,20 @@ pub struct PublicKey(pub [u8; 32]);
 #[serde(try_from = "String", into = "String")]
 pub struct Signature(pub [u8; 64]);
 
-/// Signs for one server or client, on one chain.
+/// The private key of one server or client, bound to one chain.
 #[derive(Clone)]
 pub struct Signer {
     genesis: Hash,
     key: SigningKey,
 }
 
-/// The public keys of all servers and clients that a chain may ever have. Its genesis block names
-/// them.
+/// The public keys of all servers and clients that a chain can ever have. The genesis block commits
+/// to them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Keyring(Arc<Map<Endpoint, PublicKey>>);
 
-/// Checks signatures on one chain.
+/// A keyring bound to one chain, for verifying signatures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verifier {
     genesis: Hash,
@@ -43,7 +43,7 @@ pub struct Verifier {
 }
 
 impl Signer {
-    /// The signer for `owner` in the run with this seed, on the chain that begins with `genesis`.
+    /// Derives the key of `owner` from the run's seed, for the chain that starts with `genesis`.
     pub fn new(seed: u64, owner: Endpoint, genesis: Hash) -> Self {
         Self { genesis, key: secret_key(seed, owner) }
     }
@@ -52,11 +52,11 @@ impl Signer {
         let bytes = text.encode(&self.genesis);
         let key = PublicKey(self.key.verifying_key().to_bytes());
         let sign = || Signature(self.key.sign(&bytes).to_bytes());
-        memory::signature(memory::name(&key, &bytes), sign)
+        cache::signature(cache::entry_key(&key, &bytes), sign)
     }
 }
 
-/// Without its secret.
+/// Prints only the public key.
 impl fmt::Debug for Signer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Signer({})", PublicKey(self.key.verifying_key().to_bytes()))
@@ -64,7 +64,7 @@ impl fmt::Debug for Signer {
 }
 
 impl Keyring {
-    /// The keys in the run with this seed.
+    /// Derives all public keys from the run's seed.
     pub fn new(seed: u64) -> Self {
         let servers = ServerId::first(MAX_SERVERS).map(Endpoint::Server);
         let owners = servers.chain(ClientId::first(MAX_CLIENTS).map(Endpoint::Client));
@@ -76,7 +76,7 @@ impl Keyring {
         self.0.get(&owner)
     }
 
-    /// Feeds it into a digest: the number of keys, then each with its owner.
+    /// Feeds the keyring into a digest: the number of keys, then each key with its owner.
     pub fn digest_into(&self, digest: &mut Digest) {
         digest.number(self.0.len() as u64);
         for (owner, key) in self.0.iter() {
@@ -90,7 +90,7 @@ impl Keyring {
 }
 
 impl Verifier {
-    /// For the chain that begins with `genesis`, which names these keys.
+    /// Creates a verifier for the chain that starts with `genesis`, which commits to `keys`.
     pub fn new(keys: Keyring, genesis: Hash) -> Self {
         Self { genesis, keys }
     }
@@ -99,11 +99,11 @@ impl Verifier {
         &self.keys
     }
 
-    /// True if `owner` signed this text on this chain.
+    /// Returns whether `signature` is by `owner`, on this statement and for this chain.
     pub fn verify(&self, owner: Endpoint, text: &Text, signature: &Signature) -> bool {
         let Some(key) = self.keys.get(owner) else { return false };
         let bytes = text.encode(&self.genesis);
-        memory::is_correct(memory::name(key, &bytes), signature, || {
+        cache::is_valid(cache::entry_key(key, &bytes), signature, || {
             let signature = ed25519_dalek::Signature::from_bytes(&signature.0);
             let key = VerifyingKey::from_bytes(&key.0);
             key.is_ok_and(|key| key.verify_strict(&bytes, &signature).is_ok())
@@ -117,9 +117,9 @@ fn secret_key(seed: u64, owner: Endpoint) -> SigningKey {
     SigningKey::from_bytes(&secret)
 }
 
-/// Both are written as base64url, and read from it.
-macro_rules! as_text {
-    ($type:ident, $what:literal) => {
+/// Implements formatting and parsing as base64url.
+macro_rules! impl_base64url {
+    ($type:ident, $expected:literal) => {
         impl fmt::Display for $type {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str(&base64url::encode(&self.0))
@@ -151,11 +151,11 @@ macro_rules! as_text {
 
             fn from_str(text: &str) -> Result<Self, String> {
                 let bytes = base64url::decode(text).ok().and_then(|bytes| bytes.try_into().ok());
-                bytes.map(Self).ok_or_else(|| format!("'{}' is no {}", quote(text), $what))
+                bytes.map(Self).ok_or_else(|| format!("'{}' is no {}", quote(text), $expected))
             }
         }
     };
 }
 
-as_text!(PublicKey, "public key: it takes 43 letters of base64url");
-as_text!(Signature, "signature: it takes 86 letters of base64url");
+impl_base64url!(PublicKey, "public key: it takes 43 letters of base64url");
+impl_base64url!(Signature, "signature: it takes 86 letters of base64url");

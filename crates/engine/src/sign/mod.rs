@@ -1,33 +1,34 @@
-//! Signatures: who said what, so that others can prove it.
+//! Digital signatures and quorum certificates, which make servers accountable.
 //!
-//! Raft trusts its servers. With signatures it still does, but a server that lies leaves proof: it
-//! has signed two texts that no honest server signs both. This module says which texts are signed,
-//! and by whom; who signs them when is for clients and servers, and what convicts is for the audit.
+//! Raft trusts its servers, with or without signatures. With them, however, a Byzantine server
+//! leaves evidence: two signed statements that no honest server would both sign. This module
+//! defines the statements ([`Text`]) and their signers. Clients and servers decide when to sign,
+//! and [`audit`](crate::audit) decides which statements conflict.
 //!
-//! | signed by | text |
+//! | signer | statement |
 //! |---|---|
-//! | a client | [`Text::Transfer`]: what it asks for |
-//! | a voter | [`Text::Vote`]: for whom, and the last block of the candidate's log. The candidate votes for itself, and asks with that |
-//! | a leader | [`Text::Block`]: a block that it made |
-//! | who has a block of the leader's term on its disk, the leader too | [`Text::Answer`]: that block |
+//! | client | [`Text::Transfer`]: the transfer that it requests |
+//! | voter | [`Text::Vote`]: the candidate and its last block. A candidate's own vote serves as its vote request |
+//! | leader | [`Text::Block`]: a block that it mined |
+//! | follower or leader | [`Text::Answer`]: an acknowledgement that a block of the leader's term is on its disk |
 //!
-//! A [`Signer`] signs, and a [`Verifier`] checks with the public keys of the chain's [`Keyring`].
-//! Signatures of a majority are a certificate: an [`ElectionCertificate`] proves that somebody was
-//! elected, and on which block; a [`CommitCertificate`] that a block is committed.
+//! A [`Signer`] signs, and a [`Verifier`] checks signatures against the chain's [`Keyring`]. A
+//! majority's signatures form a certificate. An [`ElectionCertificate`] proves who was elected, and
+//! with which last block. A [`CommitCertificate`] proves that a block is committed.
 //!
-//! The signatures are Ed25519 (RFC 8032). All keys come from the run's seed and the bank's identity, so
-//! the same run has the same signatures everywhere.
+//! The scheme is Ed25519 (RFC 8032). All keys derive from the run's seed and the bank's identity,
+//! so a run produces the same signatures on every machine.
 //!
 //! # Caveats
 //!
-//! - Whoever has a run knows all its keys. That suits a simulated bank, and no real one.
-//! - A signature takes some 50 µs to make or to check, in a browser several times that. So what was
-//!   signed or checked once is remembered: all servers live in one process, and would otherwise each
-//!   do the same work again. Only correct signatures are, and nothing depends on how many.
+//! - Anyone who has a run knows all its private keys. This is acceptable only in a simulation.
+//! - Signing or verifying takes about 50 µs, and several times that in a browser. All servers run
+//!   in one process and would repeat each other's work, so valid signatures are cached. No result
+//!   depends on the cache.
 
+mod cache;
 mod certificate;
 mod key;
-mod memory;
 #[cfg(test)]
 mod tests;
 mod text;

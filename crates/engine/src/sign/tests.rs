@@ -1,3 +1,5 @@
+//! Tests of signing, verification, and election and commit certificates.
+
 use super::*;
 use crate::base::{ClientId, Endpoint, Hash, Index, Map, Membership, ServerId, Term};
 
@@ -34,9 +36,9 @@ fn texts() -> Vec<Text> {
 }
 
 #[test]
-fn a_signature_is_for_one_text_of_one_owner_on_one_chain() {
+fn a_signature_is_bound_to_its_statement_signer_and_chain() {
     let verifier = verifier();
-    let elsewhere = Verifier::new(Keyring::new(1), Hash::ZERO);
+    let other_chain = Verifier::new(Keyring::new(1), Hash::ZERO);
     for text in texts() {
         let signature = signer(1).sign(&text);
         for other in texts() {
@@ -44,14 +46,14 @@ fn a_signature_is_for_one_text_of_one_owner_on_one_chain() {
             assert_eq!(correct, text == other, "{text} for {other}");
         }
         assert!(!verifier.verify(Endpoint::Server(server(2)), &text, &signature));
-        let namesake = Endpoint::Client(ClientId::new(1).expect("Alice"));
-        assert!(!verifier.verify(namesake, &text, &signature));
-        assert!(!elsewhere.verify(Endpoint::Server(server(1)), &text, &signature));
+        let client = Endpoint::Client(ClientId::new(1).expect("Alice"));
+        assert!(!verifier.verify(client, &text, &signature));
+        assert!(!other_chain.verify(Endpoint::Server(server(1)), &text, &signature));
     }
 }
 
 #[test]
-fn an_edited_signature_is_wrong_even_if_the_original_is_remembered() {
+fn an_edited_signature_fails_even_if_the_original_is_cached() {
     let text = texts()[0];
     let mut signature = signer(1).sign(&text);
     assert!(verifier().verify(Endpoint::Server(server(1)), &text, &signature));
@@ -60,7 +62,7 @@ fn an_edited_signature_is_wrong_even_if_the_original_is_remembered() {
 }
 
 #[test]
-fn signatures_made_elsewhere_are_checked() {
+fn an_uncached_signature_verifies() {
     let text = texts()[1];
     let sign = move || signer(1).sign(&text);
     let signature = std::thread::spawn(sign).join().expect("it is signed");
@@ -125,7 +127,7 @@ fn a_commit_covers_what_a_majority_has_on_the_chain() {
 }
 
 #[test]
-fn everything_is_written_and_read_back() {
+fn certificates_and_keys_round_trip_through_json() {
     let text = serde_json::to_string(&election(&[1, 2])).expect("it can be written");
     assert_eq!(
         serde_json::from_str::<ElectionCertificate>(&text).expect("it is read"),
@@ -141,7 +143,7 @@ fn everything_is_written_and_read_back() {
 
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
-fn binary_formats_hold_them_too() {
+fn certificates_round_trip_through_postcard() {
     let certificate = commit(&[(1, block(2, 7)), (2, block(2, 5))]);
     let bytes = postcard::to_stdvec(&certificate).expect("it can be written");
     assert_eq!(postcard::from_bytes::<CommitCertificate>(&bytes).expect("it is read"), certificate);

@@ -1,10 +1,10 @@
-//! What is signed.
+//! The statements that clients and servers sign, and their byte encoding.
 
 use crate::base::{AccountId, ClientId, Hash, Index, ServerId, Term};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A block by its place and its hash. The order is Raft's: by term, then by height.
+/// A block's term, index and hash. Ids are ordered as in Raft: by term, then by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct BlockId {
     pub term: Term,
@@ -13,42 +13,44 @@ pub struct BlockId {
 }
 
 impl BlockId {
-    /// Its place: what Raft compares when it asks whose log is more up to date (paper §5.4.1).
+    /// Returns the term and index, which Raft compares to find the more up-to-date log (paper
+    /// §5.4.1).
     pub fn place(&self) -> (Term, Index) {
         (self.term, self.height)
     }
 }
 
-/// A text that somebody signs. Its signer is not part of it: the key says who that is.
+/// A statement to be signed. It does not name its signer, because the key identifies that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Text {
-    /// A client asks to move money from its account.
+    /// A client requests a transfer from its account.
     Transfer {
         client: ClientId,
-        /// The request's number.
+        /// The request's sequence number.
         number: u64,
-        /// The lowest number that the client still waits for.
+        /// The lowest sequence number that the client has no reply for.
         lowest_unanswered: u64,
         to: AccountId,
         amount: u64,
     },
-    /// A server votes.
+    /// A server votes for a candidate.
     Vote {
         term: Term,
         candidate: ServerId,
         /// The last block of the candidate's log.
         last: BlockId,
     },
-    /// The leader of the block's term made it.
+    /// The leader of the block's term mined this block.
     Block(BlockId),
-    /// A server has the block on its disk, and heard of it from the leader of the block's term.
+    /// An acknowledgement: the server received the block from the leader of the block's term, and
+    /// has it on disk.
     Answer(BlockId),
 }
 
 impl Text {
-    /// The bytes that are signed: the text's kind, the hash of the chain's genesis block, and the
-    /// text's fields in order. Numbers take eight bytes, little-endian.
+    /// Returns the bytes that are signed: the statement's kind, the genesis hash, and the
+    /// statement's fields in order. Numbers take eight bytes, little-endian.
     pub fn encode(&self, genesis: &Hash) -> Vec<u8> {
         let kind: &[u8] = match self {
             Self::Transfer { .. } => b"transfer",
@@ -78,14 +80,14 @@ impl Text {
     }
 }
 
-/// `block 7 of term 3, 00a1b2c3`.
+/// Formats as `block 7 of term 3, 00a1b2c3`.
 impl fmt::Display for BlockId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "block {} of term {}, {}", self.height, self.term, self.hash.short())
     }
 }
 
-/// What the text says, after its signer's name: `votes for S2 in term 4, …`.
+/// Formats as a phrase that follows the signer's name: `votes for S2 in term 4, …`.
 impl fmt::Display for Text {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
