@@ -1,4 +1,4 @@
-//! A block: sealed, immutable, and shared.
+//! The immutable, reference-counted [`Block`], its [`Body`], and its JSON form.
 
 use super::{BlockProof, Header};
 use crate::bank::{Outcome, Transaction};
@@ -9,25 +9,25 @@ use std::cell::RefCell;
 use std::fmt;
 use std::sync::Arc;
 
-/// The most transactions that a block may hold, whatever capacity the leader is set to.
+/// Hard limit on the transactions in a block, regardless of the leader's configured capacity.
 pub const MAX_TRANSACTIONS: usize = 256;
 
-/// What a block says: transactions, what became of each, and the ledger after them.
+/// A block's content: transactions, their outcomes, and the resulting state root.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Body {
-    /// In the order of their execution. None in genesis and in the opening block of a term.
+    /// The transactions in execution order. Empty in genesis and in a term's opening block.
     pub transactions: Vec<Transaction>,
-    /// Each transaction's receipt, at the same position.
+    /// Each transaction's outcome, at the same position.
     pub outcomes: Vec<Outcome>,
-    /// The ledger's [state root](crate::bank::Ledger::state_root) after them.
+    /// The ledger's [state root](crate::bank::Ledger::state_root) after these transactions.
     pub state_root: Hash,
-    /// Who belongs to the cluster from this block on, if it changes that (Raft paper §6).
+    /// The cluster's membership from this block on, if the block changes it (Raft paper §6).
     pub membership: Option<Membership>,
 }
 
 impl Body {
-    /// The hash that the header holds. Both lists enter with their lengths, and a membership
-    /// comes last, so that no two bodies are fed in as the same bytes.
+    /// Computes the body root, which the header stores. Both lists are length-prefixed and the
+    /// optional membership comes last, so that different bodies never encode to the same bytes.
     pub fn root(&self) -> Hash {
         let mut digest = Digest::new();
         digest.number(self.transactions.len() as u64);
@@ -42,49 +42,51 @@ impl Body {
     }
 }
 
-/// A block with its hash. A clone is a copied pointer: a block exists once in memory, however
-/// many servers, checkpoints and views hold it.
+/// A header, a body and the cached block hash. Cloning copies a pointer, so a block exists once in
+/// memory however many servers, checkpoints and views hold it.
 ///
-/// Two blocks are equal if their hashes are. As JSON, its fields lie side by side under readable
-/// names; reading it back checks hash, body and work, so a block is its own checksum.
+/// Two blocks are equal if their hashes are. The JSON form is one flat object. Deserializing it
+/// checks the hash, the body root and the proof of work, so a stored block needs no other checksum.
 #[derive(Clone, Serialize, Deserialize)]
-#[serde(try_from = "Written", into = "Written")]
-pub struct Block(Arc<Sealed>);
+#[serde(try_from = "SerializedBlock", into = "SerializedBlock")]
+pub struct Block(Arc<BlockData>);
 
-struct Sealed {
+struct BlockData {
     header: Header,
     body: Body,
     hash: Hash,
     proof: Option<BlockProof>,
 }
 
-/// How many blocks' texts a thread remembers.
-const TEXTS_KEPT: usize = 256;
+/// Number of blocks in each thread's JSON cache.
+const JSON_CACHE_SLOTS: usize = 256;
 
 thread_local! {
-    /// The texts that were written lately, by height. A block does not point to its own text: the
-    /// judges keep blocks much longer than disks do, and even a weak pointer would keep the bytes.
-    static TEXTS: RefCell<Vec<Option<BlockText>>> = RefCell::new(vec![None; TEXTS_KEPT]);
+    /// JSON of recently serialized blocks, in slots chosen by index. The JSON is not stored in the
+    /// block, because the checkers keep blocks much longer than disks do, and even a weak pointer
+    /// would keep the bytes allocated.
+    static JSON_CACHE: RefCell<Vec<Option<CachedJson>>> =
+        RefCell::new(vec![None; JSON_CACHE_SLOTS]);
 }
 
-type BlockText = (Block, Arc<str>);
+type CachedJson = (Block, Arc<str>);
 
 impl Block {
-    /// Puts header and body together and computes the hash. It judges nothing: whether they fit
-    /// each other, and the chain, is for [`verify`](super::verify()) to say.
+    /// Combines a header and a body, and computes the block hash. Nothing is validated; use
+    /// [`verify`](super::verify()) for that.
     pub fn seal(header: Header, body: Body) -> Self {
-        Self(Arc::new(Sealed { header, body, hash: header.hash(), proof: None }))
+        Self(Arc::new(BlockData { header, body, hash: header.hash(), proof: None }))
     }
 
-    /// The same block with these signatures.
+    /// Returns a copy of the block with these signatures attached.
     pub fn with_proof(&self, mut proof: BlockProof) -> Self {
-        let Sealed { header, body, hash, .. } = &*self.0;
+        let BlockData { header, body, hash, .. } = &*self.0;
         let body = body.clone();
         proof.transfers.shrink_to_fit();
-        Self(Arc::new(Sealed { header: *header, body, hash: *hash, proof: Some(proof) }))
+        Self(Arc::new(BlockData { header: *header, body, hash: *hash, proof: Some(proof) }))
     }
 
-    /// The signatures that came with it, where servers sign.
+    /// Returns the block's signatures, if it is signed.
     pub fn proof(&self) -> Option<&BlockProof> {
         self.0.proof.as_ref()
     }
@@ -97,50 +99,51 @@ impl Block {
         &self.0.body
     }
 
-    /// The block in JSON. Disks that write it at about the same time share one text.
+    /// Returns the block as JSON. Disks that write the same block at about the same time share one
+    /// string.
     pub fn text(&self) -> Arc<str> {
         let write = || serde_json::to_string(self).expect("a block can be written as JSON").into();
-        TEXTS.with_borrow_mut(|texts| {
-            let kept = &mut texts[self.height().0 as usize % TEXTS_KEPT];
-            // Equal hashes are not enough: a hash says nothing of signatures.
-            kept.take_if(|(block, _)| !Arc::ptr_eq(&block.0, &self.0));
-            kept.get_or_insert_with(|| (self.clone(), write())).1.clone()
+        JSON_CACHE.with_borrow_mut(|cache| {
+            let slot = &mut cache[self.height().0 as usize % JSON_CACHE_SLOTS];
+            // Compare pointers, not hashes: the hash does not cover the signatures.
+            slot.take_if(|(block, _)| !Arc::ptr_eq(&block.0, &self.0));
+            slot.get_or_insert_with(|| (self.clone(), write())).1.clone()
         })
     }
 
-    /// The hash of its header.
+    /// Returns the block hash, which is the hash of the header.
     pub fn hash(&self) -> Hash {
         self.0.hash
     }
 
-    /// As signatures name it.
+    /// Returns the term, index and hash, by which signatures refer to the block.
     pub fn id(&self) -> BlockId {
         BlockId { term: self.term(), height: self.height(), hash: self.hash() }
     }
 
-    /// Its place in the chain.
+    /// Returns the block's index in the chain.
     pub fn height(&self) -> Index {
         self.0.header.height
     }
 
-    /// The term whose leader mined it.
+    /// Returns the term of the leader that mined the block.
     pub fn term(&self) -> Term {
         self.0.header.term
     }
 
-    /// The work that its hash proves, in leading zero bits; chance may give it more than its
-    /// difficulty asks for.
+    /// Returns the number of leading zero bits in the block hash. By chance this may exceed the
+    /// difficulty.
     pub fn work_bits(&self) -> u32 {
         self.hash().leading_zero_bits()
     }
 
-    /// Its transactions, each with its receipt.
+    /// Returns each transaction with its outcome.
     pub fn receipts(&self) -> impl Iterator<Item = (&Transaction, Outcome)> {
         self.body().transactions.iter().zip(self.body().outcomes.iter().copied())
     }
 
-    /// True if its hash has the leading zero bits that its header asks for.
-    pub(super) fn has_work(&self) -> bool {
+    /// Returns whether the block hash meets the difficulty in the header.
+    pub(super) fn meets_difficulty(&self) -> bool {
         self.work_bits() >= u32::from(self.header().difficulty)
     }
 }
@@ -153,7 +156,7 @@ impl PartialEq for Block {
 
 impl Eq for Block {}
 
-/// As people tell blocks apart: `block 7 of term 3, 00a1b2c3`.
+/// Formats as `block 7 of term 3, 00a1b2c3`.
 impl fmt::Display for Block {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "block {} of term {}, {}", self.height(), self.term(), self.hash().short())
@@ -170,10 +173,10 @@ impl fmt::Debug for Block {
     }
 }
 
-/// A block as it is written down.
+/// The serialized form of a [`Block`].
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct SerializedBlock {
     height: Index,
     term: Term,
     hash: Hash,
@@ -190,52 +193,63 @@ struct Written {
     proof: Option<BlockProof>,
 }
 
-impl From<Block> for Written {
+/// A serialized block that fails its own checks. The messages appear in trace events.
+#[derive(Debug, thiserror::Error)]
+enum DamagedBlock {
+    #[error(
+        "the block at height {height} was changed: it names itself {hash}, \
+         but its header hashes to {computed}"
+    )]
+    Hash { height: Index, hash: Hash, computed: Hash },
+    #[error(
+        "the body of the block at height {height} was changed: its header asks for \
+         {body_root}, but its content hashes to {computed}"
+    )]
+    BodyRoot { height: Index, body_root: Hash, computed: Hash },
+    #[error(
+        "the block at height {height} lacks work: its hash has {bits} leading zero bits \
+         where its difficulty asks for {difficulty}"
+    )]
+    Work { height: Index, bits: u32, difficulty: u8 },
+}
+
+impl From<Block> for SerializedBlock {
     fn from(block: Block) -> Self {
         let Header { parent, body_root, height, term, difficulty, nonce } = *block.header();
         let Body { transactions, outcomes, state_root, membership } = block.body().clone();
         let (hash, proof) = (block.hash(), block.proof().cloned());
         #[rustfmt::skip]
-        let written = Self {
+        let serialized = Self {
             height, term, hash, parent, difficulty, nonce, body_root,
             transactions, outcomes, state_root, membership, proof,
         };
-        written
+        serialized
     }
 }
 
-impl TryFrom<Written> for Block {
-    type Error = String;
+impl TryFrom<SerializedBlock> for Block {
+    type Error = DamagedBlock;
 
-    fn try_from(written: Written) -> Result<Self, String> {
+    fn try_from(serialized: SerializedBlock) -> Result<Self, DamagedBlock> {
         #[rustfmt::skip]
-        let Written {
+        let SerializedBlock {
             height, term, hash, parent, difficulty, nonce, body_root,
             transactions, outcomes, state_root, membership, proof,
-        } = written;
+        } = serialized;
         let header = Header { parent, body_root, height, term, difficulty, nonce };
         let block = Self::seal(header, Body { transactions, outcomes, state_root, membership });
 
         if block.hash() != hash {
             let computed = block.hash();
-            return Err(format!(
-                "the block at height {height} was changed: it names itself {hash}, \
-                 but its header hashes to {computed}"
-            ));
+            return Err(DamagedBlock::Hash { height, hash, computed });
         }
         let computed = block.body().root();
         if computed != body_root {
-            return Err(format!(
-                "the body of the block at height {height} was changed: its header asks for \
-                 {body_root}, but its content hashes to {computed}"
-            ));
+            return Err(DamagedBlock::BodyRoot { height, body_root, computed });
         }
-        if !block.has_work() {
+        if !block.meets_difficulty() {
             let bits = block.work_bits();
-            return Err(format!(
-                "the block at height {height} lacks work: its hash has {bits} leading zero bits \
-                 where its difficulty asks for {difficulty}"
-            ));
+            return Err(DamagedBlock::Work { height, bits, difficulty });
         }
         Ok(proof.map_or(block.clone(), |proof| block.with_proof(proof)))
     }

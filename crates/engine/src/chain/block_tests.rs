@@ -1,4 +1,4 @@
-//! Blocks as values and as JSON.
+//! Tests of the body root, and of a block's JSON and printed forms.
 
 use super::*;
 use crate::base::{Membership, ServerId};
@@ -6,7 +6,7 @@ use crate::chain::genesis;
 use crate::chain::testing::{bank, chain_of_two};
 
 #[test]
-fn a_block_comes_back_from_json() {
+fn a_block_round_trips_through_json() {
     let (genesis, _, block, _) = chain_of_two();
     for block in [genesis, block] {
         let text = serde_json::to_string(&block).expect("JSON");
@@ -36,7 +36,7 @@ fn the_json_is_readable() {
 }
 
 #[test]
-fn an_edited_block_says_what_was_changed() {
+fn deserializing_an_edited_block_reports_the_change() {
     let (_, _, block, _) = chain_of_two();
     let text = serde_json::to_string(&block).expect("JSON");
     let hash = format!(r#""hash":"{}""#, block.hash());
@@ -59,14 +59,14 @@ fn an_edited_block_says_what_was_changed() {
 }
 
 #[test]
-fn a_block_without_work_is_not_read() {
+fn deserializing_checks_the_proof_of_work() {
     let (_, _, block, _) = chain_of_two();
     let nonces = 0..;
-    let unworked = nonces
+    let unmined = nonces
         .map(|nonce| Block::seal(Header { nonce, ..*block.header() }, block.body().clone()))
-        .find(|block| !block.has_work())
+        .find(|block| !block.meets_difficulty())
         .expect("most nonces do not fit");
-    let text = serde_json::to_string(&unworked).expect("JSON");
+    let text = serde_json::to_string(&unmined).expect("JSON");
     let error = serde_json::from_str::<Block>(&text).unwrap_err().to_string();
     assert!(error.contains("the block at height 1 lacks work"), "{error}");
 }
@@ -90,10 +90,10 @@ fn the_body_root_covers_every_field() {
         ("one voter", |body| body.membership = Some(Membership::of(ServerId::new(1)))),
         ("another", |body| body.membership = Some(Membership::of(ServerId::new(2)))),
     ];
-    for (what, change) in changes {
+    for (field, change) in changes {
         let mut changed = body.clone();
         change(&mut changed);
-        assert_ne!(changed.root(), root, "{what}");
+        assert_ne!(changed.root(), root, "{field}");
     }
 }
 
@@ -102,7 +102,7 @@ fn blocks_are_printed_with_height_term_and_hash() {
     let (_, _, block, _) = chain_of_two();
     let short = block.hash().short().to_string();
     assert_eq!(block.to_string(), format!("block 1 of term 2, {short}"));
-    // When a test fails, it shows what the block holds as well.
+    // `Debug` includes the body, which helps when a test fails.
     let whole = format!("{block:?}");
     assert!(whole.contains(&short) && whole.contains("state_root"), "{whole}");
 }

@@ -1,10 +1,10 @@
-//! A block in the making: everything but the nonce.
+//! Builds the next block from pending transactions, ready to be mined.
 
 use super::{Block, Body, Header, MAX_DIFFICULTY, MAX_TRANSACTIONS};
 use crate::bank::{Ledger, Transaction};
 use crate::base::{Membership, Term};
 
-/// A block that lacks nothing but work, and the ledger that it leads to.
+/// A block that is complete except for its nonce, and the ledger after its transactions.
 #[derive(Clone, Debug)]
 pub struct Candidate {
     header: Header,
@@ -13,15 +13,15 @@ pub struct Candidate {
 }
 
 impl Candidate {
-    /// Executes transactions on the ledger after `parent`, in order, into the body of the next
-    /// block.
+    /// Builds the block after `parent` by executing `transactions` in order on `ledger`, the ledger
+    /// after `parent`.
     ///
-    /// Those that cannot stand here are left out, because a resend may wait beside a block that
-    /// holds its twin: what the session has recorded or forgotten, and what is never valid. After
-    /// [`MAX_TRANSACTIONS`] the block is full and the rest is left out too.
+    /// Inadmissible transactions are skipped: invalid ones, and duplicates that the session has
+    /// recorded or forgotten. Duplicates are normal, because a retry can be queued while the
+    /// original is already in a block. Transactions beyond [`MAX_TRANSACTIONS`] are skipped too.
     ///
     /// # Panics
-    /// If the difficulty is above [`MAX_DIFFICULTY`], or the term below the parent's.
+    /// If the difficulty is above [`MAX_DIFFICULTY`], or the term is below the parent's.
     pub fn build(
         parent: &Block,
         term: Term,
@@ -48,14 +48,14 @@ impl Candidate {
         Self { header, body, ledger_after: ledger }
     }
 
-    /// The same, and from this block on these servers are the cluster.
+    /// Sets the membership change that the block carries.
     pub fn with_membership(mut self, membership: Option<Membership>) -> Self {
         self.body.membership = membership;
         self.header.body_root = self.body.root();
         self
     }
 
-    /// The header, with a nonce of 0.
+    /// Returns the header, with a nonce of 0.
     pub fn header(&self) -> &Header {
         &self.header
     }
@@ -64,12 +64,12 @@ impl Candidate {
         &self.body
     }
 
-    /// The ledger after its transactions.
+    /// Returns the ledger after the block's transactions.
     pub fn ledger_after(&self) -> &Ledger {
         &self.ledger_after
     }
 
-    /// The block with this nonce, whatever its hash.
+    /// Builds the block with this nonce, without checking the proof of work.
     pub fn into_block(self, nonce: u64) -> Block {
         Block::seal(Header { nonce, ..self.header }, self.body)
     }

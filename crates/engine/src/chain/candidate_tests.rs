@@ -1,4 +1,4 @@
-//! A candidate holds what can stand in it, in order, and nothing else.
+//! Tests that a candidate contains exactly the admissible transactions, in order.
 
 use super::*;
 use crate::bank::{Outcome, Refusal};
@@ -24,9 +24,9 @@ fn requests_that_were_executed_are_left_out() {
     let waiting = [
         transfer(1, 1, 2, 30), // recorded in the parent
         transfer(1, 2, 2, 5),
-        transfer(1, 2, 2, 5), // its twin, just before it
+        transfer(1, 2, 2, 5), // a duplicate of the previous one
         acknowledging,
-        transfer(2, 2, 3, 130), // forgotten, just before it
+        transfer(2, 2, 3, 130), // acknowledged by the previous one
         transfer(1, 3, 1, 5),   // never valid
         transfer(3, 1, 1, 5),
     ];
@@ -46,7 +46,7 @@ fn an_opening_block_changes_no_state() {
 }
 
 #[test]
-fn a_block_has_an_end() {
+fn a_block_holds_at_most_max_transactions() {
     let many =
         (1..=3u8).flat_map(|from| (1..=64).map(move |seq| transfer(from, seq, from % 3 + 1, 1)));
     let acknowledging = (65..=128u64).map(|seq| {

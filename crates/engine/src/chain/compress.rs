@@ -1,15 +1,14 @@
 //! SHA-256 of a header for four nonces at once (FIPS 180-4 §6.2).
 //!
-//! Each step works on [`Lanes`], the same word of four hashes. Of the second block of a header,
+//! Each step works on [`Lanes`], the same word of four hashes. In a header's second SHA-256 block,
 //! words 0 to 4 hold height, term and difficulty, words 5 and 6 the nonce, the rest the padding:
 //!
 //! | word | 0, 1 | 2, 3 | 4 | 5, 6 | 7 | 8–14 | 15 |
 //! |---|---|---|---|---|---|---|---|
-//! | | height | term | difficulty | nonce | the closing bit | 0 | length in bits |
+//! | | height | term | difficulty | nonce | the padding's 1 bit | 0 | length in bits |
 //!
-//! So the first five rounds and words 16 to 19 of the schedule are the same for all nonces, and
-//! are computed once. And of the hash only its first word is computed, since no difficulty asks
-//! for more.
+//! So the first five rounds and words 16 to 19 of the schedule are the same for all nonces, and are
+//! computed once. Only the first word of the hash is computed, because no difficulty needs more.
 
 use super::Header;
 use super::lanes::{LANES, Lanes};
@@ -17,14 +16,14 @@ use super::midstate::Midstate;
 use std::array;
 use std::ops::Range;
 
-/// The words of the second block that do not depend on the nonce come before this one.
+/// Position of the nonce's first word in the second block. Earlier words do not depend on it.
 const FIRST_NONCE_WORD: usize = 5;
 
 /// The first word of the schedule beyond word 15 that depends on the nonce.
 const FIRST_NONCE_SCHEDULE: usize = 20;
 
-/// A loop written out, for the rounds whose words are partly known. To write the others out too
-/// makes wasm slower: browsers run out of registers.
+/// Unrolls a loop, for the rounds whose words are partly constant. Unrolling the other rounds too
+/// makes wasm slower, because browsers run out of registers.
 macro_rules! unrolled {
     ($t:ident in $($value:literal)* $body:block) => {
         $({
@@ -34,19 +33,19 @@ macro_rules! unrolled {
     };
 }
 
-/// A header's second block, prepared for any nonce.
+/// The parts of a header's second SHA-256 block that are precomputed for all nonces.
 #[derive(Clone, Debug)]
 pub(super) struct SecondBlock {
-    /// The first word of the state after the first block, which the last step adds.
+    /// The first word of the midstate, which the final step adds.
     midstate_first: u32,
     /// The state after the rounds that do not depend on the nonce, `a` to `h`.
     state: [u32; 8],
-    /// The schedule's words 0 to 19; those of the nonce are empty.
+    /// Words 0 to 19 of the message schedule, with the nonce's words set to zero.
     schedule: [u32; FIRST_NONCE_SCHEDULE],
 }
 
 impl SecondBlock {
-    /// Prepares a header. Its nonce does not matter.
+    /// Precomputes a header, ignoring its nonce.
     pub(super) fn new(header: &Header) -> Self {
         let Midstate { state: midstate, second } = Midstate::new(header);
 
@@ -68,18 +67,18 @@ impl SecondBlock {
         Self { midstate_first: midstate[0], state, schedule }
     }
 
-    /// The lowest of these nonces whose hash has no bit of `mask` in its first word.
+    /// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
     pub(super) fn search(&self, nonces: Range<u64>, mask: u32) -> Option<u64> {
         let found = nonces.clone().step_by(LANES).find_map(|first| {
             let lane = self.first_words(first).iter().position(|word| word & mask == 0)?;
             Some(first.saturating_add(lane as u64))
         });
-        // The last vector may reach beyond the range.
+        // The last vector may extend past the range.
         found.filter(|nonce| nonces.contains(nonce))
     }
 
-    /// The hash's first word for each of the four nonces from `nonce` on (after the last nonce
-    /// comes 0).
+    /// Returns the hash's first word for four consecutive nonces, starting at `nonce` and wrapping
+    /// at `u64::MAX`.
     #[inline]
     pub(super) fn first_words(&self, nonce: u64) -> [u32; LANES] {
         let nonces: [u64; LANES] = array::from_fn(|lane| nonce.wrapping_add(lane as u64));
@@ -89,7 +88,7 @@ impl SecondBlock {
         ];
         let mut state = self.state.map(Lanes::splat);
 
-        // The schedule looks back 16 words, so it is kept in a ring of as many.
+        // The schedule looks back 16 words, so a ring buffer of 16 is enough.
         let mut ring: [Lanes; 16] = array::from_fn(|t| Lanes::splat(self.schedule[t]));
         ring[FIRST_NONCE_WORD..][..2].copy_from_slice(&nonce_words);
         unrolled!(t in 5 6 7 8 9 10 11 12 13 14 15 {
@@ -110,7 +109,7 @@ impl SecondBlock {
     }
 }
 
-/// One round; `word` is the schedule's word with the round's constant added.
+/// Runs one SHA-256 round. `word` is the schedule word plus the round constant.
 #[inline(always)]
 fn round(state: &mut [Lanes; 8], word: Lanes) {
     let [a, b, c, d, e, f, g, h] = *state;
@@ -149,7 +148,7 @@ fn small_sigma_1(x: Lanes) -> Lanes {
     x.rotate_right(17) ^ x.rotate_right(19) ^ x.shift_right(10)
 }
 
-/// The rounds' constants (FIPS 180-4 §4.2.2).
+/// The round constants (FIPS 180-4 §4.2.2).
 #[rustfmt::skip]
 const K: [u32; 64] = [
     0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5,

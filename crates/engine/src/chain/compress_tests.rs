@@ -1,4 +1,4 @@
-//! The four lanes against plain `sha2`, and against what others have computed.
+//! Tests the four-lane SHA-256 against the `sha2` crate and against known values.
 
 use super::*;
 use crate::base::{Hash, Index, Term};
@@ -9,7 +9,7 @@ fn header(nonce: u64) -> Header {
     Header { parent, body_root, height: Index(7), term: Term(3), difficulty: 12, nonce }
 }
 
-/// What plain `sha2` says.
+/// Computes the expected first words with `sha2`.
 fn plain(header: &Header, nonce: u64) -> [u32; LANES] {
     array::from_fn(|lane| {
         let nonce = nonce.wrapping_add(lane as u64);
@@ -19,7 +19,7 @@ fn plain(header: &Header, nonce: u64) -> [u32; LANES] {
 }
 
 #[test]
-fn a_known_hash() {
+fn lanes_match_a_known_hash() {
     // Computed with Python's hashlib over the 92 bytes: hashes of zeros, height 1, term 1,
     // difficulty 12, nonces 0 to 3.
     let [parent, body_root] = [Hash::ZERO; 2];
@@ -61,7 +61,7 @@ fn the_constants_are_the_roots_of_primes() {
     let is_prime = |number: &u128| (2..*number).all(|divisor| !number.is_multiple_of(divisor));
     let primes: Vec<u128> = (2..).filter(is_prime).take(64).collect();
     for (word, prime) in INITIAL.iter().zip(&primes) {
-        // The root with 32 bits behind the point: the root of the prime shifted by 64.
+        // Shifting the prime left by 64 bits gives a square root with 32 fractional bits.
         assert_eq!(*word, (prime << 64).isqrt() as u32, "the square root of {prime}");
     }
     for (word, prime) in K.iter().zip(&primes) {
@@ -72,9 +72,9 @@ fn the_constants_are_the_roots_of_primes() {
     }
 }
 
-/// True if the cube of `root`, a number with 32 bits behind the point, is at most `prime`.
+/// Returns whether the cube of `root`, a number with 32 fractional bits, is at most `prime`.
 fn cube_at_most(root: u128, prime: u128) -> bool {
-    // root³ ≤ prime · 2⁹⁶. A root has up to 35 bits and its cube 105, the prime 9 and 96 more.
+    // root³ ≤ prime · 2⁹⁶. Both sides need at most 105 bits.
     root.pow(3) <= prime << 96
 }
 

@@ -1,32 +1,33 @@
-//! What somebody could do to a stored chain: change what a block says, mend what gives it away,
-//! and do the work again.
+//! Forges a stored chain step by step, to demonstrate which check catches each step.
 //!
-//! Each step passes one check more. A changed transaction alone contradicts the body root; with the
-//! roots mended the hash is another, and most likely lacks work; with its work done again the block
-//! stands, but the one after it links to the block that was there before; and with the work of all
-//! after it done again the chain proves itself from end to end. Then nothing is wrong with it but
-//! that nobody else has it.
+//! | step | the check that still fails |
+//! |---|---|
+//! | [`edit`] a transaction | the body no longer matches the body root |
+//! | [`recompute_body_root`] | the block hash changes, and very likely misses the difficulty |
+//! | mine the block again ([`Forgery`]) | the next block still links to the original |
+//! | mine all later blocks again | none: the chain is valid, but differs from the other servers' |
 
 use super::{Block, Body, Candidate, Header, Miner};
 use crate::bank::{Ledger, Transaction};
+pub use crate::legacy::chain::forge::*;
 use std::collections::VecDeque;
 
-/// The block with another transaction at a position, and nothing else changed: its header names
-/// the body that was there before. A position that it has not changes nothing.
+/// Replaces the transaction at `position` and keeps the header, so the body root no longer matches.
+/// A position out of range changes nothing.
 pub fn edit(block: &Block, position: usize, transaction: Transaction) -> Block {
     Block::seal(*block.header(), edited(block, position, transaction))
 }
 
-/// The block with a body root that fits its content, and the hash that follows from it. The work is
-/// not done again.
-pub fn mend(block: &Block) -> Block {
+/// Updates the header's body root to match the body, which changes the block hash. The block is not
+/// mined again.
+pub fn recompute_body_root(block: &Block) -> Block {
     let header = Header { body_root: block.body().root(), ..*block.header() };
     Block::seal(header, block.body().clone())
 }
 
-/// [`edit`], then [`mend`].
-pub fn edit_and_mend(block: &Block, position: usize, transaction: Transaction) -> Block {
-    mend(&edit(block, position, transaction))
+/// Applies [`edit`], then [`recompute_body_root`].
+pub fn edit_with_body_root(block: &Block, position: usize, transaction: Transaction) -> Block {
+    recompute_body_root(&edit(block, position, transaction))
 }
 
 fn edited(block: &Block, position: usize, transaction: Transaction) -> Body {
@@ -37,23 +38,23 @@ fn edited(block: &Block, position: usize, transaction: Transaction) -> Body {
     body
 }
 
-/// A chain that is being forged: the work of a changed block, and of all after it, done again.
+/// An incremental job that mines an edited block and all its successors again.
 ///
-/// Receipts and states are those that execution leads to, so each finished block passes
-/// [`verify`](super::verify()) after the one before it.
+/// Outcomes and state roots are recomputed by execution, so each finished block passes
+/// [`verify`](super::verify()) against the one before it.
 #[derive(Clone, Debug)]
 pub struct Forgery {
     done: Vec<Block>,
-    /// The block that is worked on.
+    /// The miner of the current block.
     miner: Option<Miner>,
-    /// The blocks after it, as they were.
+    /// The original blocks that follow the current one.
     rest: VecDeque<Block>,
     attempts: u64,
 }
 
 impl Forgery {
-    /// Begins with the block after `parent`, whose ledger this is. `blocks` are those to be forged,
-    /// the changed one first. None of them, and nothing is to do.
+    /// Starts forging `blocks`, the first of which is the edited block and follows `parent`.
+    /// `ledger` is the ledger after `parent`. With no blocks, the forgery is done at once.
     pub fn begin(parent: &Block, ledger: &Ledger, blocks: Vec<Block>) -> Self {
         let mut rest: VecDeque<Block> = blocks.into();
         let first = rest.pop_front();
@@ -61,7 +62,7 @@ impl Forgery {
         Self { done: Vec::new(), miner, rest, attempts: 0 }
     }
 
-    /// Makes up to so many attempts more. True once all is done.
+    /// Tries up to `attempts` more nonces. Returns `true` once all blocks are mined.
     pub fn attempt(&mut self, attempts: u64) -> bool {
         let mut left = attempts;
         while let Some(miner) = self.miner.as_mut().filter(|_| left > 0) {
@@ -87,28 +88,28 @@ impl Forgery {
         self.done.push(block);
     }
 
-    /// True once all is done.
+    /// Returns whether all blocks are mined.
     pub fn is_done(&self) -> bool {
         self.miner.is_none()
     }
 
-    /// The finished blocks.
+    /// Returns the finished blocks.
     pub fn blocks(&self) -> &[Block] {
         &self.done
     }
 
-    /// How many blocks there are to forge, the finished ones among them.
+    /// Returns the number of blocks to forge, including the finished ones.
     pub fn total(&self) -> usize {
         self.done.len() + usize::from(self.miner.is_some()) + self.rest.len()
     }
 
-    /// How many nonces were tried.
+    /// Returns the number of nonces tried so far.
     pub fn attempts(&self) -> u64 {
         self.attempts
     }
 }
 
-/// What a block says, anew after another parent.
+/// Rebuilds a block's content on top of a different parent.
 fn candidate(parent: &Block, ledger: &Ledger, block: &Block) -> Candidate {
     let transactions = block.body().transactions.iter().copied();
     let (term, difficulty) = (block.term().max(parent.term()), block.header().difficulty);

@@ -1,4 +1,4 @@
-//! Each step of a forgery passes one check more.
+//! Tests that each step of a forgery gets past one more check.
 
 use super::*;
 use crate::bank::Transaction;
@@ -8,7 +8,7 @@ use crate::chain::{BlockError, genesis, verify};
 
 const DIFFICULTY: u8 = 8;
 
-/// Three blocks after genesis, and the ledger before the first.
+/// Returns genesis, the opening ledger, and three blocks after genesis.
 fn chain() -> (Block, Ledger, Vec<Block>) {
     let (mut parent, mut ledger) = (genesis(&bank()), bank());
     let (root, opening) = (parent.clone(), ledger.clone());
@@ -23,39 +23,44 @@ fn chain() -> (Block, Ledger, Vec<Block>) {
     (root, opening, blocks)
 }
 
-fn more(block: &Block) -> Transaction {
+fn with_larger_amount(block: &Block) -> Transaction {
     Transaction { amount: 90, ..block.body().transactions[0] }
 }
 
-fn read(block: &Block) -> Result<Block, String> {
-    serde_json::from_str(&block.text()).map_err(|error: serde_json::Error| error.to_string())
+fn read(block: &Block) -> serde_json::Result<Block> {
+    serde_json::from_str(&block.text())
 }
 
 #[test]
 fn a_changed_amount_contradicts_the_body_root() {
     let (_, _, blocks) = chain();
-    let changed = edit(&blocks[0], 0, more(&blocks[0]));
+    let changed = edit(&blocks[0], 0, with_larger_amount(&blocks[0]));
     assert_eq!(changed.hash(), blocks[0].hash());
-    assert!(read(&changed).unwrap_err().contains("the body of the block at height 1 was changed"));
-    assert_eq!(edit(&blocks[0], 9, more(&blocks[0])).body(), blocks[0].body());
+    assert!(
+        read(&changed)
+            .unwrap_err()
+            .to_string()
+            .contains("the body of the block at height 1 was changed")
+    );
+    assert_eq!(edit(&blocks[0], 9, with_larger_amount(&blocks[0])).body(), blocks[0].body());
 }
 
 #[test]
-fn a_block_with_recomputed_roots_lacks_the_work() {
+fn recomputing_the_body_root_invalidates_the_proof_of_work() {
     let (_, _, blocks) = chain();
-    let changed = mend(&edit(&blocks[0], 0, more(&blocks[0])));
+    let changed = recompute_body_root(&edit(&blocks[0], 0, with_larger_amount(&blocks[0])));
     assert_ne!(changed.hash(), blocks[0].hash());
-    assert!(read(&changed).unwrap_err().contains("lacks work"));
+    assert!(read(&changed).unwrap_err().to_string().contains("lacks work"));
 }
 
 #[test]
 fn after_mining_a_block_again_the_next_one_is_invalid() {
     let (root, ledger, blocks) = chain();
-    let changed = edit(&blocks[0], 0, more(&blocks[0]));
+    let changed = edit(&blocks[0], 0, with_larger_amount(&blocks[0]));
     let mut forgery = Forgery::begin(&root, &ledger, vec![changed]);
     assert!(forgery.attempt(1 << 20));
     let [forged] = forgery.blocks() else { panic!("one block was to be forged") };
-    let after = verify(&root, forged, &ledger).expect("it stands");
+    let after = verify(&root, forged, &ledger).expect("the forged block is valid");
     let error = verify(forged, &blocks[1], &after).expect_err("it links to another block");
     assert!(matches!(error, BlockError::Parent { .. }));
 }
@@ -65,7 +70,7 @@ fn a_completely_forged_chain_is_valid() {
     let (root, ledger, blocks) = chain();
     let forge = |slice: u64| {
         let mut changed = blocks.clone();
-        changed[0] = edit(&blocks[0], 0, more(&blocks[0]));
+        changed[0] = edit(&blocks[0], 0, with_larger_amount(&blocks[0]));
         let mut forgery = Forgery::begin(&root, &ledger, changed);
         assert_eq!(forgery.total(), 3);
         let mut slices = 1;
@@ -82,11 +87,11 @@ fn a_completely_forged_chain_is_valid() {
     }
     let (mut parent, mut ledger) = (root, ledger);
     for block in &forged {
-        ledger = verify(&parent, block, &ledger).expect("the chain proves itself");
+        ledger = verify(&parent, block, &ledger).expect("the forged chain is valid");
         assert!(read(block).is_ok());
         parent = block.clone();
     }
-    // Alice cannot pay again what she has paid already: the later receipts say so.
+    // Alice now runs out of money, so the later outcomes change.
     assert_ne!(forged[2].body().outcomes, blocks[2].body().outcomes);
 }
 

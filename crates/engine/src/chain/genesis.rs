@@ -1,25 +1,26 @@
-//! The first block of a chain.
+//! The genesis block, which starts a chain and fixes its opening balances.
 
 use super::{Block, Body, Header};
 use crate::bank::Ledger;
 use crate::base::{Digest, Hash, Index, Membership, Term};
 use crate::sign::Keyring;
 
-/// The block at height 0, the same on every server that opens with this ledger.
+/// Builds block 0. It is identical on every server that starts with this ledger.
 ///
-/// The ledger comes from opening balances, or from a [history](crate::bank::history) replayed on
-/// them. The block holds it as a state root; no work is asked of it.
+/// The ledger comes from opening balances, possibly with a [history](crate::bank::history) replayed
+/// on them. The block stores only its state root, and has difficulty 0.
 pub fn genesis(opening: &Ledger) -> Block {
-    begin(opening, Hash::ZERO)
+    build(opening, Hash::ZERO)
 }
 
-/// The same for a chain whose servers and clients sign: in place of a parent, it names their keys and
-/// the first members.
+/// Builds block 0 of a signed chain. Its parent field commits to the public keys and the initial
+/// members.
 pub fn genesis_with_keys(opening: &Ledger, keys: &Keyring, members: &Membership) -> Block {
-    begin(opening, founding(keys, members))
+    build(opening, founding(keys, members))
 }
 
-/// What genesis names in place of a parent, where servers and clients sign.
+/// Hashes the public keys and the initial members. A signed chain's genesis uses this as its parent
+/// hash.
 pub fn founding(keys: &Keyring, members: &Membership) -> Hash {
     let mut digest = Digest::new();
     keys.digest_into(&mut digest);
@@ -27,7 +28,7 @@ pub fn founding(keys: &Keyring, members: &Membership) -> Hash {
     digest.finish()
 }
 
-fn begin(opening: &Ledger, parent: Hash) -> Block {
+fn build(opening: &Ledger, parent: Hash) -> Block {
     let state_root = opening.state_root();
     let body =
         Body { transactions: Vec::new(), outcomes: Vec::new(), state_root, membership: None };
@@ -54,7 +55,7 @@ mod tests {
     }
 
     #[test]
-    fn the_opening_names_the_chain() {
+    fn genesis_depends_on_the_opening_balances() {
         let block = genesis(&bank_of(&[100, 100]));
         assert_eq!(block, genesis(&bank_of(&[100, 100])));
         assert_ne!(block, genesis(&bank_of(&[100, 101])));
@@ -64,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn a_history_opens_the_same_chain_as_the_balances_that_it_leads_to() {
+    fn a_history_gives_the_same_genesis_as_its_resulting_balances() {
         let payments = history::parse("Alice Bob 10\n2 1 3").expect("a history");
         let ledger = history::replay(&bank_of(&[100, 100]), &payments).expect("no overdraft");
         assert_eq!(genesis(&ledger), genesis(&bank_of(&[93, 107])));

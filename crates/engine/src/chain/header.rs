@@ -1,46 +1,46 @@
-//! A block's header: what is hashed, and what the work is done on.
+//! The block header: the 92 bytes that are hashed for the proof of work.
 
 use crate::base::{Hash, Index, Term};
 
-/// The most leading zero bits that a block may be asked for. More would never be found in a page,
-/// and the miner looks at the hash's first word alone.
+/// The highest allowed difficulty, in leading zero bits. A browser would take too long to mine
+/// more, and the miner checks only the first word of the hash.
 pub const MAX_DIFFICULTY: u8 = 24;
 
-/// The leading zero bits that a block is asked for by default: 4096 attempts on average.
+/// The default difficulty, in leading zero bits: 4096 attempts on average.
 pub const DEFAULT_DIFFICULTY: u8 = 12;
 
 /// A block's header. Its SHA-256 hash is the block's hash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Header {
-    /// The hash of the block before it; in genesis [`Hash::ZERO`], or
-    /// [what it names](super::founding) where servers sign.
+    /// The previous block's hash. In genesis it is [`Hash::ZERO`], or the [hash of the keys and
+    /// members](super::founding) on a signed chain.
     pub parent: Hash,
-    /// The root of its body.
+    /// The hash of the body; see [`Body::root`](super::Body::root).
     pub body_root: Hash,
-    /// Its place in the chain, which is its Raft index.
+    /// The block's Raft index.
     pub height: Index,
-    /// The term whose leader mined it.
+    /// The term of the leader that mined the block.
     pub term: Term,
-    /// How many leading zero bits its hash must have, at most [`MAX_DIFFICULTY`].
+    /// The number of leading zero bits that the block hash must have, at most [`MAX_DIFFICULTY`].
     pub difficulty: u8,
-    /// The number that was searched for to make it so.
+    /// The value that the miner varies until the hash meets the difficulty.
     pub nonce: u64,
 }
 
 impl Header {
     /// The length of an encoded header in bytes.
     ///
-    /// At most 119, or the padding (nine bytes at least) would not fit the second block of
-    /// SHA-256 and each attempt would cost a compression more.
+    /// This must be at most 119, or the padding (nine bytes at least) would not fit the second
+    /// block of SHA-256 and each attempt would cost one more compression.
     pub const LEN: usize = 92;
 
-    /// The header as it is hashed. All numbers are little-endian.
+    /// Returns the bytes that are hashed. All numbers are little-endian.
     ///
     /// | bytes | field |
     /// |---|---|
     /// | 0..32 | parent |
     /// | 32..64 | body root |
-    /// | 64..72 | height |
+    /// | 64..72 | index (`height`) |
     /// | 72..80 | term |
     /// | 80..84 | difficulty |
     /// | 84..92 | nonce |
@@ -55,7 +55,7 @@ impl Header {
         bytes
     }
 
-    /// Its hash, and so the block's.
+    /// Computes the block hash.
     pub fn hash(&self) -> Hash {
         Hash::of(&self.encode())
     }

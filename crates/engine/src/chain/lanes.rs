@@ -1,14 +1,13 @@
-//! Four words side by side: a vector register where there is one.
+//! A vector of four `u32` lanes, used to hash four nonces at once.
 //!
-//! In wasm with simd128 this is the register itself. The compiler does not find it by itself:
-//! it holds a vector's rotation for too dear, since wasm has none, and so leaves loops over plain
-//! arrays as they are, which is three times as slow. Native tests run the same rounds on
-//! plain arrays. The vectors of the crate `wide` mine at less than half this speed in a page that is
-//! built for size.
+//! In wasm with simd128 this is a `v128` register. The compiler does not auto-vectorize the
+//! equivalent array loops, because wasm has no vector rotate and it rates the emulation as too
+//! expensive; the scalar code is three times slower. Native tests run the same rounds on plain
+//! arrays. The `wide` crate mines at less than half this speed in a build optimized for size.
 
 use std::ops::{Add, BitAnd, BitXor};
 
-/// How many words lie side by side.
+/// Number of lanes in a vector.
 pub(super) const LANES: usize = 4;
 
 #[cfg(all(target_arch = "wasm32", target_feature = "simd128"))]
@@ -22,12 +21,12 @@ mod simd128 {
     use super::{Add, BitAnd, BitXor, LANES};
     use std::arch::wasm32::*;
 
-    /// Four words in one register. All arithmetic is modulo 2³², as SHA-256 has it.
+    /// Four words in one SIMD register. Arithmetic wraps, as SHA-256 requires.
     #[derive(Clone, Copy)]
     pub(in crate::chain) struct Lanes(v128);
 
     impl Lanes {
-        /// The same word in each lane.
+        /// Copies a word into every lane.
         #[inline(always)]
         pub fn splat(word: u32) -> Self {
             Self(u32x4_splat(word))
@@ -43,20 +42,19 @@ mod simd128 {
             ]
         }
 
-        /// Each word, rotated. A vector is rotated by two shifts.
+        /// Rotates each lane, using two shifts.
         #[inline(always)]
         pub fn rotate_right(self, bits: u32) -> Self {
             let (low, high) = (u32x4_shr(self.0, bits), u32x4_shl(self.0, 32 - bits));
             Self(v128_or(low, high))
         }
 
-        /// Each word, shifted.
         #[inline(always)]
         pub fn shift_right(self, bits: u32) -> Self {
             Self(u32x4_shr(self.0, bits))
         }
 
-        /// Each bit from `ones` where it is one here, from `zeros` where it is zero.
+        /// Takes each bit from `ones` where `self` has a 1, and from `zeros` elsewhere.
         #[inline(always)]
         pub fn select(self, ones: Self, zeros: Self) -> Self {
             Self(v128_bitselect(ones.0, zeros.0, self.0))
@@ -103,12 +101,12 @@ mod portable {
     use super::{Add, BitAnd, BitXor, LANES};
     use std::array;
 
-    /// Four words. All arithmetic is modulo 2³², as SHA-256 has it.
+    /// Four words in an array. Arithmetic wraps, as SHA-256 requires.
     #[derive(Clone, Copy)]
     pub(in crate::chain) struct Lanes([u32; LANES]);
 
     impl Lanes {
-        /// The same word in each lane.
+        /// Copies a word into every lane.
         #[inline(always)]
         pub fn splat(word: u32) -> Self {
             Self([word; LANES])
@@ -119,19 +117,17 @@ mod portable {
             self.0
         }
 
-        /// Each word, rotated.
         #[inline(always)]
         pub fn rotate_right(self, bits: u32) -> Self {
             Self(self.0.map(|word| word.rotate_right(bits)))
         }
 
-        /// Each word, shifted.
         #[inline(always)]
         pub fn shift_right(self, bits: u32) -> Self {
             Self(self.0.map(|word| word >> bits))
         }
 
-        /// Each bit from `ones` where it is one here, from `zeros` where it is zero.
+        /// Takes each bit from `ones` where `self` has a 1, and from `zeros` elsewhere.
         #[inline(always)]
         pub fn select(self, ones: Self, zeros: Self) -> Self {
             zeros ^ (self & (ones ^ zeros))

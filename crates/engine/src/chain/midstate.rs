@@ -1,4 +1,5 @@
-//! SHA-256 of a header with its first block compressed once, since the nonce is in the second.
+//! The midstate optimization for mining: a header's first SHA-256 block does not contain the nonce,
+//! so it is compressed only once.
 
 use super::Header;
 use sha2::block_api::compress256;
@@ -17,7 +18,7 @@ pub(super) struct Midstate {
 }
 
 impl Midstate {
-    /// Prepares a header. Its nonce does not matter.
+    /// Precomputes a header, ignoring its nonce.
     pub fn new(header: &Header) -> Self {
         let bytes = Header { nonce: 0, ..*header }.encode();
         let (first, rest) = bytes.as_chunks();
@@ -30,12 +31,12 @@ impl Midstate {
         Self { state, second }
     }
 
-    /// The lowest of these nonces whose hash has no bit of `mask` in its first word. `sha2` uses the
-    /// processor's SHA instructions if there are any.
+    /// Returns the lowest of these nonces for which the hash's first word has no bit of `mask` set.
+    /// `sha2` uses the processor's SHA instructions if available.
     #[cfg(not(target_feature = "simd128"))]
     pub fn search(&self, nonces: std::ops::Range<u64>, mask: u32) -> Option<u64> {
         const NONCE_OFFSET: usize = Header::LEN - 64 - size_of::<u64>();
-        // A block that is loaded right after a part of it was stored stalls the processor.
+        // Work in batches: loading a block right after storing part of it stalls the processor.
         const BATCH: usize = 8;
         let mut blocks = [[self.second]; BATCH];
         nonces.clone().step_by(BATCH).find_map(|first| {

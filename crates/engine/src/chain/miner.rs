@@ -1,4 +1,4 @@
-//! The search for a nonce.
+//! Proof of work: the search for a nonce that makes the block hash meet the difficulty.
 
 #[cfg(target_feature = "simd128")]
 use super::compress::SecondBlock as Prepared;
@@ -6,71 +6,71 @@ use super::compress::SecondBlock as Prepared;
 use super::midstate::Midstate as Prepared;
 use super::{Block, Candidate, Header};
 
-/// Searches a candidate's nonce, from 0 upwards, in slices of any size.
+/// Searches for a candidate's nonce, from 0 upwards, in slices of any size.
 ///
-/// The nonce that it finds is the lowest that fits, and how the search is sliced changes neither
-/// it nor the count of attempts: virtual time, which is charged by attempts, runs the same on
-/// every machine.
+/// It always finds the lowest valid nonce, and slicing changes neither the nonce nor the number of
+/// attempts. Mining is charged to virtual time per attempt, so it takes the same time on every
+/// machine.
 #[derive(Clone, Debug)]
 pub struct Miner {
     candidate: Candidate,
-    /// All that is hashed but the nonce, prepared.
+    /// The precomputed part of the hash, which does not depend on the nonce.
     prepared: Prepared,
     /// The bits of the hash's first word that must be zero.
     mask: u32,
-    /// The next nonce to try, which is how many were tried.
+    /// The next nonce to try, which equals the number of attempts so far.
     cursor: u64,
     found: Option<Found>,
 }
 
-/// A nonce that gives the block's hash its leading zero bits.
+/// A nonce for which the block hash meets the difficulty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
     pub nonce: u64,
 }
 
 impl Miner {
-    /// A miner that has not tried anything yet.
+    /// Creates a miner that starts at nonce 0.
     pub fn new(candidate: Candidate) -> Self {
         let prepared = Prepared::new(candidate.header());
         let mask = leading_bits(candidate.header());
         Self { candidate, prepared, mask, cursor: 0, found: None }
     }
 
-    /// Makes up to so many attempts more, and stops at the first that fits. Once a nonce is
-    /// found, it is told again and nothing more is tried.
+    /// Tries up to `attempts` more nonces, and stops at the first valid one. After that, every call
+    /// returns the same nonce without hashing.
     pub fn attempt(&mut self, attempts: u64) -> Option<Found> {
         if self.found.is_some() {
             return self.found;
         }
-        let end = self.cursor.checked_add(attempts).expect("nobody makes 2^64 attempts");
+        let end = self.cursor.checked_add(attempts).expect("the attempts fit a u64");
         self.found = self.prepared.search(self.cursor..end, self.mask).map(|nonce| Found { nonce });
         self.cursor = self.found.map_or(end, |found| found.nonce + 1);
         self.found
     }
 
-    /// How many nonces were tried, the one that fits included.
+    /// Returns the number of nonces tried, including the valid one.
     pub fn attempts_made(&self) -> u64 {
         self.cursor
     }
 
-    /// What is mined.
+    /// Returns the candidate being mined.
     pub fn candidate(&self) -> &Candidate {
         &self.candidate
     }
 
-    /// The mined block.
+    /// Builds the mined block.
     ///
     /// # Panics
-    /// If the nonce does not give the block its work.
+    /// If the block hash with this nonce does not meet the difficulty.
     pub fn into_block(self, nonce: u64) -> Block {
         let block = self.candidate.into_block(nonce);
-        assert!(block.has_work(), "a found nonce gives the block its work");
+        assert!(block.meets_difficulty(), "the nonce meets the difficulty");
         block
     }
 }
 
-/// The first bits of a word, as many as the difficulty. A difficulty fits one word.
+/// Returns a mask of the top `difficulty` bits of a word. The difficulty never exceeds 32.
 fn leading_bits(header: &Header) -> u32 {
     !(u32::MAX.checked_shr(u32::from(header.difficulty)).unwrap_or(0))
 }

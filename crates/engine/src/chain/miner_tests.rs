@@ -1,4 +1,4 @@
-//! The lowest nonce is found, and slices change nothing.
+//! Tests that the miner finds the lowest valid nonce, however the search is sliced.
 
 use super::*;
 use crate::base::Term;
@@ -10,7 +10,7 @@ fn candidate(difficulty: u8, amount: u64) -> Candidate {
     Candidate::build(&genesis(&bank()), Term(1), difficulty, &bank(), transfers)
 }
 
-/// The search as anybody would write it.
+/// Finds the nonce naively, as a reference.
 fn plain_search(candidate: &Candidate) -> u64 {
     let header = candidate.header();
     let enough = |nonce: &u64| {
@@ -21,7 +21,7 @@ fn plain_search(candidate: &Candidate) -> u64 {
 }
 
 #[test]
-fn the_nonce_is_the_lowest_that_fits() {
+fn the_miner_finds_the_lowest_valid_nonce() {
     for difficulty in [0, 1, 2, 3, 5, 8, 11, DEFAULT_DIFFICULTY] {
         for amount in 1..=4 {
             let candidate = candidate(difficulty, amount);
@@ -37,7 +37,7 @@ fn the_nonce_is_the_lowest_that_fits() {
 }
 
 #[test]
-fn slices_change_nothing() {
+fn slice_size_does_not_affect_the_result() {
     let candidate = candidate(9, 1);
     let nonce = plain_search(&candidate);
     for slice in [1, 2, 3, 4, 5, 7, 64, nonce, nonce + 1, 1 << 20] {
@@ -74,7 +74,7 @@ fn no_attempts_find_nothing() {
 }
 
 #[test]
-fn the_mask_has_a_bit_for_each_of_the_difficulty() {
+fn the_mask_has_difficulty_leading_ones() {
     for difficulty in 0..=MAX_DIFFICULTY {
         let mask = leading_bits(candidate(difficulty, 1).header());
         assert_eq!(mask.leading_ones(), u32::from(difficulty));
@@ -83,8 +83,8 @@ fn the_mask_has_a_bit_for_each_of_the_difficulty() {
 }
 
 #[test]
-#[should_panic(expected = "a found nonce gives the block its work")]
-fn a_wrong_nonce_makes_no_block() {
+#[should_panic(expected = "the nonce meets the difficulty")]
+fn an_invalid_nonce_panics() {
     let candidate = candidate(8, 1);
     let nonce = plain_search(&candidate);
     assert_ne!(nonce, 0, "the wrong nonce below must be wrong");

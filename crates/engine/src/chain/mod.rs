@@ -1,37 +1,48 @@
-//! Blocks that link to each other and cost work to make: the log that Raft replicates.
+//! The blockchain: hash-linked blocks with proof of work, used as Raft's log entries.
 //!
-//! A [`Block`] is one log entry. Its [`Header`] names its parent by hash and its [`Body`] by root;
-//! the body lists transactions, the receipt of each, and the root of the ledger's state after
-//! them. So a block's hash stands for everything up to it: two servers whose blocks at some height
-//! have the same hash hold the same history and the same balances. Height is the Raft index;
-//! [`genesis()`] stands at 0 and fixes the opening balances through their state root.
+//! # Block format
 //!
-//! # The way of a block
+//! A [`Block`] is one log entry, and its `height` is its Raft index. It has two parts:
 //!
-//! The leader takes waiting transactions and executes them on its ledger: a [`Candidate`]. A
-//! [`Miner`] tries nonces until the header's hash has as many leading zero bits as the difficulty
-//! asks for, in slices of any size, since a page must not stall. The sealed block goes through
-//! Raft. Each follower runs [`verify()`] against its own parent and ledger before it appends: link,
-//! height, term, work, body, and by executing them again the receipts and the state.
+//! | part | fields |
+//! |---|---|
+//! | [`Header`] | parent hash, body root, index, term, difficulty, nonce |
+//! | [`Body`] | transactions, their outcomes, state root, and any membership change |
 //!
-//! # Why the header is laid out as it is
+//! The *block hash* is the SHA-256 hash of the header. The *body root* is the hash of the body. The
+//! *state root* is the hash of the ledger after the block's transactions. Through these and the
+//! parent hash, a block hash commits to the whole chain so far: two servers with the same hash at
+//! some index have the same history and the same balances up to there. [`genesis()`] is block 0,
+//! and its state root fixes the opening balances.
 //!
-//! SHA-256 eats 64 bytes at a time. The header's first 64 bytes, two hashes, do not depend on the
-//! nonce, so they are compressed once (the *midstate*); all else and the padding fit the second
-//! block. An attempt so costs one compression instead of two. In a browser, four attempts run
-//! in the lanes of a vector register. The hash is plain SHA-256 all the same: anybody can check it
-//! with any tool.
+//! # Life of a block
+//!
+//! 1. The leader executes pending transactions on its ledger, which gives a [`Candidate`].
+//! 2. A [`Miner`] does the proof of work: it tries nonces until the block hash has at least
+//!    *difficulty* leading zero bits. It works in slices, so that the page stays responsive.
+//! 3. Raft replicates the mined block.
+//! 4. Before appending it, each follower runs [`verify()`] against its own copy of the parent and
+//!    the ledger. This checks the index, parent hash, term, proof of work and body root, then
+//!    re-executes the transactions to check their outcomes and the state root.
+//!
+//! # Header layout
+//!
+//! SHA-256 consumes its input in 64-byte blocks. The header's first 64 bytes are the parent hash
+//! and the body root. They do not depend on the nonce, so the miner compresses them once (the
+//! *midstate*). The other fields and the padding fit in the second block, so each attempt costs one
+//! compression instead of two. In a browser, SIMD runs four attempts at once. The result is still
+//! plain SHA-256 of [`Header::encode`], which any tool can check.
 //!
 //! # Caveats
 //!
-//! - Proof of work decides nothing here: Raft chooses the chain, not the most work. It makes
-//!   blocks cost something, and tampering visible.
-//! - [`verify()`] checks that a block has the work that its own header asks for, up to
-//!   [`MAX_DIFFICULTY`]. It does not know which difficulty the cluster is set to.
-//! - A chain whose beginning was pruned proves itself only from the block on that it was given
-//!   with its ledger; see the server's checkpoints.
-//! - Terms never fall along a chain, but unless servers sign ([`BlockProof`]), this module does not
-//!   know who led them; Raft does.
+//! - Proof of work plays no part in consensus: Raft chooses the chain, not the most work. The work
+//!   makes blocks costly to produce, and tampering visible.
+//! - [`verify()`] checks the proof of work against the difficulty in the block's own header, up to
+//!   [`MAX_DIFFICULTY`]. It does not know the cluster's configured difficulty.
+//! - A pruned chain can be verified only from its snapshot's block and ledger onwards; see
+//!   [`Checkpoint`](crate::server::Checkpoint).
+//! - Terms never decrease along a chain, but this module cannot tell who led a term unless blocks
+//!   are signed ([`BlockProof`]).
 
 mod block;
 mod candidate;
@@ -56,5 +67,6 @@ pub use genesis::{founding, genesis, genesis_with_keys};
 pub use header::{DEFAULT_DIFFICULTY, Header, MAX_DIFFICULTY};
 pub use miner::{Found, Miner};
 pub use proof::{BlockProof, verify_proof};
+pub(crate) use proof::{ProofError, check_proof};
 pub use tamper::tamper;
 pub use verify::{BlockError, verify};

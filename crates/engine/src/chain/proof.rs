@@ -1,53 +1,94 @@
-//! What proves who made a block, where servers sign what they say.
+//! The signatures attached to a block on a signed chain, and their verification.
 
 use super::Block;
-use crate::base::{Endpoint, Membership, ServerId};
-use crate::sign::{CommitCertificate, ElectionCertificate, Signature, Text, Verifier};
+use crate::bank::{RequestId, Transaction};
+use crate::base::{Endpoint, Membership, ServerId, Term};
+use crate::sign::{
+    BlockId, CertificateError, CommitCertificate, ElectionCertificate, Signature, Text, Verifier,
+};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// The signatures that come with a block. They are not part of what is hashed: each proves itself.
+/// The signatures attached to a block. The block hash does not cover them, because each can be
+/// verified separately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BlockProof {
-    /// Who made the block.
+    /// The leader that mined the block.
     pub leader: ServerId,
-    /// The leader's signature for it.
+    /// The leader's signature on the block.
     pub signature: Signature,
-    /// In the first block of a term: the votes that made the leader.
+    /// In a term's first block: the votes that elected the leader.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub election: Option<Arc<ElectionCertificate>>,
-    /// In a block that changes the members: that the change before it is committed.
+    /// In a block that changes the membership: proof that the previous change is committed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<Arc<CommitCertificate>>,
-    /// For each transaction, the signature of the client who pays.
+    /// The payer's signature for each transaction.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub transfers: Vec<Signature>,
 }
 
-/// Checks the signatures of a block: that whoever leads its term made it, and that whoever pays
-/// wanted to. `members` are those at its parent.
+/// A missing or invalid signature on a block. The messages appear in trace events.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum ProofError {
+    #[error("nobody has signed it")]
+    Unsigned,
+    #[error("the signature of {0} is wrong")]
+    LeaderSignature(ServerId),
+    #[error("it brings votes in the middle of a term")]
+    UnexpectedElection,
+    #[error("nothing proves that {0} was elected")]
+    NoElection(ServerId),
+    #[error("{leader} does not lead term {term}")]
+    NotLeader { leader: ServerId, term: Term },
+    #[error("its votes are for {candidate} in term {term}")]
+    OtherElection { candidate: ServerId, term: Term },
+    #[error("its votes are for a log that ends with {0}")]
+    OtherLastBlock(BlockId),
+    #[error("its votes name another maker of the block before it")]
+    OtherParentLeader,
+    #[error("its votes: {0}")]
+    Votes(CertificateError),
+    #[error("{payer} has not signed {0}", payer = .0.client)]
+    UnsignedTransfer(RequestId),
+    #[error("it has more signatures than transactions")]
+    ExtraSignatures,
+}
+
+/// Checks that the block is signed by the elected leader of its term, and that each transaction is
+/// signed by its payer. `members` is the membership at `parent`.
 pub fn verify_proof(
     parent: &Block,
     block: &Block,
     members: &Membership,
     verifier: &Verifier,
 ) -> Result<(), String> {
-    let proof = block.proof().ok_or("nobody has signed it")?;
+    check_proof(parent, block, members, verifier).map_err(|error| error.to_string())
+}
+
+/// Like [`verify_proof`], with a typed error.
+pub(crate) fn check_proof(
+    parent: &Block,
+    block: &Block,
+    members: &Membership,
+    verifier: &Verifier,
+) -> Result<(), ProofError> {
+    let proof = block.proof().ok_or(ProofError::Unsigned)?;
     let leader = proof.leader;
     if !verifier.verify(Endpoint::Server(leader), &Text::Block(block.id()), &proof.signature) {
-        return Err(format!("the signature of {leader} is wrong"));
+        return Err(ProofError::LeaderSignature(leader));
     }
     match &proof.election {
         Some(_) if block.term() == parent.term() => {
-            return Err("it brings votes in the middle of a term".to_owned());
+            return Err(ProofError::UnexpectedElection);
         }
         Some(election) => verify_election(election, parent, block, members, verifier)?,
         None if block.term() > parent.term() => {
-            return Err(format!("nothing proves that {leader} was elected"));
+            return Err(ProofError::NoElection(leader));
         }
         None if parent.proof().map(|proof| proof.leader) != Some(leader) => {
-            return Err(format!("{leader} does not lead term {}", block.term()));
+            return Err(ProofError::NotLeader { leader, term: block.term() });
         }
         None => {}
     }
@@ -60,40 +101,36 @@ fn verify_election(
     block: &Block,
     members: &Membership,
     verifier: &Verifier,
-) -> Result<(), String> {
+) -> Result<(), ProofError> {
     let leader = block.proof().map(|proof| proof.leader);
     if (election.term, Some(election.candidate)) != (block.term(), leader) {
         let (candidate, term) = (election.candidate, election.term);
-        return Err(format!("its votes are for {candidate} in term {term}"));
+        return Err(ProofError::OtherElection { candidate, term });
     }
     if election.last != parent.id() {
-        return Err(format!("its votes are for a log that ends with {}", election.last));
+        return Err(ProofError::OtherLastBlock(election.last));
     }
     if election.maker.map(|maker| maker.0) != parent.proof().map(|proof| proof.leader) {
-        return Err("its votes name another maker of the block before it".to_owned());
+        return Err(ProofError::OtherParentLeader);
     }
-    election.verify(verifier, members).map_err(|error| format!("its votes: {error}"))
+    election.verify(verifier, members).map_err(ProofError::Votes)
 }
 
 fn verify_transfers(
     block: &Block,
     signatures: &[Signature],
     verifier: &Verifier,
-) -> Result<(), String> {
+) -> Result<(), ProofError> {
     let transactions = &block.body().transactions;
-    let is_signed = |(place, transaction): (usize, &crate::bank::Transaction)| {
+    let is_signed = |(position, transaction): (usize, &Transaction)| {
         let payer = Endpoint::Client(transaction.id.client);
-        let signature = signatures.get(place);
+        let signature = signatures.get(position);
         signature.is_some_and(|it| verifier.verify(payer, &transaction.text(), it))
     };
     let unsigned = transactions.iter().enumerate().find(|it| !is_signed(*it));
     match unsigned {
-        Some((_, transaction)) => {
-            Err(format!("{} has not signed {}", transaction.id.client, transaction.id))
-        }
-        None if signatures.len() > transactions.len() => {
-            Err("it has more signatures than transactions".to_owned())
-        }
+        Some((_, transaction)) => Err(ProofError::UnsignedTransfer(transaction.id)),
+        None if signatures.len() > transactions.len() => Err(ProofError::ExtraSignatures),
         None => Ok(()),
     }
 }

@@ -1,11 +1,13 @@
+//! Tests of the signatures and election certificates attached to blocks.
+
 use super::*;
 use crate::base::{ClientId, Index, Term};
 use crate::chain::testing::{bank, mine, transfer};
 use crate::chain::{Candidate, genesis_with_keys};
 use crate::sign::{BlockId, Keyring, Signer};
 
-/// A chain of three servers, and the first block of term 1, which S1 made on genesis.
-struct Scene {
+/// A signed chain of three servers: genesis, and the first block of term 1, mined by S1.
+struct Fixture {
     genesis: Block,
     first: Block,
     members: Membership,
@@ -20,7 +22,7 @@ fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a server")
 }
 
-/// The votes of these servers for S1 in term 1, on this block.
+/// Builds the votes of `voters` for S1 in term 1, whose log ends with `last`.
 fn election(genesis: &Block, last: BlockId, voters: &[u8]) -> ElectionCertificate {
     let (term, candidate) = (Term(1), server(1));
     let text = Text::Vote { term, candidate, last };
@@ -34,7 +36,7 @@ fn election(genesis: &Block, last: BlockId, voters: &[u8]) -> ElectionCertificat
     ElectionCertificate { term, candidate, last, maker, votes: voters.iter().map(vote).collect() }
 }
 
-/// A block in which Alice pays Bob, signed by both her and this server.
+/// Builds a block in which Alice pays Bob, signed by Alice and by `leader`.
 fn signed(genesis: &Block, parent: &Block, leader: u8) -> Block {
     let payment = transfer(1, parent.height().0 + 1, 2, 5);
     let block = mine(Candidate::build(parent, Term(1), 2, &bank(), [payment]));
@@ -49,14 +51,14 @@ fn signed(genesis: &Block, parent: &Block, leader: u8) -> Block {
     })
 }
 
-fn scene() -> Scene {
+fn fixture() -> Fixture {
     let (keys, members) = (Keyring::new(1), Membership::of(ServerId::first(3)));
     let genesis = genesis_with_keys(&bank(), &keys, &members);
     let first = signed(&genesis, &genesis, 1);
     let votes = election(&genesis, genesis.id(), &[1, 3]);
     let first = with(&first, |proof| proof.election = Some(votes.into()));
     let verifier = Verifier::new(keys, genesis.hash());
-    Scene { genesis, first, members, verifier }
+    Fixture { genesis, first, members, verifier }
 }
 
 fn with(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
@@ -66,8 +68,8 @@ fn with(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
 }
 
 #[test]
-fn whoever_was_elected_makes_blocks_with_what_clients_want() {
-    let Scene { genesis, first, members, verifier } = scene();
+fn blocks_signed_by_the_elected_leader_and_the_payers_verify() {
+    let Fixture { genesis, first, members, verifier } = fixture();
     assert_eq!(verify_proof(&genesis, &first, &members, &verifier), Ok(()));
     let second = signed(&genesis, &first, 1);
     assert_eq!(verify_proof(&first, &second, &members, &verifier), Ok(()));
@@ -76,8 +78,8 @@ fn whoever_was_elected_makes_blocks_with_what_clients_want() {
 }
 
 #[test]
-fn a_text_is_shared_only_by_copies_with_the_same_signatures() {
-    let signed = scene().first;
+fn cached_json_is_shared_only_by_copies_with_the_same_signatures() {
+    let signed = fixture().first;
     assert!(Arc::ptr_eq(&signed.text(), &signed.clone().text()));
     let unsigned = Block::seal(*signed.header(), signed.body().clone());
     assert_eq!(unsigned.hash(), signed.hash());
@@ -85,36 +87,52 @@ fn a_text_is_shared_only_by_copies_with_the_same_signatures() {
 }
 
 #[test]
-fn what_is_wrong_with_signatures_is_said() {
-    let Scene { genesis, first, members, verifier } = scene();
-    let says = |parent: &Block, block: &Block, expected: &str| {
+fn each_invalid_proof_has_its_own_error() {
+    let Fixture { genesis, first, members, verifier } = fixture();
+    let assert_error = |parent: &Block, block: &Block, expected: &str| {
         let error = verify_proof(parent, block, &members, &verifier).expect_err(expected);
         assert!(error.starts_with(expected), "{error}");
     };
     let votes = |last, voters: &[u8]| Some(Arc::new(election(&genesis, last, voters)));
     let unsigned = Block::seal(*first.header(), first.body().clone());
-    says(&genesis, &unsigned, "nobody has signed it");
-    says(&genesis, &with(&first, |it| it.leader = server(2)), "the signature of S2 is wrong");
-    says(&genesis, &with(&first, |it| it.election = None), "nothing proves that S1 was elected");
-    says(
+    assert_error(&genesis, &unsigned, "nobody has signed it");
+    assert_error(
+        &genesis,
+        &with(&first, |it| it.leader = server(2)),
+        "the signature of S2 is wrong",
+    );
+    assert_error(
+        &genesis,
+        &with(&first, |it| it.election = None),
+        "nothing proves that S1 was elected",
+    );
+    assert_error(
         &genesis,
         &with(&first, |it| it.election = votes(genesis.id(), &[1])),
         "its votes: those who",
     );
-    says(
+    assert_error(
         &genesis,
         &with(&first, |it| it.election = votes(first.id(), &[1, 2])),
         "its votes are for a log that ends with block 1",
     );
-    says(&genesis, &with(&first, |it| it.transfers.clear()), "Alice has not signed Alice #1");
-    says(&genesis, &with(&first, |it| it.transfers.push(it.signature)), "it has more signatures");
-    says(&first, &signed(&genesis, &first, 2), "S2 does not lead term 1");
+    assert_error(
+        &genesis,
+        &with(&first, |it| it.transfers.clear()),
+        "Alice has not signed Alice #1",
+    );
+    assert_error(
+        &genesis,
+        &with(&first, |it| it.transfers.push(it.signature)),
+        "it has more signatures",
+    );
+    assert_error(&first, &signed(&genesis, &first, 2), "S2 does not lead term 1");
     let late = with(&signed(&genesis, &first, 1), |it| it.election = votes(first.id(), &[1, 2]));
-    says(&first, &late, "it brings votes in the middle of a term");
+    assert_error(&first, &late, "it brings votes in the middle of a term");
 }
 
 #[test]
-fn genesis_names_the_keys_and_the_members() {
+fn genesis_commits_to_the_keys_and_the_members() {
     let named = |seed, count| {
         let members = Membership::of(ServerId::first(count));
         genesis_with_keys(&bank(), &Keyring::new(seed), &members).hash()

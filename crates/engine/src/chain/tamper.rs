@@ -1,15 +1,14 @@
-//! What somebody on the wire could do to a block who knows its form but has not done the work.
+//! Simulates an attacker on the network who alters a block but does not redo the proof of work.
 
 use super::{Block, Body, Header};
 use crate::bank::Outcome;
 
-/// The block with its content altered and all its checksums mended: the body root fits the body,
-/// the hash fits the header. The work is not done again, and so it is most likely missing; where
-/// chance or a low difficulty provide it, the ledger after the block is not the one that it names,
-/// so that only re-execution finds it out.
+/// Alters a block's content, then recomputes its body root and hash. The block is not mined again,
+/// so it very likely misses the difficulty. If it meets it by chance, only re-execution detects the
+/// change, through a wrong outcome or state root.
 ///
-/// A transfer that took effect pays one more (or one less, where no more can be written). A block
-/// without one names another state.
+/// The first applied transfer pays one coin more (one less at `u64::MAX`). A block without an
+/// applied transfer gets a different state root.
 pub fn tamper(block: &Block) -> Block {
     let mut body = block.body().clone();
     let paid = block.receipts().position(|(_, outcome)| !matches!(outcome, Outcome::Refused(_)));
@@ -20,10 +19,10 @@ pub fn tamper(block: &Block) -> Block {
         }
         None => body.state_root.0[0] ^= 1,
     }
-    reseal(block, body)
+    with_body(block, body)
 }
 
-fn reseal(block: &Block, body: Body) -> Block {
+fn with_body(block: &Block, body: Body) -> Block {
     let header = Header { body_root: body.root(), ..*block.header() };
     Block::seal(header, body)
 }
@@ -35,17 +34,19 @@ mod tests {
     use crate::chain::{BlockError, verify};
 
     #[test]
-    fn verification_finds_a_block_with_matching_checksums() {
+    fn verify_rejects_a_tampered_block_despite_matching_hashes() {
         let (parent, ledger, block, _) = chain_of_two();
         for content in [block.body().clone(), empty(block.body())] {
-            let honest = reseal(&block, content);
-            // Enough work by chance, as one tampered block in 2^difficulty has.
+            let honest = with_body(&block, content);
+            // Difficulty 0 stands for the one tampered block in 2^difficulty that is valid by
+            // chance.
             for difficulty in [0, 8] {
                 let header = Header { difficulty, ..*honest.header() };
                 let tampered = tamper(&Block::seal(header, honest.body().clone()));
                 assert_eq!(tampered.header().body_root, tampered.body().root());
                 assert_ne!(tampered.hash(), block.hash());
-                let error = verify(&parent, &tampered, &ledger).expect_err("it is a lie");
+                let error =
+                    verify(&parent, &tampered, &ledger).expect_err("the block was tampered with");
                 match difficulty {
                     0 => assert!(matches!(
                         error,
@@ -63,7 +64,7 @@ mod tests {
         for (honest, altered) in [(7, 8), (u64::MAX, u64::MAX - 1)] {
             let mut body = block.body().clone();
             (body.transactions[0].amount, body.outcomes[0]) = (honest, Outcome::Applied);
-            let tampered = tamper(&reseal(&block, body));
+            let tampered = tamper(&with_body(&block, body));
             assert_eq!(tampered.body().transactions[0].amount, altered);
         }
     }
@@ -75,7 +76,7 @@ mod tests {
             let mut body = empty(block.body());
             body.state_root.0[0] = first;
             let honest = body.state_root;
-            assert_ne!(tamper(&reseal(&block, body)).body().state_root, honest);
+            assert_ne!(tamper(&with_body(&block, body)).body().state_root, honest);
         }
     }
 

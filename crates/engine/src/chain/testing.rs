@@ -1,30 +1,30 @@
-//! What the tests of this module share.
+//! Fixtures shared by the chain's tests.
 
 use super::{Block, Candidate, Miner, genesis};
 use crate::bank::{Ledger, RequestId, Transaction};
 use crate::base::{AccountId, ClientId, Term};
 
-/// A bank of Alice, Bob and Carol with 100 each.
+/// Returns a ledger in which Alice, Bob and Carol have 100 each.
 pub(super) fn bank() -> Ledger {
     Ledger::open(&AccountId::first(3).map(|account| (account, 100)).collect()).expect("a bank")
 }
 
-/// A transfer that acknowledges nothing.
+/// Builds a transfer that acknowledges no earlier request.
 pub(super) fn transfer(from: u8, seq: u64, to: u8, amount: u64) -> Transaction {
     let client = ClientId::new(from).expect("a client's number");
     let to = AccountId::new(to).expect("an account's number");
     Transaction { id: RequestId { client, seq }, lowest_unanswered: 1, to, amount }
 }
 
-/// Mines a candidate to its end.
+/// Mines a candidate to completion.
 pub(super) fn mine(candidate: Candidate) -> Block {
     let mut miner = Miner::new(candidate);
     let found = miner.attempt(1 << 20).expect("an easy block");
     miner.into_block(found.nonce)
 }
 
-/// Genesis, a block of term 2 with three transfers after it (one of them refused), and the
-/// ledgers after each.
+/// Returns genesis, its ledger, a block of term 2 with three transfers (one refused), and its
+/// ledger.
 pub(super) fn chain_of_two() -> (Block, Ledger, Block, Ledger) {
     let (opening, parent) = (bank(), genesis(&bank()));
     let transfers = [transfer(1, 1, 2, 30), transfer(2, 1, 3, 131), transfer(2, 2, 3, 130)];

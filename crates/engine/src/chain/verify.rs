@@ -1,110 +1,114 @@
-//! A follower's judgement on a block.
+//! Block validation, which a follower runs before it appends a block.
 
 use super::{Block, MAX_DIFFICULTY, MAX_TRANSACTIONS};
 use crate::bank::{Inadmissible, Ledger};
 use crate::base::{Hash, Index, Term};
 
-/// Why a block may not stand after its parent. Where several hold, the first in this order is
-/// given.
+/// The reason that a block is not a valid successor of its parent. If several apply, the first in
+/// this order is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BlockError {
-    /// It is not one higher than its parent.
+    /// The index is not the parent's plus one.
     #[error("its height is {found}, but height {expected} comes next")]
     Height {
-        /// The height that it should have.
+        /// The index after the parent's.
         expected: Index,
-        /// The height that it has.
+        /// The block's index.
         found: Index,
     },
-    /// It names another block as its parent.
+    /// The parent hash in the header is wrong.
     #[error("it links to {}, but the block before it is {}", found.short(), expected.short())]
     Parent {
-        /// The parent's hash.
+        /// The actual parent's hash.
         expected: Hash,
-        /// The hash that it names.
+        /// The parent hash in the header.
         found: Hash,
     },
-    /// Its term is below its parent's, or below 1.
+    /// The term is below the parent's, or below 1.
     #[error("its term is {found}, but after the block before it {least} is the least")]
     Term {
-        /// The least that it may have.
+        /// The lowest allowed term.
         least: Term,
-        /// What it has.
+        /// The block's term.
         found: Term,
     },
-    /// It asks for more work than [`MAX_DIFFICULTY`].
+    /// The difficulty is above [`MAX_DIFFICULTY`].
     #[error("it asks for {found} zero bits, but the most allowed is {MAX_DIFFICULTY}")]
     Difficulty {
-        /// What it asks for, in leading zero bits.
+        /// The block's difficulty, in leading zero bits.
         found: u8,
     },
-    /// Its hash has fewer leading zero bits than it asks for.
+    /// The block hash does not meet the difficulty.
     #[error("its hash begins with {found} zero bits where it needs {difficulty}")]
     Work {
-        /// What it asks for.
+        /// The required number of leading zero bits.
         difficulty: u8,
-        /// What its hash has.
+        /// The actual number of leading zero bits.
         found: u32,
     },
-    /// Its body is not the one that its header names.
+    /// The body does not match the body root.
     #[error("its content hashes to {}, but its header says {}", found.short(), expected.short())]
     BodyRoot {
-        /// The root that the header names.
+        /// The body root in the header.
         expected: Hash,
-        /// The body's root.
+        /// The hash of the actual body.
         found: Hash,
     },
-    /// It holds more than [`MAX_TRANSACTIONS`].
+    /// The block has more than [`MAX_TRANSACTIONS`] transactions.
     #[error("it has {found} transactions, but the most allowed is {MAX_TRANSACTIONS}")]
     TooManyTransactions { found: usize },
-    /// Not every transaction has one outcome.
+    /// The numbers of transactions and outcomes differ.
     #[error("it has {transactions} transactions, but {outcomes} outcomes")]
     OutcomeCount {
-        /// How many transactions it has.
+        /// The number of transactions.
         transactions: usize,
-        /// How many outcomes.
+        /// The number of outcomes.
         outcomes: usize,
     },
-    /// A transaction cannot stand there.
+    /// A transaction is invalid or a duplicate.
     #[error("transaction {} of it cannot stand there: {reason}", position + 1)]
     Inadmissible {
-        /// Its position, from 0 on.
+        /// Its position in the block, starting at 0.
         position: usize,
         reason: Inadmissible,
     },
-    /// A transaction came out otherwise than the block says.
+    /// Re-executing a transaction gave a different outcome than the block records.
     #[error("transaction {} of it comes out otherwise than it says", position + 1)]
     Outcome {
-        /// Its position, from 0 on.
+        /// Its position in the block, starting at 0.
         position: usize,
     },
-    /// The ledger after it is not the one that it names.
+    /// Re-executing the block gave a different state root than it records.
     #[error("it leads to the state {}, but says that it leads to {}", found.short(), expected.short())]
     StateRoot {
-        /// The root that it names.
+        /// The state root in the body.
         expected: Hash,
-        /// The root that execution led to.
+        /// The state root after re-execution.
         found: Hash,
     },
 }
 
-/// Judges a block against its parent and the ledger after the parent, and returns the ledger
-/// after the block.
+/// Validates a block against its parent and the ledger after the parent. Returns the ledger after
+/// the block.
 ///
-/// Cheap checks come first, so that a block without work costs no execution.
+/// Cheap checks come first, so that a block without valid proof of work is never executed.
 ///
 /// # Panics
-/// If the ledger is not the one after the parent.
+/// If `ledger` does not match the parent's state root.
 pub fn verify(parent: &Block, block: &Block, ledger: &Ledger) -> Result<Ledger, BlockError> {
     let state_before = ledger.state_root();
-    assert_eq!(state_before, parent.body().state_root, "the ledger is the parent's");
+    assert_eq!(
+        state_before,
+        parent.body().state_root,
+        "the ledger matches the state root of the parent"
+    );
     verify_link(parent, block)?;
     verify_work(block)?;
     verify_body(block)?;
     execute(block, ledger)
 }
 
-/// The checks that need the headers alone: height, parent and term.
+/// Checks the index, the parent hash and the term.
 fn verify_link(parent: &Block, block: &Block) -> Result<(), BlockError> {
     let (expected, found) = (parent.height().next(), block.height());
     if found != expected {
@@ -126,7 +130,7 @@ fn verify_work(block: &Block) -> Result<(), BlockError> {
     if difficulty > MAX_DIFFICULTY {
         return Err(BlockError::Difficulty { found: difficulty });
     }
-    if !block.has_work() {
+    if !block.meets_difficulty() {
         return Err(BlockError::Work { difficulty, found: block.work_bits() });
     }
     Ok(())

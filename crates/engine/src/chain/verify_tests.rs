@@ -1,12 +1,12 @@
-//! Every lie in a block is found, and told in the documented order.
+//! Tests that `verify` detects every kind of invalid block, in the documented order.
 
 use super::*;
 use crate::bank::{Invalid, Outcome};
 use crate::chain::testing::{chain_of_two, mine, transfer};
 use crate::chain::{Body, Candidate, Header, genesis};
 
-/// Seals a changed block with enough work, whatever its difficulty; its body root fits unless
-/// the change is made to the header.
+/// Applies `change` to a block and mines it again, to at most 8 bits. The body root is recomputed
+/// unless `change` sets it.
 fn forge(block: &Block, change: impl FnOnce(&mut Header, &mut Body)) -> Block {
     let (mut header, mut body) = (*block.header(), block.body().clone());
     header.body_root = Hash::ZERO;
@@ -26,91 +26,91 @@ fn an_honest_block_leads_to_the_leaders_ledger() {
 }
 
 #[test]
-fn a_block_must_stand_on_its_parent() {
+fn a_block_must_link_to_its_parent() {
     let (genesis, ledger, block, after) = chain_of_two();
-    let judge = |change: fn(&mut Header)| {
+    let error_after = |change: fn(&mut Header)| {
         verify(&genesis, &forge(&block, |header, _| change(header)), &ledger).err()
     };
 
     let (expected, found) = (Index(1), Index(2));
-    let skipped = judge(|header| header.height = Index(2));
+    let skipped = error_after(|header| header.height = Index(2));
     assert_eq!(skipped, Some(BlockError::Height { expected, found }));
 
     let (expected, found) = (genesis.hash(), Hash([9; 32]));
-    let elsewhere = judge(|header| header.parent = Hash([9; 32]));
-    assert_eq!(elsewhere, Some(BlockError::Parent { expected, found }));
+    let wrong_parent = error_after(|header| header.parent = Hash([9; 32]));
+    assert_eq!(wrong_parent, Some(BlockError::Parent { expected, found }));
 
     let child = forge(&block, |header, body| {
         (header.parent, header.height, header.term) = (block.hash(), Index(2), Term(1));
         *body = Body { transactions: vec![], outcomes: vec![], ..body.clone() };
     });
     let (least, found) = (Term(2), Term(1));
-    let fell = Some(BlockError::Term { least, found });
-    assert_eq!(verify(&block, &child, &after).err(), fell);
+    let term_decreased = Some(BlockError::Term { least, found });
+    assert_eq!(verify(&block, &child, &after).err(), term_decreased);
 
     let (least, found) = (Term(1), Term(0));
-    let of_no_term = judge(|header| header.term = Term(0));
+    let of_no_term = error_after(|header| header.term = Term(0));
     assert_eq!(of_no_term, Some(BlockError::Term { least, found }));
 }
 
 #[test]
-fn a_block_must_have_the_work_that_it_asks_for() {
+fn a_block_must_meet_its_own_difficulty() {
     let (parent, ledger, block, _) = chain_of_two();
-    let judge = |difficulty| {
+    let error_after = |difficulty| {
         let forged = forge(&block, |header, _| header.difficulty = difficulty);
         verify(&parent, &forged, &ledger).err()
     };
-    assert_eq!(judge(MAX_DIFFICULTY + 1), Some(BlockError::Difficulty { found: 25 }));
-    assert!(matches!(judge(MAX_DIFFICULTY), Some(BlockError::Work { difficulty: 24, .. })));
-    assert_eq!(judge(8), None);
-    assert_eq!(judge(0), None, "which difficulty the cluster is set to is not known here");
+    assert_eq!(error_after(MAX_DIFFICULTY + 1), Some(BlockError::Difficulty { found: 25 }));
+    assert!(matches!(error_after(MAX_DIFFICULTY), Some(BlockError::Work { difficulty: 24, .. })));
+    assert_eq!(error_after(8), None);
+    assert_eq!(error_after(0), None, "which difficulty the cluster is set to is not known here");
 }
 
 #[test]
-fn a_body_must_be_the_one_that_the_header_names() {
+fn a_body_must_match_the_body_root() {
     let (parent, ledger, block, _) = chain_of_two();
-    let judge =
+    let error_after =
         |change: fn(&mut Header, &mut Body)| verify(&parent, &forge(&block, change), &ledger).err();
 
-    let swapped = judge(|header, body| {
+    let swapped = error_after(|header, body| {
         header.body_root = body.root();
         body.transactions[0].amount += 1;
     });
     assert!(matches!(swapped, Some(BlockError::BodyRoot { .. })), "{swapped:?}");
 
-    let crowded = judge(|_, body| {
+    let too_many = error_after(|_, body| {
         body.transactions = vec![body.transactions[0]; MAX_TRANSACTIONS + 1];
     });
-    assert_eq!(crowded, Some(BlockError::TooManyTransactions { found: MAX_TRANSACTIONS + 1 }));
+    assert_eq!(too_many, Some(BlockError::TooManyTransactions { found: MAX_TRANSACTIONS + 1 }));
 
-    let unanswered = judge(|_, body| body.outcomes.truncate(2));
-    assert_eq!(unanswered, Some(BlockError::OutcomeCount { transactions: 3, outcomes: 2 }));
+    let missing_outcome = error_after(|_, body| body.outcomes.truncate(2));
+    assert_eq!(missing_outcome, Some(BlockError::OutcomeCount { transactions: 3, outcomes: 2 }));
 }
 
 #[test]
 fn a_block_must_have_the_outcomes_that_it_claims() {
     let (parent, ledger, block, _) = chain_of_two();
-    let judge = |change: fn(&mut Body)| {
+    let error_after = |change: fn(&mut Body)| {
         verify(&parent, &forge(&block, |_, body| change(body)), &ledger).err()
     };
 
     let reason = Inadmissible::Invalid(Invalid::ToOneself);
-    let to_oneself = judge(|body| body.transactions[2] = transfer(2, 2, 2, 1));
+    let to_oneself = error_after(|body| body.transactions[2] = transfer(2, 2, 2, 1));
     assert_eq!(to_oneself, Some(BlockError::Inadmissible { position: 2, reason }));
 
     let reason = Inadmissible::Recorded { height: Index(1) };
-    let twice = judge(|body| body.transactions[1] = body.transactions[0]);
+    let twice = error_after(|body| body.transactions[1] = body.transactions[0]);
     assert_eq!(twice, Some(BlockError::Inadmissible { position: 1, reason }));
 
-    let promised = judge(|body| body.outcomes[1] = Outcome::Applied);
-    assert_eq!(promised, Some(BlockError::Outcome { position: 1 }));
+    let wrong_outcome = error_after(|body| body.outcomes[1] = Outcome::Applied);
+    assert_eq!(wrong_outcome, Some(BlockError::Outcome { position: 1 }));
 
-    let invented = judge(|body| body.state_root = Hash([7; 32]));
-    assert!(matches!(invented, Some(BlockError::StateRoot { .. })), "{invented:?}");
+    let wrong_state_root = error_after(|body| body.state_root = Hash([7; 32]));
+    assert!(matches!(wrong_state_root, Some(BlockError::StateRoot { .. })), "{wrong_state_root:?}");
 }
 
 #[test]
-fn a_leader_mines_one_block_of_its_term_after_the_other() {
+fn consecutive_blocks_may_have_the_same_term() {
     let (_, _, block, after) = chain_of_two();
     let candidate = Candidate::build(&block, block.term(), 0, &after, [transfer(1, 2, 2, 1)]);
     let expected = candidate.ledger_after().clone();
@@ -131,7 +131,7 @@ fn errors_are_reported_in_the_documented_order() {
 }
 
 #[test]
-#[should_panic(expected = "the ledger is the parent's")]
+#[should_panic(expected = "the ledger matches the state root of the parent")]
 fn a_ledger_for_another_height_panics() {
     let (parent, _, block, after) = chain_of_two();
     let _ = verify(&parent, &block, &after);

@@ -1,6 +1,8 @@
-//! Commit certificates: a leader makes them, and its followers go by them.
+//! Commit certificates: the leader builds them from signed acknowledgements, and followers advance
+//! their commit index only by them.
 
 use super::Server;
+use super::rejection::Rejection;
 use super::signing::{MessageProof, Signing};
 use crate::base::{Index, Map, Membership, ServerId, shared_sort};
 use crate::chain::Block;
@@ -8,7 +10,8 @@ use crate::sign::{Answer, BlockId, CommitCertificate};
 use std::sync::Arc;
 
 impl Signing {
-    /// The certificate, if it proves just this block: then it takes no other blocks to check it.
+    /// Returns the current certificate if all its acknowledgements are for exactly this block, so
+    /// that it can be checked without any other block.
     pub(super) fn certificate_of(&self, block: BlockId) -> Option<&Arc<CommitCertificate>> {
         let certificate = self.certificate.as_ref()?;
         let mut answers = certificate.answers.values();
@@ -17,9 +20,11 @@ impl Signing {
 }
 
 impl Server {
-    /// If this server leads and has just committed more: proves that by what it was answered.
+    /// Builds a certificate from the followers' acknowledgements if this leader's commit index has
+    /// advanced.
     ///
-    /// The lowest answers that suffice are taken, so that followers know all blocks in question.
+    /// It uses the lowest acknowledgements that suffice, so that followers have the blocks that
+    /// they name.
     pub(super) fn certify(&mut self) {
         let (commit, term) = (self.raft.commit(), self.raft.term());
         let Some(signing) = &self.signing else { return };
@@ -45,31 +50,32 @@ impl Server {
                 break;
             }
         }
-        // Without some rule, Raft commits what nobody has answered for.
+        // With a rule switched off, Raft may commit a block that no quorum acknowledged.
         if !is_reached(&chosen) {
             return;
         }
         let certified = Some(block.id());
-        let signing = self.signing.as_mut().expect("it was just seen to sign");
+        let signing = self.signing.as_mut().expect("signing was checked above");
         signing.certified = certified;
         signing.certificate = Some(Arc::new(CommitCertificate { term, answers: chosen }));
         signing.answers.values_mut().for_each(|answers| *answers = answers.split_off(&commit));
     }
 
-    /// A leader proves how far the chain is committed. It may speak of blocks that come later.
+    /// Advances the commit index by the certificate in `proof`, and retries one that arrived before
+    /// its blocks.
     pub(super) fn learn_commit(&mut self, proof: &MessageProof) {
         let Some(signing) = &mut self.signing else { return };
-        let heard = match proof {
+        let received = match proof {
             MessageProof::Commit(certificate) => Some(certificate.clone()),
             _ => None,
         };
         let early = signing.early.take();
-        for certificate in heard.into_iter().chain(early) {
-            self.consider(certificate);
+        for certificate in received.into_iter().chain(early) {
+            self.apply_certificate(certificate);
         }
     }
 
-    fn consider(&mut self, certificate: Arc<CommitCertificate>) {
+    fn apply_certificate(&mut self, certificate: Arc<CommitCertificate>) {
         let Some(signing) = &self.signing else { return };
         let above = self.raft.commit().0 + 1..=self.raft.last_index().0;
         let downwards = above.rev().map(|height| {
@@ -83,7 +89,7 @@ impl Server {
         if let Some(block) = proved {
             self.raft.learn_commit(block.height);
         }
-        let signing = self.signing.as_mut().expect("it was just seen to sign");
+        let signing = self.signing.as_mut().expect("signing was checked above");
         if proved.is_some() {
             signing.certificate = Some(certificate.clone());
         }
@@ -92,28 +98,28 @@ impl Server {
         }
     }
 
-    /// A block that changes the members must prove that the change before it is committed. `begin` is
-    /// where that one stands, `members` are those that it made, and `chain` gives the blocks before.
+    /// Checks that a block that changes the membership proves the previous change committed.
+    /// `begin` is the index of that change, `members` is its membership, and `chain` looks up
+    /// earlier blocks.
     ///
-    /// If it lies below a snapshot, that has proved it already.
+    /// A change covered by the snapshot needs no further proof.
     pub(super) fn verify_change(
         &self,
         block: &Block,
         (begin, members): (Index, &Membership),
         chain: impl Fn(Index) -> Option<BlockId>,
-    ) -> Result<(), String> {
+    ) -> Result<(), Rejection> {
         let Some(signing) = &self.signing else { return Ok(()) };
         if block.body().membership.is_none() || begin <= self.base() {
             return Ok(());
         }
         let change = block.proof().and_then(|proof| proof.change.as_ref());
-        let change =
-            change.ok_or("nothing proves that the change of members before it is committed")?;
-        change.verify(&signing.verifier).map_err(|error| format!("its certificate: {error}"))?;
+        let change = change.ok_or(Rejection::NoChangeCertificate)?;
+        change.verify(&signing.verifier).map_err(Rejection::InvalidChangeCertificate)?;
         let since = (begin.0..block.height().0).rev().map_while(|height| chain(Index(height)));
         match change.commits(since.map(|block| (block, members))) {
             Some(_) => Ok(()),
-            None => Err(format!("its certificate does not reach the change at height {begin}")),
+            None => Err(Rejection::PreviousChangeUncommitted(begin)),
         }
     }
 }

@@ -1,22 +1,24 @@
-//! S1 is sent certificates of every kind, each with every flaw. S2 leads S1, S2 and S3; S4 is no member.
+//! Tests that a follower rejects flawed commit, election and snapshot certificates.
+//!
+//! The server under test is S1. S2 leads the cluster of S1, S2 and S3; S4 is not a member.
 
 use super::signing_tests::{SIGNED, chain, send, sign};
-use super::testing::{Driven, id};
+use super::testing::{TestServer, id};
 use super::*;
 use crate::chain::BlockProof;
 use crate::raft::{InstallSnapshot, Message, Round, Snapshot};
 use crate::sign::{Answer, BlockId, CommitCertificate, ElectionCertificate, Text};
 
-/// In whose name each signature stands, and who made it.
+/// For each signature: the claimed signer and the actual signer.
 type Signers = &'static [(u8, u8)];
 
 const MAJORITY: Signers = &[(2, 2), (3, 3)];
 const FORGED: Signers = &[(2, 2), (3, 2)];
 const TOO_FEW: Signers = &[(2, 2)];
-const WITH_STRANGER: Signers = &[(2, 2), (4, 4)];
+const WITH_NON_MEMBER: Signers = &[(2, 2), (4, 4)];
 
-fn follower() -> (Driven, Setup) {
-    let follower = Driven::new(3, SIGNED);
+fn follower() -> (TestServer, Setup) {
+    let follower = TestServer::new(3, SIGNED);
     let setup = follower.server.setup().clone();
     (follower, setup)
 }
@@ -29,13 +31,13 @@ fn commit(setup: &Setup, signers: Signers, block: BlockId) -> Arc<CommitCertific
     Arc::new(CommitCertificate { term: block.term, answers: answers.collect() })
 }
 
-/// Commit certificates that do not prove `block`.
+/// Builds commit certificates that each fail to prove `block` in a different way.
 fn flawed_commits(setup: &Setup, block: BlockId) -> Vec<Arc<CommitCertificate>> {
     let other = BlockId { hash: Hash::ZERO, ..block };
     let later = BlockId { term: block.term.next(), ..block };
     let mut relabelled = CommitCertificate::clone(&commit(setup, MAJORITY, other));
     relabelled.answers.values_mut().for_each(|answer| answer.hash = block.hash);
-    let wrong_signers = [FORGED, TOO_FEW, WITH_STRANGER, &[]].map(|it| commit(setup, it, block));
+    let wrong_signers = [FORGED, TOO_FEW, WITH_NON_MEMBER, &[]].map(|it| commit(setup, it, block));
     let wrong_blocks = [other, later].map(|block| commit(setup, MAJORITY, block));
     wrong_signers.into_iter().chain(wrong_blocks).chain([Arc::new(relabelled)]).collect()
 }
@@ -53,7 +55,7 @@ fn with_proof(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
     block.with_proof(proof)
 }
 
-fn refusal(follower: &Driven) -> Option<String> {
+fn refusal(follower: &TestServer) -> Option<String> {
     follower.facts.iter().find_map(|fact| match fact {
         Fact::BlockRefused { why, .. } | Fact::SnapshotRefused { why, .. } => Some(why.clone()),
         _ => None,
@@ -61,7 +63,7 @@ fn refusal(follower: &Driven) -> Option<String> {
 }
 
 #[test]
-fn a_flawed_commit_certificate_commits_nothing_even_if_it_comes_before_its_block() {
+fn a_flawed_commit_certificate_commits_nothing_even_if_it_arrives_early() {
     let (_, setup) = follower();
     let blocks = chain(&setup, &[None]);
     for is_early in [false, true] {
@@ -90,7 +92,7 @@ fn an_opening_block_with_a_flawed_election_certificate_is_refused() {
         (of(MAJORITY, 1, genesis), None),
         (of(FORGED, 1, genesis), Some("the signature of S3 is wrong")),
         (of(TOO_FEW, 1, genesis), Some("those who signed are no majority")),
-        (of(WITH_STRANGER, 1, genesis), Some("those who signed are no majority")),
+        (of(WITH_NON_MEMBER, 1, genesis), Some("those who signed are no majority")),
         (of(MAJORITY, 2, genesis), Some("its votes are for S2 in term 2")),
         (of(MAJORITY, 1, other), Some("its votes are for a log that ends with")),
         (None, Some("nothing proves that S2 was elected")),
@@ -105,7 +107,7 @@ fn an_opening_block_with_a_flawed_election_certificate_is_refused() {
 }
 
 #[test]
-fn a_change_of_members_with_a_flawed_certificate_for_the_one_before_is_refused() {
+fn a_membership_change_with_a_flawed_certificate_is_refused() {
     let (_, setup) = follower();
     let with_learner = Membership::new(setup.membership.voters().clone(), [id(4)].into());
     let blocks = chain(&setup, &[None, with_learner.ok(), Some(setup.membership.clone())]);
@@ -137,7 +139,7 @@ fn a_snapshot_with_a_flawed_certificate_is_refused() {
         let (term, total, round) = (Term(1), data.len() as u64, Round(1));
         let part = InstallSnapshot { term, last, membership, total, offset: 0, data, round };
         let (mut follower, _) = follower();
-        follower.hear(2, Message::InstallSnapshot(part));
+        follower.receive(2, Message::InstallSnapshot(part));
         let why = refusal(&follower);
         assert_eq!(follower.server.base() == Index(1), why.is_none());
         why.unwrap_or_default()

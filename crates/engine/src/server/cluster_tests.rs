@@ -1,5 +1,5 @@
-//! Some servers together, without a world: snapshots, members that come and go, leadership that
-//! is handed over, and crashes between any two writes.
+//! Tests of several servers without the simulator: snapshots, membership changes, leadership
+//! transfer, and crashes between any two writes.
 
 use super::*;
 use crate::bank::{Operation, Request, RequestId, Verdict};
@@ -9,7 +9,7 @@ use crate::chain;
 use crate::disk::MemoryDisk;
 use crate::raft::Message;
 
-/// How long a message takes.
+/// Latency of every message.
 const DELAY: Span = Span::ms(5);
 
 fn id(number: u8) -> ServerId {
@@ -20,27 +20,27 @@ fn members(numbers: &[u8]) -> Membership {
     Membership::of(numbers.iter().map(|number| id(*number)))
 }
 
-/// A few servers with disks that sync at once, and a network that delivers in order.
+/// A test cluster whose disks sync instantly and whose network delivers in order.
 struct Cluster {
     setup: Arc<Setup>,
     servers: Map<ServerId, Server>,
     disks: Map<ServerId, MemoryDisk>,
     in_flight: VecDeque<(Time, Endpoint, Endpoint, Packet)>,
     now: Time,
-    lives: u64,
+    starts: u64,
     seq: u64,
     facts: Vec<(ServerId, Fact)>,
-    /// Of this server's writes, only so many more reach its disk; then it crashes.
+    /// A server that crashes after this many more writes.
     crash: Option<(ServerId, usize)>,
-    /// About every second part of a snapshot is lost, and every second answer to one.
-    loses_parts: bool,
+    /// Whether about half of all snapshot chunks and their replies are dropped.
+    drops_chunks: bool,
     parts: u64,
-    /// Parts of snapshots are altered on their way.
-    alters_parts: bool,
+    /// Whether snapshot chunks are corrupted in transit.
+    corrupts_chunks: bool,
 }
 
 impl Cluster {
-    /// `servers` in all, of which the first `voters` are members.
+    /// Starts `servers` servers, of which the first `voters` are members.
     fn new(servers: u8, voters: u8) -> Self {
         let balances = AccountId::first(2).map(|account| (account, 1_000_000)).collect();
         let opening = Ledger::open(&balances).expect("a bank");
@@ -65,13 +65,13 @@ impl Cluster {
             disks: ServerId::first(servers).map(|id| (id, MemoryDisk::new())).collect(),
             in_flight: VecDeque::new(),
             now: Time::ZERO,
-            lives: 0,
+            starts: 0,
             seq: 0,
             facts: Vec::new(),
             crash: None,
-            loses_parts: false,
+            drops_chunks: false,
             parts: 0,
-            alters_parts: false,
+            corrupts_chunks: false,
         };
         ServerId::first(servers).for_each(|id| cluster.start(id));
         cluster.run(Span::secs(2));
@@ -79,18 +79,18 @@ impl Cluster {
     }
 
     fn start(&mut self, id: ServerId) {
-        self.lives += 1;
-        let rng = stream(self.lives, "test");
+        self.starts += 1;
+        let rng = stream(self.starts, "test");
         let server = Server::recover(self.setup.clone(), id, &self.disks[&id], rng, self.now);
         self.servers.insert(id, server.expect("the disk is readable"));
-        self.carry_out(id);
+        self.process_output(id);
     }
 
     fn stop(&mut self, id: ServerId) {
         self.servers.remove(&id);
     }
 
-    fn carry_out(&mut self, id: ServerId) {
+    fn process_output(&mut self, id: ServerId) {
         while let Some(server) = self.servers.get_mut(&id) {
             let Output { batches, sends, facts } = server.take_output();
             self.facts.extend(facts.into_iter().map(|fact| (id, fact)));
@@ -134,7 +134,7 @@ impl Cluster {
             } else if let Some((_, id)) = wake {
                 let now = self.now;
                 self.servers.get_mut(&id).expect("it is up").wake(now);
-                self.carry_out(id);
+                self.process_output(id);
             }
         }
         self.now = end;
@@ -142,15 +142,15 @@ impl Cluster {
 
     fn deliver(&mut self, from: Endpoint, to: Endpoint, mut packet: Packet) {
         let is_part = matches!(packet.kind(), PacketKind::Snapshot | PacketKind::SnapshotReply);
-        if is_part && self.loses_parts {
+        if is_part && self.drops_chunks {
             self.parts += 1;
-            // A fixed alternation could lose every answer for ever.
+            // Strict alternation could drop every reply forever.
             if self.parts == 1 || Hash::of(&self.parts.to_le_bytes()).0[0] % 2 == 1 {
                 return;
             }
         }
         if let Packet::Raft(Message::InstallSnapshot(part), _) = &mut packet
-            && self.alters_parts
+            && self.corrupts_chunks
         {
             let text = String::from_utf8_lossy(&part.data).replace("\"seq\":", "\"Seq\":");
             let text = text.replacen("\"balances\":{\"Alice\":9", "\"balances\":{\"Alice\":8", 1);
@@ -159,14 +159,14 @@ impl Cluster {
         let (Endpoint::Server(id), now) = (to, self.now) else { return };
         if let Some(server) = self.servers.get_mut(&id) {
             server.receive(from, &packet, now);
-            self.carry_out(id);
+            self.process_output(id);
         }
     }
 
     fn leader(&self) -> ServerId {
         let leads = |server: &&Server| server.raft().role() == Role::Leader;
         let leaders = self.servers.values().filter(leads);
-        leaders.max_by_key(|server| server.raft().term()).expect("somebody leads").id()
+        leaders.max_by_key(|server| server.raft().term()).expect("there is a leader").id()
     }
 
     fn ask(&mut self, via: ServerId, operation: Operation) {
@@ -177,11 +177,11 @@ impl Cluster {
         let now = self.now;
         let server = self.servers.get_mut(&via).expect("it is up");
         server.receive(Endpoint::Client(client), &Packet::Request(request), now);
-        self.carry_out(via);
+        self.process_output(via);
         self.run(Span::ms(60));
     }
 
-    /// So many payments of 1, one block each.
+    /// Makes `times` payments of 1, one per block.
     fn pay(&mut self, times: u64) {
         for _ in 0..times {
             let leader = self.leader();
@@ -190,8 +190,8 @@ impl Cluster {
         }
     }
 
-    /// Runs on, and expects all servers that are up to hold the same accounts and the same tip.
-    fn agree(&mut self) {
+    /// Runs for a while, then asserts that all running servers have the same ledger and tip.
+    fn assert_converges(&mut self) {
         self.run(Span::secs(3));
         let leader = &self.servers[&self.leader()];
         for server in self.servers.values() {
@@ -201,110 +201,110 @@ impl Cluster {
         }
     }
 
-    fn told(&self, of: ServerId, wanted: impl Fn(&Fact) -> bool) -> usize {
+    fn count_facts(&self, of: ServerId, wanted: impl Fn(&Fact) -> bool) -> usize {
         self.facts.iter().filter(|(server, fact)| *server == of && wanted(fact)).count()
     }
 
     fn installed(&self, of: ServerId) -> usize {
-        self.told(of, |fact| matches!(fact, Fact::SnapshotInstalled { .. }))
+        self.count_facts(of, |fact| matches!(fact, Fact::SnapshotInstalled { .. }))
     }
 
-    /// A cluster in which this server has missed more than the others keep.
+    /// Returns a cluster and a stopped server that needs blocks which the others have compacted.
     fn one_behind() -> (Self, ServerId) {
         let mut cluster = Self::new(3, 3);
         let leader = cluster.leader();
-        let away = ServerId::first(3).find(|id| *id != leader).expect("there are three");
-        cluster.stop(away);
+        let lagging = ServerId::first(3).find(|id| *id != leader).expect("there are three");
+        cluster.stop(lagging);
         cluster.pay(20);
         assert!(cluster.servers[&leader].base() > Index(8), "the log's beginning is gone");
-        (cluster, away)
+        (cluster, lagging)
     }
 
     fn change(&mut self, target: Membership) {
         let (leader, now) = (self.leader(), self.now);
         let server = self.servers.get_mut(&leader).expect("it is up");
         server.change_membership(target, now).expect("the change is possible");
-        self.carry_out(leader);
+        self.process_output(leader);
     }
 }
 
 #[test]
-fn a_server_that_was_long_away_gets_a_snapshot() {
-    let (mut cluster, away) = Cluster::one_behind();
-    cluster.start(away);
-    cluster.agree();
-    let installed = cluster.installed(away);
-    assert!(installed > 0, "its first blocks were not to be had");
-    assert!(cluster.servers[&away].block_at(Index(1)).is_none(), "what it stands for is gone");
-    let base = cluster.servers[&away].base();
-    assert!(cluster.servers[&away].block_at(base).is_some());
-    assert!(!cluster.disks[&away].image().contains_key("block/1"));
+fn a_server_far_behind_gets_a_snapshot() {
+    let (mut cluster, lagging) = Cluster::one_behind();
+    cluster.start(lagging);
+    cluster.assert_converges();
+    let installed = cluster.installed(lagging);
+    assert!(installed > 0, "the blocks that it needs are compacted");
+    assert!(cluster.servers[&lagging].block_at(Index(1)).is_none(), "compacted blocks are gone");
+    let base = cluster.servers[&lagging].base();
+    assert!(cluster.servers[&lagging].block_at(base).is_some());
+    assert!(!cluster.disks[&lagging].image().contains_key("block/1"));
 
-    // And it comes back from its own disk.
-    cluster.stop(away);
-    cluster.start(away);
-    assert_eq!(cluster.servers[&away].base(), base);
-    cluster.agree();
-    assert_eq!(cluster.installed(away), installed, "once is enough");
+    // It also recovers from its own disk.
+    cluster.stop(lagging);
+    cluster.start(lagging);
+    assert_eq!(cluster.servers[&lagging].base(), base);
+    cluster.assert_converges();
+    assert_eq!(cluster.installed(lagging), installed, "once is enough");
 }
 
 #[test]
 fn a_server_slightly_behind_is_served_from_the_log() {
     let mut cluster = Cluster::new(3, 3);
     let leader = cluster.leader();
-    let away = ServerId::first(3).find(|id| *id != leader).expect("there are three");
+    let lagging = ServerId::first(3).find(|id| *id != leader).expect("there are three");
     cluster.pay(6);
-    cluster.stop(away);
+    cluster.stop(lagging);
     cluster.pay(2);
-    cluster.start(away);
-    cluster.agree();
-    assert_eq!(cluster.installed(away), 0);
+    cluster.start(lagging);
+    cluster.assert_converges();
+    assert_eq!(cluster.installed(lagging), 0);
 }
 
 #[test]
-fn lost_parts_of_a_snapshot_are_sent_again() {
-    let (mut cluster, away) = Cluster::one_behind();
-    cluster.loses_parts = true;
-    cluster.start(away);
-    cluster.agree();
-    assert!(cluster.installed(away) > 0);
+fn lost_snapshot_chunks_are_resent() {
+    let (mut cluster, lagging) = Cluster::one_behind();
+    cluster.drops_chunks = true;
+    cluster.start(lagging);
+    cluster.assert_converges();
+    assert!(cluster.installed(lagging) > 0);
     assert!(cluster.parts >= 3, "the first was lost");
 }
 
 #[test]
 fn an_altered_snapshot_is_refused() {
-    let (mut cluster, away) = Cluster::one_behind();
-    cluster.alters_parts = true;
-    cluster.start(away);
+    let (mut cluster, lagging) = Cluster::one_behind();
+    cluster.corrupts_chunks = true;
+    cluster.start(lagging);
     cluster.run(Span::secs(1));
     let refused = |fact: &Fact| matches!(fact, Fact::SnapshotRefused { .. });
-    assert!(cluster.told(away, refused) > 0);
-    assert_eq!(cluster.installed(away), 0);
-    cluster.alters_parts = false;
-    cluster.agree();
-    assert!(cluster.installed(away) > 0, "the true one is taken");
+    assert!(cluster.count_facts(lagging, refused) > 0);
+    assert_eq!(cluster.installed(lagging), 0);
+    cluster.corrupts_chunks = false;
+    cluster.assert_converges();
+    assert!(cluster.installed(lagging) > 0, "the intact snapshot is installed");
 }
 
 #[test]
-fn a_crash_amid_an_install_or_a_snapshot_is_recovered_from() {
+fn a_server_recovers_from_a_crash_at_any_write_of_a_snapshot() {
     let mut crashes = 0;
     for writes in 0..60 {
-        let (mut cluster, away) = Cluster::one_behind();
-        cluster.crash = Some((away, writes));
-        cluster.start(away);
+        let (mut cluster, lagging) = Cluster::one_behind();
+        cluster.crash = Some((lagging, writes));
+        cluster.start(lagging);
         cluster.pay(8);
         if cluster.crash.take().is_some() {
             break;
         }
         crashes += 1;
-        cluster.start(away);
-        cluster.agree();
+        cluster.start(lagging);
+        cluster.assert_converges();
     }
     assert!(crashes > 10, "it crashed at {crashes} places");
 }
 
 #[test]
-fn a_disk_stays_small_for_ever() {
+fn compaction_bounds_disk_usage() {
     let mut cluster = Cluster::new(1, 1);
     let mut most = (0, 0);
     for _ in 0..300 {
@@ -313,7 +313,7 @@ fn a_disk_stays_small_for_ever() {
         most = most.max((disk.image().len(), disk.used()));
     }
     assert!(cluster.servers[&id(1)].applied() > Index(300));
-    // The state, a snapshot, and the blocks from one snapshot to the next.
+    // The state, a snapshot, and the blocks between two snapshots.
     assert!(most.0 <= 2 + 4 + 2 + 2, "it held {} keys", most.0);
     assert!(most.1 <= 16 * 1024, "it held {} units", most.1);
     cluster.stop(id(1));
@@ -325,7 +325,7 @@ fn a_disk_stays_small_for_ever() {
 }
 
 #[test]
-fn a_snapshot_can_be_asked_for() {
+fn compact_now_takes_a_snapshot() {
     let mut cluster = Cluster::new(1, 1);
     cluster.pay(1);
     let (one, now) = (id(1), cluster.now);
@@ -333,21 +333,21 @@ fn a_snapshot_can_be_asked_for() {
     assert!(server.compact_now(now));
     assert!(!server.compact_now(now), "there is nothing more to compact");
     assert_eq!(server.base(), server.applied());
-    cluster.carry_out(one);
+    cluster.process_output(one);
     cluster.stop(one);
     cluster.start(one);
     assert_eq!(cluster.servers[&one].base(), Index(2));
 }
 
 #[test]
-fn a_spare_waits_and_is_added_and_the_leader_removes_itself() {
+fn a_spare_can_be_added_and_the_leader_can_remove_itself() {
     let mut cluster = Cluster::new(4, 3);
     assert_eq!(cluster.servers[&id(4)].raft().role(), Role::Follower);
     assert_eq!(cluster.servers[&id(4)].raft().last_index(), Index(0), "a spare is left alone");
     cluster.pay(12);
 
     cluster.change(members(&[1, 2, 3, 4]));
-    cluster.agree();
+    cluster.assert_converges();
     assert_eq!(*cluster.servers[&id(4)].raft().membership(), members(&[1, 2, 3, 4]));
 
     let leader = cluster.leader();
@@ -358,33 +358,37 @@ fn a_spare_waits_and_is_added_and_the_leader_removes_itself() {
     assert_ne!(cluster.servers[&leader].raft().role(), Role::Leader, "it has stepped down");
     cluster.stop(leader);
     cluster.pay(3);
-    cluster.agree();
+    cluster.assert_converges();
     let changes = |fact: &Fact| matches!(fact, Fact::MembershipChanged(_));
-    assert_eq!(cluster.told(cluster.leader(), changes), 4, "two changes, each by way of a joint");
+    assert_eq!(
+        cluster.count_facts(cluster.leader(), changes),
+        4,
+        "two changes, each through joint consensus"
+    );
 }
 
 #[test]
-fn a_learner_learns_and_is_promoted_and_a_new_life_knows_it() {
+fn a_learners_promotion_survives_a_restart() {
     let mut cluster = Cluster::new(4, 3);
     let voters = ServerId::first(3).collect();
     let learning = Membership::new(voters, Set::from([id(4)])).expect("a membership");
     cluster.change(learning.clone());
-    cluster.agree();
+    cluster.assert_converges();
     assert_eq!(*cluster.servers[&id(4)].raft().membership(), learning);
     cluster.pay(12);
     cluster.change(members(&[1, 2, 3, 4]));
-    cluster.agree();
+    cluster.assert_converges();
     cluster.pay(12);
     for number in 1..=4 {
         cluster.stop(id(number));
         cluster.start(id(number));
         assert_eq!(*cluster.servers[&id(number)].raft().membership(), members(&[1, 2, 3, 4]));
     }
-    cluster.agree();
+    cluster.assert_converges();
 }
 
 #[test]
-fn a_member_whose_disk_was_lost_is_taken_out_and_comes_back() {
+fn a_member_with_a_lost_disk_can_be_removed_and_added_again() {
     let mut cluster = Cluster::new(3, 3);
     cluster.pay(12);
     let leader = cluster.leader();
@@ -397,24 +401,24 @@ fn a_member_whose_disk_was_lost_is_taken_out_and_comes_back() {
     cluster.change(members(&[1, 2, 3]));
     cluster.run(Span::secs(1));
     cluster.start(lost);
-    cluster.agree();
+    cluster.assert_converges();
     assert!(cluster.installed(lost) > 0);
 }
 
 #[test]
-fn leadership_is_handed_over() {
+fn leadership_can_be_transferred() {
     let mut cluster = Cluster::new(3, 3);
     cluster.pay(1);
     let leader = cluster.leader();
-    let heir = ServerId::first(3).find(|id| *id != leader).expect("there are three");
+    let successor = ServerId::first(3).find(|id| *id != leader).expect("there are three");
     let now = cluster.now;
     let server = cluster.servers.get_mut(&leader).expect("it is up");
-    server.transfer_leadership(heir, now).expect("it leads");
-    cluster.carry_out(leader);
+    server.transfer_leadership(successor, now).expect("it leads");
+    cluster.process_output(leader);
     cluster.run(Span::ms(100));
-    assert_eq!(cluster.leader(), heir);
-    assert_eq!(cluster.told(leader, |fact| matches!(fact, Fact::TransferBegan(_))), 1);
-    cluster.agree();
+    assert_eq!(cluster.leader(), successor);
+    assert_eq!(cluster.count_facts(leader, |fact| matches!(fact, Fact::TransferBegan(_))), 1);
+    cluster.assert_converges();
 }
 
 #[test]
@@ -432,5 +436,5 @@ fn a_follower_answers_balance_checks_by_itself() {
     assert_eq!(server, follower);
     let paid = 1_000_000 - 3;
     assert!(matches!(verdict, Verdict::Balance { committed, .. } if committed == paid));
-    assert_eq!(cluster.told(follower, |fact| matches!(fact, Fact::Relayed(..))), 0);
+    assert_eq!(cluster.count_facts(follower, |fact| matches!(fact, Fact::Relayed(..))), 0);
 }

@@ -1,15 +1,14 @@
-//! Log compaction: taking snapshots, and installing a leader's (paper §7).
+//! Log compaction: taking snapshots, and installing the leader's (paper §7).
 //!
-//! At each multiple of [`Limits::compact_after`](super::Limits::compact_after), a server remembers
-//! its accounts. It drops the blocks up to there only after it has applied
-//! [`Limits::keep_behind`](super::Limits::keep_behind) more, so that followers that are slightly
-//! behind still find what they need in the log. For live followers that are further behind, a leader
-//! keeps the dropped blocks in memory, up to
-//! [`MAX_RETAINED_ENTRIES`](crate::raft::MAX_RETAINED_ENTRIES). Its disk is compacted all the same.
-//! A snapshot that an administrator asks for keeps nothing.
+//! At each multiple of [`Limits::compact_after`](super::Limits::compact_after), a server captures
+//! its ledger. It drops the blocks up to there only after applying
+//! [`Limits::keep_behind`](super::Limits::keep_behind) more, so that slightly lagging followers can
+//! still catch up from the log. For live followers that lag further, a leader retains up to
+//! [`MAX_RETAINED_ENTRIES`](crate::raft::MAX_RETAINED_ENTRIES) dropped blocks in memory, but not on
+//! disk. A snapshot that an administrator requests retains nothing.
 //!
-//! Where servers sign, a snapshot needs the signatures of a majority for its own last block. So it may
-//! be a few blocks later.
+//! With signatures, a snapshot needs a commit certificate for exactly its last block, so it may be
+//! taken a few blocks later.
 
 use super::signing::Signing;
 use super::{Checkpoint, CheckpointProof, Fact, Server};
@@ -23,7 +22,8 @@ use std::sync::Arc;
 type CompactLog = fn(&mut Raft<Block>, Index, Arc<[u8]>);
 
 impl Server {
-    /// Takes a snapshot of the applied state now. False if it already has one.
+    /// Takes a snapshot of the applied state now. Returns `false` if there is nothing new to
+    /// compact, or if the snapshot would lack its commit certificate.
     pub fn compact_now(&mut self, now: Time) -> bool {
         if self.applied() <= self.base() {
             return false;
@@ -32,15 +32,14 @@ impl Server {
         if !self.can_prove(&block) {
             return false;
         }
-        self.remembered = None;
+        self.pending_snapshot = None;
         self.compact(self.checkpoint_of(block), Raft::compact);
-        self.settle(now);
+        self.drive(now);
         true
     }
 
-    /// A block was applied: remembers the accounts, or lets go of the blocks before those that
-    /// are remembered, if it is time.
-    pub(super) fn think_of_compaction(&mut self, block: &Block) {
+    /// Runs after each applied block: captures a checkpoint or compacts the log, if either is due.
+    pub(super) fn maybe_compact(&mut self, block: &Block) {
         if let Some(membership) = &block.body().membership {
             self.applied_membership = membership.clone();
         }
@@ -50,33 +49,33 @@ impl Server {
             Some(_) => block.height().0 - self.base().0 >= after && self.can_prove(block),
             None => block.height().0.is_multiple_of(after),
         };
-        if self.remembered.is_none() && is_time {
-            self.remembered = Some(self.checkpoint_of(block.clone()));
+        if self.pending_snapshot.is_none() && is_time {
+            self.pending_snapshot = Some(self.checkpoint_of(block.clone()));
         }
         let applied = block.height().0;
         let is_due = |checkpoint: &mut Arc<Checkpoint>| {
             applied >= checkpoint.height().0.saturating_add(behind)
         };
-        if let Some(checkpoint) = self.remembered.take_if(is_due) {
+        if let Some(checkpoint) = self.pending_snapshot.take_if(is_due) {
             let retains = self.setup.rules.has(Change::RetainedLog);
             self.compact(checkpoint, if retains { Raft::compact_retaining } else { Raft::compact });
         }
     }
 
-    /// Takes over a leader's verified snapshot, which Raft has just put in place of its log.
+    /// Adopts a leader's verified snapshot, after Raft has replaced its log with it.
     pub(super) fn install(&mut self, from: ServerId, checkpoint: Arc<Checkpoint>) {
         let installed = self.raft.snapshot().map(|snapshot| snapshot.last);
         if installed != Some(checkpoint.position()) {
-            return; // Raft did not want it after all: its sender leads no more.
+            return; // Raft rejected it, because its sender is no longer the leader.
         }
         self.ledgers.restore(checkpoint.height(), checkpoint.ledger.clone());
         self.applied_membership = checkpoint.membership.clone();
-        self.remembered = None;
+        self.pending_snapshot = None;
         self.checkpoint = Some(checkpoint.clone());
         self.installed = Some((from, checkpoint));
     }
 
-    /// The accounts after the block that was applied last.
+    /// Builds a checkpoint at the last applied block.
     fn checkpoint_of(&self, block: Block) -> Arc<Checkpoint> {
         assert_eq!(block.height(), self.applied(), "the accounts are those after the block");
         let ledger = self.ledgers.committed().clone();
@@ -84,13 +83,13 @@ impl Server {
         Arc::new(Checkpoint { block, ledger, membership, proof: proof.map(Arc::new) })
     }
 
-    /// False if a snapshot that ends with this block would lack signatures that it needs.
+    /// Returns whether a snapshot at this block would have the certificate that it needs, if any.
     fn can_prove(&self, block: &Block) -> bool {
         let has_certificate = |signing: &Signing| signing.certificate_of(block.id()).is_some();
         self.signing.as_ref().is_none_or(has_certificate)
     }
 
-    /// The signatures for a snapshot that ends with this block.
+    /// Collects the certificates for a snapshot at this block.
     fn checkpoint_proof(&self, block: &Block) -> Option<CheckpointProof> {
         let commit = self.signing.as_ref()?.certificate_of(block.id())?.clone();
         let former = self.checkpoint.as_ref().and_then(|checkpoint| checkpoint.proof.as_ref());

@@ -1,4 +1,4 @@
-//! What a server can show to whoever [audits](crate::audit) it.
+//! Exports a server's signed chain as an [`Excerpt`], for an [audit](crate::audit) or a receipt.
 
 use super::recovery::Recovered;
 use super::{Checkpoint, Server, Setup, Unreadable};
@@ -11,7 +11,7 @@ use crate::sign::CommitCertificate;
 use std::sync::Arc;
 
 impl Server {
-    /// The chain that it has, with all signatures. Nothing, unless servers sign.
+    /// Returns the server's chain with all its signatures, or `None` if signatures are disabled.
     pub fn excerpt(&self) -> Option<Excerpt> {
         let certificate = self.signing.as_ref()?.certificate.clone();
         let above = self.base().0 + 1..=self.raft.last_index().0;
@@ -19,7 +19,7 @@ impl Server {
         excerpt(&self.setup, self.checkpoint.as_deref(), blocks, certificate)
     }
 
-    /// What proves an outcome, while the block that holds it is kept.
+    /// Returns a receipt for a committed outcome, as long as its block is not compacted.
     pub(super) fn receipt(&self, request: RequestId, verdict: &Verdict) -> Option<Excerpt> {
         let is_outcome = matches!(verdict, Verdict::Committed { .. } | Verdict::Refused { .. });
         let chain = if is_outcome { self.excerpt() } else { None };
@@ -27,7 +27,8 @@ impl Server {
     }
 }
 
-/// The chain on a server's disk, whether the server is up or not. Nothing, unless servers sign.
+/// Reads the signed chain from a server's disk, whether or not the server is running. Returns
+/// `None` if signatures are disabled.
 pub fn excerpt_of_disk(setup: &Setup, disk: &dyn Disk) -> Result<Option<Excerpt>, Unreadable> {
     let Recovered { checkpoint, blocks, certificate, .. } = Recovered::read(setup, disk)?;
     Ok(excerpt(setup, checkpoint.as_ref(), blocks.into_iter(), certificate.map(Arc::new)))

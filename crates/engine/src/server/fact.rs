@@ -1,6 +1,6 @@
-//! What a server reports to the trace.
+//! The events that a server reports to the trace.
 //!
-//! Facts are for judges, logs and pictures. Nothing in the engine reads them.
+//! They feed the checkers, the log and the diagram. No server or client acts on them.
 
 use super::Checkpoint;
 use crate::bank::{Reply, Request, RequestId};
@@ -8,104 +8,104 @@ use crate::base::{AccountId, Index, Membership, ServerId, Term};
 use crate::chain::Block;
 use std::sync::Arc;
 
-/// Something that a server did or decided.
+/// An event on one server.
 #[derive(Clone, Debug)]
 pub enum Fact {
-    /// It came up with this on its disk.
+    /// The server started with this state from its disk.
     Recovered {
-        /// The term it had seen.
+        /// Its current term.
         term: Term,
-        /// Whom it voted for in that term.
+        /// Its vote in that term.
         vote: Option<ServerId>,
-        /// What stands for the blocks that it keeps no longer, all of which are committed.
+        /// Its snapshot, which covers only committed blocks.
         snapshot: Option<Arc<Checkpoint>>,
-        /// Its log: from height 1 on, or from the one after the snapshot's.
+        /// Its log, starting at index 1 or after the snapshot.
         blocks: Arc<[Block]>,
     },
-    /// It entered a term that is higher than the one before.
+    /// The server entered a higher term.
     EnteredTerm(Term),
-    /// It follows, in this term, the leader if one is known.
+    /// The server became a follower in this term, of this leader if known.
     BecameFollower(Term, Option<ServerId>),
-    /// It asks whether it could win an election, before it begins a term for it. This is the term
-    /// that it is in.
+    /// The server started a pre-vote. The term is its current one, not the proposed one.
     BecamePreCandidate(Term),
-    /// It asks for votes in this term.
+    /// The server started an election in this term.
     BecameCandidate(Term),
-    /// It won the election of this term.
+    /// The server won the election of this term.
     BecameLeader(Term),
-    /// It gave its vote in this term.
+    /// The server voted for this candidate in this term.
     Voted(Term, ServerId),
-    /// It began to mine the block for this height.
+    /// The leader started mining the block at this index.
     MiningBegan {
         height: Index,
-        /// How many transactions are in it. None: the opening block of a term (paper §8).
+        /// The number of transactions, which can be 0, as in a term's opening block (paper §8).
         transactions: usize,
     },
-    /// It found a nonce.
+    /// The leader found a valid nonce.
     Mined {
         block: Block,
-        /// How many nonces it tried.
+        /// The number of nonces tried.
         attempts: u64,
     },
-    /// It gave up a block before finding its nonce, because it would not be taken: it leads no
-    /// longer, or is handing over.
+    /// The server abandoned a block, because it lost or is transferring its leadership.
     MiningDropped {
         height: Index,
-        /// How many nonces it had tried.
+        /// The number of nonces tried.
         attempts: u64,
     },
-    /// It removed all blocks from this height on from its log: they conflict with the leader's.
+    /// The server removed its blocks from this index on, because they conflict with the leader's.
     Truncated(Index),
-    /// It put a block at the end of its log.
+    /// The server appended a block to its log.
     Appended(Block),
-    /// It refused a block that a leader sent.
+    /// The server rejected a block from a leader.
     BlockRefused {
         from: ServerId,
-        /// Where it would have stood.
+        /// The index that the block would have had.
         height: Index,
-        /// What is wrong with it.
+        /// The verification error.
         why: String,
     },
-    /// It put its accounts in the place of all blocks up to the checkpoint's, which it keeps no
-    /// longer. As with [`Fact::Appended`], its disk follows.
+    /// The server compacted its log up to this checkpoint. As with [`Fact::Appended`], the disk
+    /// write follows later.
     SnapshotTaken(Arc<Checkpoint>),
-    /// It took over a leader's accounts, because the blocks that lead to them are not to be had.
-    /// Its log now begins after the checkpoint's block; what it had below is void, and so is what
-    /// it had above, if that does not continue it. As with [`Fact::Appended`], its disk follows.
+    /// The server installed a leader's snapshot, because the blocks that it needed were compacted.
+    /// Its log now starts after the checkpoint's block. Earlier blocks are discarded, and so are
+    /// later ones that do not follow from it. As with [`Fact::Appended`], the disk write follows
+    /// later.
     SnapshotInstalled {
         from: ServerId,
-        /// What it now begins with.
+        /// The installed snapshot.
         checkpoint: Arc<Checkpoint>,
     },
-    /// It refused the accounts that a leader sent.
+    /// The server rejected a snapshot from a leader.
     SnapshotRefused {
         from: ServerId,
-        /// After which block they are said to be.
+        /// The last index that the snapshot claims to cover.
         height: Index,
-        /// What is wrong with them.
+        /// The verification error.
         why: String,
     },
-    /// Another membership is in force, because its block was appended, or because the block that
-    /// had changed it was removed again.
+    /// The effective membership changed, because a block with a membership was appended or
+    /// truncated.
     MembershipChanged(Membership),
-    /// It leads, and is handing its leadership over to this server.
+    /// The leader started to transfer its leadership to this server.
     TransferBegan(ServerId),
-    /// It leads on, because this server did not take over in time, or votes no more.
+    /// The leader aborted the transfer, because this server did not take over in time or is no
+    /// longer a voter.
     TransferGivenUp(ServerId),
-    /// It knows that its log is committed up to this height.
+    /// The server's commit index advanced to this value.
     Committed(Index),
-    /// It applied a committed block to its accounts.
+    /// The server applied a committed block to its ledger.
     Applied {
         block: Block,
-        /// All balances after it.
+        /// All balances after the block.
         balances: Arc<[(AccountId, u64)]>,
     },
-    /// It put a request into its mempool.
+    /// The leader added a request to its mempool.
     Queued(Request),
-    /// It passed a request on to the leader.
+    /// The server relayed a request to this leader.
     Relayed(RequestId, ServerId),
-    /// It keeps a request until it knows a leader.
+    /// The server is holding a request until it knows a leader.
     Held(RequestId),
-    /// It answered a client.
+    /// The server replied to a client.
     Replied(Reply),
 }

@@ -1,23 +1,22 @@
-//! The ledgers after blocks that are not committed yet.
+//! The committed ledger, and a cache of the ledgers after uncommitted blocks.
 //!
-//! A follower must execute a block to verify it, and a leader to build it, long before it is
-//! committed. Each such ledger is kept beside the hash of its block until the block is applied or
-//! truncated. Only the newest [`KEPT`] are kept: an older one is executed again from the committed
-//! ledger, which happens only just after recovery, when a long log is there and nothing of it is
-//! known to be committed.
+//! A follower executes a block to verify it, and a leader to build it, long before it is committed.
+//! The resulting ledger is cached with the block's hash until the block is applied or truncated.
+//! Only the newest [`CACHE_SIZE`] are cached. An older one is recomputed from the committed ledger,
+//! which happens only just after recovering a long log that is not known to be committed.
 
 use crate::bank::Ledger;
 use crate::base::{Hash, Index, Map};
 use crate::chain::Block;
 
-/// How many ledgers above the committed one are kept.
-const KEPT: usize = 32;
+/// Maximum number of cached ledgers above the committed one.
+const CACHE_SIZE: usize = 32;
 
-/// The committed ledger, and those after the blocks above it.
+/// The committed ledger, and the ledgers after the blocks above it.
 #[derive(Clone, Debug)]
 pub struct Ledgers {
-    /// The blocks were verified before they came here. Else one may say what is not so; then the
-    /// ledger goes by what it executes, and not by what the block says.
+    /// Whether all blocks were verified. If not, a block's recorded outcomes may be wrong, and the
+    /// ledger follows its own execution instead.
     verified: bool,
     applied: Index,
     committed: Ledger,
@@ -25,32 +24,35 @@ pub struct Ledgers {
 }
 
 impl Ledgers {
-    /// The accounts after the block at `applied`, and nothing known above it. `verified` says
-    /// that all blocks to come are verified.
+    /// Starts from the ledger after the block at `applied`. `verified` states that all future
+    /// blocks will have been verified.
     pub fn new(applied: Index, committed: Ledger, verified: bool) -> Self {
         Self { verified, applied, committed, above: Map::new() }
     }
 
-    /// The accounts after all applied blocks.
+    /// Returns the ledger after all applied blocks.
     pub fn committed(&self) -> &Ledger {
         &self.committed
     }
 
-    /// The height of the last applied block.
+    /// Returns the index of the last applied block.
     pub fn applied(&self) -> Index {
         self.applied
     }
 
-    /// The ledger after the block at `height`; `block_at` gives the log's blocks.
+    /// Returns the ledger after the block at `height`. `block_at` looks up the log's blocks.
     ///
     /// # Panics
-    /// If `height` lies below what is applied, or the log has no block there: the server asks
-    /// only about its own log from its applied height on.
+    /// If `height` is below the applied index or beyond the log.
     pub fn at<'a>(&self, height: Index, block_at: impl Fn(Index) -> &'a Block) -> Ledger {
         assert!(height >= self.applied, "ledgers below the applied height are gone");
         let (mut at, mut ledger) = match self.above.range(..=height).next_back() {
             Some((at, (hash, ledger))) => {
-                assert_eq!(*hash, block_at(*at).hash(), "a kept ledger belongs to the log's block");
+                assert_eq!(
+                    *hash,
+                    block_at(*at).hash(),
+                    "a cached ledger belongs to the log's block"
+                );
                 (*at, ledger.clone())
             }
             None => (self.applied, self.committed.clone()),
@@ -62,33 +64,33 @@ impl Ledgers {
         ledger
     }
 
-    /// Keeps the ledger after a block that was appended.
+    /// Caches the ledger after a newly appended block.
     pub fn push(&mut self, height: Index, hash: Hash, ledger: Ledger) {
         assert!(height > self.applied, "an appended block lies above the applied ones");
         self.above.insert(height, (hash, ledger));
-        while self.above.len() > KEPT {
+        while self.above.len() > CACHE_SIZE {
             self.above.pop_first();
         }
     }
 
-    /// Forgets the ledgers from `height` on: their blocks were truncated.
+    /// Drops the ledgers from `height` on, because their blocks were truncated.
     pub fn truncate(&mut self, height: Index) {
         assert!(height > self.applied, "an applied block is never truncated");
         self.above.split_off(&height);
     }
 
-    /// Begins again with the accounts of a snapshot, which lies above all that is applied.
+    /// Resets to the ledger of a snapshot, which must be above the applied index.
     pub fn restore(&mut self, applied: Index, committed: Ledger) {
-        assert!(applied > self.applied, "what is applied is not taken back");
+        assert!(applied > self.applied, "the applied index never decreases");
         *self = Self::new(applied, committed, self.verified);
     }
 
-    /// Moves the committed ledger one block on.
+    /// Advances the committed ledger by one block.
     pub fn apply(&mut self, block: &Block) {
         assert_eq!(block.height(), self.applied.next(), "blocks are applied in order");
         match self.above.remove(&block.height()) {
             Some((hash, ledger)) => {
-                assert_eq!(hash, block.hash(), "a kept ledger belongs to the block applied");
+                assert_eq!(hash, block.hash(), "a cached ledger belongs to the block applied");
                 self.committed = ledger;
             }
             None => {

@@ -1,14 +1,15 @@
-//! The record of where the log ends, by which a server can tell that it lost blocks.
+//! Records where the log ends, so that a server can detect that it has lost blocks.
 //!
-//! A chain without its last blocks is still a valid chain. So the `state` record names the log's
-//! last block, and two rules keep it exact:
+//! A chain without its last blocks is still a valid chain. The `state` record therefore names the
+//! log's last block, and two rules keep it exact:
 //!
 //! - **It is never behind an acknowledgement.** It is written after the blocks, in the same sync.
-//! - **It is never ahead of an undamaged disk.** It is lowered before blocks are removed. Where
-//!   servers sign, the log's end never goes back, and that is not needed.
+//! - **It is never ahead of an undamaged disk.** It is lowered before blocks are removed. With
+//!   signatures this is unnecessary, because the log's end never moves backwards.
 //!
-//! A server that starts with less votes by the recorded end until a leader has refilled it. Until then
-//! the record keeps the lost end. The `refill` module of the Raft crate has the safety argument.
+//! A server that starts with a shorter log votes as if its log reached the recorded end, and keeps
+//! that record until a leader has refilled the log. The Raft crate's `refill` module has the safety
+//! argument.
 
 use super::Server;
 use crate::base::{Change, Hash, Index, Rule, ServerId, Term};
@@ -21,17 +22,17 @@ use serde::{Deserialize, Serialize};
 pub(super) struct LogEnd {
     pub term: Term,
     pub height: Index,
-    /// `None` if the block is unknown, and term and height are only an upper bound.
+    /// `None` if the block is unknown, in which case the term and index are only an upper bound.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hash: Option<Hash>,
 }
 
-/// How a log differs from what its server recorded.
+/// A mismatch between the stored log and its recorded end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Loss {
-    /// It ends too early.
+    /// The log ends before the recorded end.
     Shortened,
-    /// It is another chain.
+    /// The log is a different chain.
     Replaced,
 }
 
@@ -48,7 +49,7 @@ impl LogEnd {
         Position { term: self.term, index: self.height }
     }
 
-    /// What is wrong with the log that has these blocks after `base`, if anything is.
+    /// Compares this recorded end with the log that consists of `blocks` after `base`.
     pub fn loss(self, base: &Block, blocks: &[Block], signs: bool) -> Option<Loss> {
         let mut chain = std::iter::once(base).chain(blocks);
         let last = Self::of(blocks.last().unwrap_or(base));
@@ -56,52 +57,52 @@ impl LogEnd {
         if let Some((block, hash)) = here.zip(self.hash) {
             return (block.hash() != hash).then_some(Loss::Replaced);
         }
-        // A crash may come between a leader's snapshot and the record. That snapshot can be of an
-        // earlier term than the uncommitted blocks that it replaces.
+        // A crash may fall between writing a leader's snapshot and updating the record. That
+        // snapshot can have an earlier term than the uncommitted blocks that it replaces.
         let is_under_snapshot = self.hash.is_some() && base.height() > self.height && !signs;
         (last.position() < self.position() && !is_under_snapshot).then_some(Loss::Shortened)
     }
 }
 
-/// What the disk was last given to write under `state`.
+/// The contents of the last `state` record that was handed to the disk.
 #[derive(Clone, Debug)]
-pub(super) struct Recorded {
+pub(super) struct RecordedState {
     pub hard_state: HardState,
-    /// `None` on a disk of an earlier revision.
+    /// `None` on a disk written by an earlier engine revision.
     pub end: Option<LogEnd>,
-    /// True while `end` is that of a lost log.
+    /// Whether `end` belongs to a lost log that has not been refilled yet.
     pub is_lost: bool,
-    /// The block below the end of the last snapshot that arrived. Raft has dropped it by the time
-    /// that the blocks above it are removed from the disk.
+    /// The block just below the last received snapshot. It is saved here because Raft has already
+    /// dropped it when the blocks above it are removed from the disk.
     pub below_snapshot: Option<LogEnd>,
 }
 
-/// The writes of `state` in one batch, each with the end that it records.
+/// The `state` writes in one batch, each with the log end that it records.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct StateWrites {
-    /// Before the log changes.
+    /// Written before the log changes.
     pub first: Option<(HardState, Option<LogEnd>)>,
-    /// After it has changed.
+    /// Written after the log has changed.
     pub last: Option<(HardState, Option<LogEnd>)>,
-    /// True if the messages must wait for them.
+    /// Whether outgoing messages must wait for these writes.
     pub must_sync: bool,
 }
 
 impl Server {
-    /// True while its disk holds another chain than the one that it saved. It then refuses the
-    /// leader's blocks, and needs a repair.
+    /// Returns whether the chain on this server's disk was replaced by a different one. The server
+    /// then rejects the leader's blocks, and needs a repair.
     pub fn has_foreign_chain(&self) -> bool {
         self.raft.is_abstaining() && matches!(self.loss, Some((Loss::Replaced, _)))
     }
 
-    /// Whether a loss kept it from voting for a log that ended at `theirs`, at a time since its last
-    /// start when its own ended at `own`.
+    /// Returns whether lost blocks made this server withhold its vote from a log ending at
+    /// `theirs`, at a time since its last start when its own log ended at `own`.
     pub(crate) fn withheld_vote(&self, own: Position, theirs: Position) -> bool {
         self.loss.is_some_and(|(_, end)| own < end)
             && self.vote_threshold.is_none_or(|threshold| theirs < threshold)
     }
 
-    /// Decides when `state` is written along with these writes, and notes what it will hold.
+    /// Decides whether to write `state` before or after these writes, and updates `recorded`.
     pub(super) fn plan_state_writes(
         &mut self,
         writes: &Writes<Block>,
@@ -128,13 +129,13 @@ impl Server {
         let last = (hard_state, end);
         let is_new = last != first.unwrap_or((former.hard_state, former.end));
         let must_sync = end != former.end;
-        self.recorded = Recorded { hard_state, end, is_lost, below_snapshot: None };
+        self.recorded = RecordedState { hard_state, end, is_lost, below_snapshot: None };
         StateWrites { first, last: is_new.then_some(last), must_sync }
     }
 
-    /// The end to record before the blocks from `from` on are removed, if it must be lowered.
+    /// Returns the lower end to record before truncating at `from`, if one is needed.
     fn lowered_end(&self, from: Index) -> Option<LogEnd> {
-        let Recorded { end, is_lost, below_snapshot, .. } = self.recorded;
+        let RecordedState { end, is_lost, below_snapshot, .. } = self.recorded;
         if is_lost || self.setup.rules.is_on(Rule::Signatures) || end?.height < from {
             return None;
         }

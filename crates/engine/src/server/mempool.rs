@@ -1,10 +1,10 @@
-//! The mempool: a queue of distinct requests.
+//! The mempool: requests waiting to be mined, or for a leader to be known.
 
 use crate::bank::{Request, RequestId};
 use crate::base::Set;
 use std::collections::VecDeque;
 
-/// A bounded queue of distinct requests.
+/// A bounded FIFO queue of requests, without duplicates.
 #[derive(Clone, Debug)]
 pub struct Mempool {
     waiting: VecDeque<Request>,
@@ -12,24 +12,24 @@ pub struct Mempool {
     capacity: usize,
 }
 
-/// What became of a request that was offered.
+/// The result of [`Mempool::offer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Offer {
-    /// It waits now.
+    /// The request was added.
     Queued,
-    /// It was waiting already.
+    /// The request was already queued.
     Known,
-    /// There is no room.
+    /// The queue is full.
     Full,
 }
 
 impl Mempool {
-    /// An empty queue with room for `capacity` requests.
+    /// Creates an empty queue that holds up to `capacity` requests.
     pub fn new(capacity: usize) -> Self {
         Self { waiting: VecDeque::new(), ids: Set::new(), capacity }
     }
 
-    /// Puts a request at the end, unless it is there or there is no room.
+    /// Appends a request, unless it is already queued or the queue is full.
     pub fn offer(&mut self, request: Request) -> Offer {
         if self.ids.contains(&request.id) {
             return Offer::Known;
@@ -55,23 +55,23 @@ impl Mempool {
         });
     }
 
-    /// Takes everything out, first come first.
+    /// Removes and returns all requests, oldest first.
     pub fn drain(&mut self) -> Vec<Request> {
         self.ids.clear();
         self.waiting.drain(..).collect()
     }
 
-    /// What waits, first come first.
+    /// Iterates over the requests, oldest first.
     pub fn iter(&self) -> impl Iterator<Item = &Request> {
         self.waiting.iter()
     }
 
-    /// How many wait.
+    /// Returns the number of queued requests.
     pub fn len(&self) -> usize {
         self.waiting.len()
     }
 
-    /// True if nothing waits.
+    /// Returns whether the queue is empty.
     pub fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_order_refuses_twins_and_has_a_bound() {
+    fn keeps_order_and_rejects_duplicates_and_overflow() {
         let mut pool = Mempool::new(2);
         assert_eq!(pool.offer(request(1)), Offer::Queued);
         assert_eq!(pool.offer(request(1)), Offer::Known);

@@ -1,18 +1,17 @@
 //! Proof of work in virtual time.
 //!
-//! The attempts are real SHA-256; what they cost is charged to virtual time at the set rate.
-//! They are made in slices, so that no single call holds the browser up, and a found block is
-//! shown only when the time for its attempts has passed. Work that was begun on a tip which is
-//! no longer the tip is thrown away.
+//! The hashes are real SHA-256, and each is charged to virtual time at the configured rate. They
+//! are computed in slices, so that no call blocks the browser. A mined block is released only once
+//! the virtual time for its attempts has passed. Work on an outdated tip is discarded.
 
 use crate::base::{Index, Span, Time};
 use crate::chain::{Block, Candidate, Found, Miner};
 
-/// Attempts in one slice. At 6 million a second in a browser they take well below a millisecond,
-/// and slices of 256 or more run at full speed.
+/// Attempts per slice. At 6 million hashes per second in a browser, a slice takes well under a
+/// millisecond. Slices of 256 or more run at full speed.
 const SLICE: u64 = 2048;
 
-/// A block in the making.
+/// A mining job for one block.
 #[derive(Clone, Debug)]
 pub struct Mining {
     miner: Miner,
@@ -22,7 +21,7 @@ pub struct Mining {
 }
 
 impl Mining {
-    /// Begins, and makes the first slice of attempts.
+    /// Starts mining, and runs the first slice of attempts.
     pub fn begin(candidate: Candidate, attempts_per_second: u64, now: Time) -> Self {
         let miner = Miner::new(candidate);
         let mut mining = Self { miner, began: now, attempts_per_second, found: None };
@@ -30,12 +29,13 @@ impl Mining {
         mining
     }
 
-    /// When the attempts made so far will have passed in virtual time.
+    /// Returns the virtual time at which the attempts computed so far are complete.
     pub fn next_wake(&self) -> Time {
         self.began + self.cost(self.miner.attempts_made())
     }
 
-    /// Goes on once the time has come: the block if its nonce was found, else the next slice.
+    /// Once [`Self::next_wake`] is reached, returns the block if its nonce was found, or else runs
+    /// the next slice.
     pub fn wake(&mut self, now: Time) -> Option<Block> {
         if now < self.next_wake() {
             return None;
@@ -47,17 +47,17 @@ impl Mining {
         None
     }
 
-    /// The candidate that is being mined.
+    /// Returns the candidate being mined.
     pub fn candidate(&self) -> &Candidate {
         self.miner.candidate()
     }
 
-    /// Height of the block in the making.
+    /// Returns the index of the block being mined.
     pub fn height(&self) -> Index {
         self.candidate().header().height
     }
 
-    /// How many attempts had been made by `now`, as virtual time counts them.
+    /// Returns the number of attempts completed by virtual time `now`.
     pub fn attempts_by(&self, now: Time) -> u64 {
         let passed = u128::from(now.since(self.began).0);
         let attempts = passed * u128::from(self.attempts_per_second) / 1_000_000;
@@ -69,7 +69,7 @@ impl Mining {
         self.found = self.miner.attempt(SLICE);
     }
 
-    /// The virtual time that some attempts take.
+    /// Returns the virtual time that this many attempts take.
     fn cost(&self, attempts: u64) -> Span {
         let us = u128::from(attempts) * 1_000_000 / u128::from(self.attempts_per_second);
         Span(u64::try_from(us).unwrap_or(u64::MAX))

@@ -1,64 +1,64 @@
-//! One replica of the bank: consensus, chain, accounts, mempool and miner, wired together.
+//! One replica of the bank: the Raft core, the chain, the ledger, the mempool and the miner.
 //!
-//! A server is a function of (what its disk holds, its inputs with their times, its seed). It
-//! reads no clock, opens no file and sends nothing by itself: each input may leave something in
-//! its [`Output`], which the world takes and carries out.
+//! A [`Server`] is sans-IO. Its behaviour depends only on its disk contents, its timestamped inputs
+//! and its seed. It never reads a clock, opens a file or sends a packet. Instead, each input may
+//! add to its [`Output`], which the simulator takes and executes.
 //!
-//! # A transfer's way through here
+//! # Life of a transfer
 //!
-//! A request arrives at any server ([`requests`]). What can never be valid is refused on the
-//! spot; the rest is passed to the leader, or waits here until a leader is known. The leader
-//! keeps it in its [`mempool`], executes it on the ledger at its tip ([`ledgers`]), and searches
-//! for the nonce of a block that holds the transaction *and its outcome* ([`mining`]). The
-//! finished block is proposed to [`raft`](crate::raft); followers verify it before it may enter
-//! their logs ([`replication`]). Once it is committed and applied, the leader answers.
+//! 1. A request can arrive at any server ([`requests`]). An invalid one is rejected at once. A
+//!    valid one is relayed to the leader, or held until a leader is known.
+//! 2. The leader queues it in the [`mempool`] and executes it on the ledger at its tip
+//!    ([`ledgers`]).
+//! 3. It mines a block that contains the transaction *and its outcome* ([`mining`]).
+//! 4. It proposes the block to [`raft`](crate::raft). Followers verify the block before they append
+//!    it ([`replication`]).
+//! 5. Once the block is committed and applied, the leader replies.
 //!
-//! # Why outcomes are in the block
+//! # Outcomes are part of the block
 //!
-//! Only the place of a transfer among the others decides whether the money is there. A leader
-//! that refused a transfer out of its own ledger could be wrong twice: the ledger may hold blocks
-//! that are never committed, and a copy of the same request may succeed later. So a refusal takes
-//! a place in the chain as a success does, and is answered only once that place is committed.
+//! Whether a transfer has sufficient funds depends on its position in the chain. A leader that
+//! refused it from its own ledger could be wrong in two ways: that ledger may include blocks that
+//! never commit, and a retry of the request may succeed later. So a refusal is stored in a block
+//! like a payment, and is reported only once that block is committed.
 //!
-//! # What leaves, and when
+//! # Durability
 //!
-//! Whatever Raft says must be durable is handed out as a [`Batch`] of writes. The messages and
-//! replies that rest on it stay inside until the world says that the batch is synced. Batches are
-//! synced in order.
+//! State that Raft needs on disk is output as a [`Batch`] of writes. Messages and replies that
+//! depend on a batch are held back until [`Server::synced`] reports it durable. Batches are synced
+//! in order.
 //!
-//! # How the log stays short
+//! # Snapshots
 //!
-//! Now and then a server lets a [`Checkpoint`] stand for the beginning of its chain
-//! ([`compaction`]): the accounts, and the block that they follow from. It is what Raft sends to a
-//! server that needs blocks which are gone, what the disk keeps under `snapshot`, and where
-//! recovery begins. [`storage`] documents the order of the writes, of which a crash may keep any
-//! first part. A checkpoint is verified before Raft is given the last part of it.
+//! A server periodically replaces the start of its chain with a [`Checkpoint`]: a block and the
+//! ledger after it ([`compaction`]). This is Raft's snapshot. It is stored under the key
+//! `snapshot`, sent to followers that need compacted blocks, and used as the starting point of
+//! recovery. A received checkpoint is verified before Raft sees its last chunk. [`storage`]
+//! documents the order of the writes, any prefix of which may survive a crash.
 //!
-//! # Who belongs to the cluster
+//! # Membership changes
 //!
-//! A block may carry a membership. A leader that is asked for another one puts what Raft plans
-//! into the next block that it mines ([`work`]), and mines the block that completes a change as
-//! soon as Raft calls for it. A server that is no member waits.
+//! A block may carry a membership. A leader that is asked for a change puts Raft's next step into
+//! the next block that it mines ([`work`]), and mines the block that leaves joint consensus as soon
+//! as Raft asks for it. A server that is not a member stays idle.
 //!
 //! # Signatures
 //!
-//! With [`Rule::Signatures`](crate::base::Rule::Signatures), servers sign what they promise and check
-//! what others do ([`signing`]), and nothing is committed without proof ([`certificate`]).
+//! With [`Rule::Signatures`](crate::base::Rule::Signatures), servers sign their votes, blocks and
+//! acknowledgements and verify those of others ([`signing`]). Nothing is committed without a
+//! [`certificate`].
 //!
 //! # Caveats
 //!
-//! - Unless servers sign, nothing in a checkpoint proves its membership, nor that its block was ever
-//!   committed: that the leader says so must do. Of a chain before its checkpoint, only the accounts
-//!   remain.
-//! - Blocks are verified when they arrive and again at recovery, where all that are kept are
-//!   executed again.
-//! - A balance check that a follower passed on is lost if the leader changes; its client asks
-//!   again.
+//! - Without signatures, a checkpoint proves neither its membership nor that its block was
+//!   committed; the follower trusts the leader. Of the blocks before a checkpoint, only their
+//!   effect on the ledger remains.
+//! - Blocks are verified on arrival and again at recovery, which re-executes all stored blocks.
+//! - A balance check that a follower forwarded is lost if the leader changes. Its client retries.
 
 mod certificate;
 mod checkpoint;
 mod compaction;
-mod damage;
 mod excerpt;
 mod fact;
 mod ledgers;
@@ -67,6 +67,7 @@ mod mempool;
 mod mining;
 mod packet;
 mod recovery;
+mod rejection;
 pub(crate) mod repair;
 mod replication;
 mod requests;
@@ -91,7 +92,7 @@ use crate::chain::Block;
 use crate::disk::Write;
 use crate::raft::{ChangeRefused, Position, Raft, ReadId, Role, TransferRefused};
 use ledgers::Ledgers;
-use log_end::{Loss, Recorded};
+use log_end::{Loss, RecordedState};
 use replication::Unsynced;
 use requests::Reads;
 use signing::Signing;
@@ -99,7 +100,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use storage::Stored;
 
-/// One replica.
+/// One replica of the bank. Create it with [`Server::recover`].
 #[derive(Clone, Debug)]
 pub struct Server {
     id: ServerId,
@@ -109,82 +110,82 @@ pub struct Server {
     mempool: Mempool,
     mining: Option<Mining>,
     reads: Reads,
-    /// What Raft holds back until the disk has synced, oldest first.
+    /// Raft output that is held back until the disk has synced, oldest first.
     unsynced: VecDeque<Unsynced>,
     last_ticket: Ticket,
-    /// What stands for the blocks that its log begins after; `None` if it begins after genesis.
+    /// The latest snapshot. `None` if the log still starts at genesis.
     checkpoint: Option<Arc<Checkpoint>>,
-    /// The accounts at a height of which a snapshot will be taken soon.
-    remembered: Option<Arc<Checkpoint>>,
-    /// A snapshot that was taken over, and from whom, until the trace has been told.
+    /// A checkpoint that becomes the next snapshot once `keep_behind` more blocks are applied.
+    pending_snapshot: Option<Arc<Checkpoint>>,
+    /// A snapshot that was just installed, and its sender, until it is reported to the trace.
     installed: Option<(ServerId, Arc<Checkpoint>)>,
     /// The membership after the last applied block.
     applied_membership: Membership,
-    /// The membership in force, as the trace was last told.
+    /// The membership last reported to the trace.
     membership: Membership,
-    /// The membership that this leader was asked to bring about, until its block is mined.
+    /// The membership that this leader was asked to change to, until its block is mined.
     target: Option<Membership>,
-    /// Which blocks the disk has been given.
+    /// The range of blocks that were handed to the disk.
     stored: Stored,
-    recorded: Recorded,
-    /// What it had lost when it started, and where its log must end before it votes.
+    recorded: RecordedState,
+    /// The log damage found at startup, and the position that the log must reach to make up for it.
     loss: Option<(Loss, Position)>,
-    /// The earliest end of a log that got its vote until it was refilled.
+    /// The least up-to-date log that it would vote for until its lost blocks were refilled.
     vote_threshold: Option<Position>,
-    /// The ledgers after blocks that were just verified or built, under the blocks' hashes, until
-    /// the log's change has been noted.
+    /// The ledgers after blocks that were just verified or mined, by block hash. They move to
+    /// `ledgers` when Raft appends the blocks.
     verified: Map<Hash, Ledger>,
-    reported: Standing,
-    /// What it keeps to sign, if servers do.
+    reported: ReportedState,
+    /// Signing state, if signatures are enabled.
     signing: Option<Signing>,
     output: Output,
 }
 
-/// The number of a batch of writes. Batches are numbered as they are to be synced.
+/// The sequence number of a batch of writes. Batches must be synced in this order.
 pub type Ticket = u64;
 
 /// Writes that must become durable together, in their order.
 #[derive(Clone, Debug)]
 pub struct Batch {
-    /// The batch's number, to be given back to [`Server::synced`].
+    /// The number to pass to [`Server::synced`] once the batch is durable.
     pub ticket: Ticket,
     pub writes: Vec<Write>,
-    /// False if nothing waits for them: they may be made when the disk has nothing else to do.
+    /// Whether anything waits for this batch. If not, it may be written when the disk is idle.
     pub must_sync: bool,
 }
 
-/// What a server wants the world to do.
+/// The effects that a server asks its caller to perform.
 #[derive(Clone, Debug, Default)]
 pub struct Output {
     /// Writes for the disk.
     pub batches: Vec<Batch>,
     /// Messages for the channel.
     pub sends: Vec<(Endpoint, Packet)>,
-    /// What it did, for the trace.
+    /// Events for the trace.
     pub facts: Vec<Fact>,
 }
 
 impl Output {
-    /// True if there is nothing to do and nothing to tell.
+    /// Returns whether there are no writes, messages or events.
     pub fn is_empty(&self) -> bool {
         self.batches.is_empty() && self.sends.is_empty() && self.facts.is_empty()
     }
 }
 
-/// What was last told to the trace about this server's place in the cluster.
+/// The Raft state last reported to the trace, used to detect changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Standing {
+struct ReportedState {
     term: Term,
     vote: Option<ServerId>,
     role: Role,
     leader: Option<ServerId>,
-    /// To whom it is handing over.
+    /// The target of a leadership transfer in progress.
     transferee: Option<ServerId>,
     commit: Index,
 }
 
 impl Server {
-    /// Takes a message from the channel.
+    /// Handles a message from the network.
     pub fn receive(&mut self, from: Endpoint, packet: &Packet, now: Time) {
         match (from, packet) {
             (Endpoint::Server(peer), Packet::Raft(message, proof)) => {
@@ -196,40 +197,41 @@ impl Server {
             (Endpoint::Server(_), Packet::Relay { request, hops }) => {
                 self.admit(*request, *hops, now)
             }
-            // A reply is for clients, consensus for servers: anything else is a stray.
+            // Ignore packets from the wrong kind of sender, and replies, which are meant for
+            // clients.
             (
                 _,
                 Packet::Reply(..) | Packet::Raft(..) | Packet::Request(_) | Packet::Relay { .. },
             ) => {}
         }
-        self.settle(now);
+        self.drive(now);
     }
 
-    /// Does what is due at `now`.
+    /// Fires the timers that are due at `now`.
     pub fn wake(&mut self, now: Time) {
         self.raft.wake(now);
-        // A leader that hears from no majority may just have stepped down.
+        // A leader that has lost its quorum may just have stepped down.
         if !self.is_leader() {
-            self.drop_work(now);
+            self.cancel_mining(now);
         }
         if let Some(block) = self.mining.as_mut().and_then(|mining| mining.wake(now)) {
             self.propose(block, now);
         }
-        self.settle(now);
+        self.drive(now);
     }
 
-    /// Makes the election timer run out now. An ordinary election follows.
+    /// Forces an election timeout now. An ordinary election follows.
     pub fn nudge(&mut self, now: Time) {
         self.raft.campaign(now);
-        self.settle(now);
+        self.drive(now);
     }
 
-    /// Asks this leader to change the membership. The next block carries what Raft wants for it:
-    /// if voters change, a joint membership first, and once that is committed, a block of its own
-    /// the one asked for.
+    /// Asks this leader to change the membership, starting with its next block. If the voters
+    /// change, that block carries a joint membership; once it is committed, a separate block
+    /// carries `target`.
     ///
     /// # Errors
-    /// If the membership cannot be changed so now. Nothing is done then.
+    /// If this change is not possible now. The server's state is then unchanged.
     pub fn change_membership(
         &mut self,
         target: Membership,
@@ -241,42 +243,43 @@ impl Server {
             return Err(ChangeRefused::UnderWay(self.raft.last_index().next()));
         }
         self.target = Some(target);
-        self.settle(now);
+        self.drive(now);
         Ok(())
     }
 
-    /// Asks this leader to hand its leadership over. It mines nothing until that is over.
+    /// Asks this leader to transfer its leadership. It stops mining until the transfer ends.
     ///
     /// # Errors
-    /// If it cannot. Nothing is done then.
+    /// If the transfer is not possible now. The server's state is then unchanged.
     pub fn transfer_leadership(&mut self, to: ServerId, now: Time) -> Result<(), TransferRefused> {
         self.raft.transfer_leadership(to, now)?;
         self.output.facts.push(Fact::TransferBegan(to));
         self.reported.transferee = Some(to);
-        self.settle(now);
+        self.drive(now);
         Ok(())
     }
 
-    /// Asks this server, if it leads, to hand over to a voter that answers. See [`Raft::hand_over`].
+    /// Asks this server, if it leads, to transfer leadership to any responsive voter. See
+    /// [`Raft::hand_over`].
     pub(crate) fn hand_over(&mut self, now: Time) {
         self.raft.hand_over(now);
-        self.settle(now);
+        self.drive(now);
     }
 
-    /// Call this when all batches up to `ticket` are durable.
+    /// Reports that all batches up to `ticket` are durable.
     pub fn synced(&mut self, ticket: Ticket, now: Time) {
         self.release_synced(ticket, now);
-        self.settle(now);
+        self.drive(now);
     }
 
-    /// When [`Server::wake`] wants to be called next.
+    /// Returns the time at which [`Server::wake`] must next be called.
     pub fn next_wake(&self) -> Option<Time> {
         let mining = self.mining.as_ref().map(Mining::next_wake);
         let timers = [self.raft.next_wake(), mining, self.reads.next_deadline()];
         timers.into_iter().flatten().min()
     }
 
-    /// What it wants done since this was last called.
+    /// Takes the effects that have accumulated since the last call.
     pub fn take_output(&mut self) -> Output {
         std::mem::take(&mut self.output)
     }
@@ -285,69 +288,69 @@ impl Server {
         self.id
     }
 
-    /// True if it leads, and was asked for another membership that it has not proposed yet.
+    /// Returns whether this leader has a requested membership change that it has not proposed yet.
     pub fn is_changing_membership(&self) -> bool {
         self.target.is_some()
     }
 
-    /// Its consensus core, to look at.
+    /// Returns the Raft core, for inspection.
     pub fn raft(&self) -> &Raft<Block> {
         &self.raft
     }
 
-    /// The accounts after all applied blocks.
+    /// Returns the ledger after all applied blocks.
     pub fn committed_ledger(&self) -> &Ledger {
         self.ledgers.committed()
     }
 
-    /// The accounts at the end of its log.
+    /// Returns the ledger after the last block of the log, committed or not.
     pub fn pending_ledger(&self) -> Ledger {
         self.ledgers.at(self.raft.last_index(), |height| self.block(height))
     }
 
-    /// The height of the last block that it applied.
+    /// Returns the index of the last applied block.
     pub fn applied(&self) -> Index {
         self.ledgers.applied()
     }
 
-    /// Requests that wait here.
+    /// Returns the queued requests.
     pub fn mempool(&self) -> &Mempool {
         &self.mempool
     }
 
-    /// Balance checks that wait here, each with the name under which Raft knows it.
+    /// Returns the pending balance checks, each with its Raft read id.
     pub fn waiting_reads(&self) -> impl Iterator<Item = (ReadId, RequestId)> {
         self.reads.iter()
     }
 
-    /// The block that it is mining.
+    /// Returns the mining job in progress, if any.
     pub fn mining(&self) -> Option<&Mining> {
         self.mining.as_ref()
     }
 
-    /// The block at a height: from the one that the log begins after, which is genesis or the
-    /// checkpoint's, to the tip.
+    /// Returns the block at an index between [`Server::base`] and the tip, inclusive.
     pub fn block_at(&self, height: Index) -> Option<&Block> {
         let base = self.base_block();
         if height == base.height() { Some(base) } else { self.raft.log().get(height) }
     }
 
-    /// What stands for the blocks that it keeps no longer, if there are such.
+    /// Returns the latest snapshot, if the log was compacted.
     pub fn checkpoint(&self) -> Option<&Arc<Checkpoint>> {
         self.checkpoint.as_ref()
     }
 
-    /// The height after which its log begins: the lowest of which it has the block.
+    /// Returns the index of the oldest block that it has: genesis, or the snapshot's block. The log
+    /// starts after it.
     pub fn base(&self) -> Index {
         self.base_block().height()
     }
 
-    /// The last block of its log.
+    /// Returns the last block of the log.
     pub fn tip(&self) -> &Block {
         self.block(self.raft.last_index())
     }
 
-    /// The cluster's constants.
+    /// Returns the cluster-wide configuration.
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
@@ -364,60 +367,61 @@ impl Server {
         self.raft.role() == Role::Leader
     }
 
-    /// Acts on what Raft has decided, until there is nothing left to do.
-    fn settle(&mut self, now: Time) {
+    /// Processes Raft's output, pending requests and mining after any input.
+    fn drive(&mut self, now: Time) {
         self.report();
         self.flush(now);
-        self.give_up_reads(now);
-        self.sort_waiting(now);
+        self.expire_reads(now);
+        self.dispatch_held_requests(now);
         self.mine(now);
-        // A read or a proposal may have given Raft something to hand out.
+        // A read or a proposal may have produced more Raft output.
         self.report();
         self.flush(now);
     }
 
-    /// Reports changes of term, role and membership to the trace.
+    /// Reports changes of term, vote, role, leadership transfer and commit index to the trace.
     fn report(&mut self) {
-        let was = self.reported;
-        let is = Standing::of(&self.raft);
+        let before = self.reported;
+        let after = ReportedState::of(&self.raft);
         let facts = &mut self.output.facts;
-        if is.term != was.term {
-            facts.push(Fact::EnteredTerm(is.term));
+        if after.term != before.term {
+            facts.push(Fact::EnteredTerm(after.term));
         }
-        if is.vote != was.vote || is.term != was.term {
-            facts.extend(is.vote.map(|candidate| Fact::Voted(is.term, candidate)));
+        if after.vote != before.vote || after.term != before.term {
+            facts.extend(after.vote.map(|candidate| Fact::Voted(after.term, candidate)));
         }
-        // A server alone passes through candidacy within one call.
-        let elected_at_once =
-            is.role == Role::Leader && (was.role != Role::Candidate || is.term != was.term);
-        let elected_at_once = elected_at_once && is.role != was.role;
+        // A single-server cluster passes through the candidate role within one call.
+        let elected_at_once = after.role == Role::Leader
+            && (before.role != Role::Candidate || after.term != before.term);
+        let elected_at_once = elected_at_once && after.role != before.role;
         if elected_at_once {
-            facts.push(Fact::BecameCandidate(is.term));
+            facts.push(Fact::BecameCandidate(after.term));
         }
-        if is.role != was.role || is.term != was.term || is.leader != was.leader {
-            facts.push(match is.role {
-                Role::Follower => Fact::BecameFollower(is.term, is.leader),
-                Role::PreCandidate => Fact::BecamePreCandidate(is.term),
-                Role::Candidate => Fact::BecameCandidate(is.term),
-                Role::Leader => Fact::BecameLeader(is.term),
+        if after.role != before.role || after.term != before.term || after.leader != before.leader {
+            facts.push(match after.role {
+                Role::Follower => Fact::BecameFollower(after.term, after.leader),
+                Role::PreCandidate => Fact::BecamePreCandidate(after.term),
+                Role::Candidate => Fact::BecameCandidate(after.term),
+                Role::Leader => Fact::BecameLeader(after.term),
             });
         }
-        let leads_on = is.role == Role::Leader && is.term == was.term;
-        let given_up = was.transferee.filter(|_| leads_on && is.transferee != was.transferee);
+        let still_leads = after.role == Role::Leader && after.term == before.term;
+        let given_up =
+            before.transferee.filter(|_| still_leads && after.transferee != before.transferee);
         if self.setup.rules.has(Change::ReportFailedTransfer) {
             facts.extend(given_up.map(Fact::TransferGivenUp));
         }
         facts.extend(
-            is.transferee.filter(|to| was.transferee != Some(*to)).map(Fact::TransferBegan),
+            after.transferee.filter(|to| before.transferee != Some(*to)).map(Fact::TransferBegan),
         );
-        if is.commit != was.commit {
-            facts.push(Fact::Committed(is.commit));
+        if after.commit != before.commit {
+            facts.push(Fact::Committed(after.commit));
         }
-        self.reported = is;
+        self.reported = after;
     }
 }
 
-impl Standing {
+impl ReportedState {
     fn of(raft: &Raft<Block>) -> Self {
         Self {
             term: raft.term(),

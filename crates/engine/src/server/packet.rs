@@ -7,65 +7,66 @@ use crate::chain::Block;
 use crate::raft::Message;
 use std::sync::Arc;
 
-/// One message of the channel.
+/// A message on the simulated network.
 #[derive(Clone, Debug)]
 pub enum Packet {
-    /// Between servers: consensus, and what proves it.
+    /// A Raft message between servers, with its signature or certificate.
     Raft(Message<Block>, MessageProof),
     /// From a client to a server.
     Request(Request),
-    /// From a server to the leader that it knows, on behalf of a client.
+    /// A client's request that a server forwards to the leader.
     Relay {
         /// The client's request, unchanged.
         request: Request,
-        /// How many servers it has passed. It goes no further than [`MAX_HOPS`].
+        /// The number of times that it was relayed, at most [`MAX_HOPS`].
         hops: u8,
     },
-    /// From a server to a client, with what proves it, if the server signs and still has the block.
+    /// From a server to a client. It includes a receipt if the server signs and still has the
+    /// block.
     Reply(Reply, Option<Arc<Excerpt>>),
 }
 
-/// How often a request is relayed before it is dropped. Two servers that each believe the other
-/// to lead would otherwise pass it back and forth; its client sends it again anyway.
+/// Maximum number of times that a request is relayed. Without it, two servers that each take the
+/// other for the leader would forward it forever. The client retries a dropped request.
 pub const MAX_HOPS: u8 = 3;
 
-/// What sort of message it is, for logs and pictures.
+/// A packet's type without its content, for the log and the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PacketKind {
     /// RequestVote.
     VoteRequest,
-    /// The answer to RequestVote.
+    /// The reply to RequestVote.
     VoteReply,
-    /// RequestVote that only asks whether the vote would be given.
+    /// A pre-vote: RequestVote that only asks whether the vote would be granted.
     PreVoteRequest,
-    /// The answer to it.
+    /// The reply to a pre-vote.
     PreVoteReply,
-    /// AppendEntries with blocks in it.
+    /// AppendEntries with blocks.
     Append,
     /// AppendEntries without blocks.
     Heartbeat,
-    /// The answer to AppendEntries.
+    /// The reply to AppendEntries.
     AppendReply,
-    /// A part of a snapshot.
+    /// One chunk of InstallSnapshot.
     Snapshot,
-    /// The answer to it.
+    /// The reply to InstallSnapshot.
     SnapshotReply,
-    /// The leader's word to its successor.
+    /// TimeoutNow, which tells the target of a leadership transfer to start an election.
     TimeoutNow,
-    /// A follower's question how far a balance check must see.
+    /// A follower's request for the index that a balance check must wait for.
     ReadIndex,
-    /// The leader's answer to it.
+    /// The leader's reply with that index.
     ReadIndexReply,
     /// A client's request.
     Request,
-    /// A request that a server passes on.
+    /// A client's request, forwarded by a server.
     Relay,
-    /// The answer to a client.
+    /// A reply to a client.
     Reply,
 }
 
 impl Packet {
-    /// What sort of message it is.
+    /// Returns the packet's kind.
     pub fn kind(&self) -> PacketKind {
         match self {
             Self::Raft(Message::RequestVote(vote), _) if vote.pre_vote => {
@@ -94,7 +95,7 @@ impl Packet {
 }
 
 impl PacketKind {
-    /// Every kind, in the order in which a transfer meets them.
+    /// All kinds, roughly in the order in which they occur in a transfer.
     pub const ALL: [Self; 15] = [
         Self::Request,
         Self::Relay,
@@ -113,7 +114,7 @@ impl PacketKind {
         Self::Reply,
     ];
 
-    /// True if it answers another message.
+    /// Returns whether this kind is a reply to another message.
     pub fn is_reply(self) -> bool {
         matches!(
             self,
@@ -126,7 +127,7 @@ impl PacketKind {
         )
     }
 
-    /// Its name in logs.
+    /// Returns the name used in logs.
     pub fn name(self) -> &'static str {
         match self {
             Self::VoteRequest => "vote request",

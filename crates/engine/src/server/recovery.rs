@@ -1,70 +1,74 @@
-//! Recovery: a server starts from its disk and nothing else.
+//! Crash recovery: starts a server from its disk alone.
 //!
-//! A first boot is the recovery of an empty disk. Everything is checked before it is believed: a
-//! term without its checksum, a gap in the blocks, a block whose hash, work, link or receipts do
-//! not hold, all name the key and what is wrong, and the server does not start. It is for a person
-//! to ask for a [`repair`].
+//! A first boot is the recovery of an empty disk. Everything on the disk is verified. A bad
+//! checksum, a gap between blocks, or a block with a wrong hash, proof of work, parent or outcome
+//! gives an error that names the key. The server then stays down until someone requests a
+//! [`repair`].
 //!
-//! The disk also says how far the chain was known to be committed, so that balances are right
-//! before anybody leads. That counts only if the last block that it names is still there. If that
-//! block or the log's [recorded end](super::log_end) is gone, the server starts but abstains: it
-//! never campaigns, and votes only for a log that reaches the recorded end. A disk of an earlier revision
-//! does not say where its log ended, only that this was in its term or before. Its server enters the next
-//! term, and votes for nobody until it has a block of that or a later one. Nor does a server vote whose
-//! chain was replaced, since it could not follow the leader that it elects.
+//! The disk also stores the last known committed block, so that balances are right before a leader
+//! is elected. This is used only if that block is still present.
+//!
+//! If that block or the log's [recorded end](super::log_end) is missing, the server starts but
+//! abstains: it never campaigns, and votes only for a log that reaches the recorded end. In two
+//! cases it does not vote at all:
+//!
+//! - A disk of an earlier revision records no log end, which is then known only to be in the stored
+//!   term or before. The server enters the next term, and waits for a block of that term or a later
+//!   one.
+//! - A server whose chain was replaced could not follow the leader that it would elect.
 
-use super::damage;
 use super::ledgers::Ledgers;
-use super::log_end::{LogEnd, Loss, Recorded, StateWrites};
+use super::log_end::{LogEnd, Loss, RecordedState, StateWrites};
 use super::repair;
 use super::requests::Reads;
 use super::signing::Signing;
 use super::storage::{self, Committed, Replacement, State, Stored};
-use super::{Batch, Checkpoint, Fact, Mempool, Output, Server, Setup, Standing, Ticket};
+use super::{Batch, Checkpoint, Fact, Mempool, Output, ReportedState, Server, Setup, Ticket};
 use crate::base::random::Rng;
 use crate::base::{Change, Index, Map, Rule, ServerId, Term, Time, quote};
 use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::disk::{Disk, Image, Write, record};
+use crate::legacy::server as legacy;
 use crate::raft::{Config, HardState, MAX_INDEX, Position, Raft};
 use crate::sign::{BlockId, CommitCertificate};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Blocks that one append carries at most, and appends that are under way to one follower.
-/// On a link that reorders, about one append gets through in a round trip, so one must be able to
-/// carry all that is mined in that time.
+/// Maximum blocks per append, and maximum appends in flight to one follower. On a reordering link
+/// only about one append gets through per round trip, so it must be able to carry everything mined
+/// in that time.
 const MAX_APPEND_BLOCKS: usize = 256;
 const MAX_INFLIGHT_APPENDS: usize = 8;
-/// Bytes of blocks that one append carries at most.
+/// Maximum bytes of blocks per append.
 const MAX_APPEND_BYTES: usize = 128 * 1024;
-/// The most blocks and bytes before [`Change::LargeAppends`].
+/// The block and byte limits before [`Change::LargeAppends`].
 const SMALL_APPENDS: (usize, usize) = (16, 32 * 1024);
-/// Bytes of a snapshot that one message carries. A young bank's takes one or two messages, so that
-/// what can go wrong between two goes wrong in small runs too.
+/// Snapshot bytes per message. A new bank's snapshot takes one or two messages, so even short runs
+/// exercise failures between chunks.
 const SNAPSHOT_CHUNK_BYTES: usize = 1024;
-/// The same where servers sign: the votes for each leader, which stay in the snapshot, take far more
-/// than the accounts.
+/// Snapshot bytes per message with signatures, where the election certificates are much larger than
+/// the ledger.
 const SIGNED_SNAPSHOT_CHUNK_BYTES: usize = 8 * 1024;
 
-/// The longest explanation of what is wrong with a disk, in letters.
-const WHY_LONGEST: usize = 300;
+/// Maximum length of [`Unreadable::why`], in characters.
+const MAX_REASON_CHARS: usize = 300;
 
-/// Why a server cannot start from its disk.
+/// A disk error that prevents a server from starting.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("'{key}' cannot be read: {why}")]
 pub struct Unreadable {
-    /// The key whose value is wrong, on the server's own disk.
+    /// The damaged key, relative to the server's own disk.
     pub key: String,
-    /// What is wrong with it.
+    /// A description of the damage.
     pub why: String,
 }
 
 impl Server {
-    /// Starts a server from its disk. This is the only way to make one.
+    /// Starts a server from its disk. This is the only constructor.
     ///
     /// # Errors
-    /// If the disk holds anything that this server cannot have written.
+    /// If the disk contains anything that this server cannot have written.
     pub fn recover(
         setup: Arc<Setup>,
         id: ServerId,
@@ -72,11 +76,12 @@ impl Server {
         rng: Rng,
         now: Time,
     ) -> Result<Self, Unreadable> {
-        let mut kept = Recovered::read(&setup, disk)
-            .map_err(|error| damage::for_revision(error, setup.rules))?;
-        let (unfinished, lost_end) = (kept.take_unfinished(&setup), kept.lost_end(&setup));
+        let mut recovered = Recovered::read(&setup, disk)
+            .map_err(|error| legacy::for_revision(error, setup.rules))?;
+        let (unfinished, lost_end) =
+            (recovered.take_unfinished(&setup), recovered.lost_end(&setup));
         let Recovered { hard_state, checkpoint, blocks, voted_for, certificate, end, loss, .. } =
-            kept;
+            recovered;
         let checkpoint = checkpoint.map(Arc::new);
         let base = checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.height());
         let stored = Stored { base, last: Index(base.0 + blocks.len() as u64) };
@@ -107,15 +112,15 @@ impl Server {
         }
         let mut server = Self {
             id,
-            reported: Standing { commit: base, ..Standing::of(&raft) },
+            reported: ReportedState { commit: base, ..ReportedState::of(&raft) },
             membership: raft.membership().clone(),
             applied_membership: members.clone(),
             target: None,
-            remembered: None,
+            pending_snapshot: None,
             installed: None,
             vote_threshold: raft.vote_threshold(),
             raft,
-            ledgers: Ledgers::new(base, ledger.clone(), setup.keeps_out_unverified()),
+            ledgers: Ledgers::new(base, ledger.clone(), setup.all_blocks_verified()),
             mempool: Mempool::new(setup.limits.mempool),
             mining: None,
             reads: Reads::default(),
@@ -124,7 +129,7 @@ impl Server {
             checkpoint,
             stored,
             loss: loss.zip(lost_end),
-            recorded: Recorded { hard_state, end, is_lost, below_snapshot: None },
+            recorded: RecordedState { hard_state, end, is_lost, below_snapshot: None },
             verified: Map::new(),
             signing: setup.keys.as_ref().map(|keys| {
                 let voted_for = voted_for.map(|last| (hard_state.term, last));
@@ -133,7 +138,7 @@ impl Server {
             output,
             setup,
         };
-        server.settle(now);
+        server.drive(now);
         Ok(server)
     }
 }
@@ -160,32 +165,32 @@ fn raft_config(setup: &Setup, id: ServerId) -> Config {
     }
 }
 
-/// What a disk holds, read and checked.
+/// The verified contents of a disk.
 #[derive(Debug)]
 pub(super) struct Recovered {
     pub hard_state: HardState,
-    /// What stands for the blocks that are kept no longer.
+    /// The snapshot, if the log was compacted.
     pub checkpoint: Option<Checkpoint>,
-    /// The blocks after it, or from height 1 on.
+    /// The blocks after the snapshot, or from index 1.
     pub blocks: Vec<Block>,
-    /// Writes that a crash came before: above all the removal of blocks that are void.
+    /// Writes that a crash interrupted, mostly removals of obsolete blocks.
     pub unfinished: Vec<Write>,
-    /// The last block of the log that it voted for, where servers sign.
+    /// The last block of the candidate that it voted for, if signatures are enabled.
     pub voted_for: Option<BlockId>,
-    /// What proves how much is committed.
+    /// The latest commit certificate.
     pub certificate: Option<CommitCertificate>,
-    /// Where the log is recorded to end.
+    /// The recorded end of the log.
     pub end: Option<LogEnd>,
-    /// How the blocks differ from those that the server had.
+    /// The mismatch between the blocks and what the server recorded, if any.
     pub loss: Option<Loss>,
-    /// True if the term and the end are not on the disk yet.
+    /// Whether recovery changed the term and log end, so that they must be written.
     pub is_state_new: bool,
-    /// What becomes of a repair's order once everything else is written.
+    /// The update of the repair order, to be written after everything else.
     pub next_order: Option<Write>,
 }
 
 impl Recovered {
-    /// Reads and checks all that is on the disk.
+    /// Reads and verifies the whole disk.
     pub fn read(setup: &Setup, disk: &dyn Disk) -> Result<Self, Unreadable> {
         let mut image = Image::new();
         for key in disk.keys().map_err(|error| unreadable("", error))? {
@@ -198,7 +203,8 @@ impl Recovered {
         }
     }
 
-    /// The same for a disk without an order. `was_cut` says that a repair has removed blocks from it.
+    /// Reads and verifies a disk that has no repair order. `was_cut` is true if a repair removed
+    /// blocks from it.
     pub fn read_image(setup: &Setup, disk: &Image, was_cut: bool) -> Result<Self, Unreadable> {
         let mut state = State::default();
         let mut checkpoint = None;
@@ -210,22 +216,22 @@ impl Recovered {
                     state = record::read(value).map_err(|error| unreadable(key, error))?;
                 }
                 ServerKey::Snapshot => {
-                    let kept: Checkpoint =
-                        damage::parse_record(value).map_err(|error| unreadable(key, error))?;
-                    kept.verify(setup).map_err(|why| unreadable(key, why))?;
-                    checkpoint = Some(kept);
+                    let snapshot: Checkpoint =
+                        legacy::parse_record(value).map_err(|error| unreadable(key, error))?;
+                    snapshot.verify(setup).map_err(|why| unreadable(key, why))?;
+                    checkpoint = Some(snapshot);
                 }
                 ServerKey::Change => {
-                    let kept: Replacement =
-                        damage::parse_record(value).map_err(|error| unreadable(key, error))?;
-                    if let Some(snapshot) = &kept.snapshot {
+                    let change: Replacement =
+                        legacy::parse_record(value).map_err(|error| unreadable(key, error))?;
+                    if let Some(snapshot) = &change.snapshot {
                         snapshot.verify(setup).map_err(|why| unreadable(key, why))?;
                     }
-                    if kept.after > MAX_INDEX {
-                        let why = format!("no block can follow height {}", kept.after);
+                    if change.after > MAX_INDEX {
+                        let why = format!("no block can follow height {}", change.after);
                         return Err(unreadable(key, why));
                     }
-                    replacement = Some(kept);
+                    replacement = Some(change);
                 }
                 ServerKey::Block(height) => {
                     texts.insert(height, value.clone());
@@ -234,22 +240,22 @@ impl Recovered {
         }
         let mut unfinished = Vec::new();
         if let Some(replacement) = replacement {
-            unfinished = finish(replacement, &mut checkpoint, &mut texts);
+            unfinished = finish_replacement(replacement, &mut checkpoint, &mut texts);
         }
         let base = checkpoint.as_ref().map_or(Index::ZERO, Checkpoint::height);
         let above = texts.split_off(&base.next());
         let blocks = read_blocks(setup, checkpoint.as_ref(), &above)?;
         let State { term, vote, voted_for, committed, certificate, end } = state;
-        let is_kept = |last: &Committed| {
+        let is_present = |last: &Committed| {
             let above = last.height.0.checked_sub(base.0 + 1).map(usize::try_from);
-            let kept = above.and_then(|above| blocks.get(above.ok()?));
-            kept.is_some_and(|block| block.hash() == last.hash)
+            let block = above.and_then(|above| blocks.get(above.ok()?));
+            block.is_some_and(|block| block.hash() == last.hash)
         };
-        let commit = committed.filter(is_kept).map_or(base, |last| last.height);
+        let commit = committed.filter(is_present).map_or(base, |last| last.height);
         let hard_state = HardState { term, vote, commit };
-        let void = texts.into_keys().map(storage::removal);
-        let unfinished = void.chain(unfinished).collect();
-        let mut kept = Self {
+        let obsolete = texts.into_keys().map(storage::removal);
+        let unfinished = obsolete.chain(unfinished).collect();
+        let mut recovered = Self {
             hard_state,
             checkpoint,
             blocks,
@@ -261,16 +267,16 @@ impl Recovered {
             is_state_new: false,
             next_order: None,
         };
-        kept.check_term()?;
+        recovered.check_term()?;
         if setup.rules.has(Change::RecordLogEnd) {
             let gone = committed.filter(|last| last.height > commit);
-            kept.note_loss(setup, gone, was_cut);
+            recovered.detect_loss(setup, gone, was_cut);
         }
-        Ok(kept)
+        Ok(recovered)
     }
 
-    /// Compares the blocks with the recorded end. `gone` is a committed block that is not among them.
-    fn note_loss(&mut self, setup: &Setup, gone: Option<Committed>, was_cut: bool) {
+    /// Compares the blocks with the recorded end. `gone` is a committed block that is missing.
+    fn detect_loss(&mut self, setup: &Setup, gone: Option<Committed>, was_cut: bool) {
         let (base, signs) = (self.base(setup), setup.rules.is_on(Rule::Signatures));
         let last = self.blocks.last().unwrap_or(base).height();
         let by_end = self.end.and_then(|end| end.loss(base, &self.blocks, signs));
@@ -282,7 +288,7 @@ impl Recovered {
         if self.loss.is_none() {
             return;
         }
-        // The certificate may rest on blocks that are gone.
+        // The certificate may refer to blocks that are gone.
         if self.certificate.take().is_some() {
             self.hard_state.commit = base;
         }
@@ -294,8 +300,8 @@ impl Recovered {
         }
     }
 
-    /// Where the log must end before the server may vote again. Another chain must get a block on top,
-    /// which no honest leader has, or make way.
+    /// Returns the position that the log must reach before the server may vote normally again. A
+    /// replaced chain must first grow by a block, which no honest leader can supply, or be removed.
     fn lost_end(&self, setup: &Setup) -> Option<Position> {
         let (loss, recorded) = (self.loss?, self.end?.position());
         let last = self.blocks.last().unwrap_or(self.base(setup));
@@ -307,7 +313,7 @@ impl Recovered {
         })
     }
 
-    /// Everything that the server must write before anything else.
+    /// Takes the writes that the server must make before any others.
     pub fn take_unfinished(&mut self, setup: &Setup) -> Vec<Write> {
         let first = self.is_state_new.then_some((self.hard_state, self.end));
         let state = StateWrites { first, ..StateWrites::default() };
@@ -322,7 +328,8 @@ impl Recovered {
         self.checkpoint.as_ref().map_or(&setup.genesis, |checkpoint| &checkpoint.block)
     }
 
-    /// A term is durable before its blocks are, so no block is of a later one.
+    /// Checks that no block has a later term than the stored one, because a term is always written
+    /// before its blocks.
     fn check_term(&self) -> Result<(), Unreadable> {
         let below = self.checkpoint.as_ref().map(|checkpoint| &checkpoint.block);
         let last_term = self.blocks.last().or(below).map_or(Term(0), Block::term);
@@ -336,8 +343,9 @@ impl Recovered {
     }
 }
 
-/// Carries out a replacement that is on the disk, in what was read there: the writes that remain.
-fn finish(
+/// Applies an interrupted [`Replacement`] to the values read from the disk, and returns the writes
+/// that complete it.
+fn finish_replacement(
     replacement: Replacement,
     checkpoint: &mut Option<Checkpoint>,
     texts: &mut Map<Index, Arc<str>>,
@@ -349,8 +357,8 @@ fn finish(
         *checkpoint = Some(snapshot);
     }
     let replaced = texts.split_off(&after.next());
-    let kept = after.0 + blocks.len() as u64;
-    writes.extend(replaced.into_keys().rev().filter(|it| it.0 > kept).map(storage::removal));
+    let new_last = after.0 + blocks.len() as u64;
+    writes.extend(replaced.into_keys().rev().filter(|it| it.0 > new_last).map(storage::removal));
     for (height, block) in (after.0 + 1..).map(Index).zip(&blocks) {
         writes.push(Write::put(ServerKey::Block(height).to_string(), block.text()));
         texts.insert(height, block.text());
@@ -359,7 +367,7 @@ fn finish(
     writes
 }
 
-/// Follows the chain through the kept blocks, from the checkpoint or from genesis on.
+/// Parses and verifies the stored blocks in order, starting from the checkpoint or genesis.
 fn read_blocks(
     setup: &Setup,
     checkpoint: Option<&Checkpoint>,
@@ -371,14 +379,14 @@ fn read_blocks(
     let mut members =
         checkpoint.map_or(&setup.membership, |checkpoint| &checkpoint.membership).clone();
     let mut height = base.height();
-    for (kept, text) in texts {
+    for (index, text) in texts {
         height = height.next();
-        let key = ServerKey::Block(*kept).to_string();
-        if *kept != height {
+        let key = ServerKey::Block(*index).to_string();
+        if *index != height {
             let missing = ServerKey::Block(height).to_string();
             return Err(unreadable(&missing, format!("it is missing, while {key} is there")));
         }
-        let block: Block = damage::parse_json(text).map_err(|error| unreadable(&key, error))?;
+        let block: Block = legacy::parse_json(text).map_err(|error| unreadable(&key, error))?;
         let parent = blocks.last().unwrap_or(base);
         ledger = setup.verify(parent, &block, &ledger).map_err(|error| unreadable(&key, error))?;
         setup.verify_proof(parent, &block, &members).map_err(|why| unreadable(&key, why))?;
@@ -389,9 +397,9 @@ fn read_blocks(
 }
 
 pub(super) fn unreadable(key: &str, why: impl ToString) -> Unreadable {
-    // Parsers repeat what they could not read.
+    // Truncate, because parser errors quote their input.
     let why = why.to_string();
-    let why = why.char_indices().nth(WHY_LONGEST).map_or(&*why, |(end, _)| &why[..end]);
+    let why = why.char_indices().nth(MAX_REASON_CHARS).map_or(&*why, |(end, _)| &why[..end]);
     Unreadable { key: quote(key), why: why.to_owned() }
 }
 

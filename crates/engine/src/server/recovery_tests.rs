@@ -1,4 +1,4 @@
-//! Every way in which a disk can be unreadable, and that a good one is read.
+//! Tests that recovery reads an intact disk and reports each kind of damage.
 
 use super::*;
 use crate::bank::{Ledger, Operation, Request, RequestId, Transaction};
@@ -30,7 +30,7 @@ pub fn setup() -> Setup {
     }
 }
 
-/// A block in which Alice pays Bob 5, and the ledger after it.
+/// Mines a block in which Alice pays Bob 5, and returns it with the ledger after it.
 fn block(parent: &Block, ledger: &Ledger, difficulty: u8) -> (Block, Ledger) {
     let id = RequestId { client: ClientId::new(1).unwrap(), seq: parent.height().0 + 1 };
     let operation = Operation::Transfer { to: AccountId::new(2).unwrap(), amount: 5 };
@@ -39,11 +39,11 @@ fn block(parent: &Block, ledger: &Ledger, difficulty: u8) -> (Block, Ledger) {
     let candidate = Candidate::build(parent, Term(1), difficulty, ledger, transaction);
     let after = candidate.ledger_after().clone();
     let mut miner = Miner::new(candidate);
-    let found = miner.attempt(1 << 20).expect("4 bits are found soon");
+    let found = miner.attempt(1 << 20).expect("difficulty 4 is easy");
     (miner.into_block(found.nonce), after)
 }
 
-/// A disk with a term and two blocks.
+/// Builds a disk with a term and two blocks.
 fn good_disk(setup: &Setup) -> MemoryDisk {
     let (first, ledger) = block(&setup.genesis, &setup.opening, DIFFICULTY);
     let (second, _) = block(&first, &ledger, DIFFICULTY);
@@ -61,27 +61,27 @@ fn recover(setup: Setup, disk: &MemoryDisk) -> Result<Server, Unreadable> {
 }
 
 #[test]
-fn a_good_disk_is_read_whole() {
+fn an_intact_disk_is_recovered() {
     let setup = setup();
     let disk = good_disk(&setup);
     let server = recover(setup, &disk).unwrap();
     assert_eq!(server.raft().term(), Term(2));
     assert_eq!(server.raft().last_index(), Index(2));
-    assert_eq!(server.applied(), Index::ZERO, "a disk of old does not say what is committed");
+    assert_eq!(server.applied(), Index::ZERO, "an old disk has no commit record");
     assert_eq!(server.pending_ledger().balance(AccountId::new(2).unwrap()), Some(110));
 }
 
 #[test]
-fn balances_are_right_at_once_as_far_as_the_disk_knows_what_is_committed() {
-    let kept = |disk: &MemoryDisk, height: u64| -> Hash {
+fn recovery_applies_blocks_up_to_the_stored_commit_index() {
+    let hash_at = |disk: &MemoryDisk, height: u64| -> Hash {
         let text = disk.read(&format!("block/{height}")).unwrap().unwrap();
         serde_json::from_str::<Block>(&text).unwrap().hash()
     };
-    // What it says of a block that is gone, or that another one has replaced, it cannot know.
+    // The commit record is ignored if its block is missing or was replaced.
     for (height, of, known) in [(1, 1, 1), (2, 2, 2), (1, 2, 0), (2, 1, 0), (3, 2, 0)] {
         let setup = setup();
         let mut disk = good_disk(&setup);
-        let committed = Some(Committed { height: Index(height), hash: kept(&disk, of) });
+        let committed = Some(Committed { height: Index(height), hash: hash_at(&disk, of) });
         let state = State { term: Term(2), committed, ..State::default() };
         disk.write("state", &record::write(&state)).unwrap();
         let server = recover(setup, &disk).unwrap();
@@ -98,14 +98,14 @@ fn an_empty_disk_is_a_first_boot() {
     assert_eq!(server.tip().height(), Index::ZERO);
 }
 
-/// Alters a good disk, and expects the server to name this key and reason.
-fn refuses(alter: impl Fn(&mut MemoryDisk, &Setup), key: &str, says: &str) {
+/// Damages an intact disk, and asserts that recovery fails with this key and reason.
+fn assert_unreadable(alter: impl Fn(&mut MemoryDisk, &Setup), key: &str, reason: &str) {
     let setup = setup();
     let mut disk = good_disk(&setup);
     alter(&mut disk, &setup);
     let unreadable = recover(setup, &disk).expect_err("the disk was altered");
     assert_eq!(unreadable.key, key);
-    assert!(unreadable.why.contains(says), "{unreadable}");
+    assert!(unreadable.why.contains(reason), "{unreadable}");
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn a_state_that_was_edited_is_refused() {
         let text = disk.read("state").unwrap().unwrap().replace("\"term\":2", "\"term\":3");
         disk.write("state", &text).unwrap();
     };
-    refuses(edit, "state", "checksum");
+    assert_unreadable(edit, "state", "checksum");
 }
 
 #[test]
@@ -122,8 +122,8 @@ fn a_term_that_is_older_than_the_blocks_is_refused() {
     let old = |disk: &mut MemoryDisk, _: &Setup| {
         disk.write("state", &record::write(&State::default())).unwrap();
     };
-    refuses(old, "state", "term");
-    refuses(|disk, _| disk.remove("state").unwrap(), "state", "term");
+    assert_unreadable(old, "state", "term");
+    assert_unreadable(|disk, _| disk.remove("state").unwrap(), "state", "term");
 }
 
 #[test]
@@ -132,12 +132,12 @@ fn a_block_that_was_edited_is_refused() {
         let text = disk.read("block/2").unwrap().unwrap().replace("\"amount\":5", "\"amount\":6");
         disk.write("block/2", &text).unwrap();
     };
-    refuses(edit, "block/2", "body");
+    assert_unreadable(edit, "block/2", "body");
 }
 
 #[test]
-fn a_missing_block_is_named() {
-    refuses(|disk, _| disk.remove("block/1").unwrap(), "block/1", "missing");
+fn a_missing_block_is_reported() {
+    assert_unreadable(|disk, _| disk.remove("block/1").unwrap(), "block/1", "missing");
 }
 
 #[test]
@@ -146,36 +146,36 @@ fn a_block_of_another_chain_is_refused() {
         let text = disk.read("block/1").unwrap().unwrap();
         disk.write("block/2", &text).unwrap();
     };
-    refuses(foreign, "block/2", "height");
+    assert_unreadable(foreign, "block/2", "height");
 }
 
 #[test]
-fn a_block_with_less_work_than_the_cluster_asks_for_is_refused() {
+fn a_block_below_the_clusters_difficulty_is_refused() {
     let cheap = |disk: &mut MemoryDisk, setup: &Setup| {
         let (block, _) = block(&setup.genesis, &setup.opening, 0);
         disk.remove("block/2").unwrap();
         disk.write("block/1", &serde_json::to_string(&block).unwrap()).unwrap();
     };
-    refuses(cheap, "block/1", "difficulty");
+    assert_unreadable(cheap, "block/1", "difficulty");
 }
 
-/// No leader has made it, and no server would talk to one whose log ends with it.
+/// No leader mines in term 0, and other servers would ignore a log that ends with such a block.
 #[test]
 fn a_block_of_term_0_is_refused() {
     let of_no_term = |disk: &mut MemoryDisk, setup: &Setup| {
         let candidate = Candidate::build(&setup.genesis, Term(0), DIFFICULTY, &setup.opening, []);
         let mut miner = Miner::new(candidate);
-        let found = miner.attempt(1 << 20).expect("4 bits are found soon");
+        let found = miner.attempt(1 << 20).expect("difficulty 4 is easy");
         let block = miner.into_block(found.nonce);
         disk.remove("block/2").unwrap();
         disk.write("block/1", &serde_json::to_string(&block).unwrap()).unwrap();
     };
-    refuses(of_no_term, "block/1", "term");
+    assert_unreadable(of_no_term, "block/1", "term");
 }
 
-/// It fits its ledger and has its work, but no log could go on after it.
+/// The snapshot matches its ledger and has valid proof of work, but no log could follow it.
 #[test]
-fn a_snapshot_where_none_can_end_is_refused() {
+fn a_snapshot_at_an_impossible_position_is_refused() {
     for (height, term) in [(u64::MAX, 1), (u64::MAX / 2 + 1, 1), (3, 0), (0, 0)] {
         let forged = |disk: &mut MemoryDisk, setup: &Setup| {
             let (block, ledger) = block(&setup.genesis, &setup.opening, DIFFICULTY);
@@ -186,17 +186,17 @@ fn a_snapshot_where_none_can_end_is_refused() {
                 ..*block.header()
             };
             let sealed = (0..1 << 20).map(|nonce| Block::seal(at(nonce), block.body().clone()));
-            let has_work = |block: &Block| block.work_bits() >= u32::from(DIFFICULTY);
-            let block = sealed.into_iter().find(has_work).expect("4 bits are found soon");
+            let meets_difficulty = |block: &Block| block.work_bits() >= u32::from(DIFFICULTY);
+            let block = sealed.into_iter().find(meets_difficulty).expect("difficulty 4 is easy");
             let membership = setup.membership.clone();
             let checkpoint = Checkpoint { block, ledger, membership, proof: None };
             disk.write("snapshot", &record::write(&checkpoint)).unwrap();
         };
-        refuses(forged, "snapshot", "no snapshot can end at height");
+        assert_unreadable(forged, "snapshot", "no snapshot can end at height");
     }
 }
 
 #[test]
-fn a_key_that_no_server_writes_is_named() {
-    refuses(|disk, _| disk.write("blocks", "[]").unwrap(), "blocks", "not a key");
+fn an_unknown_key_is_reported() {
+    assert_unreadable(|disk, _| disk.write("blocks", "[]").unwrap(), "blocks", "not a key");
 }

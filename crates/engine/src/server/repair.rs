@@ -1,8 +1,8 @@
-//! Examines a damaged disk, and reads it as a repair's order says.
+//! Diagnoses a damaged disk, and applies a repair [`Order`] to it.
 //!
-//! [`sim`](crate::sim) gives the orders, and says when each of them is safe. A server that starts with
-//! an order to erase something carries it out first. The order stays on the disk until all removals are
-//! durable, so a crash only repeats them.
+//! [`sim`](crate::sim) issues the orders and decides when each is safe. A server that starts with
+//! an order to erase something executes it first. The order stays on the disk until all removals
+//! are durable, so a crash only repeats them.
 
 use super::log_end::{LogEnd, Loss};
 use super::recovery::{Recovered, unreadable};
@@ -16,18 +16,18 @@ use crate::disk::{Image, Write, record};
 use crate::raft::Position;
 use std::sync::Arc;
 
-/// What is wrong with a disk.
+/// The diagnosis of a disk.
 #[derive(Clone, Debug)]
 pub(crate) enum Damage {
-    /// Its term and vote are gone, or contradict its blocks.
+    /// The term and vote are missing, or contradict the blocks.
     StateLost,
-    /// It holds another chain than the one that its server wrote.
+    /// The chain is not the one that the server wrote.
     ChainReplaced,
-    /// Perhaps nothing: some keys can be kept, and the others must go.
+    /// The disk is usable once any damaged keys are removed. An intact disk also gives this.
     Salvageable {
-        /// The blocks that can be kept, beginning with the snapshot's.
+        /// The blocks that can be kept, starting with the snapshot's.
         blocks: Vec<Block>,
-        /// If damaged blocks must go: a term whose leaders can replace them.
+        /// If damaged blocks must be removed: the lowest term whose leaders can replace them.
         needs_leader_of: Option<Term>,
         /// The recorded end of its log, if the server can start with [`Step::Refill`].
         refill_to: Option<Position>,
@@ -39,16 +39,16 @@ impl Damage {
         let mut rest = disk.clone();
         rest.remove(ORDER_KEY);
         let keys = rest.len();
-        let Ok(kept) = salvage(setup, &mut rest) else { return Self::StateLost };
-        if kept.loss == Some(Loss::Replaced) {
+        let Ok(recovered) = salvage(setup, &mut rest) else { return Self::StateLost };
+        if recovered.loss == Some(Loss::Replaced) {
             return Self::ChainReplaced;
         }
-        let is_destructive = rest.len() < keys && kept.loss.is_some();
-        let end = kept.end.filter(|end| end.hash.is_some()).map(LogEnd::position);
+        let is_destructive = rest.len() < keys && recovered.loss.is_some();
+        let end = recovered.end.filter(|end| end.hash.is_some()).map(LogEnd::position);
         let last_term = end.map_or(Term(0), |end| end.term);
         let refill_to = end.filter(|_| !disk.contains_key(change_key().as_str()));
-        let base = kept.checkpoint.map(|checkpoint| checkpoint.block);
-        let blocks = base.into_iter().chain(kept.blocks).collect();
+        let base = recovered.checkpoint.map(|checkpoint| checkpoint.block);
+        let blocks = base.into_iter().chain(recovered.blocks).collect();
         Self::Salvageable {
             blocks,
             needs_leader_of: is_destructive.then_some(last_term),
@@ -57,14 +57,14 @@ impl Damage {
     }
 }
 
-/// The order on a disk, if it has one.
+/// Returns the repair order on a disk, if any.
 pub(crate) fn order_on(setup: &Setup, disk: &Image) -> Option<Order> {
     let order =
         Order::parse(disk.get(ORDER_KEY).filter(|_| setup.rules.has(Change::RecordLogEnd))?);
     order.filter(|order| order.step != Step::Refill || setup.rules.has(Change::SafeRepair))
 }
 
-/// The writes that carry out an order, the last of which replaces the order itself.
+/// Returns the writes that execute an order. The last one updates the order itself.
 pub(crate) fn writes_for(
     setup: &Setup,
     disk: &Image,
@@ -73,12 +73,12 @@ pub(crate) fn writes_for(
     Ok(read_repaired(setup, disk, order)?.take_unfinished(setup))
 }
 
-/// True if a disk was emptied, or lost blocks without knowing which, and has not been refilled.
+/// Returns whether a disk was wiped, or lost unknown blocks, and has not been refilled yet.
 pub(crate) fn awaits_first_log(disk: &Image) -> bool {
     state_on(disk).and_then(|state| state.end).is_some_and(|end| end.hash.is_none())
 }
 
-/// The term on a disk, if its record is sound.
+/// Returns the term on a disk, if its `state` record is intact.
 pub(crate) fn term_on(disk: &Image) -> Option<Term> {
     state_on(disk).map(|state| state.term)
 }
@@ -87,7 +87,7 @@ fn state_on(disk: &Image) -> Option<State> {
     record::read(disk.get(state_key().as_str())?).ok()
 }
 
-/// Reads a disk as it is once its order is carried out. The writes for that are in `unfinished`.
+/// Reads a disk as it will be after executing its order. The necessary writes are in `unfinished`.
 pub(super) fn read_repaired(
     setup: &Setup,
     disk: &Image,
@@ -95,7 +95,7 @@ pub(super) fn read_repaired(
 ) -> Result<Recovered, Unreadable> {
     let mut rest = disk.clone();
     rest.remove(ORDER_KEY);
-    let mut kept = match order.step {
+    let mut recovered = match order.step {
         Step::Requested | Step::Rejoin => read_with_state(setup, &rest, false)?,
         Step::Salvage | Step::Refill => salvage(setup, &mut rest)?,
         Step::Discard => {
@@ -110,19 +110,19 @@ pub(super) fn read_repaired(
         }
     };
     let gone = disk.keys().filter(|key| !rest.contains_key(*key) && &***key != ORDER_KEY);
-    // A change that stayed could be replayed over newer blocks at a later start.
+    // A leftover `change` record could be replayed over newer blocks at a later start.
     let gone = gone.filter(|key| order.step != Step::Refill || ***key == change_key());
-    kept.unfinished.splice(..0, gone.map(|key| Write::remove(key.clone())));
-    kept.next_order = match order.after_start() {
+    recovered.unfinished.splice(..0, gone.map(|key| Write::remove(key.clone())));
+    recovered.next_order = match order.after_start() {
         _ if setup.rules.has(Change::SafeRepair) && !order.step.erases() => None,
         Some(next) if next == order => None,
         Some(next) => Some(Write::put(ORDER_KEY, next.to_string())),
         None => Some(Write::remove(ORDER_KEY)),
     };
-    Ok(kept)
+    Ok(recovered)
 }
 
-/// A disk that is under repair is never a new one, so its state must be there.
+/// Reads a disk that must have a `state` record, because a disk under repair is never a new one.
 fn read_with_state(setup: &Setup, disk: &Image, was_cut: bool) -> Result<Recovered, Unreadable> {
     if !disk.contains_key(state_key().as_str()) {
         return Err(Unreadable::missing_state());
@@ -130,16 +130,16 @@ fn read_with_state(setup: &Setup, disk: &Image, was_cut: bool) -> Result<Recover
     Recovered::read_image(setup, disk, was_cut)
 }
 
-/// Removes keys until the rest can be read. Fails if the fault is in the state.
+/// Removes keys until the rest can be read. Fails if `state` itself is damaged.
 fn salvage(setup: &Setup, disk: &mut Image) -> Result<Recovered, Unreadable> {
     disk.retain(|key, _| key.parse::<ServerKey>().is_ok());
     let mut was_cut = false;
     loop {
         let error = match read_with_state(setup, disk, was_cut) {
-            Ok(kept) => return Ok(kept),
+            Ok(recovered) => return Ok(recovered),
             Err(error) => error,
         };
-        // A change that was under way may hold the faulty block, so it goes first.
+        // An unfinished `change` record may contain the damaged block, so remove that first.
         let has_change = disk.contains_key(change_key().as_str());
         let faulty = match error.key.parse() {
             Ok(ServerKey::Block(_)) if has_change => ServerKey::Change..=ServerKey::Change,
@@ -167,7 +167,8 @@ impl Unreadable {
 }
 
 impl Server {
-    /// The keys on its idle disk that a repair left there, and that no leader has overwritten.
+    /// Returns the stale keys that a repair left on this server's idle disk, and that no leader has
+    /// overwritten.
     pub(crate) fn leftovers<'a>(&self, disk: &'a Image) -> impl Iterator<Item = &'a Arc<str>> {
         let Stored { base, last } = self.stored;
         disk.keys().filter(move |key| match key.parse() {
@@ -178,11 +179,11 @@ impl Server {
         })
     }
 
-    /// Removes the order from the disk, as revision 2 ends a repair.
+    /// Removes the order from the disk, which is how engine revision 2 ends a repair.
     pub(crate) fn end_repair(&mut self, now: Time) {
         self.last_ticket += 1;
         let writes = vec![Write::remove(ORDER_KEY)];
         self.output.batches.push(Batch { ticket: self.last_ticket, writes, must_sync: false });
-        self.settle(now);
+        self.drive(now);
     }
 }

@@ -1,5 +1,7 @@
-//! Between Raft and the rest: blocks in, writes and messages out, committed blocks applied.
+//! The glue around the Raft core: verifies incoming blocks, turns Raft's output into disk writes
+//! and messages, and applies committed blocks.
 
+use super::rejection::Rejection;
 use super::signing::Signing;
 use super::storage::{self, Committed};
 use super::{Batch, Checkpoint, Fact, MessageProof, Packet, Server, Ticket};
@@ -10,15 +12,15 @@ use crate::raft::{self, AppendEntries, Held, Message, Outbox, Writes};
 use crate::sign::Text;
 use std::sync::Arc;
 
-/// The ledgers after some blocks, under the blocks' hashes; or which block is not valid, and why.
-type Verified = Result<Map<Hash, Ledger>, (Index, String)>;
+/// The ledger after each verified block, by block hash; or the first invalid index and its error.
+type Verified = Result<Map<Hash, Ledger>, (Index, Rejection)>;
 
-/// What Raft holds back until the batch with this number is durable.
+/// Raft output that is held back until the batch with this ticket is durable.
 #[derive(Clone, Debug)]
 pub(super) struct Unsynced {
     ticket: Ticket,
     held: Held<Block>,
-    /// What is to be signed with each message.
+    /// The statement to sign for each held message.
     texts: Vec<Option<Text>>,
 }
 
@@ -27,7 +29,7 @@ impl raft::Entry for Block {
         Block::term(self)
     }
 
-    /// About what it takes as bytes.
+    /// Returns the approximate encoded size in bytes.
     fn size(&self) -> usize {
         Header::LEN + 32 + 64 * self.body().transactions.len()
     }
@@ -38,7 +40,7 @@ impl raft::Entry for Block {
 }
 
 impl Server {
-    /// Hands a message to Raft. Blocks and snapshots that do not verify never reach it.
+    /// Passes a message to Raft, unless it contains an invalid block, snapshot or signature.
     pub(super) fn step(
         &mut self,
         from: ServerId,
@@ -46,7 +48,7 @@ impl Server {
         proof: &MessageProof,
         now: Time,
     ) {
-        if !self.is_proved(from, message, proof) {
+        if !self.verify_message(from, message, proof) {
             return;
         }
         let completed = match message {
@@ -55,7 +57,8 @@ impl Server {
                     self.verified = ledgers;
                     None
                 }
-                Err((height, why)) => {
+                Err((height, rejection)) => {
+                    let why = rejection.to_string();
                     self.output.facts.push(Fact::BlockRefused { from, height, why });
                     return;
                 }
@@ -65,8 +68,8 @@ impl Server {
                 let read = |snapshot| Checkpoint::of(&snapshot, &self.setup);
                 match completed.map(read).transpose() {
                     Ok(checkpoint) => checkpoint.map(Arc::new),
-                    Err(why) => {
-                        let height = part.last.index;
+                    Err(rejection) => {
+                        let (height, why) = (part.last.index, rejection.to_string());
                         self.output.facts.push(Fact::SnapshotRefused { from, height, why });
                         return;
                     }
@@ -77,27 +80,30 @@ impl Server {
         if let Some(checkpoint) = &completed {
             self.recorded.below_snapshot = self.end_below(checkpoint.height());
         }
-        self.raft.step(from, self.believed(message), now);
-        self.note_vote(from, message, proof);
+        self.raft.step(from, self.without_unproven_commit(message), now);
+        self.record_vote(from, message, proof);
         if let Some(checkpoint) = completed {
             self.install(from, checkpoint);
         }
         self.learn_commit(proof);
     }
 
-    /// Takes out of Raft what it wants persisted, sent and applied.
+    /// Drains Raft's output: queues its writes, and releases or holds back its messages and
+    /// committed blocks.
     pub(super) fn flush(&mut self, now: Time) {
-        self.note_candidacy();
+        self.record_candidacy();
         self.certify();
         while let Some(ready) = self.raft.take_ready() {
             let (writes, held) = ready.into_parts();
-            let texts = held.messages().iter().map(|(to, message)| self.text_of(*to, message));
+            let texts =
+                held.messages().iter().map(|(to, message)| self.statement_for(*to, message));
             let texts = texts.collect();
-            self.note_log(&writes);
+            self.track_log_changes(&writes);
             let state = self.plan_state_writes(&writes, held.messages());
             let must_sync = writes.must_sync || state.must_sync;
-            // With the persistent log switched off, what rests on blocks alone does not wait.
-            let may_leave = match self.setup.rules.is_on(Rule::PersistentLog) {
+            // With the persistent log switched off, only a change of term or vote waits for the
+            // disk.
+            let may_send = match self.setup.rules.is_on(Rule::PersistentLog) {
                 true => !must_sync,
                 false => writes
                     .hard_state
@@ -107,7 +113,7 @@ impl Server {
             let changes = storage::Changes {
                 state,
                 committed: committed.and_then(Committed::of),
-                voted_for: self.signing.as_ref().and_then(Signing::kept_vote),
+                voted_for: self.signing.as_ref().and_then(Signing::vote_to_store),
                 certificate: self.signing.as_ref().and_then(|it| it.certificate.as_deref()),
                 truncate_from: writes.truncate_from,
                 snapshot: writes.snapshot.as_ref().and(self.checkpoint.as_deref()),
@@ -120,7 +126,7 @@ impl Server {
                 let ticket = self.last_ticket;
                 self.output.batches.push(Batch { ticket, writes, must_sync });
             }
-            if may_leave && self.unsynced.is_empty() {
+            if may_send && self.unsynced.is_empty() {
                 self.release(held, texts, now);
                 continue;
             }
@@ -130,27 +136,28 @@ impl Server {
         self.verified.clear();
     }
 
-    /// Lets out what waited for batches up to `ticket`.
+    /// Releases the output that waited for batches up to `ticket`.
     pub(super) fn release_synced(&mut self, ticket: Ticket, now: Time) {
         while self.unsynced.front().is_some_and(|first| first.ticket <= ticket) {
-            let first = self.unsynced.pop_front().expect("the queue was just seen to have a front");
+            let first = self.unsynced.pop_front().expect("the queue is not empty");
             self.release(first.held, first.texts, now);
         }
     }
 
-    /// Verifies the blocks of an append that are new to this log: the ledger after each.
+    /// Verifies the blocks of an append that are new to this log, and returns the ledger after
+    /// each.
     ///
-    /// What Raft will refuse anyway, because it is old or does not fit, is left to Raft.
+    /// An append that Raft will reject anyway, as stale or inconsistent, is not verified.
     fn verify(&self, append: &AppendEntries<Block>) -> Verified {
         if !self.setup.verifies() {
-            return heights_fit(append).map(|()| Map::new());
+            return check_indexes(append).map(|()| Map::new());
         }
         let (base, previous) = (self.base(), append.prev_log.index);
         let fits = previous < base || self.has_term(previous, append.prev_log.term);
         if append.term < self.raft.term() || !fits {
             return Ok(Map::new());
         }
-        // What lies below the log's base is committed, and was verified before it was compacted.
+        // Blocks below the log's base are committed, and were verified before they were compacted.
         let below = usize::try_from(base.0.saturating_sub(previous.0)).unwrap_or(usize::MAX);
         let Some(above) = append.entries.get(below..) else { return Ok(Map::new()) };
         let mut height = previous.max(base);
@@ -158,13 +165,13 @@ impl Server {
         while let Some(block) = blocks.next_if(|block| self.has_term(height.next(), block.term())) {
             height = height.next();
             if block.hash() != self.block(height).hash() {
-                return Err((height, "another block of the same term stands here".to_owned()));
+                return Err((height, Rejection::ConflictInTerm));
             }
         }
         self.verify_new(height, &blocks.collect::<Vec<_>>())
     }
 
-    /// Verifies blocks that are to follow the one at `height`.
+    /// Verifies blocks that would follow the one at `height`.
     fn verify_new(&self, mut height: Index, blocks: &[&Block]) -> Verified {
         let mut parent = self.block(height);
         let mut ledgers: Map<Hash, Ledger> = Map::new();
@@ -176,7 +183,7 @@ impl Server {
         };
         for block in blocks {
             if height < self.ledgers.applied() {
-                return Err((height.next(), "a committed block stands here".to_owned()));
+                return Err((height.next(), Rejection::ReplacesCommitted));
             }
             let before = match ledgers.get(&parent.hash()) {
                 Some(ledger) => ledger.clone(),
@@ -201,10 +208,10 @@ impl Server {
         self.block_at(height).is_some_and(|block| block.term() == term)
     }
 
-    /// Follows a change of the log with the ledgers and the trace.
-    fn note_log(&mut self, writes: &Writes<Block>) {
+    /// Updates the ledger cache and the trace after a change of the log.
+    fn track_log_changes(&mut self, writes: &Writes<Block>) {
         if let Some(from) = writes.truncate_from {
-            // Else a snapshot was installed, which has made room by itself.
+            // Otherwise a snapshot was installed, which already reset the ledgers.
             if from > self.ledgers.applied() {
                 self.ledgers.truncate(from);
             }
@@ -217,7 +224,7 @@ impl Server {
             self.output.facts.push(Fact::Appended(block.clone()));
             match self.verified.remove(&block.hash()) {
                 Some(ledger) => self.ledgers.push(*index, block.hash(), ledger),
-                None => assert!(!self.setup.keeps_out_unverified(), "only verified blocks enter"),
+                None => assert!(!self.setup.all_blocks_verified(), "only verified blocks enter"),
             }
         }
         if *self.raft.membership() != self.membership {
@@ -232,11 +239,11 @@ impl Server {
         self.certify();
         self.report();
         for ((to, message), text) in messages.into_iter().zip(texts) {
-            let proof = self.proof_of(&message, text);
+            let proof = self.proof_for(&message, text);
             self.output.sends.push((Endpoint::Server(to), Packet::Raft(message, proof)));
         }
         let restored = snapshot.is_none_or(|snapshot| snapshot.last.index <= self.applied());
-        assert!(restored, "the accounts were restored when the snapshot was taken over");
+        assert!(restored, "the ledger was restored when the snapshot was installed");
         for (index, block) in committed {
             self.apply(index, block);
         }
@@ -248,7 +255,7 @@ impl Server {
     }
 
     fn apply(&mut self, index: Index, block: Block) {
-        assert_eq!(index, block.height(), "a block's height is its place in the log");
+        assert_eq!(index, block.height(), "a block is at its own index");
         self.ledgers.apply(&block);
         let balances: Arc<[_]> = self
             .ledgers
@@ -259,17 +266,15 @@ impl Server {
             .collect();
         self.answer(&block);
         self.output.facts.push(Fact::Applied { block: block.clone(), balances });
-        self.think_of_compaction(&block);
+        self.maybe_compact(&block);
     }
 }
 
-/// With verification switched off, all that is asked of blocks is that each is where it says.
-fn heights_fit(append: &AppendEntries<Block>) -> Result<(), (Index, String)> {
+/// Checks only that each block has the right index. Used when verification is switched off.
+fn check_indexes(append: &AppendEntries<Block>) -> Result<(), (Index, Rejection)> {
     let heights = append.prev_log.index.0.saturating_add(1)..;
     match append.entries.iter().zip(heights).find(|(block, height)| block.height().0 != *height) {
-        Some((block, height)) => {
-            Err((Index(height), format!("it says that its height is {}", block.height())))
-        }
+        Some((block, height)) => Err((Index(height), Rejection::BlockIndex(block.height()))),
         None => Ok(()),
     }
 }

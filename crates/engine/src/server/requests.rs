@@ -1,4 +1,5 @@
-//! Clients' requests: judged, passed on, queued, answered.
+//! Handles client requests: validates them, relays or queues transfers, serves balance checks, and
+//! replies.
 
 use super::mempool::Offer;
 use super::packet::MAX_HOPS;
@@ -9,89 +10,87 @@ use crate::chain::Block;
 use crate::raft::ReadId;
 use std::sync::Arc;
 
-/// How many election timeouts a balance check waits at the most. Confirming one takes three round
-/// trips: one that may be under way already, the leader's to a majority, and the follower's to the
-/// leader. Were one of them longer than an election timeout, there would be no leader.
+/// The timeout of a balance check, in election timeouts. Confirming a read takes up to three round
+/// trips: one already in progress, the leader's to a majority, and the follower's to the leader. If
+/// any of them took longer than an election timeout, there would be no stable leader.
 const READ_TIMEOUTS: u64 = 4;
 
-/// Balance checks that wait until this server knows how far it must have applied to answer them,
-/// and has.
+/// Balance checks that are waiting for their read index to be confirmed and applied.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
     next: u64,
-    /// The oldest first.
-    asked: Map<ReadId, Waiting>,
+    /// Ordered oldest first.
+    pending: Map<ReadId, PendingRead>,
 }
 
-/// A balance check that waits.
+/// A pending balance check.
 #[derive(Clone, Copy, Debug)]
-struct Waiting {
+struct PendingRead {
     request: RequestId,
-    /// When it is given up. Its client has asked again by then.
+    /// The time at which it expires. Its client has retried by then.
     deadline: Option<Time>,
 }
 
 impl Reads {
-    /// How many wait.
     pub(super) fn len(&self) -> usize {
-        self.asked.len()
+        self.pending.len()
     }
 
-    /// Those that wait, each with the name under which Raft knows it.
+    /// Iterates over the pending reads, each with its Raft read id.
     pub(super) fn iter(&self) -> impl Iterator<Item = (ReadId, RequestId)> {
-        self.asked.iter().map(|(read, waiting)| (*read, waiting.request))
+        self.pending.iter().map(|(read, waiting)| (*read, waiting.request))
     }
 
     fn is_waiting(&self, request: RequestId) -> bool {
-        self.asked.values().any(|waiting| waiting.request == request)
+        self.pending.values().any(|waiting| waiting.request == request)
     }
 
     fn ask(&mut self, request: RequestId, deadline: Option<Time>) -> ReadId {
         let id = ReadId(self.next);
         self.next += 1;
-        self.asked.insert(id, Waiting { request, deadline });
+        self.pending.insert(id, PendingRead { request, deadline });
         id
     }
 
-    /// When the next one is given up.
+    /// Returns the time at which the oldest read expires.
     pub(super) fn next_deadline(&self) -> Option<Time> {
-        self.asked.values().next().and_then(|oldest| oldest.deadline)
+        self.pending.values().next().and_then(|oldest| oldest.deadline)
     }
 
-    /// Takes out one that has waited too long.
-    fn take_overdue(&mut self, now: Time) -> Option<ReadId> {
-        let is_overdue = self.next_deadline().is_some_and(|deadline| deadline <= now);
-        is_overdue.then(|| self.asked.pop_first()).flatten().map(|(read, _)| read)
+    /// Removes and returns the oldest read if it has expired.
+    fn take_expired(&mut self, now: Time) -> Option<ReadId> {
+        let is_expired = self.next_deadline().is_some_and(|deadline| deadline <= now);
+        is_expired.then(|| self.pending.pop_first()).flatten().map(|(read, _)| read)
     }
 
-    /// Ends a read: it is answered, or cannot be any more and its client asks again.
+    /// Removes a read that was answered or aborted. The client retries an aborted one.
     pub(super) fn end(&mut self, id: ReadId) -> Option<RequestId> {
-        self.asked.remove(&id).map(|waiting| waiting.request)
+        self.pending.remove(&id).map(|waiting| waiting.request)
     }
 }
 
 impl Server {
-    /// Takes a request from a client or a relaying server.
+    /// Handles a request from a client or a relaying server.
     pub(super) fn admit(&mut self, request: Request, hops: u8, now: Time) {
         if let Err(reason) = self.ledgers.committed().vet(&request) {
             return self.reply(request.id, Verdict::Invalid { reason });
         }
         if !self.setup.is_signed(&request) {
-            return; // Somebody else has sent it, or altered it.
+            return; // The request was forged or altered.
         }
         if self.raft.leader().is_none() {
             return self.hold(request);
         }
         match request.operation {
             Operation::Balance => self.read(request.id, now),
-            Operation::Transfer { .. } if self.is_leader() => self.lead_transfer(request),
+            Operation::Transfer { .. } if self.is_leader() => self.accept_transfer(request),
             Operation::Transfer { .. } => self.relay(request, hops),
         }
     }
 
-    /// Sees to what waits here once a leader is known: balance checks become reads, and if it is
-    /// not this server that leads, transfers are passed on.
-    pub(super) fn sort_waiting(&mut self, now: Time) {
+    /// Dispatches held requests once a leader is known: starts the reads for balance checks, and
+    /// relays transfers if another server leads.
+    pub(super) fn dispatch_held_requests(&mut self, now: Time) {
         if self.mempool.is_empty() || self.raft.leader().is_none() {
             return;
         }
@@ -108,8 +107,7 @@ impl Server {
         }
     }
 
-    /// Answers the clients whose transactions stand in a block that was just applied, if this
-    /// server leads; and the balance checks that waited for its height.
+    /// If this server leads, replies to the clients of a block that was just applied.
     pub(super) fn answer(&mut self, block: &Block) {
         if !self.is_leader() {
             return;
@@ -119,7 +117,7 @@ impl Server {
         }
     }
 
-    /// Answers balance checks that are confirmed, from what is applied.
+    /// Answers confirmed balance checks from the applied ledger.
     pub(super) fn answer_reads(&mut self, reads: &[ReadId]) {
         if reads.is_empty() {
             return;
@@ -140,40 +138,42 @@ impl Server {
         }
     }
 
-    /// Queues a transfer unless its session has seen it. Only what is committed may be told: at
-    /// the tip it may yet be truncated.
-    fn lead_transfer(&mut self, request: Request) {
+    /// Queues a transfer unless it is a duplicate. Only a committed outcome may be reported,
+    /// because an uncommitted block can still be truncated.
+    fn accept_transfer(&mut self, request: Request) {
         if let Some(verdict) = self.known_verdict(&request) {
             self.reply(request.id, verdict);
         } else if self.pending_ledger().seen(request.id) == Seen::Fresh {
-            match self.guess_refusal(&request) {
+            match self.speculative_refusal(&request) {
                 Some(verdict) => self.reply(request.id, verdict),
                 None => self.queue(request),
             }
         }
-        // Else it stands in a block that is not committed yet; its answer comes with the commit.
+        // Otherwise it is in an uncommitted block, and is answered when that commits.
     }
 
-    /// What is committed of this request. Its number may be another's, if somebody has put an old
-    /// copy of its client's record back: then the other's outcome is not its own. That can be told
-    /// as long as the block is kept.
+    /// Returns the committed outcome of this request, if any.
+    ///
+    /// If the client's saved state was rolled back, it may reuse the sequence number of a different
+    /// transfer. That gives [`Verdict::Stale`], as long as the block is still there to compare
+    /// with.
     fn known_verdict(&self, request: &Request) -> Option<Verdict> {
         let (id, ledger) = (request.id, self.ledgers.committed());
         let seen = ledger.seen(id);
         if let Seen::Recorded { height, .. } = seen
             && let Some(session) = ledger.session(id.client)
             && let Some(block) = self.block_at(height)
-            && let Some(stands) = block.body().transactions.iter().find(|it| it.id == id)
-            && stands.to_request().operation != request.operation
+            && let Some(executed) = block.body().transactions.iter().find(|it| it.id == id)
+            && executed.to_request().operation != request.operation
         {
             return Some(Verdict::Stale { lowest_accepted: session.first_unseen() });
         }
         seen.verdict()
     }
 
-    /// With receipts in the log switched off: the refusal that this leader's own blocks make it
-    /// expect. They may never be committed, and a copy of the request may succeed elsewhere.
-    fn guess_refusal(&self, request: &Request) -> Option<Verdict> {
+    /// With `Rule::ReceiptsInLog` switched off, refuses a transfer based on the leader's own tip.
+    /// This is unsafe: those blocks may never commit, and a retry may succeed on another leader.
+    fn speculative_refusal(&self, request: &Request) -> Option<Verdict> {
         if self.setup.rules.is_on(Rule::ReceiptsInLog) {
             return None;
         }
@@ -183,8 +183,9 @@ impl Server {
         (balance < amount).then(|| Verdict::Refused { height: self.raft.last_index(), refusal })
     }
 
-    /// Keeps a request until a leader is known. Without room it stays silent, so that the client
-    /// asks another server: this one may never hear of a leader, if it is a member no more.
+    /// Holds a request until a leader is known. If the mempool is full there is no reply, so that
+    /// the client tries another server: this one may have been removed, and never learn of a
+    /// leader.
     fn hold(&mut self, request: Request) {
         if self.mempool.offer(request) == Offer::Queued {
             self.output.facts.push(Fact::Held(request.id));
@@ -199,10 +200,10 @@ impl Server {
         }
     }
 
-    /// Gives up the balance checks that can no longer be answered: this server was removed and
-    /// applies nothing more, or nobody hears it. They would take the room of others for ever.
-    pub(super) fn give_up_reads(&mut self, now: Time) {
-        while let Some(read) = self.reads.take_overdue(now) {
+    /// Drops balance checks that have timed out, because this server was removed or is isolated.
+    /// They would otherwise fill the read queue forever.
+    pub(super) fn expire_reads(&mut self, now: Time) {
+        while let Some(read) = self.reads.take_expired(now) {
             self.raft.forget_read(read);
         }
     }
@@ -214,15 +215,15 @@ impl Server {
         if self.reads.len() >= self.setup.limits.reads {
             return self.reply(id, Verdict::Busy);
         }
-        let patience = self.setup.timing.election_timeout_max.times(READ_TIMEOUTS);
-        let deadline = self.setup.rules.has(Change::ReadTimeout).then(|| now + patience);
+        let timeout = self.setup.timing.election_timeout_max.times(READ_TIMEOUTS);
+        let deadline = self.setup.rules.has(Change::ReadTimeout).then(|| now + timeout);
         let read = self.reads.ask(id, deadline);
         if self.raft.read(read).is_err() {
             self.reads.end(read);
         }
     }
 
-    /// Passes a request on to the leader; after too many hops the client's resend must do.
+    /// Relays a request to the leader. After [`MAX_HOPS`] it is dropped, and the client must retry.
     fn relay(&mut self, request: Request, hops: u8) {
         let leader = self.raft.leader().expect("only a server that knows a leader relays");
         assert_ne!(leader, self.id, "a leader relays nothing");

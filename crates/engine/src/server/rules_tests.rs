@@ -1,18 +1,18 @@
-//! What each rule that a server keeps by itself changes when it is off.
+//! Tests the effect of switching off each rule that a single server enforces.
 
-use super::testing::{Driven, id, setup};
+use super::testing::{TestServer, id, setup};
 use super::*;
 use crate::bank::{Operation, Request, RequestId, Verdict};
 use crate::base::{AccountId, ClientId, Rule, Rules, Span};
 use crate::chain::{self, Header};
 use crate::raft::{AppendEntries, Message, Position, RequestVote, Round};
 
-/// A rule's test: the same story with it on and with it off.
+/// Returns two rule sets, with `rule` switched on and off.
 fn with_and_without(rule: Rule) -> [Rules; 2] {
     [Rules::ALL_ON, Rules::ALL_ON.without(rule)]
 }
 
-/// A block with a payment of 5 and the work that it takes.
+/// Mines a block with a payment of 5.
 fn block(setup: &Setup) -> Block {
     let client = ClientId::new(1).expect("Alice");
     let to = AccountId::new(2).expect("Bob");
@@ -25,14 +25,14 @@ fn block(setup: &Setup) -> Block {
     let (genesis, opening) = (&setup.genesis, &setup.opening);
     let candidate = chain::Candidate::build(genesis, Term(1), 4, opening, [transaction]);
     let mut miner = chain::Miner::new(candidate);
-    let found = miner.attempt(1 << 20).expect("4 bits are found soon");
+    let found = miner.attempt(1 << 20).expect("difficulty 4 is easy");
     miner.into_block(found.nonce)
 }
 
 #[test]
-fn an_opening_block_is_mined_by_rule_alone() {
+fn an_opening_block_is_mined_only_with_its_rule() {
     let last = with_and_without(Rule::OpeningBlock).map(|rules| {
-        let mut alone = Driven::new(1, rules);
+        let mut alone = TestServer::new(1, rules);
         alone.run(Span::secs(1));
         assert_eq!(alone.server.raft().role(), Role::Leader);
         alone.server.raft().last_index()
@@ -43,10 +43,10 @@ fn an_opening_block_is_mined_by_rule_alone() {
 #[test]
 fn a_resend_is_paid_again_without_sessions() {
     let left = with_and_without(Rule::ExactlyOnce).map(|rules| {
-        let mut alone = Driven::new(1, rules);
+        let mut alone = TestServer::new(1, rules);
         alone.run(Span::secs(1));
-        alone.asks_to_pay(1, 5);
-        alone.asks_to_pay(1, 5);
+        alone.request_transfer(1, 5);
+        alone.request_transfer(1, 5);
         assert_eq!(alone.verdicts().len(), 2, "each is answered");
         alone.server.committed_ledger().balance(AccountId::new(1).expect("Alice"))
     });
@@ -54,11 +54,11 @@ fn a_resend_is_paid_again_without_sessions() {
 }
 
 #[test]
-fn a_refusal_takes_no_place_without_receipts() {
+fn a_refusal_is_not_logged_without_receipts_in_log() {
     let last = with_and_without(Rule::ReceiptsInLog).map(|rules| {
-        let mut alone = Driven::new(1, rules);
+        let mut alone = TestServer::new(1, rules);
         alone.run(Span::secs(1));
-        alone.asks_to_pay(1, 101);
+        alone.request_transfer(1, 101);
         assert!(matches!(alone.verdicts()[..], [Verdict::Refused { .. }]));
         alone.server.raft().last_index()
     });
@@ -66,11 +66,11 @@ fn a_refusal_takes_no_place_without_receipts() {
 }
 
 #[test]
-fn a_vote_is_written_by_rule_alone() {
+fn a_vote_is_stored_only_with_persistent_vote() {
     let written = with_and_without(Rule::PersistentVote).map(|rules| {
-        let mut voter = Driven::new(3, rules);
+        let mut voter = TestServer::new(3, rules);
         let last_log = Position::default();
-        voter.hear(
+        voter.receive(
             2,
             Message::RequestVote(RequestVote {
                 term: Term(1),
@@ -86,9 +86,9 @@ fn a_vote_is_written_by_rule_alone() {
 }
 
 #[test]
-fn an_acknowledgement_waits_for_the_disk_by_rule_alone() {
+fn an_acknowledgement_waits_for_the_disk_only_with_persistent_log() {
     let early = with_and_without(Rule::PersistentLog).map(|rules| {
-        let mut follower = Driven::new(3, rules);
+        let mut follower = TestServer::new(3, rules);
         let heartbeat = AppendEntries {
             term: Term(1),
             prev_log: Position::default(),
@@ -96,10 +96,10 @@ fn an_acknowledgement_waits_for_the_disk_by_rule_alone() {
             leader_commit: Index(0),
             round: Round(1),
         };
-        follower.hear(2, Message::AppendEntries(heartbeat));
+        follower.receive(2, Message::AppendEntries(heartbeat));
         follower.syncs = false;
         let sent = follower.sends.len();
-        follower.is_sent(&block(&setup(3, rules)));
+        follower.receive_block(&block(&setup(3, rules)));
         assert_eq!(follower.server.raft().last_index(), Index(1), "it has the block");
         follower.sends.len() - sent
     });
@@ -107,28 +107,30 @@ fn an_acknowledgement_waits_for_the_disk_by_rule_alone() {
 }
 
 #[test]
-fn a_block_is_taken_unverified_without_verification() {
+fn an_invalid_block_is_accepted_without_verification() {
     let held = with_and_without(Rule::Verification).map(|rules| {
-        let mut follower = Driven::new(3, rules);
+        let mut follower = TestServer::new(3, rules);
         let honest = block(&setup(3, rules));
         let mut body = honest.body().clone();
         body.transactions[0].amount = 1_000;
         body.state_root.0[0] ^= 1;
         let header = Header { body_root: body.root(), ..*honest.header() };
-        follower.is_sent(&Block::seal(header, body));
+        follower.receive_block(&Block::seal(header, body));
         follower.run(Span::ms(10));
-        // What the block says is not what its own execution comes to, and that does no harm.
+        // The block's recorded outcome differs from its execution, which must not corrupt the
+        // ledger.
         assert_eq!(follower.server.pending_ledger().total(), 200);
         (follower.server.raft().last_index(), follower.server.applied())
     });
     assert_eq!(held, [(Index(0), Index(0)), (Index(1), Index(1))]);
 }
 
-/// What it mines belongs to the term in which it began, and would not be taken in a later one.
+/// A block belongs to the term in which its mining started, and Raft would reject it in a later
+/// one.
 #[test]
-fn a_leader_that_does_not_step_down_mines_for_the_term_that_it_is_in() {
+fn a_leader_that_does_not_step_down_restarts_mining_in_the_new_term() {
     let mined = with_and_without(Rule::StepDown).map(|rules| {
-        let mut alone = Driven::new(1, rules);
+        let mut alone = TestServer::new(1, rules);
         alone.run(Span::secs(1));
         let term = Term(alone.server.raft().term().0 + 5);
         let client = ClientId::new(1).expect("Alice");
@@ -138,7 +140,7 @@ fn a_leader_that_does_not_step_down_mines_for_the_term_that_it_is_in() {
         alone.server.receive(Endpoint::Client(client), &Packet::Request(request), alone.now);
         assert!(alone.server.mining().is_some(), "it has begun");
         let last_log = Position::default();
-        alone.hear(
+        alone.receive(
             2,
             Message::RequestVote(RequestVote { term, last_log, pre_vote: false, transfer: true }),
         );

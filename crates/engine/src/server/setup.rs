@@ -1,49 +1,50 @@
-//! What every server of a cluster is told alike before it starts.
+//! The configuration shared by all servers of a cluster, and the block checks that depend on it.
 
+use super::rejection::Rejection;
 use crate::bank::{Ledger, Request, Transaction};
 use crate::base::{Endpoint, Hash, Membership, Rule, Rules, Span};
 use crate::chain::{self, Block};
 use crate::sign::{Keyring, Signer, Verifier};
 
-/// The cluster's constants, shared by all of its servers.
+/// The cluster-wide configuration, identical on every server.
 #[derive(Clone, Debug)]
 pub struct Setup {
     pub rules: Rules,
-    /// How many servers there are.
+    /// The number of servers, members or not.
     pub servers: u8,
-    /// Who belongs to the cluster at the beginning. A server that does not waits to be added.
+    /// The initial membership. Other servers wait to be added.
     pub membership: Membership,
-    /// The block at height 0.
+    /// Block 0.
     pub genesis: Block,
-    /// The accounts as genesis opens them.
+    /// The ledger at genesis.
     pub opening: Ledger,
     /// Raft's timing.
     pub timing: Timing,
-    /// Mining.
+    /// Mining parameters.
     pub work: Work,
-    /// Bounds on what a server keeps for others.
+    /// Limits on queues and log growth.
     pub limits: Limits,
-    /// The keys of all, if servers and clients sign.
+    /// All keys, if signatures are enabled.
     pub keys: Option<Keys>,
 }
 
-/// What it takes to sign, and to check signatures.
+/// The key material for signing and verifying.
 #[derive(Clone, Debug)]
 pub struct Keys {
-    /// All secret keys follow from the run's seed. Everybody uses his own alone.
+    /// The seed that all private keys derive from. Each server and client uses only its own key.
     seed: u64,
     genesis: Hash,
-    /// Checks what others have signed.
+    /// Verifies the signatures of all servers and clients.
     pub verifier: Verifier,
 }
 
 impl Keys {
-    /// For the chain with this genesis block, which names the run's public keys.
+    /// Creates the keys for the chain with this genesis hash, which commits to `keyring`.
     pub fn new(seed: u64, keyring: Keyring, genesis: Hash) -> Self {
         Self { seed, genesis, verifier: Verifier::new(keyring, genesis) }
     }
 
-    /// Signs for one server or client.
+    /// Returns the signer for one server or client.
     pub fn signer(&self, owner: Endpoint) -> Signer {
         Signer::new(self.seed, owner, self.genesis)
     }
@@ -53,37 +54,37 @@ impl Keys {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timing {
     pub election_timeout_min: Span,
-    /// The longest election timeout. Each is drawn anew between the two.
+    /// The longest election timeout. Each timeout is drawn at random between the two bounds.
     pub election_timeout_max: Span,
-    /// How often an idle leader says that it is alive.
+    /// The interval between an idle leader's heartbeats.
     pub heartbeat_interval: Span,
 }
 
-/// The proof of work that a block takes.
+/// Proof-of-work parameters and block capacity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work {
     /// Leading zero bits that a block's hash must have.
     pub difficulty: u8,
-    /// How many nonces a server tries in a second of virtual time.
+    /// The hash rate: nonces tried per second of virtual time.
     pub attempts_per_second: u64,
-    /// How many transactions fit into a block.
+    /// Maximum number of transactions per block.
     pub block_capacity: usize,
 }
 
-/// Bounds, so that no queue grows without end.
+/// Limits that bound every queue and the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Requests that wait: at the leader to be mined, elsewhere for a leader to be known. Above
-    /// it the answer is 'busy'.
+    /// Maximum requests waiting to be mined, or for a leader to be known. A leader replies `Busy`
+    /// beyond it.
     pub mempool: usize,
-    /// Balance checks that wait for the leader's confirmation.
+    /// Maximum pending balance checks.
     pub reads: usize,
-    /// Blocks of its own term that a leader mines ahead of what is committed.
+    /// Maximum uncommitted blocks of its own term that a leader mines.
     pub uncommitted_blocks: u64,
-    /// Blocks from one snapshot to the next, at least 1.
+    /// Number of blocks between snapshots, at least 1.
     pub compact_after: u64,
-    /// Blocks that are applied after a snapshot's before it is taken, so that a follower who is
-    /// slightly behind is served from the log.
+    /// Number of blocks to apply after a snapshot's block before compacting, so that a slightly
+    /// lagging follower can catch up from the log.
     pub keep_behind: u64,
 }
 
@@ -94,75 +95,73 @@ impl Default for Limits {
 }
 
 impl Setup {
-    /// True if blocks are verified before they enter a log.
+    /// Returns whether block verification is switched on.
     pub(super) fn verifies(&self) -> bool {
         self.rules.is_on(Rule::Verification)
     }
 
-    /// True if no block enters a log unverified, so that every ledger is the one that its block
-    /// names. A block whose place Raft refuses is not verified; without that refusal it gets in.
-    pub(super) fn keeps_out_unverified(&self) -> bool {
+    /// Returns whether every block in a log was verified, so that each ledger matches its block's
+    /// state root. This also needs the consistency check: an inconsistent append is not verified,
+    /// because Raft is expected to reject it.
+    pub(super) fn all_blocks_verified(&self) -> bool {
         self.verifies() && self.rules.is_on(Rule::AppendConsistency)
     }
 
-    /// Verifies a block on its parent, and that it proves the work that this cluster asks for:
-    /// the ledger after it, or what is wrong.
+    /// Verifies a block against its parent and the cluster's difficulty, and returns the ledger
+    /// after it.
     ///
-    /// Without the second, a block could excuse itself from the work by its own header.
+    /// Without the difficulty check, a block could avoid the proof of work by declaring difficulty
+    /// 0.
     pub(super) fn verify(
         &self,
         parent: &Block,
         block: &Block,
         ledger: &Ledger,
-    ) -> Result<Ledger, String> {
+    ) -> Result<Ledger, Rejection> {
         self.verify_difficulty(block)?;
         block.body().membership.as_ref().map_or(Ok(()), |members| self.verify_members(members))?;
         let fits = || parent.body().state_root == ledger.state_root();
-        if !self.keeps_out_unverified() && !fits() {
-            return Err("the block before it is not what it says".to_owned());
+        if !self.all_blocks_verified() && !fits() {
+            return Err(Rejection::InvalidParent);
         }
-        chain::verify(parent, block, ledger).map_err(|error| error.to_string())
+        Ok(chain::verify(parent, block, ledger)?)
     }
 
-    /// Verifies who made a block, and who wanted its transfers, if servers and clients sign.
-    /// `members` are those at its parent.
+    /// Verifies the leader's and the payers' signatures on a block, if signatures are enabled.
+    /// `members` is the membership at its parent.
     pub(super) fn verify_proof(
         &self,
         parent: &Block,
         block: &Block,
         members: &Membership,
-    ) -> Result<(), String> {
-        let verify = |keys: &Keys| chain::verify_proof(parent, block, members, &keys.verifier);
-        self.keys.as_ref().map_or(Ok(()), verify)
+    ) -> Result<(), Rejection> {
+        let Some(keys) = &self.keys else { return Ok(()) };
+        Ok(chain::check_proof(parent, block, members, &keys.verifier)?)
     }
 
-    /// True if a request needs no signature, or has the right one.
+    /// Returns whether a request has a valid signature or needs none.
     pub(super) fn is_signed(&self, request: &Request) -> bool {
         let (Some(keys), Some(transfer)) = (&self.keys, Transaction::from_request(request)) else {
             return true;
         };
         let client = Endpoint::Client(request.id.client);
-        let is_right = |signature| keys.verifier.verify(client, &transfer.text(), signature);
-        request.signature.as_ref().is_some_and(is_right)
+        let is_valid = |signature| keys.verifier.verify(client, &transfer.text(), signature);
+        request.signature.as_ref().is_some_and(is_valid)
     }
 
-    /// That there are all the servers that are to belong to the cluster. A disk may come from a
-    /// larger one.
-    pub(super) fn verify_members(&self, membership: &Membership) -> Result<(), String> {
+    /// Checks that all members exist. A disk may come from a larger cluster.
+    pub(super) fn verify_members(&self, membership: &Membership) -> Result<(), Rejection> {
         match membership.all().find(|member| member.number() > self.servers) {
-            Some(member) => Err(format!(
-                "it names {member} as a member, and there are but {} servers",
-                self.servers
-            )),
+            Some(member) => Err(Rejection::UnknownMember { member, servers: self.servers }),
             None => Ok(()),
         }
     }
 
-    /// That a block asks for the work that this cluster asks for.
-    pub(super) fn verify_difficulty(&self, block: &Block) -> Result<(), String> {
+    /// Checks that a block declares the cluster's difficulty.
+    pub(super) fn verify_difficulty(&self, block: &Block) -> Result<(), Rejection> {
         let (found, expected) = (block.header().difficulty, self.work.difficulty);
         if found != expected {
-            return Err(format!("its difficulty is {found} bits, and the cluster's is {expected}"));
+            return Err(Rejection::Difficulty { found, expected });
         }
         Ok(())
     }

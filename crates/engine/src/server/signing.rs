@@ -1,17 +1,18 @@
-//! Who said what: a server signs what it says to others, and believes only what is signed
+//! Signs outgoing Raft messages and verifies incoming ones
 //! ([`Rule::Signatures`](crate::base::Rule::Signatures)).
 //!
-//! Raft knows nothing of that. What it wants to send gets its signature here, once it is durable; what
-//! others send is checked here before Raft hears of it. So whatever Raft counts is proved:
+//! The Raft core is unaware of this. An outgoing message is signed once its state is durable, and
+//! an incoming one is verified before Raft sees it. So every vote and acknowledgement that Raft
+//! counts is signed:
 //!
-//! | message | its proof |
+//! | message | proof |
 //! |---|---|
-//! | vote request | the candidate's vote for itself, with the last block of its log |
-//! | vote | the same text, signed by the voter. It is given once a term, for one candidate and one last block |
-//! | answer to an append | the last block that the follower has of the leader's term |
-//! | append, heartbeat | the newest [`CommitCertificate`]: followers go by that, and not by what the leader says |
+//! | vote request | the candidate's vote for itself, with its last block |
+//! | vote reply | the same statement, signed by the voter: once per term, for one candidate and one last block |
+//! | acknowledgement | the follower's last block of the leader's term |
+//! | append, heartbeat | the newest [`CommitCertificate`], which followers use instead of `leader_commit` |
 //!
-//! Blocks and snapshots bring proofs of their own: [`BlockProof`], and [`CheckpointProof`].
+//! Blocks and snapshots carry their own proofs: [`BlockProof`] and [`CheckpointProof`].
 //!
 //! [`CheckpointProof`]: super::CheckpointProof
 
@@ -24,36 +25,36 @@ use crate::sign::{
 };
 use std::sync::Arc;
 
-/// What proves a message between servers.
+/// The signature or certificate attached to a Raft message.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum MessageProof {
-    /// Nothing: it needs no proof, or servers do not sign.
+    /// The message needs no proof, or signatures are disabled.
     #[default]
     None,
     /// The sender votes for a candidate whose log ends with this block.
     Vote(BlockId, Signature),
     /// The sender has this block on its disk.
     Answer(Answer),
-    /// So much is committed.
+    /// The leader's proof of its commit index.
     Commit(Arc<CommitCertificate>),
 }
 
-/// What a server that signs keeps for that.
+/// A server's keys, and the signatures that it has collected.
 #[derive(Clone, Debug)]
 pub(super) struct Signing {
     signer: Signer,
     pub(super) verifier: Verifier,
-    /// The latest term in which it voted, and the last block of the log that it voted for.
+    /// The latest term in which it voted, and that candidate's last block.
     pub(super) voted_for: Option<(Term, BlockId)>,
-    /// The votes that others gave it in that term.
+    /// The votes that it received in that term.
     votes: Map<ServerId, Signature>,
-    /// What followers have answered for in that term, above what is committed.
+    /// The followers' signed acknowledgements in that term, from the commit index upwards.
     pub(super) answers: Map<ServerId, Map<Index, Answer>>,
-    /// The last block that it has itself proved to be committed, as leader.
+    /// The last block for which it built a commit certificate as leader.
     pub(super) certified: Option<BlockId>,
-    /// The newest proof of how far the chain is committed.
+    /// The newest verified commit certificate.
     pub(super) certificate: Option<Arc<CommitCertificate>>,
-    /// A newer one, which speaks of blocks that are not here yet.
+    /// A newer certificate that refers to blocks which have not arrived yet.
     pub(super) early: Option<Arc<CommitCertificate>>,
 }
 
@@ -76,12 +77,13 @@ impl Signing {
         }
     }
 
-    /// What must be as durable as the vote.
-    pub(super) fn kept_vote(&self) -> Option<BlockId> {
+    /// Returns the last block of the candidate that it voted for, which must be stored with the
+    /// vote.
+    pub(super) fn vote_to_store(&self) -> Option<BlockId> {
         self.voted_for.map(|(_, last)| last)
     }
 
-    /// The last block of the log that it voted for in this term.
+    /// Returns the last block of the candidate that it voted for in this term.
     fn last_voted_for(&self, term: Term) -> Option<BlockId> {
         self.voted_for.filter(|(voted, _)| *voted == term).map(|(_, last)| last)
     }
@@ -93,9 +95,9 @@ impl Signing {
 }
 
 impl Server {
-    /// True if Raft may hear of this message: it is proved, or needs no proof. Votes and answers are
-    /// kept for certificates.
-    pub(super) fn is_proved(
+    /// Returns whether a message has a valid proof or needs none. Saves signed votes and
+    /// acknowledgements for building certificates.
+    pub(super) fn verify_message(
         &mut self,
         from: ServerId,
         message: &Message<Block>,
@@ -111,9 +113,9 @@ impl Server {
             (Message::RequestVote(request), MessageProof::Vote(last, signature)) => {
                 let text = Text::Vote { term: request.term, candidate: from, last: *last };
                 let place = (request.last_log.term, request.last_log.index);
-                // Who has its vote cannot have it once more for another log.
-                let former = signing.last_voted_for(request.term).filter(|_| vote == Some(from));
-                let is_same = former.is_none_or(|former| former == *last);
+                // A candidate that already has this vote cannot get it again for a different log.
+                let previous = signing.last_voted_for(request.term).filter(|_| vote == Some(from));
+                let is_same = previous.is_none_or(|previous| previous == *last);
                 last.place() == place && is_same && is_signed(signing, text, signature)
             }
             (Message::RequestVote(_), _) => false,
@@ -125,16 +127,16 @@ impl Server {
             (Message::RequestVoteReply(_), MessageProof::Vote(last, signature)) => {
                 let text = Text::Vote { term, candidate: id, last: *last };
                 let is_mine = signing.last_voted_for(term) == Some(*last);
-                let is_proved = is_mine && is_signed(signing, text, signature);
-                if is_proved {
+                let is_valid = is_mine && is_signed(signing, text, signature);
+                if is_valid {
                     signing.votes.insert(from, *signature);
                 }
-                is_proved
+                is_valid
             }
             (Message::RequestVoteReply(_), _) => false,
             (Message::AppendEntriesReply(reply), _) if reply.term == term => match reply.outcome {
                 AppendOutcome::Accepted { match_index } => {
-                    self.is_answer_proved(from, match_index, proof)
+                    self.verify_acknowledgement(from, match_index, proof)
                 }
                 AppendOutcome::Rejected { .. } | AppendOutcome::Stale => true,
             },
@@ -142,12 +144,17 @@ impl Server {
         }
     }
 
-    /// A follower says that it has more than was known. If that is of this leader's term, it must have
-    /// signed for it.
-    fn is_answer_proved(&mut self, from: ServerId, matched: Index, proof: &MessageProof) -> bool {
+    /// Checks that an acknowledgement is signed if it advances the follower's match index to a
+    /// block of this leader's term.
+    fn verify_acknowledgement(
+        &mut self,
+        from: ServerId,
+        matched: Index,
+        proof: &MessageProof,
+    ) -> bool {
         let term = self.raft.term();
-        let is_news = self.raft.progress(from).is_some_and(|it| it.match_index() < matched);
-        if !is_news || !self.has_term(matched, term) {
+        let advances = self.raft.progress(from).is_some_and(|it| it.match_index() < matched);
+        if !advances || !self.has_term(matched, term) {
             return true;
         }
         let MessageProof::Answer(answer) = proof else { return false };
@@ -158,15 +165,16 @@ impl Server {
             let text = Text::Answer(block);
             signing.verifier.verify(Endpoint::Server(from), &text, &answer.signature)
         };
-        let is_proved = answer.height >= matched && is_here && is_signed();
-        if is_proved {
+        let is_valid = answer.height >= matched && is_here && is_signed();
+        if is_valid {
             signing.answers.entry(from).or_default().insert(answer.height, *answer);
         }
-        is_proved
+        is_valid
     }
 
-    /// The message as Raft may believe it: that something is committed takes more than a leader's word.
-    pub(super) fn believed(&self, message: &Message<Block>) -> Message<Block> {
+    /// Returns the message with `leader_commit` capped, because with signatures only a certificate
+    /// may advance the commit index.
+    pub(super) fn without_unproven_commit(&self, message: &Message<Block>) -> Message<Block> {
         let mut message = message.clone();
         if let (Message::AppendEntries(AppendEntries { leader_commit, .. }), Some(_)) =
             (&mut message, &self.signing)
@@ -176,8 +184,8 @@ impl Server {
         message
     }
 
-    /// Notes the last block of the log that Raft has just voted for.
-    pub(super) fn note_vote(
+    /// Records the candidate's last block if Raft has just voted for it.
+    pub(super) fn record_vote(
         &mut self,
         from: ServerId,
         message: &Message<Block>,
@@ -192,21 +200,21 @@ impl Server {
         }
     }
 
-    /// Notes that this server stands for election, if it has just begun to.
-    pub(super) fn note_candidacy(&mut self) {
+    /// Records this server's vote for itself if it has just started an election.
+    pub(super) fn record_candidacy(&mut self) {
         let (term, tip) = (self.raft.term(), self.tip().id());
-        let stands = self.raft.vote() == Some(self.id);
+        let is_candidate = self.raft.vote() == Some(self.id);
         let Some(signing) = &mut self.signing else { return };
-        if stands && signing.last_voted_for(term).is_none() {
+        if is_candidate && signing.last_voted_for(term).is_none() {
             signing.voted_for = Some((term, tip));
             signing.votes.clear();
             signing.answers.clear();
         }
     }
 
-    /// What this server will sign when the message leaves. It is taken down when the message is made:
-    /// by then another block may stand where this one did.
-    pub(super) fn text_of(&self, to: ServerId, message: &Message<Block>) -> Option<Text> {
+    /// Returns the statement to sign when the message is sent. It is captured when the message is
+    /// created, because the block may have been replaced by the time it is sent.
+    pub(super) fn statement_for(&self, to: ServerId, message: &Message<Block>) -> Option<Text> {
         let signing = self.signing.as_ref()?;
         let vote = |term: Term, candidate| {
             let last = signing.last_voted_for(term)?;
@@ -219,7 +227,7 @@ impl Server {
             }
             Message::AppendEntriesReply(reply) => {
                 let AppendOutcome::Accepted { match_index } = reply.outcome else { return None };
-                // What lies below a snapshot's end is there if that is.
+                // Having the snapshot's block implies having all earlier ones.
                 let block = self.block_at(match_index.max(self.base()))?.id();
                 (block.term == reply.term).then_some(Text::Answer(block))
             }
@@ -227,12 +235,12 @@ impl Server {
         }
     }
 
-    /// The proof that goes with a message which leaves now.
-    pub(super) fn proof_of(&self, message: &Message<Block>, text: Option<Text>) -> MessageProof {
+    /// Builds the proof for a message that is being sent now.
+    pub(super) fn proof_for(&self, message: &Message<Block>, text: Option<Text>) -> MessageProof {
         let Some(signing) = &self.signing else { return MessageProof::None };
         match text {
             Some(Text::Vote { last, .. }) => {
-                let text = text.expect("it was just seen to be one");
+                let text = text.expect("the pattern matched Some");
                 MessageProof::Vote(last, signing.signer.sign(&text))
             }
             Some(Text::Answer(block)) => MessageProof::Answer(signing.answer(block)),
@@ -243,7 +251,7 @@ impl Server {
         }
     }
 
-    /// The block that this leader has just mined on its tip, with its proof.
+    /// Attaches the proof to a block that this leader has just mined.
     pub(super) fn signed(&self, block: &Block) -> Block {
         let Some(signing) = &self.signing else { return block.clone() };
         assert!(self.raft.role() == Role::Leader, "only a leader makes blocks");
@@ -262,7 +270,7 @@ impl Server {
         })
     }
 
-    /// The votes that made this server the leader of its term.
+    /// Builds the certificate of this leader's election.
     fn election(&self) -> Option<ElectionCertificate> {
         let (signing, term) = (self.signing.as_ref()?, self.raft.term());
         let last = signing.last_voted_for(term)?;

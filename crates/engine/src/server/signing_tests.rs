@@ -1,6 +1,6 @@
-//! What a server that signs believes: S1 hears others, of whom some lie.
+//! Tests that a signing server, S1, ignores messages without a valid signature or certificate.
 
-use super::testing::{Driven, id};
+use super::testing::{TestServer, id};
 use super::*;
 use crate::base::{Rule, Rules, Span};
 use crate::chain::{BlockProof, Candidate, Miner};
@@ -15,7 +15,8 @@ pub(super) fn sign(setup: &Setup, server: u8, text: &Text) -> Signature {
     keys.signer(Endpoint::Server(id(server))).sign(text)
 }
 
-/// Blocks of term 1, each with these members if there are any, by S2, whom S3 elected.
+/// Builds signed blocks of term 1, one for each optional membership. Their leader is S2, elected
+/// with S3's vote.
 pub(super) fn chain(setup: &Setup, members: &[Option<Membership>]) -> Vec<Block> {
     let last = setup.genesis.id();
     let vote = Text::Vote { term: Term(1), candidate: id(2), last };
@@ -27,7 +28,7 @@ pub(super) fn chain(setup: &Setup, members: &[Option<Membership>]) -> Vec<Block>
     let mut next = |members: &Option<Membership>| {
         let candidate = Candidate::build(&parent, Term(1), 4, &setup.opening, []);
         let mut miner = Miner::new(candidate.with_membership(members.clone()));
-        let found = miner.attempt(1 << 20).expect("4 bits are found soon");
+        let found = miner.attempt(1 << 20).expect("difficulty 4 is easy");
         let block = miner.into_block(found.nonce);
         let signature = sign(setup, 2, &Text::Block(block.id()));
         let (election, transfers) = (election.take(), Vec::new());
@@ -38,8 +39,8 @@ pub(super) fn chain(setup: &Setup, members: &[Option<Membership>]) -> Vec<Block>
     members.iter().map(&mut next).collect()
 }
 
-/// S2 sends S1 these blocks as the first of its term.
-pub(super) fn send(follower: &mut Driven, blocks: &[Block], proof: MessageProof) {
+/// Sends S1 these blocks from S2, starting at index 1.
+pub(super) fn send(follower: &mut TestServer, blocks: &[Block], proof: MessageProof) {
     let append = AppendEntries {
         term: Term(1),
         prev_log: Position::default(),
@@ -47,10 +48,10 @@ pub(super) fn send(follower: &mut Driven, blocks: &[Block], proof: MessageProof)
         leader_commit: Index(blocks.len() as u64),
         round: Round(1),
     };
-    follower.hear_proved(2, Message::AppendEntries(append), proof);
+    follower.receive_signed(2, Message::AppendEntries(append), proof);
 }
 
-/// These servers answer for a block.
+/// Builds a commit certificate in which these servers acknowledge `block`.
 fn certificate(setup: &Setup, servers: &[u8], block: BlockId) -> MessageProof {
     let answer = |server: &u8| {
         let signature = sign(setup, *server, &Text::Answer(block));
@@ -60,29 +61,29 @@ fn certificate(setup: &Setup, servers: &[u8], block: BlockId) -> MessageProof {
     MessageProof::Commit(Arc::new(CommitCertificate { term: block.term, answers }))
 }
 
-/// How many votes S1 has given.
-fn votes(voter: &Driven) -> usize {
+/// Counts the votes that S1 has granted.
+fn votes(voter: &TestServer) -> usize {
     let is_vote = |packet: &Packet| matches!(packet, Packet::Raft(Message::RequestVoteReply(it), _) if it.granted);
     voter.sends.iter().filter(|(_, packet)| is_vote(packet)).count()
 }
 
 #[test]
-fn a_vote_is_for_one_log_whose_end_the_candidate_has_signed() {
-    let mut voter = Driven::new(3, SIGNED);
+fn a_vote_needs_the_candidates_signature_on_one_last_block() {
+    let mut voter = TestServer::new(3, SIGNED);
     let setup = voter.server.setup().clone();
     let genesis = setup.genesis.id();
     let higher = BlockId { term: Term(1), height: Index(1), ..genesis };
-    // What S3 says in its request, and what it signs.
-    let mut ask = |term: u64, says: BlockId, signs: BlockId, signer: u8| {
+    // S3 claims one last block in its request, and may sign another.
+    let mut ask = |term: u64, claims: BlockId, signs: BlockId, signer: u8| {
         let (term, candidate) = (Term(term), id(3));
-        let last_log = Position { term: says.term, index: says.height };
+        let last_log = Position { term: claims.term, index: claims.height };
         let request = RequestVote { term, last_log, pre_vote: false, transfer: false };
         let signature = sign(&setup, signer, &Text::Vote { term, candidate, last: signs });
         let proof = MessageProof::Vote(signs, signature);
-        voter.hear_proved(3, Message::RequestVote(request), proof);
+        voter.receive_signed(3, Message::RequestVote(request), proof);
         votes(&voter)
     };
-    assert_eq!(ask(2, higher, genesis, 3), 0, "it signs for less than it says");
+    assert_eq!(ask(2, higher, genesis, 3), 0, "it signs a shorter log than it claims");
     assert_eq!(ask(2, genesis, genesis, 2), 0, "another server has signed");
     assert_eq!(ask(2, genesis, genesis, 3), 1);
     assert_eq!(ask(2, genesis, genesis, 3), 2, "the first vote may have been lost");
@@ -91,9 +92,9 @@ fn a_vote_is_for_one_log_whose_end_the_candidate_has_signed() {
 }
 
 #[test]
-fn unsigned_votes_elect_nobody_and_unsigned_answers_commit_nothing() {
+fn unsigned_votes_and_acknowledgements_are_ignored() {
     for signs in [false, true] {
-        let mut candidate = Driven::new(3, SIGNED.without(Rule::PreVote));
+        let mut candidate = TestServer::new(3, SIGNED.without(Rule::PreVote));
         candidate.run(Span::ms(300));
         let setup = candidate.server.setup().clone();
         let (term, last) = (candidate.server.raft().term(), setup.genesis.id());
@@ -102,12 +103,13 @@ fn unsigned_votes_elect_nobody_and_unsigned_answers_commit_nothing() {
         let reply = RequestVoteReply { term, granted: true, pre_vote: false };
         let signature = sign(&setup, 2, &vote);
         let signed = proof(MessageProof::Vote(last, signature));
-        candidate.hear_proved(2, Message::RequestVoteReply(reply), signed);
+        candidate.receive_signed(2, Message::RequestVoteReply(reply), signed);
         assert_eq!(candidate.server.raft().role() == Role::Leader, signs);
 
-        // Elected in any case, it sends its first block, and S2 answers for that.
+        // With a signed vote it is elected in both cases. It sends its first block, and S2
+        // acknowledges it.
         let signed = MessageProof::Vote(last, signature);
-        candidate.hear_proved(2, Message::RequestVoteReply(reply), signed);
+        candidate.receive_signed(2, Message::RequestVoteReply(reply), signed);
         candidate.run(Span::ms(40));
         let block = candidate.server.tip().id();
         assert_eq!(block.height, Index(1), "it has made a block");
@@ -116,14 +118,14 @@ fn unsigned_votes_elect_nobody_and_unsigned_answers_commit_nothing() {
         let outcome = AppendOutcome::Accepted { match_index: block.height };
         let reply = AppendEntriesReply { term, outcome, round: Round(1) };
         let signed = proof(MessageProof::Answer(answer));
-        candidate.hear_proved(2, Message::AppendEntriesReply(reply), signed);
+        candidate.receive_signed(2, Message::AppendEntriesReply(reply), signed);
         assert_eq!(candidate.server.applied() == block.height, signs);
     }
 }
 
 #[test]
-fn a_leaders_word_commits_nothing() {
-    let mut follower = Driven::new(3, SIGNED);
+fn leader_commit_is_ignored_without_a_certificate() {
+    let mut follower = TestServer::new(3, SIGNED);
     let setup = follower.server.setup().clone();
     let blocks = chain(&setup, &[None]);
     let last = blocks[0].id();
@@ -140,10 +142,10 @@ fn a_leaders_word_commits_nothing() {
 }
 
 #[test]
-fn members_change_twice_only_with_proof_of_the_first_change() {
+fn a_second_membership_change_needs_proof_of_the_first() {
     let [old, new] = [3, 4].map(|count| Membership::of(ServerId::first(count)));
     let joint = old.joint_with(&new);
-    let mut follower = Driven::new(3, SIGNED);
+    let mut follower = TestServer::new(3, SIGNED);
     let setup = follower.server.setup().clone();
     let blocks = chain(&setup, &[Some(joint), Some(new)]);
     send(&mut follower, &blocks, MessageProof::None);

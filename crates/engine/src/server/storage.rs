@@ -1,22 +1,21 @@
-//! What a server keeps on its disk, and in which order it writes it.
+//! A server's on-disk state, and the crash-safe order of its writes.
 //!
-//! Every prefix of the writes leaves a disk to recover from, since a crash may keep any:
+//! A crash may keep any prefix of the writes, so every prefix must be recoverable. The order is:
 //!
-//! 1. the term and vote, and how far the chain was known to be committed. That speaks only of blocks
-//!    that are durable already;
-//! 2. what conflicts is removed from the end downwards, so that no gap opens. It goes before a
-//!    snapshot comes, so that what stands above a snapshot always links to it;
-//! 3. the snapshot. From then on the blocks at or below it are void, whether they are there or
-//!    not: recovery passes over them;
-//! 4. the void blocks are removed. It does not matter in which order;
-//! 5. the new blocks, upwards;
-//! 6. the state again, with the log's new end ([`log_end`](super::log_end)). If the term and the vote
-//!    stay and no block is removed, this is its only write.
+//! 1. The `state` record: term, vote and commit index. It refers only to blocks that are already
+//!    durable.
+//! 2. Removal of conflicting blocks, from the end downwards, so that no gap opens. This precedes
+//!    the snapshot, so that blocks above a snapshot always link to it.
+//! 3. The snapshot. Blocks at or below it are now obsolete, and recovery skips them.
+//! 4. Removal of the obsolete blocks, in any order.
+//! 5. The new blocks, in ascending order.
+//! 6. The `state` record again, with the new [log end](super::log_end). If the term and vote are
+//!    unchanged and no block is removed, step 1 is skipped.
 //!
-//! That way the end of the chain may go back for a moment. Where servers sign what they have
-//! ([`Rule::Signatures`]), it must not: the new blocks, and the snapshot if there is one, are written
-//! under one key first, in a [`Replacement`]. From then on it counts, and recovery finishes what is
-//! left to do. In the end that key is removed.
+//! In this order the log's end can briefly move backwards. With [`Rule::Signatures`] it must not,
+//! because the server has signed for its blocks. The new blocks and any snapshot are then first
+//! written under a single key, as a [`Replacement`]. That write is the atomic switch: after it,
+//! recovery completes the remaining steps. The key is removed at the end.
 
 use super::Checkpoint;
 use super::log_end::{LogEnd, StateWrites};
@@ -28,28 +27,28 @@ use crate::raft::HardState;
 use crate::sign::{BlockId, CommitCertificate};
 use serde::{Deserialize, Serialize};
 
-/// What is kept under `state`.
+/// The value stored under the key `state`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct State {
     /// The latest term that the server has seen.
     pub term: Term,
-    /// Whom it has voted for in that term.
+    /// Its vote in that term.
     pub vote: Option<ServerId>,
-    /// The last block of the log that it voted for, where servers sign.
+    /// The last block of the candidate that it voted for, if signatures are enabled.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub voted_for: Option<BlockId>,
-    /// The last block that it knows as committed, if there is one after genesis.
+    /// The last block after genesis that it knows to be committed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub committed: Option<Committed>,
-    /// What proves that, and perhaps more, where servers sign.
+    /// A certificate for that block or a later one, if signatures are enabled.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certificate: Option<CommitCertificate>,
-    /// Where its log ends. Disks of revisions before 2 do not say.
+    /// The end of the log. Absent on disks written before engine revision 2.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub end: Option<LogEnd>,
 }
 
-/// Names a block. The hash tells whether the block that is found there is still the same one.
+/// A reference to a committed block. The hash detects whether the stored block was replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Committed {
     pub height: Index,
@@ -57,65 +56,65 @@ pub(super) struct Committed {
 }
 
 impl Committed {
-    /// The name of a block that is committed. Of genesis, everybody knows that.
+    /// Returns a reference to `block`, or `None` for genesis, which is always committed.
     pub fn of(block: &Block) -> Option<Self> {
         let (height, hash) = (block.height(), block.hash());
         (height > Index::ZERO).then_some(Self { height, hash })
     }
 }
 
-/// Blocks that take the place of others in one step.
+/// An atomic replacement of the log's tail, stored under the key `change` while in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Replacement {
-    /// What stands for all blocks up to its own from now on, if that is new too.
+pub(crate) struct Replacement {
+    /// The new snapshot, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub snapshot: Option<Checkpoint>,
-    /// The blocks above this height make way.
+    /// The blocks above this index are replaced.
     pub after: Index,
-    /// What stands there instead.
+    /// The new blocks.
     pub blocks: Vec<Block>,
 }
 
 impl Replacement {
-    /// What these changes replace, if they take blocks away.
+    /// Returns the replacement for these changes, if they truncate the log.
     fn of(changes: &Changes) -> Option<Self> {
-        let kept = changes.truncate_from?.previous()?;
+        let last_kept = changes.truncate_from?.previous()?;
         let base = changes.snapshot.map_or(Index::ZERO, Checkpoint::height);
         let blocks = changes.append.iter().map(|(_, block)| block.clone()).collect();
-        Some(Self { snapshot: changes.snapshot.cloned(), after: kept.max(base), blocks })
+        Some(Self { snapshot: changes.snapshot.cloned(), after: last_kept.max(base), blocks })
     }
 }
 
-/// What changed in a server's persistent state.
+/// One batch of changes to a server's persistent state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes<'a> {
     /// The new hard state, and the log's end.
     pub state: StateWrites,
-    /// The last block of the log that the vote in it is for.
+    /// The last block of the candidate that the hard state's vote is for.
     pub voted_for: Option<BlockId>,
-    /// The last block that is committed according to it.
+    /// The block at the hard state's commit index.
     pub committed: Option<Committed>,
     pub certificate: Option<&'a CommitCertificate>,
-    /// The blocks from here on are no longer the log's.
+    /// The first index to truncate.
     pub truncate_from: Option<Index>,
-    /// What stands for all blocks up to its own from now on.
+    /// A new snapshot.
     pub snapshot: Option<&'a Checkpoint>,
     /// New blocks at the end of the log.
     pub append: &'a [(Index, Block)],
 }
 
-/// Which blocks the disk holds, or will hold once all that it was given is durable: those above
-/// `base`, up to `last`.
+/// The range of blocks on the disk once all pending writes are durable: above `base`, up to and
+/// including `last`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Stored {
     pub base: Index,
     pub last: Index,
 }
 
-/// The changes as writes to keys, in the order that this module documents; `stored` follows them.
+/// Converts changes to disk writes in the order documented above, and updates `stored`.
 ///
-/// With the persistent vote switched off, it is written that there was none.
+/// With the persistent vote switched off, the vote is stored as `None`.
 pub(super) fn writes(changes: &Changes, rules: Rules, stored: &mut Stored) -> Vec<Write> {
     let write_state = |(HardState { term, vote, .. }, end)| {
         let vote = vote.filter(|_| rules.is_on(Rule::PersistentVote));
@@ -138,15 +137,15 @@ pub(super) fn writes(changes: &Changes, rules: Rules, stored: &mut Stored) -> Ve
     if let Some(from) = changes.truncate_from {
         let first = from.max(stored.base.next());
         out.extend((first.0..=stored.last.0).rev().map(|height| removal(Index(height))));
-        let kept = from.previous().expect("there is no block to truncate at height 0");
-        stored.last = stored.last.min(kept).max(stored.base);
+        let last_kept = from.previous().expect("there is no block to truncate at height 0");
+        stored.last = stored.last.min(last_kept).max(stored.base);
     }
     if let Some(checkpoint) = changes.snapshot {
         let height = checkpoint.height();
-        assert!(height > stored.base, "a snapshot stands for more than the one before it");
+        assert!(height > stored.base, "a snapshot is newer than the previous one");
         out.push(Write::put(ServerKey::Snapshot.to_string(), record::write(checkpoint)));
-        let void = stored.base.0 + 1..=height.min(stored.last).0;
-        out.extend(void.map(|height| removal(Index(height))));
+        let obsolete = stored.base.0 + 1..=height.min(stored.last).0;
+        out.extend(obsolete.map(|height| removal(Index(height))));
         *stored = Stored { base: height, last: stored.last.max(height) };
     }
     for (index, block) in changes.append {
@@ -161,14 +160,14 @@ pub(super) fn writes(changes: &Changes, rules: Rules, stored: &mut Stored) -> Ve
     out
 }
 
-/// The disk of a server that has these blocks, has not voted in this term, and knows of no commit.
+/// Builds the disk image of a server with these blocks, no vote and no known commit.
 pub(crate) fn image(term: Term, blocks: &[Block]) -> Image {
     let state = (ServerKey::State, record::write(&State { term, ..State::default() }).into());
     let blocks = blocks.iter().map(|block| (ServerKey::Block(block.height()), block.text()));
     blocks.chain([state]).map(|(key, value)| (key.to_string().into(), value)).collect()
 }
 
-/// The write that removes a block.
+/// Returns the write that removes a block.
 pub(super) fn removal(height: Index) -> Write {
     Write::remove(ServerKey::Block(height).to_string())
 }

@@ -1,4 +1,4 @@
-//! Every prefix of every batch of writes is a disk to recover from.
+//! Property test: a server can recover from every prefix of every batch of writes.
 
 use super::*;
 use crate::bank::{Ledger, Operation, Request, RequestId, Transaction};
@@ -10,11 +10,11 @@ use crate::server::recovery::Recovered;
 use crate::server::recovery::tests::{DIFFICULTY, setup};
 use proptest::prelude::*;
 
-/// A log in memory, and the disk that follows it.
+/// An in-memory log, and the disk that mirrors it.
 struct Follower {
     setup: Setup,
     term: Term,
-    /// The block and ledger at the base, and those after it.
+    /// Each block with its ledger, starting at the base.
     log: Vec<(Block, Ledger)>,
     stored: Stored,
     disk: MemoryDisk,
@@ -23,11 +23,11 @@ struct Follower {
 
 #[derive(Clone, Debug)]
 enum Step {
-    /// So many new blocks, after so many are taken off the end.
+    /// Removes `off` blocks from the end, then appends `on` new ones.
     Replace { off: usize, on: usize },
-    /// A snapshot of this place, counted from the base.
+    /// Takes a snapshot `up` blocks above the base.
     Compact { up: usize },
-    /// A leader's snapshot, so many blocks above a place of this log.
+    /// Installs a leader's snapshot that extends this log's block `from` by `up` blocks.
     Install { from: usize, up: usize },
 }
 
@@ -47,7 +47,7 @@ impl Follower {
         Self { setup, term: Term(1), log, stored, disk, rules }
     }
 
-    /// The next block after a place, of the current term.
+    /// Mines a block of the current term after `parent`.
     fn next(&self, (parent, ledger): &(Block, Ledger)) -> (Block, Ledger) {
         let seq = parent.height().0 + 1;
         let id = RequestId { client: ClientId::new(1).unwrap(), seq };
@@ -57,7 +57,7 @@ impl Follower {
         let candidate = Candidate::build(parent, self.term, DIFFICULTY, ledger, transaction);
         let after = candidate.ledger_after().clone();
         let mut miner = Miner::new(candidate);
-        let found = miner.attempt(1 << 20).expect("4 bits are found soon");
+        let found = miner.attempt(1 << 20).expect("difficulty 4 is easy");
         (miner.into_block(found.nonce), after)
     }
 
@@ -115,16 +115,17 @@ impl Follower {
         }
     }
 
-    /// The term and height of the last block that would be recovered.
+    /// Returns the term and index of the last block that recovery would find.
     fn end(&self) -> (Term, Index) {
-        let kept = Recovered::read(&self.setup, &self.disk).expect("each prefix can be recovered");
-        let base = kept.checkpoint.map_or(self.setup.genesis.clone(), |it| it.block);
-        let last = kept.blocks.last().unwrap_or(&base);
+        let recovered =
+            Recovered::read(&self.setup, &self.disk).expect("each prefix can be recovered");
+        let base = recovered.checkpoint.map_or(self.setup.genesis.clone(), |it| it.block);
+        let last = recovered.blocks.last().unwrap_or(&base);
         (last.term(), last.height())
     }
 
-    /// A crash comes after so many writes, and one after so many of those that recovery makes.
-    fn finish(&self, writes: &[Write]) {
+    /// Crashes at each write of a replacement, and again at each write of the recovery.
+    fn finish_replacement(&self, writes: &[Write]) {
         let held: Vec<Block> = self.log[1..].iter().map(|(block, _)| block.clone()).collect();
         let begun = writes.iter().position(|write| write.key().starts_with("change"));
         let Some(begun) = begun else { return };
@@ -143,32 +144,33 @@ impl Follower {
                 );
                 stage(&mut disk, &[write]);
             }
-            let kept = Recovered::read(&self.setup, &disk).expect("it can be recovered");
-            assert_eq!((kept.blocks, kept.unfinished), (held.clone(), vec![]));
+            let recovered = Recovered::read(&self.setup, &disk).expect("it can be recovered");
+            assert_eq!((recovered.blocks, recovered.unfinished), (held.clone(), vec![]));
         }
     }
 
-    /// Writes, one key at a time, and recovers after each.
+    /// Writes one key at a time, and recovers after each.
     fn write(&mut self, changes: Changes) {
         let writes = super::writes(&changes, self.rules, &mut self.stored);
         let mut last = self.end();
-        self.finish(&writes);
+        self.finish_replacement(&writes);
         for write in writes {
             self.disk.stage(write);
             self.disk.sync().expect("there is room");
-            let kept =
+            let recovered =
                 Recovered::read(&self.setup, &self.disk).expect("each prefix can be recovered");
-            assert!(kept.blocks.len() <= 64, "what is void is not read");
+            assert!(recovered.blocks.len() <= 64, "obsolete blocks are skipped");
             if self.rules.is_on(Rule::Signatures) {
                 let before = std::mem::replace(&mut last, self.end());
                 assert!(before <= last, "the chain's end goes back from {before:?} to {last:?}");
             }
         }
-        let kept = Recovered::read(&self.setup, &self.disk).expect("the whole can be recovered");
-        assert_eq!(kept.unfinished, [], "nothing is left to do");
+        let recovered =
+            Recovered::read(&self.setup, &self.disk).expect("the whole can be recovered");
+        assert_eq!(recovered.unfinished, [], "nothing is left to do");
         let held: Vec<&Block> = self.log[1..].iter().map(|(block, _)| block).collect();
-        assert_eq!(kept.blocks.iter().collect::<Vec<_>>(), held);
-        let base = kept.checkpoint.map_or(Index::ZERO, |checkpoint| checkpoint.height());
+        assert_eq!(recovered.blocks.iter().collect::<Vec<_>>(), held);
+        let base = recovered.checkpoint.map_or(Index::ZERO, |checkpoint| checkpoint.height());
         assert_eq!(base, self.base());
         let last = self.log.last().expect("a log has a base").0.height();
         assert_eq!(self.stored, Stored { base, last });

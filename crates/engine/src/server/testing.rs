@@ -1,4 +1,4 @@
-//! One server, driven by hand: what the tests of this module share.
+//! A harness that drives a single server, shared by this module's tests.
 
 use super::*;
 use crate::bank::{Operation, Request, RequestId, Verdict};
@@ -13,7 +13,8 @@ pub(super) fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("a server's number")
 }
 
-/// For a bank of Alice and Bob with 100 each. Its servers sign if that is among the rules.
+/// Builds the setup for a bank in which Alice and Bob have 100 each. It has keys if `rules` enables
+/// signatures.
 pub(super) fn setup(servers: u8, rules: Rules) -> Arc<Setup> {
     let balances = AccountId::first(2).map(|account| (account, 100)).collect();
     let opened = Ledger::open(&balances).expect("a bank");
@@ -45,8 +46,8 @@ pub(super) fn setup(servers: u8, rules: Rules) -> Arc<Setup> {
     })
 }
 
-/// S1, and all that it ever wanted done.
-pub(super) struct Driven {
+/// Server S1 with its disk, its clock, and everything that it has output.
+pub(super) struct TestServer {
     pub server: Server,
     pub disk: MemoryDisk,
     pub now: Time,
@@ -55,7 +56,7 @@ pub(super) struct Driven {
     pub sends: Vec<(Endpoint, Packet)>,
 }
 
-impl Driven {
+impl TestServer {
     pub fn new(servers: u8, rules: Rules) -> Self {
         let disk = MemoryDisk::new();
         let setup = setup(servers, rules);
@@ -65,8 +66,8 @@ impl Driven {
         Self { server, disk, now, syncs: true, facts: Vec::new(), sends: Vec::new() }
     }
 
-    /// Carries out what it wants; its disk syncs at once, unless that was switched off.
-    fn carry_out(&mut self) {
+    /// Executes the server's output. The disk syncs at once unless `syncs` is false.
+    fn process_output(&mut self) {
         loop {
             let Output { batches, sends, facts } = self.server.take_output();
             self.facts.extend(facts);
@@ -84,27 +85,27 @@ impl Driven {
 
     pub fn run(&mut self, span: Span) {
         let end = self.now + span;
-        self.carry_out();
+        self.process_output();
         while let Some(at) = self.server.next_wake().filter(|at| *at <= end) {
             self.now = self.now.max(at);
             self.server.wake(self.now);
-            self.carry_out();
+            self.process_output();
         }
         self.now = end;
     }
 
-    /// Hears what another server says without any proof.
-    pub fn hear(&mut self, from: u8, message: Message<Block>) {
-        self.hear_proved(from, message, MessageProof::None);
+    /// Delivers an unsigned Raft message from another server.
+    pub fn receive(&mut self, from: u8, message: Message<Block>) {
+        self.receive_signed(from, message, MessageProof::None);
     }
 
-    pub fn hear_proved(&mut self, from: u8, message: Message<Block>, proof: MessageProof) {
+    pub fn receive_signed(&mut self, from: u8, message: Message<Block>, proof: MessageProof) {
         let packet = Packet::Raft(message, proof);
         self.server.receive(Endpoint::Server(id(from)), &packet, self.now);
-        self.carry_out();
+        self.process_output();
     }
 
-    pub fn asks_to_pay(&mut self, seq: u64, amount: u64) {
+    pub fn request_transfer(&mut self, seq: u64, amount: u64) {
         let client = ClientId::new(1).expect("Alice");
         let operation = Operation::Transfer { to: AccountId::new(2).expect("Bob"), amount };
         let id = RequestId { client, seq };
@@ -121,9 +122,9 @@ impl Driven {
         replies.collect()
     }
 
-    /// A leader of term 1 sends its first block.
-    pub fn is_sent(&mut self, block: &Block) {
-        self.hear(
+    /// Delivers the first block from S2, the leader of term 1.
+    pub fn receive_block(&mut self, block: &Block) {
+        self.receive(
             2,
             Message::AppendEntries(AppendEntries {
                 term: Term(1),

@@ -1,46 +1,50 @@
-//! Words the error for a damaged block or snapshot.
+//! The released wording of errors for a damaged block or snapshot.
 //!
-//! That message goes into an event, and a seal hashes the events' text, so it is frozen. When serde
-//! rejects a value, the shapes below examine it again and name the field as every release did.
+//! These messages appear in events, and the seals of released runs hash the events' text, so they
+//! are frozen. When serde rejects a value, the shapes below parse it again to produce the same
+//! message as earlier releases.
 
-use super::Unreadable;
 use crate::bank::{self, Outcome};
 use crate::base::{
     AccountId, Change, ClientId, Fields, Hash, Index, Map, Membership, Rules, ServerId, Term,
 };
 use crate::chain;
 use crate::disk::record::{self, RecordError};
+use crate::server::{self, Unreadable};
 use crate::sign::{CommitCertificate, ElectionCertificate, Signature};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-/// A stored type, and the shape that words its errors.
-pub trait Shaped: DeserializeOwned {
+/// A stored type, with the shape that produces its released error messages.
+pub(crate) trait Shaped: DeserializeOwned {
     type Shape: DeserializeOwned;
 }
 
-pub fn parse_json<T: Shaped>(text: &str) -> Result<T, serde_json::Error> {
+/// Parses JSON, with the released message on failure.
+pub(crate) fn parse_json<T: Shaped>(text: &str) -> Result<T, serde_json::Error> {
     serde_json::from_str(text)
         .map_err(|error| serde_json::from_str::<T::Shape>(text).err().unwrap_or(error))
 }
 
-pub fn parse_record<T: Shaped>(text: &str) -> Result<T, RecordError> {
+/// Parses a checksummed record, with the released message on failure.
+pub(crate) fn parse_record<T: Shaped>(text: &str) -> Result<T, RecordError> {
     record::read(text).map_err(|error| record::read::<T::Shape>(text).err().unwrap_or(error))
 }
 
-pub fn for_revision(mut error: Unreadable, rules: Rules) -> Unreadable {
+/// Restores the wording that the run's engine revision used.
+pub(crate) fn for_revision(mut error: Unreadable, rules: Rules) -> Unreadable {
     if !rules.has(Change::WideServerIds) {
         error.why = error.why.replace("write S1 to S25", "write S1 to S9");
     }
     error
 }
 
-/// Each shape lists the required fields, then the optional ones.
+/// Defines a shape for each stored type: its required fields, then its optional ones.
 macro_rules! shapes {
     ($($shape:ident = $real:ty { $($field:ident: $type:ty),*; $($optional:ident: $other:ty),* })*) => {$(
         #[derive(Deserialize)]
         #[serde(try_from = "Fields<'de>")]
-        pub struct $shape;
+        pub(crate) struct $shape;
 
         impl Shaped for $real {
             type Shape = $shape;
@@ -75,14 +79,14 @@ shapes! {
         id: RequestId, lowest_unanswered: u64, to: AccountId, amount: u64;
     }
     RequestId = bank::RequestId { client: ClientId, seq: u64; }
-    Checkpoint = super::Checkpoint {
+    Checkpoint = server::Checkpoint {
         block: Block, ledger: Ledger, membership: Membership;
-        proof: Option<super::checkpoint::CheckpointProof>
+        proof: Option<server::CheckpointProof>
     }
     Ledger = bank::Ledger { balances: Map<AccountId, u64>, sessions: Map<ClientId, Session>; }
     Session = bank::Session { answered_below: u64, recorded: Map<u64, Recorded>; }
     Recorded = bank::Recorded { height: Index, outcome: Outcome; }
-    Replacement = super::storage::Replacement {
+    Replacement = server::storage::Replacement {
         after: Index, blocks: Vec<Block>; snapshot: Option<Checkpoint>
     }
 }
