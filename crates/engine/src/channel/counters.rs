@@ -1,34 +1,34 @@
-//! What a channel counts.
+//! Counters of sent, delivered and dropped messages.
 
 use super::DropReason;
 
-/// How many messages took which way since the run began.
+/// Message counts since the start of the run.
 ///
-/// At any time, `sent + duplicated` is `delivered`, what was dropped, and what is on its way.
+/// At any time, `sent + duplicated` equals delivered plus dropped plus in flight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counters {
-    /// Messages given to the channel.
+    /// Messages passed to the channel.
     pub sent: u64,
-    /// Second copies, which the channel made by chance or somebody by hand.
+    /// Duplicates, made at random or by the user.
     pub duplicated: u64,
-    /// Messages and copies that reached their target.
+    /// Messages and duplicates that reached their target.
     pub delivered: u64,
-    /// Messages and copies that did not, in the order of [`DropReason::ALL`].
+    /// Dropped messages and duplicates, in the order of [`DropReason::ALL`].
     dropped: [u64; DropReason::ALL.len()],
 }
 
 impl Counters {
-    /// Messages and copies that did not arrive for this reason.
+    /// Returns the number of messages and duplicates dropped for this reason.
     pub fn dropped_for(&self, reason: DropReason) -> u64 {
         self.dropped[reason as usize]
     }
 
-    /// Messages and copies that did not arrive for any reason.
+    /// Returns the total number of dropped messages and duplicates.
     pub fn dropped(&self) -> u64 {
         self.dropped.iter().sum()
     }
 
-    /// Messages and copies that are on their way.
+    /// Returns the number of messages and duplicates in flight.
     ///
     /// # Panics
     /// If more left the channel than entered it.
@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_reason_is_counted_for_itself() {
+    fn each_drop_reason_is_counted_separately() {
         let mut counters = Counters { sent: 40, delivered: 1, ..Counters::default() };
         for (position, reason) in DropReason::ALL.into_iter().enumerate() {
             (0..=position).for_each(|_| counters.count_drop(reason));

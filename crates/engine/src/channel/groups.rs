@@ -1,23 +1,23 @@
-//! Partitions as people write them: `S1;S2-S3`.
+//! Network partitions and their text form, such as `S1;S2-S3`.
 
 use crate::base::{ClientId, Endpoint, ServerId, Set};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// A partition: groups whose members reach each other and nobody else.
+/// A network partition: groups whose members can reach only each other.
 ///
-/// Groups are separated by `;` and their members by `-`. A bare number is a server, so `1;2-3` is
-/// `S1;S2-S3`. Clients may be named too (`S1-Alice;S2-S3`). Blanks do not matter.
+/// In text, `;` separates groups and `-` separates members. A bare number is a server, so `1;2-3`
+/// means `S1;S2-S3`. Clients may be named too (`S1-Alice;S2-S3`). Whitespace is ignored.
 ///
-/// Nobody is in two groups, no group is empty, and there is at least one. The groups' order means
-/// nothing; they are kept in the order of their first members.
+/// There is at least one group, no group is empty, and groups do not overlap. They are stored
+/// sorted by their first members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Groups(Vec<Set<Endpoint>>);
 
 impl Groups {
-    /// Reads a partition of a cluster that has these servers and clients.
+    /// Parses a partition, and checks that it names only these servers and clients.
     pub fn parse(
         text: &str,
         servers: impl IntoIterator<Item = ServerId>,
@@ -28,16 +28,16 @@ impl Groups {
         Ok(groups)
     }
 
-    /// A partition into these groups, of a cluster that need not be known yet.
+    /// Creates a partition from these groups, without checking that their members exist.
     pub fn new<G: IntoIterator<Item = Endpoint>>(
         groups: impl IntoIterator<Item = G>,
     ) -> Result<Self, GroupsError> {
-        let mut everybody = Set::new();
+        let mut seen = Set::new();
         let mut ordered = Set::new();
         for (position, members) in groups.into_iter().enumerate() {
             let mut group = Set::new();
             for member in members {
-                if !everybody.insert(member) {
+                if !seen.insert(member) {
                     return Err(GroupsError::Repeated(member));
                 }
                 group.insert(member);
@@ -53,7 +53,7 @@ impl Groups {
         Ok(Self(ordered.into_iter().collect()))
     }
 
-    /// Whether all who are named exist in a cluster that has these servers and clients.
+    /// Checks that the partition names only these servers and clients.
     pub fn check(
         &self,
         servers: impl IntoIterator<Item = ServerId>,
@@ -75,10 +75,9 @@ impl Groups {
         Ok(())
     }
 
-    /// Whether the partition lets messages pass between these two.
+    /// Returns whether the partition lets these two communicate.
     ///
-    /// A client that is in no group reaches every server. A server that is in no group reaches
-    /// such clients alone.
+    /// A client in no group reaches every server. A server in no group reaches only such clients.
     pub fn connect(&self, one: Endpoint, other: Endpoint) -> bool {
         match (self.group_of(one), self.group_of(other)) {
             (Some(group), Some(group_of_other)) => group == group_of_other,
@@ -88,12 +87,12 @@ impl Groups {
         }
     }
 
-    /// The groups, each with its members in order.
+    /// Iterates over the groups.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &Set<Endpoint>> + Clone {
         self.0.iter()
     }
 
-    /// The position in [`Groups::iter`] of the group that this one is in, if any.
+    /// Returns the position in [`Groups::iter`] of the group that contains `member`, if any.
     pub fn group_of(&self, member: Endpoint) -> Option<usize> {
         self.0.iter().position(|group| group.contains(&member))
     }
@@ -103,7 +102,7 @@ fn is_client(endpoint: Endpoint) -> bool {
     matches!(endpoint, Endpoint::Client(_))
 }
 
-/// The canonical form: full names, no blanks, members and groups in order.
+/// Formats in canonical form: full names, no whitespace, members and groups sorted.
 impl fmt::Display for Groups {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (position, group) in self.0.iter().enumerate() {
@@ -114,8 +113,7 @@ impl fmt::Display for Groups {
     }
 }
 
-/// Reads a partition of a cluster that need not be known yet; [`Groups::check`] holds it against
-/// one.
+/// Parses a partition without checking that its members exist; see [`Groups::check`].
 impl FromStr for Groups {
     type Err = GroupsError;
 
@@ -167,33 +165,33 @@ impl TryFrom<String> for Groups {
     }
 }
 
-/// Why a text is not a partition. Its `Display` names the word and says what to do.
+/// An invalid partition. The message quotes the offending word and suggests a fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GroupsError {
-    /// There is nothing there.
+    /// The text is empty.
     NoGroups,
     /// A group has no members.
     EmptyGroup {
-        /// Which one, from 1 on.
+        /// The group's position, starting at 1.
         position: usize,
     },
-    /// There is nothing before, after or between hyphens.
+    /// A name is missing next to a hyphen.
     MissingMember {
         /// The group as written.
         group: String,
     },
-    /// The word has the form of a server's name, but there is no such server.
+    /// The word looks like a server name, but there is no such server.
     UnknownServer {
         /// The word as written.
         word: String,
-        /// The servers that there are; empty if the cluster is not known yet.
+        /// The existing servers, or empty if the cluster is not known yet.
         servers: Set<ServerId>,
     },
     /// There is no such client.
     UnknownClient {
-        /// The one that was named.
+        /// The client that was named.
         client: ClientId,
-        /// The clients that there are.
+        /// The existing clients.
         clients: Set<ClientId>,
     },
     /// The word is neither a server's name nor a client's.
@@ -201,7 +199,7 @@ pub enum GroupsError {
         /// The word as written.
         word: String,
     },
-    /// Somebody is named twice.
+    /// A server or client is named twice.
     Repeated(Endpoint),
 }
 
@@ -210,7 +208,7 @@ impl fmt::Display for GroupsError {
         match self {
             Self::NoGroups => f.write_str("no groups: write them as S1;S2-S3, or heal the network"),
             Self::EmptyGroup { position } => {
-                write!(f, "group {position} is empty: take away the ';' before or after it")
+                write!(f, "group {position} is empty: remove the ';' before or after it")
             }
             Self::MissingMember { group } => {
                 write!(f, "a name is missing in '{group}': write one on each side of each '-'")
@@ -272,14 +270,14 @@ mod tests {
 
     #[test]
     fn errors_say_what_to_do() {
-        let rubbish = "is neither a server nor a client: put ';' between groups and '-' between \
-                       members, as in S1;S2-S3";
+        let unknown_name = "is neither a server nor a client: put ';' between groups and '-' \
+                            between members, as in S1;S2-S3";
         for (text, expected) in [
             ("", "no groups: write them as S1;S2-S3, or heal the network".to_owned()),
             (" \t", "no groups: write them as S1;S2-S3, or heal the network".to_owned()),
-            (";", "group 1 is empty: take away the ';' before or after it".to_owned()),
-            ("1;;2", "group 2 is empty: take away the ';' before or after it".to_owned()),
-            ("1;2;", "group 3 is empty: take away the ';' before or after it".to_owned()),
+            (";", "group 1 is empty: remove the ';' before or after it".to_owned()),
+            ("1;;2", "group 2 is empty: remove the ';' before or after it".to_owned()),
+            ("1;2;", "group 3 is empty: remove the ';' before or after it".to_owned()),
             ("1;2-", "a name is missing in '2-': write one on each side of each '-'".to_owned()),
             ("-1;2", "a name is missing in '-1': write one on each side of each '-'".to_owned()),
             ("1;2--3", "a name is missing in '2--3': write one on each side of each '-'".into()),
@@ -289,10 +287,10 @@ mod tests {
             ("S1-Dave", "there is no client 'Dave': choose from Alice, Bob, Carol".to_owned()),
             ("S1;S2-s1", "S1 is named twice: put it into one group only".to_owned()),
             ("Bob-bob", "Bob is named twice: put it into one group only".to_owned()),
-            ("S1,S2", format!("'S1,S2' {rubbish}")),
-            ("S1 S2;S3", format!("'S1 S2' {rubbish}")),
-            ("S1;Mallory", format!("'Mallory' {rubbish}")),
-            ("S1;☃", format!("'☃' {rubbish}")),
+            ("S1,S2", format!("'S1,S2' {unknown_name}")),
+            ("S1 S2;S3", format!("'S1 S2' {unknown_name}")),
+            ("S1;Mallory", format!("'Mallory' {unknown_name}")),
+            ("S1;☃", format!("'☃' {unknown_name}")),
         ] {
             assert_eq!(parse(text).unwrap_err().to_string(), expected, "{text}");
         }
@@ -301,14 +299,14 @@ mod tests {
     }
 
     #[test]
-    fn who_reaches_whom() {
+    fn groups_decide_which_endpoints_connect() {
         let groups = parse("S1-Alice;S2-S3").unwrap();
         for (one, other, expected) in [
             ("S2", "S3", true),
             ("S1", "S2", false),
             ("S1", "Alice", true),
             ("S2", "Alice", false),
-            // In no group: a server is alone, a client stands outside.
+            // A server in no group is isolated; a client in no group reaches every server.
             ("S4", "S5", false),
             ("S4", "S2", false),
             ("S4", "Alice", false),
@@ -322,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn partitions_are_json_strings_that_come_back() {
+    fn partitions_round_trip_through_json() {
         let groups = parse("S1;S2-S3").unwrap();
         assert_eq!(serde_json::to_string(&groups).unwrap(), r#""S1;S2-S3""#);
         assert_eq!(serde_json::from_str::<Groups>(r#""2-3;1""#).unwrap(), groups);

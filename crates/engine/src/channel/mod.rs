@@ -1,40 +1,38 @@
-//! The network: links that delay, lose, duplicate and corrupt messages, and can be cut.
+//! The simulated network: links that delay, lose, duplicate and corrupt messages, and can be cut.
 //!
-//! Raft assumes little of its network: messages may be late, lost, duplicated or reordered, and
+//! Raft assumes little of its network: messages may be delayed, lost, duplicated or reordered, and
 //! groups of servers may be separated for any length of time (paper §2, "they ensure safety …
-//! including network delays, partitions, and packet loss, duplication, and reordering"). The
-//! [`Channel`] is such a network. It decides the fate of each message without seeing its content.
-//! The world asks it twice about each one:
+//! including network delays, partitions, and packet loss, duplication, and reordering").
+//! [`Channel`] models such a network. It decides what happens to each message without seeing its
+//! content. The simulator consults it twice per message:
 //!
-//! - [`Channel::send`] when the message leaves: is it dropped at once, or when does it arrive? Each
-//!   message draws its own delay, so messages overtake each other.
-//! - [`Channel::arrive`] when it would be delivered: if the link was cut in the meantime, the
-//!   message is lost.
+//! - [`Channel::send`] decides whether the message is dropped, or when it arrives. Each message
+//!   gets its own random delay, so messages overtake each other.
+//! - [`Channel::arrive`] drops the message at delivery if the link was cut in the meantime.
 //!
-//! Three things keep a message from arriving, apart from chance:
+//! Besides random loss, three things stop a message:
 //!
-//! - a **partition** into [`Groups`] lets only members of one group reach each other. Setting one
-//!   replaces the one before. A server in no group is alone. Clients stand outside partitions, and
-//!   reach every server, unless they are put into a group;
-//! - a **cut** takes one link in one direction. [`Channel::isolate`] cuts a server from all other
-//!   servers, both ways; clients still reach it;
-//! - its target may be down, which only the world knows: it calls [`Channel::discard`].
+//! - A **partition** into [`Groups`] lets only members of the same group communicate. A new
+//!   partition replaces the old one. A server in no group is isolated. A client in no group reaches
+//!   every server.
+//! - A **cut** blocks one link in one direction. [`Channel::isolate`] cuts a server's links to all
+//!   other servers, both ways; clients still reach it.
+//! - The target may be down. Only the simulator knows that, and calls [`Channel::discard`].
 //!
-//! Partition and cuts add up: a message must pass both. A link may also be merely bad: with
-//! [`LinkSettings`] of its own, in one direction, it is slower or loses more than the others.
-//! [`Channel::heal`] ends partition and cuts and makes all links alike again.
+//! A message must pass both the partition and the cuts. A link can also be degraded in one
+//! direction, with [`LinkSettings`] that give it more delay or loss. [`Channel::heal`] removes the
+//! partition, the cuts and all per-link settings.
 //!
-//! A message may be corrupted on its way. The receiver notices that by the checksum and drops it,
-//! as every real transport does, so for the layers above, corruption is a kind of loss.
+//! The receiver detects a corrupted message by its checksum and drops it, as real transports do. To
+//! the layers above, corruption is therefore just loss.
 //!
 //! # Caveats
 //!
-//! - Links have no capacity: a large message takes no longer than a small one, and a thousand
-//!   messages do not queue.
-//! - A cut takes effect when a message would arrive. A link that is cut and mended before then
-//!   loses nothing.
-//! - The checksum never fails here. A real one with 32 bits misses one corruption in four billion,
-//!   which only the chain's own hashes would catch. `Action::Tamper` simulates that case.
+//! - Links have unlimited bandwidth: large messages are no slower, and messages never queue.
+//! - A cut affects a message in flight only at its arrival time. If the link is restored before
+//!   then, the message is delivered.
+//! - The checksum never misses. A real 32-bit one misses one corruption in four billion, which only
+//!   the chain's hashes would catch. `Action::Tamper` simulates that case.
 
 mod counters;
 mod groups;
@@ -50,44 +48,44 @@ use rand::Rng as _;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The links between all servers and clients, and what is wrong with them at the moment.
+/// The links between all servers and clients, and their current faults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Channel {
     settings: Settings,
-    /// Who can reach whom; `None` is everybody.
+    /// The current partition, if any.
     groups: Option<Groups>,
-    /// Links that are cut, each in one direction: from, to.
+    /// The cut links, as directed `(from, to)` pairs.
     cuts: Set<(Endpoint, Endpoint)>,
-    /// Links that are not like the others, each in one direction: from, to.
+    /// Per-link overrides of the settings, by directed `(from, to)` pair.
     links: Map<(Endpoint, Endpoint), LinkSettings>,
     counters: Counters,
 }
 
-/// What becomes of a message that is sent.
+/// The result of sending a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It goes nowhere.
+    /// The message is dropped at once.
     Dropped(DropReason),
-    /// It is on its way. Call [`Channel::arrive`] at each arrival.
+    /// The message is in flight. Call [`Channel::arrive`] at each arrival.
     Arrives {
         first: Arrival,
-        /// Its duplicate, which may come earlier; `None` if it was not duplicated.
+        /// The arrival of a duplicate, if any. It may precede `first`.
         again: Option<Arrival>,
     },
 }
 
-/// When and how a message arrives.
+/// A scheduled delivery of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arrival {
     pub at: Time,
-    /// True if its bytes were altered on the way: its checksum will say so.
+    /// Whether the message is corrupted in transit, which its checksum will reveal.
     pub corrupted: bool,
 }
 
-/// Why a message did not arrive.
+/// The reason that a message was not delivered.
 ///
-/// Where several hold, the first in this order is given. The channel decides the first three, the
-/// world the others.
+/// If several apply, the first in this order is reported. The channel decides the first three, and
+/// the simulator the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DropReason {
@@ -95,20 +93,20 @@ pub enum DropReason {
     Cut,
     /// Sender and receiver are in different groups of a partition.
     Partition,
-    /// It was lost by chance.
+    /// Random loss.
     Loss,
-    /// Its target was down when it arrived.
+    /// The target was down on arrival.
     TargetDown,
-    /// Its target was paused, and had no room for one more message.
+    /// The target was paused, and its receive buffer was full.
     Backlog,
-    /// Its checksum did not fit when it arrived.
+    /// The checksum did not match on arrival.
     Corrupted,
-    /// Somebody took it off the link.
+    /// The user dropped the message.
     Removed,
 }
 
 impl DropReason {
-    /// All of them, in their order.
+    /// All reasons, in declaration order.
     pub const ALL: [Self; 7] = [
         Self::Cut,
         Self::Partition,
@@ -135,20 +133,20 @@ impl fmt::Display for DropReason {
 }
 
 impl Channel {
-    /// A whole network with these settings.
+    /// Creates a network without faults.
     ///
     /// # Panics
-    /// If the settings are not valid: call [`Settings::validate`] first.
+    /// If the settings are invalid; call [`Settings::validate`] first.
     pub fn new(settings: Settings) -> Self {
         assert_eq!(settings.validate(), Ok(()), "settings are validated where they enter");
         let (cuts, links) = (Set::new(), Map::new());
         Self { settings, groups: None, cuts, links, counters: Counters::default() }
     }
 
-    /// Decides what becomes of a message that leaves now.
+    /// Decides what happens to a message that is sent now.
     ///
-    /// Takes the same number of draws whatever the settings and whatever is cut, so that a change
-    /// of either does not shift the chances of the messages after it.
+    /// This always consumes the same amount of randomness, so that changing a setting or cutting a
+    /// link does not shift the random draws of later messages.
     ///
     /// # Panics
     /// If sender and receiver are the same.
@@ -186,29 +184,29 @@ impl Channel {
         passed
     }
 
-    /// Counts a message that the world does not deliver. Call this instead of [`Channel::arrive`].
+    /// Counts a message that the simulator drops. Call this instead of [`Channel::arrive`].
     pub fn discard(&mut self, reason: DropReason) {
         self.counters.count_drop(reason);
     }
 
-    /// Counts a copy that somebody made by hand.
+    /// Counts a duplicate that the user made.
     pub fn duplicate(&mut self) {
         self.counters.duplicated += 1;
     }
 
-    /// Divides the network into these groups, whatever partition there was before.
+    /// Partitions the network into these groups, replacing any earlier partition.
     pub fn partition(&mut self, groups: Groups) {
         self.groups = Some(groups);
     }
 
     /// Cuts a link in one direction.
     pub fn cut(&mut self, from: Endpoint, to: Endpoint) {
-        assert_ne!(from, to, "nobody has a link to himself");
+        assert_ne!(from, to, "a link needs two different endpoints");
         self.cuts.insert((from, to));
     }
 
-    /// Mends a link in one direction.
-    pub fn mend(&mut self, from: Endpoint, to: Endpoint) {
+    /// Restores a cut link in one direction.
+    pub fn restore(&mut self, from: Endpoint, to: Endpoint) {
         self.cuts.remove(&(from, to));
     }
 
@@ -222,13 +220,13 @@ impl Channel {
         }
     }
 
-    /// Gives one link, in one direction, delays and loss of its own, or makes it like the others
-    /// again. Messages that are on their way keep the delays that they have drawn.
+    /// Overrides the delay and loss of one directed link, or removes the override with `None`.
+    /// Messages in flight keep their delays.
     ///
     /// # Panics
-    /// If the settings are not valid, as [`Channel::new`].
+    /// If the settings are invalid.
     pub fn set_link(&mut self, from: Endpoint, to: Endpoint, settings: Option<LinkSettings>) {
-        assert_ne!(from, to, "nobody has a link to himself");
+        assert_ne!(from, to, "a link needs two different endpoints");
         match settings {
             Some(settings) => {
                 assert_eq!(settings.validate(), Ok(()), "settings are validated where they enter");
@@ -238,33 +236,33 @@ impl Channel {
         }
     }
 
-    /// Ends the partition, mends every link, and makes all links alike.
+    /// Removes the partition, all cuts and all per-link settings.
     pub fn heal(&mut self) {
         self.groups = None;
         self.cuts.clear();
         self.links.clear();
     }
 
-    /// Ends the partition, and leaves the links as they are.
+    /// Removes the partition, but keeps cuts and per-link settings.
     pub fn unite(&mut self) {
         self.groups = None;
     }
 
-    /// Changes delays and rates for the messages that are sent from now on.
+    /// Changes the delays and rates for messages sent from now on.
     ///
     /// # Panics
-    /// If the settings are not valid, as [`Channel::new`].
+    /// If the settings are invalid.
     pub fn set(&mut self, settings: Settings) {
         assert_eq!(settings.validate(), Ok(()), "settings are validated where they enter");
         self.settings = settings;
     }
 
-    /// Whether messages pass from one end to the other at the moment, apart from chance.
+    /// Checks whether a cut or the partition currently blocks this directed link.
     ///
     /// # Panics
-    /// If both ends are one.
+    /// If both ends are the same.
     pub fn passes(&self, from: Endpoint, to: Endpoint) -> Result<(), DropReason> {
-        assert_ne!(from, to, "nobody has a link to himself");
+        assert_ne!(from, to, "a link needs two different endpoints");
         if self.is_cut(from, to) {
             return Err(DropReason::Cut);
         }
@@ -274,44 +272,44 @@ impl Channel {
         Ok(())
     }
 
-    /// Whether this link is cut in this direction, whatever the partition.
+    /// Returns whether this directed link is cut, ignoring any partition.
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
         self.cuts.contains(&(from, to))
     }
 
-    /// The links that are cut, each in one direction: from, to.
+    /// Iterates over the cut links, as `(from, to)` pairs.
     pub fn cuts(&self) -> impl Iterator<Item = (Endpoint, Endpoint)> + '_ {
         self.cuts.iter().copied()
     }
 
-    /// The partition, if there is one.
+    /// Returns the current partition, if any.
     pub fn groups(&self) -> Option<&Groups> {
         self.groups.as_ref()
     }
 
-    /// The delays and the loss of one link, its own or those of all.
+    /// Returns a link's effective delay and loss: its override, or the network-wide settings.
     pub fn link(&self, from: Endpoint, to: Endpoint) -> LinkSettings {
         let Settings { delay_min, delay_max, loss, .. } = self.settings;
         let common = LinkSettings { delay_min, delay_max, loss };
         self.links.get(&(from, to)).copied().unwrap_or(common)
     }
 
-    /// What one link has of its own, if it differs from the others.
+    /// Returns a link's override, if it has one.
     pub fn own_settings(&self, from: Endpoint, to: Endpoint) -> Option<LinkSettings> {
         self.links.get(&(from, to)).copied()
     }
 
-    /// True if some link differs from the others.
+    /// Returns whether any link has an override.
     pub fn has_own_links(&self) -> bool {
         !self.links.is_empty()
     }
 
-    /// Its delays and rates.
+    /// Returns the network-wide settings.
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 
-    /// What it has counted since the run began.
+    /// Returns the message counts since the start of the run.
     pub fn counters(&self) -> &Counters {
         &self.counters
     }
@@ -322,9 +320,8 @@ impl Channel {
     }
 }
 
-/// The draws that one message takes, always all of them and in this order. Whether it is
-/// corrupted is decided by the other half of the draw for its loss, and by that of the draw for
-/// duplication if it is a duplicate.
+/// The random numbers for one message. All are always drawn, in this order. Corruption reuses the
+/// low half of `loss`, or of `duplication` for the duplicate.
 struct Draws {
     loss: Draw,
     delay: Draw,
@@ -341,25 +338,23 @@ impl Draws {
 
 /// A random number that can be scaled to any range later.
 ///
-/// Sampling a range directly may take another draw now and then, depending on the range, which
-/// would let settings shift what follows. Scaling one draw never does; its bias is below one in
-/// 2^37 for the largest range here.
+/// Sampling a range directly uses rejection, so the number of draws would depend on the settings.
+/// Scaling a single draw avoids that, with a bias below 2^-37 for the largest range here.
 #[derive(Clone, Copy)]
 struct Draw(u64);
 
 impl Draw {
-    /// Evenly from 0 to `bound`, without `bound`.
+    /// Scales uniformly to `0..bound`.
     fn below(self, bound: u64) -> u64 {
         ((u128::from(self.0) * u128::from(bound)) >> 64) as u64
     }
 
-    /// Evenly between two spans, both included.
+    /// Scales uniformly to `min..=max`.
     fn between(self, min: Span, max: Span) -> Span {
         min + Span(self.below((max - min).0 + 1))
     }
 
-    /// A second draw from the same number. The first use depends almost only on the upper bits, so
-    /// the lower ones are as good as unused.
+    /// Derives a second draw from the low bits, which scaling almost ignores.
     fn other_half(self) -> Self {
         Self(self.0.rotate_left(32))
     }

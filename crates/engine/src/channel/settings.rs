@@ -1,57 +1,56 @@
-//! How a channel treats its messages.
+//! The network's delay, loss, duplication and corruption settings, and their bounds.
 
 use crate::base::Span;
 use crate::base::random::{CERTAIN, Ppm, percent};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The shortest delay. It is above zero so that time goes on between a message and the answer to
-/// it, and no exchange can last for ever within one moment.
+/// The shortest allowed delay. It is above zero so that time advances with every message, and no
+/// exchange can loop forever at one instant.
 pub const DELAY_SHORTEST: Span = Span::us(100);
 
 pub const DELAY_LONGEST: Span = Span::secs(60);
 
-/// The highest rate of loss, duplication or corruption: a network where nothing ever arrives shows nothing
-/// that a partition does not show better.
+/// The highest allowed rate of loss, duplication or corruption. Use a partition to drop everything.
 pub const RATE_HIGHEST: Ppm = CERTAIN / 10 * 9;
 
-/// Delays and rates of all links.
+/// The delays and fault rates that apply to all links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Settings {
-    /// The least time that a message takes one way.
+    /// The minimum one-way delay.
     pub delay_min: Span,
-    /// The most time that it takes. Each message draws its own between the two, evenly.
+    /// The maximum one-way delay. Each message's delay is uniform between the two.
     pub delay_max: Span,
-    /// How likely a message is lost.
+    /// The probability that a message is lost.
     pub loss: Ppm,
-    /// How likely a message that is not lost arrives twice, the second with a delay of its own.
+    /// The probability that a message that is not lost arrives twice, with independent delays.
     pub duplication: Ppm,
-    /// How likely a message or its copy arrives with its bytes altered, and is then told by its
-    /// checksum and dropped.
+    /// The probability that a message or duplicate is corrupted, and dropped by its checksum.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub corruption: Ppm,
 }
 
-/// The settings of a single link in one direction, such as a congested line.
+/// An override for one directed link, such as a congested line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LinkSettings {
-    /// The least time that a message takes on it.
+    /// The minimum delay.
     pub delay_min: Span,
-    /// The most time that it takes.
+    /// The maximum delay.
     pub delay_max: Span,
-    /// How likely a message is lost on it.
+    /// The probability that a message is lost.
     pub loss: Ppm,
 }
 
-/// Keeps the files of networks without corruption as they were before corruption was added.
+/// Omits a zero corruption rate, so that files keep the form that they had before the field
+/// existed.
 fn is_zero(rate: &Ppm) -> bool {
     *rate == 0
 }
 
 impl Settings {
-    /// The original's delays, slow enough to watch at real speed.
+    /// The delays of the original program, slow enough to watch in real time.
     pub const ORIGINAL: Self = Self {
         delay_min: Span::secs(1),
         delay_max: Span::secs(5),
@@ -60,8 +59,12 @@ impl Settings {
         corruption: 0,
     };
 
-    /// Whether a channel can work with them; if not, what to change.
+    /// Checks the settings against their bounds. The error names the field and its allowed range.
     pub fn validate(&self) -> Result<(), String> {
+        self.check_bounds().map_err(|error| error.to_string())
+    }
+
+    fn check_bounds(&self) -> Result<(), SettingsError> {
         validate_delays(self.delay_min, self.delay_max)?;
         validate_rate("the loss", self.loss)?;
         validate_rate("the duplication", self.duplication)?;
@@ -70,15 +73,16 @@ impl Settings {
 }
 
 impl LinkSettings {
-    /// Whether a link can work with them; if not, what to change.
+    /// Checks the settings against their bounds. The error names the field and its allowed range.
     pub fn validate(&self) -> Result<(), String> {
-        validate_delays(self.delay_min, self.delay_max)?;
-        validate_rate("the loss", self.loss)
+        validate_delays(self.delay_min, self.delay_max)
+            .and(validate_rate("the loss", self.loss))
+            .map_err(|error| error.to_string())
     }
 }
 
-/// As scenario text: `delay=10ms-30ms loss=0% duplication=0%`. Corruption, which is rare, is
-/// named only where there is some.
+/// Formats as scenario text: `delay=10ms-30ms loss=0% duplication=0%`. Corruption is included only
+/// if it is not zero.
 impl fmt::Display for Settings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { delay_min, delay_max, loss, duplication, corruption } = self;
@@ -88,14 +92,14 @@ impl fmt::Display for Settings {
     }
 }
 
-/// As scenario text: `delay=200ms-500ms loss=10%`.
+/// Formats as scenario text: `delay=200ms-500ms loss=10%`.
 impl fmt::Display for LinkSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "delay={}-{} loss={}", self.delay_min, self.delay_max, percent(self.loss))
     }
 }
 
-/// Delays as between two cities of one country, and nothing lost.
+/// Typical delays between two cities in one country, without faults.
 impl Default for Settings {
     fn default() -> Self {
         let (delay_min, delay_max) = (Span::ms(10), Span::ms(30));
@@ -103,27 +107,38 @@ impl Default for Settings {
     }
 }
 
-fn validate_delays(min: Span, max: Span) -> Result<(), String> {
-    validate_delay("the least delay", min)?;
-    validate_delay("the most delay", max)?;
+/// A setting that is out of bounds.
+#[derive(Debug, thiserror::Error)]
+enum SettingsError {
+    #[error("the minimum delay ({min}) must not be above the maximum delay ({max})")]
+    Order { min: Span, max: Span },
+    #[error("{field} must be {DELAY_SHORTEST} to {DELAY_LONGEST}; it is {delay}")]
+    Delay { field: &'static str, delay: Span },
+    #[error("{field} must be 0% to {}; it is {}", percent(RATE_HIGHEST), percent(*rate))]
+    Rate { field: &'static str, rate: Ppm },
+}
+
+fn validate_delays(min: Span, max: Span) -> Result<(), SettingsError> {
+    validate_delay("the minimum delay", min)?;
+    validate_delay("the maximum delay", max)?;
     if min > max {
-        return Err(format!("the least delay ({min}) must not be above the most delay ({max})"));
+        return Err(SettingsError::Order { min, max });
     }
     Ok(())
 }
 
-fn validate_delay(field: &str, delay: Span) -> Result<(), String> {
+fn validate_delay(field: &'static str, delay: Span) -> Result<(), SettingsError> {
     if (DELAY_SHORTEST..=DELAY_LONGEST).contains(&delay) {
         return Ok(());
     }
-    Err(format!("{field} must be {DELAY_SHORTEST} to {DELAY_LONGEST}; it is {delay}"))
+    Err(SettingsError::Delay { field, delay })
 }
 
-fn validate_rate(field: &str, rate: Ppm) -> Result<(), String> {
+fn validate_rate(field: &'static str, rate: Ppm) -> Result<(), SettingsError> {
     if rate <= RATE_HIGHEST {
         return Ok(());
     }
-    Err(format!("{field} must be 0% to {}; it is {}", percent(RATE_HIGHEST), percent(rate)))
+    Err(SettingsError::Rate { field, rate })
 }
 
 #[cfg(test)]
@@ -151,15 +166,15 @@ mod tests {
         for (settings, expected) in [
             (
                 Settings { delay_min: Span::us(99), ..good },
-                "the least delay must be 100us to 60s; it is 99us",
+                "the minimum delay must be 100us to 60s; it is 99us",
             ),
             (
                 Settings { delay_max: Span::us(60_000_001), ..good },
-                "the most delay must be 100us to 60s; it is 60000001us",
+                "the maximum delay must be 100us to 60s; it is 60000001us",
             ),
             (
                 Settings { delay_min: Span::ms(31), ..good },
-                "the least delay (31ms) must not be above the most delay (30ms)",
+                "the minimum delay (31ms) must not be above the maximum delay (30ms)",
             ),
             (
                 Settings { loss: RATE_HIGHEST + 1, ..good },
@@ -179,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_come_back_from_json() {
+    fn settings_round_trip_through_json() {
         let text = r#"{"delay_min":1000000,"delay_max":5000000,"loss":0,"duplication":0}"#;
         assert_eq!(serde_json::to_string(&Settings::ORIGINAL).unwrap(), text);
         assert_eq!(serde_json::from_str::<Settings>(text).unwrap(), Settings::ORIGINAL);

@@ -1,4 +1,4 @@
-//! Tests of the channel as a whole.
+//! Tests of the simulated network: delays, fault rates, cuts, partitions and counters.
 
 use super::*;
 use crate::base::random::stream;
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 
 const NOW: Time = Time(1_000_000);
 
-fn end(name: &str) -> Endpoint {
+fn endpoint(name: &str) -> Endpoint {
     name.parse().unwrap()
 }
 
@@ -15,9 +15,9 @@ fn groups(text: &str) -> Groups {
     Groups::parse(text, ServerId::first(5), ClientId::first(3)).unwrap()
 }
 
-/// Whether a message from one to the other survives at both ends of the link.
+/// Checks whether the link between two named endpoints is open.
 fn reaches(channel: &Channel, from: &str, to: &str) -> Result<(), DropReason> {
-    channel.passes(end(from), end(to))
+    channel.passes(endpoint(from), endpoint(to))
 }
 
 #[test]
@@ -26,7 +26,7 @@ fn a_message_arrives_within_the_delays() {
     let mut rng = stream(1, "channel");
     let mut arrivals = Set::new();
     for _ in 0..10_000 {
-        match channel.send(end("S1"), end("S2"), NOW, &mut rng) {
+        match channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng) {
             Fate::Arrives { first: Arrival { at, corrupted: false }, again: None } => {
                 arrivals.insert(at.since(NOW))
             }
@@ -42,7 +42,7 @@ fn a_message_arrives_within_the_delays() {
 fn a_fixed_delay_is_kept_exactly() {
     let fixed = Settings { delay_min: Span::ms(7), delay_max: Span::ms(7), ..Default::default() };
     let mut channel = Channel::new(fixed);
-    let fate = channel.send(end("S1"), end("Bob"), NOW, &mut stream(1, "channel"));
+    let fate = channel.send(endpoint("S1"), endpoint("Bob"), NOW, &mut stream(1, "channel"));
     assert_eq!(
         fate,
         Fate::Arrives { first: Arrival { at: NOW + Span::ms(7), corrupted: false }, again: None }
@@ -55,7 +55,7 @@ fn rates_are_close_to_the_settings() {
     let mut channel = Channel::new(settings);
     let mut rng = stream(2, "channel");
     for _ in 0..10_000 {
-        channel.send(end("S1"), end("S2"), NOW, &mut rng);
+        channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng);
     }
     let counters = channel.counters();
     let lost = counters.dropped_for(DropReason::Loss);
@@ -72,7 +72,9 @@ fn a_message_and_its_copy_are_corrupted_independently() {
     let mut rng = stream(7, "channel");
     let mut counted = crate::base::Map::new();
     for _ in 0..16_000 {
-        if let Fate::Arrives { first, again } = channel.send(end("S1"), end("S2"), NOW, &mut rng) {
+        if let Fate::Arrives { first, again } =
+            channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng)
+        {
             *counted.entry((first.corrupted, again.map(|it| it.corrupted))).or_insert(0) += 1;
         }
     }
@@ -90,10 +92,10 @@ fn a_slow_link_is_slow_in_one_direction_until_the_network_heals() {
     let mut rng = stream(8, "channel");
     let slow =
         LinkSettings { delay_min: Span::ms(500), delay_max: Span::ms(500), loss: RATE_HIGHEST };
-    channel.set_link(end("S1"), end("S2"), Some(slow));
+    channel.set_link(endpoint("S1"), endpoint("S2"), Some(slow));
     let mut lost = 0;
     for _ in 0..1000 {
-        match channel.send(end("S1"), end("S2"), NOW, &mut rng) {
+        match channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng) {
             Fate::Arrives { first, .. } => assert_eq!(first.at, NOW + Span::ms(500)),
             Fate::Dropped(reason) => {
                 assert_eq!(reason, DropReason::Loss);
@@ -102,13 +104,13 @@ fn a_slow_link_is_slow_in_one_direction_until_the_network_heals() {
         }
     }
     assert!((850..950).contains(&lost), "{lost}");
-    assert_eq!(channel.link(end("S2"), end("S1")).delay_max, Span::ms(30));
-    channel.set_link(end("S1"), end("S3"), Some(slow));
-    channel.set_link(end("S1"), end("S3"), None);
-    assert_eq!(channel.link(end("S1"), end("S3")).loss, 0);
-    assert_eq!(channel.link(end("S1"), end("S2")), slow);
+    assert_eq!(channel.link(endpoint("S2"), endpoint("S1")).delay_max, Span::ms(30));
+    channel.set_link(endpoint("S1"), endpoint("S3"), Some(slow));
+    channel.set_link(endpoint("S1"), endpoint("S3"), None);
+    assert_eq!(channel.link(endpoint("S1"), endpoint("S3")).loss, 0);
+    assert_eq!(channel.link(endpoint("S1"), endpoint("S2")), slow);
     channel.heal();
-    assert_eq!(channel.link(end("S1"), end("S2")).loss, 0);
+    assert_eq!(channel.link(endpoint("S1"), endpoint("S2")).loss, 0);
 }
 
 #[test]
@@ -125,28 +127,28 @@ fn settings_and_cuts_do_not_shift_later_draws() {
     let mut mild = Channel::new(Settings::default());
     let mut harsh = Channel::new(harsh);
     let mut cut = Channel::new(Settings::default());
-    cut.cut(end("S1"), end("S2"));
+    cut.cut(endpoint("S1"), endpoint("S2"));
     for _ in 0..1000 {
-        mild.send(end("S1"), end("S2"), NOW, &mut mild_rng);
-        harsh.send(end("S1"), end("S2"), NOW, &mut harsh_rng);
-        cut.send(end("S1"), end("S2"), NOW, &mut cut_rng);
+        mild.send(endpoint("S1"), endpoint("S2"), NOW, &mut mild_rng);
+        harsh.send(endpoint("S1"), endpoint("S2"), NOW, &mut harsh_rng);
+        cut.send(endpoint("S1"), endpoint("S2"), NOW, &mut cut_rng);
     }
     assert_eq!(mild_rng, harsh_rng);
     assert_eq!(mild_rng, cut_rng);
 }
 
 #[test]
-fn a_cut_affects_one_direction_and_messages_on_their_way() {
+fn a_cut_affects_one_direction_and_messages_in_flight() {
     let mut channel = Channel::new(Settings::default());
     let mut rng = stream(4, "channel");
-    let on_its_way = channel.send(end("S1"), end("S2"), NOW, &mut rng);
-    assert!(matches!(on_its_way, Fate::Arrives { .. }));
-    channel.cut(end("S1"), end("S2"));
-    assert_eq!(channel.arrive(end("S1"), end("S2")), Err(DropReason::Cut));
-    let fate = channel.send(end("S1"), end("S2"), NOW, &mut rng);
+    let in_flight = channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng);
+    assert!(matches!(in_flight, Fate::Arrives { .. }));
+    channel.cut(endpoint("S1"), endpoint("S2"));
+    assert_eq!(channel.arrive(endpoint("S1"), endpoint("S2")), Err(DropReason::Cut));
+    let fate = channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut rng);
     assert_eq!(fate, Fate::Dropped(DropReason::Cut));
     assert_eq!(reaches(&channel, "S2", "S1"), Ok(()));
-    channel.mend(end("S1"), end("S2"));
+    channel.restore(endpoint("S1"), endpoint("S2"));
     assert_eq!(reaches(&channel, "S1", "S2"), Ok(()));
     assert_eq!(channel.counters().dropped_for(DropReason::Cut), 2);
     assert_eq!(channel.counters().in_flight(), 0);
@@ -183,20 +185,21 @@ fn only_clients_reach_an_isolated_server_until_the_network_heals() {
 #[test]
 fn discarded_messages_are_counted() {
     let mut channel = Channel::new(Settings::default());
-    channel.send(end("S1"), end("S2"), NOW, &mut stream(5, "channel"));
+    channel.send(endpoint("S1"), endpoint("S2"), NOW, &mut stream(5, "channel"));
     channel.discard(DropReason::TargetDown);
     assert_eq!(channel.counters().dropped_for(DropReason::TargetDown), 1);
     assert_eq!(channel.counters().in_flight(), 0);
 }
 
 proptest! {
-    /// Whatever happens to the links, each copy leaves the channel once, and the counters say so.
+    /// Under any link faults, each message or duplicate leaves the channel exactly once, and the
+    /// counters agree.
     #[test]
     fn the_counters_cover_every_copy(steps in prop::collection::vec((0u8..6, 1u8..5, 1u8..5), 0..200)) {
         let settings = Settings { loss: 100_000, duplication: 300_000, ..Default::default() };
         let mut channel = Channel::new(settings);
         let mut rng = stream(6, "channel");
-        let mut on_their_way = Vec::new();
+        let mut in_flight = Vec::new();
         for (step, one, other) in steps {
             let server = |number| Endpoint::Server(ServerId::new(number).unwrap());
             let (from, to) = (server(one), server(if one == other { 5 } else { other }));
@@ -204,10 +207,10 @@ proptest! {
                 0 | 1 => if let Fate::Arrives { again, .. } =
                     channel.send(from, to, NOW, &mut rng)
                 {
-                    on_their_way.push((from, to));
-                    on_their_way.extend(again.map(|_| (from, to)));
+                    in_flight.push((from, to));
+                    in_flight.extend(again.map(|_| (from, to)));
                 },
-                2 => if let Some((from, to)) = on_their_way.pop() {
+                2 => if let Some((from, to)) = in_flight.pop() {
                     let passed = channel.passes(from, to);
                     prop_assert_eq!(channel.arrive(from, to), passed);
                 },
@@ -215,7 +218,7 @@ proptest! {
                 4 => channel.partition(groups("S1-S2;S3-S4-Alice")),
                 _ => channel.heal(),
             }
-            prop_assert_eq!(channel.counters().in_flight(), on_their_way.len() as u64);
+            prop_assert_eq!(channel.counters().in_flight(), in_flight.len() as u64);
         }
     }
 }

@@ -1,38 +1,37 @@
-//! A client of the bank. It resends each request until it is answered, always under the same
-//! number.
+//! A bank client, which retries each request under the same sequence number until it is answered.
 //!
-//! The network loses messages and servers crash, so a client without an answer cannot know whether
-//! its transfer was carried out. It therefore sends the *same* request again, under the same
-//! number, and the bank executes each number once (Raft dissertation §6.3). This module is the
-//! client's part of that protocol:
+//! Messages get lost and servers crash, so a client without a reply cannot know whether its
+//! transfer was executed. It therefore resends the *same* request, and the bank executes each
+//! sequence number once (Raft dissertation §6.3). This module is the client's half of that
+//! protocol:
 //!
-//! - **A number is used for one request only**, over reloads too. What [`Client`] must not forget
-//!   is [`Saved`]: the next number and the unanswered requests. It is written before anything is
-//!   sent under that number.
-//! - **A request ends once**, with the first final answer: committed, refused, a balance, or a
-//!   reason why it can never be carried out. Answers that come later, or twice, are ignored.
-//! - **Several may be outstanding**, at most [`MAX_UNANSWERED`]; delays may reorder them. Each
-//!   carries the lowest number still unanswered, so that the bank knows what it may forget. The
-//!   numbers in use stay within [`MAX_OUTSTANDING`] of that one, which bounds the bank's memory.
+//! - **A sequence number is never reused**, even across reloads. [`Saved`] holds the next number
+//!   and the unanswered requests, and is written before a new request is sent.
+//! - **A request completes once**, with the first reply other than `Busy`. Late and duplicate
+//!   replies are ignored.
+//! - **Up to [`MAX_UNANSWERED`] requests may be outstanding**, and may be reordered. Each carries
+//!   the lowest unanswered number, which tells the bank what it may forget. All numbers in use stay
+//!   within [`MAX_OUTSTANDING`] of that one, which bounds the bank's memory.
 //!
-//! Which server to ask? Any server takes a request and relays it to the leader, so a wrong guess
-//! costs time, never correctness. A client asks the server that last gave it an outcome. After a
-//! silence or a `Busy` answer it asks another, drawn by chance among those that it has not asked
-//! yet for this request; once it has asked all, it begins anew. So it finds the one server that can
-//! answer where the others were removed and know of no leader. It waits longer each time, between
-//! the bounds of [`Config`], with jitter so that clients do not all come back at once.
+//! Like a server, a client is sans-IO: it takes requests, replies and wake-ups with their time, and
+//! [`Client::take_output`] returns what to save and send.
 //!
-//! Like the servers, a client does no I/O: requests, replies and wake-ups go in, each with the
-//! time, and [`Client::take_output`] says what is to be saved and sent.
+//! # Choosing a server
+//!
+//! Any server relays a request to the leader, so a wrong guess costs time but not correctness. A
+//! client first tries the server that last sent it a transfer's outcome. After a timeout or `Busy`,
+//! it picks a random server that it has not yet tried for this request, and starts over once it has
+//! tried all. This finds the one working server even if all others were removed from the cluster.
+//! Retries use exponential backoff with jitter, within the bounds of [`Config`].
 //!
 //! # Caveats
 //!
-//! - A resend repeats the request as it was, with the lowest unanswered number of that time. That
-//!   is older than the truth, and so only makes the bank remember for longer.
-//! - If what was saved is older than what the bank has seen (somebody put an old copy back), the
-//!   bank answers `Stale`. The request then ends without an outcome, and the client goes on with
-//!   numbers that the bank has not seen. The bank can tell while it keeps the block in which the
-//!   number stands, and from the commit of that block on; else the former outcome passes for it.
+//! - A retry repeats the original request, including its `lowest_unanswered`. That value may be out
+//!   of date, which only makes the bank keep outcomes longer.
+//! - If the saved state is older than the bank's session, because someone restored an old copy, the
+//!   bank replies `Stale`. The request then ends without an outcome, and the client skips to unused
+//!   numbers. The bank detects a reused number only while the block with its first use is committed
+//!   and not yet compacted. Otherwise the client gets the earlier request's outcome.
 
 mod retry;
 mod saved;
@@ -50,11 +49,11 @@ use crate::base::{Change, ClientId, Map, Rules, ServerId, Set, Span, Time};
 use rand::RngExt;
 use std::collections::VecDeque;
 
-/// How many requests may be unanswered at once. It lies below [`MAX_OUTSTANDING`], so that one
-/// request that waits long does not soon hold up those after it.
+/// Maximum number of unanswered requests. It is below [`MAX_OUTSTANDING`], so that one slow request
+/// does not soon block later ones.
 pub const MAX_UNANSWERED: usize = 32;
 
-/// How many finished requests are kept for people to look at.
+/// Number of finished requests kept for display.
 pub const MAX_FINISHED: usize = 64;
 
 const _: () = assert!((MAX_UNANSWERED as u64) < MAX_OUTSTANDING);
@@ -63,44 +62,44 @@ const _: () = assert!((MAX_UNANSWERED as u64) < MAX_OUTSTANDING);
 #[derive(Clone, Debug)]
 pub struct Client {
     id: ClientId,
-    /// Who can be asked. Never empty.
+    /// The servers that it can send to. Never empty.
     servers: Vec<ServerId>,
     config: Config,
-    /// Only their revision matters to a client.
+    /// The run's rules. A client uses only their engine revision.
     pub(crate) rules: Rules,
-    /// Draws servers and jitter.
+    /// Randomness for server choice and jitter.
     rng: Rng,
-    /// The number of the next new request.
+    /// The sequence number of the next new request.
     next_seq: u64,
-    /// The unanswered requests by number, at most [`MAX_UNANSWERED`].
+    /// The unanswered requests by sequence number, at most [`MAX_UNANSWERED`].
     pending: Map<u64, Pending>,
-    /// The latest finished requests, the newest last, at most [`MAX_FINISHED`].
+    /// The latest finished requests, oldest first, at most [`MAX_FINISHED`].
     finished: VecDeque<RequestState>,
-    /// The server that gave the latest outcome, unless it has been silent or busy since.
+    /// The server that sent the latest outcome, unless it has since timed out or been busy.
     leader_guess: Option<ServerId>,
-    /// Whether [`Saved`] has changed since it was last given out.
+    /// Whether [`Saved`] has changed since it was last output.
     unsaved: bool,
     sends: Vec<(ServerId, Request)>,
     events: Vec<Event>,
 }
 
-/// An unanswered request, and when to send it again.
+/// An unanswered request and its retry state.
 #[derive(Clone, Debug)]
 struct Pending {
     state: RequestState,
-    /// When it is sent next if no answer has come.
+    /// The time of the next retry.
     resend_at: Time,
-    /// Whom it was sent to, since everybody was asked.
-    asked: Set<ServerId>,
-    /// True if its latest attempt gave no reason to ask another server.
+    /// The servers tried in the current round.
+    tried: Set<ServerId>,
+    /// Whether the next retry may go to the same server.
     keeps_target: bool,
 }
 
 impl Client {
-    /// A new client.
+    /// Creates a client with a fresh session.
     ///
     /// # Panics
-    /// If there are no servers, or the configuration is not valid.
+    /// If there are no servers, or the configuration is invalid.
     pub fn new(
         id: ClientId,
         servers: impl IntoIterator<Item = ServerId>,
@@ -108,16 +107,16 @@ impl Client {
         rng: Rng,
     ) -> Self {
         Self::recover(id, servers, config, rng, Saved::default(), Time::ZERO)
-            .expect("a client that never asked anything has nothing to contradict")
+            .expect("a fresh session is consistent")
     }
 
-    /// A client that takes up its session where it was saved. Everything unanswered is sent again
-    /// within the first timeout, spread over it by chance.
+    /// Restores a client from its saved state. Unanswered requests are resent at random times
+    /// within the first timeout.
     ///
-    /// Fails if what was saved contradicts itself, with what is wrong.
+    /// Fails if the saved state is inconsistent.
     ///
     /// # Panics
-    /// If there are no servers, or the configuration is not valid.
+    /// If there are no servers, or the configuration is invalid.
     pub fn recover(
         id: ClientId,
         servers: impl IntoIterator<Item = ServerId>,
@@ -128,12 +127,12 @@ impl Client {
     ) -> Result<Self, String> {
         saved.check(id)?;
         let servers: Set<ServerId> = servers.into_iter().collect();
-        assert!(!servers.is_empty(), "a client needs somebody to ask");
+        assert!(!servers.is_empty(), "a client needs at least one server");
         assert_eq!(config.validate(), Ok(()), "settings are validated where they enter");
         let mut recover = |request: &Request| Pending {
             state: RequestState::new(*request, None, now),
             resend_at: now + span_between(&mut rng, Span::ZERO, config.first_timeout),
-            asked: Set::new(),
+            tried: Set::new(),
             keeps_target: false,
         };
         let pending = saved.unanswered.iter().map(|request| (request.id.seq, recover(request)));
@@ -154,7 +153,7 @@ impl Client {
         })
     }
 
-    /// Sends a new request: to `via` if given, or else to the server that it believes to lead.
+    /// Sends a new request to `via` if given, or else to the presumed leader.
     pub fn submit(
         &mut self,
         operation: Operation,
@@ -167,7 +166,7 @@ impl Client {
         let request =
             Request { id, lowest_unanswered: self.lowest_unanswered(), operation, signature: None };
         let state = RequestState::new(request, via, now);
-        let pending = Pending { state, resend_at: now, asked: Set::new(), keeps_target: false };
+        let pending = Pending { state, resend_at: now, tried: Set::new(), keeps_target: false };
         self.next_seq += 1;
         self.pending.insert(seq, pending);
         self.unsaved = true;
@@ -176,18 +175,18 @@ impl Client {
         Ok(id)
     }
 
-    /// Takes a reply in.
+    /// Handles a reply.
     pub fn receive(&mut self, from: ServerId, reply: Reply, now: Time) {
         let Reply { id, verdict } = reply;
         if let Err(reason) = self.expects(id) {
             self.events.push(Event::Ignored { id, from, reason });
             return;
         }
-        self.learn(from, &verdict);
+        self.update_leader_guess(from, &verdict);
         if verdict.is_final() {
             self.finish(id, from, verdict, now);
         } else {
-            self.wait_for_room(id, from, now);
+            self.back_off(id, from, now);
         }
     }
 
@@ -203,12 +202,12 @@ impl Client {
         }
     }
 
-    /// When [`Client::wake`] has something to do next; `None` if nothing is unanswered.
+    /// Returns the time of the next retry, or `None` if all requests are answered.
     pub fn next_wake(&self) -> Option<Time> {
         self.pending.values().map(|pending| pending.resend_at).min()
     }
 
-    /// What to save, what to send, and what happened since this was last called.
+    /// Takes the state to save, the requests to send and the events since the last call.
     pub fn take_output(&mut self) -> Output {
         let save = std::mem::take(&mut self.unsaved).then(|| self.saved());
         Output {
@@ -218,7 +217,7 @@ impl Client {
         }
     }
 
-    /// What a later [`Client::recover`] needs.
+    /// Returns the state that [`Client::recover`] needs.
     pub fn saved(&self) -> Saved {
         let unanswered = self.pending.values().map(|pending| pending.state.request).collect();
         Saved { client: Some(self.id), next_seq: self.next_seq, unanswered }
@@ -228,7 +227,7 @@ impl Client {
         self.id
     }
 
-    /// The unanswered requests and the latest finished ones, by number.
+    /// Returns the unanswered and the latest finished requests, ordered by sequence number.
     pub fn requests(&self) -> Vec<&RequestState> {
         let pending = self.pending.values().map(|pending| &pending.state);
         let all = self.finished.iter().chain(pending);
@@ -236,22 +235,22 @@ impl Client {
         by_number.into_values().collect()
     }
 
-    /// When an unanswered request is sent again if no answer has come by then.
+    /// Returns the time of an unanswered request's next retry.
     pub fn resend_at(&self, seq: u64) -> Option<Time> {
         self.pending.get(&seq).map(|pending| pending.resend_at)
     }
 
-    /// How many requests are unanswered.
+    /// Returns the number of unanswered requests.
     pub fn unanswered(&self) -> usize {
         self.pending.len()
     }
 
-    /// The server that is thought to lead, because it gave the latest outcome.
+    /// Returns the presumed leader: the server that sent the latest outcome.
     pub fn leader_guess(&self) -> Option<ServerId> {
         self.leader_guess
     }
 
-    /// Whether [`Client::submit`] would take a new request now.
+    /// Checks whether [`Client::submit`] would accept a new request now.
     pub fn may_submit(&self, via: Option<ServerId>) -> Result<(), SubmitError> {
         if let Some(server) = via.filter(|server| !self.servers.contains(server)) {
             return Err(SubmitError::NoSuchServer { server });
@@ -269,7 +268,7 @@ impl Client {
         Ok(())
     }
 
-    /// The lowest number that still waits for its answer; the next one if none does.
+    /// Returns the lowest unanswered sequence number, or the next one if all are answered.
     fn lowest_unanswered(&self) -> u64 {
         self.pending.keys().next().copied().unwrap_or(self.next_seq)
     }
@@ -286,8 +285,9 @@ impl Client {
         }
     }
 
-    /// Outcomes come from the leader. The other answers may come from any server.
-    fn learn(&mut self, from: ServerId, verdict: &Verdict) {
+    /// Updates the presumed leader. Only the leader sends outcomes; any server may send other
+    /// replies.
+    fn update_leader_guess(&mut self, from: ServerId, verdict: &Verdict) {
         match verdict {
             Verdict::Committed { .. } | Verdict::Refused { .. } => {
                 self.leader_guess = Some(from);
@@ -315,8 +315,8 @@ impl Client {
         self.unsaved = true;
     }
 
-    /// The server had no room for the request: it is sent again, later than an unheard one.
-    fn wait_for_room(&mut self, id: RequestId, from: ServerId, now: Time) {
+    /// Handles a `Busy` reply by restarting the request's backoff timer.
+    fn back_off(&mut self, id: RequestId, from: ServerId, now: Time) {
         let pending = self.pending.get_mut(&id.seq).expect("only expected replies are waited on");
         let wait = self.config.wait(pending.state.attempts, &mut self.rng);
         pending.resend_at = now + wait;
@@ -324,16 +324,16 @@ impl Client {
         self.events.push(Event::Busy { id, from, resend_at: pending.resend_at });
     }
 
-    /// Sends an unanswered request, for the first time or again. Returns whom it goes to, and how
-    /// often it was sent.
+    /// Sends or resends an unanswered request. Returns the target and the number of attempts so
+    /// far.
     fn attempt(&mut self, seq: u64, now: Time) -> (ServerId, u32) {
-        let to = self.choose(seq);
-        let everybody = self.servers.len();
+        let to = self.choose_target(seq);
+        let server_count = self.servers.len();
         let pending = self.pending.get_mut(&seq).expect("only unanswered requests are sent");
         pending.keeps_target = false;
-        pending.asked.insert(to);
-        if pending.asked.len() == everybody {
-            pending.asked.clear();
+        pending.tried.insert(to);
+        if pending.tried.len() == server_count {
+            pending.tried.clear();
         }
         let state = &mut pending.state;
         state.attempts = state.attempts.saturating_add(1);
@@ -343,10 +343,10 @@ impl Client {
         (to, state.attempts)
     }
 
-    /// Whom to ask: the one that is thought to lead, but nobody again who has just kept silent or
-    /// had no room. Else all others come before anybody comes again.
-    fn choose(&mut self, seq: u64) -> ServerId {
-        let Pending { state, asked, keeps_target, .. } = &self.pending[&seq];
+    /// Picks a target: the presumed leader, unless it just timed out or was busy. Otherwise tries
+    /// every server once before repeating any.
+    fn choose_target(&mut self, seq: u64) -> ServerId {
+        let Pending { state, tried, keeps_target, .. } = &self.pending[&seq];
         if let Some(pinned) = state.via.filter(|_| state.attempts == 0) {
             return pinned;
         }
@@ -357,7 +357,7 @@ impl Client {
         if let Some(leader) = self.leader_guess {
             return leader;
         }
-        let is_next = |server: &ServerId| Some(*server) != last && !asked.contains(server);
+        let is_next = |server: &ServerId| Some(*server) != last && !tried.contains(server);
         let others: Vec<ServerId> = self.servers.iter().copied().filter(is_next).collect();
         let candidates = if others.is_empty() { &self.servers } else { &others };
         candidates[self.rng.random_range(0..candidates.len() as u32) as usize]

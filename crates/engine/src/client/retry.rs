@@ -1,4 +1,4 @@
-//! How long a client waits before it resends a request.
+//! Retry timeouts: exponential backoff with jitter.
 
 use crate::base::Span;
 use crate::base::random::{Rng, span_between};
@@ -10,40 +10,41 @@ pub const TIMEOUT_SHORTEST: Span = Span::ms(1);
 /// The longest timeout that can be set.
 pub const TIMEOUT_LONGEST: Span = Span::secs(600);
 
-/// How long a client waits for an answer.
+/// A client's retry timeouts.
 ///
-/// After the n-th attempt the wait is drawn evenly between `first_timeout` and the lesser of
-/// `first_timeout` × 2ⁿ and `max_timeout`. So no resend comes sooner than `first_timeout`, none
-/// later than `max_timeout`, and the longer a cluster is in trouble, the thinner its clients'
-/// requests are spread.
+/// After the n-th attempt, the wait is uniform between `first_timeout` and the lesser of
+/// `first_timeout` × 2ⁿ and `max_timeout`. So the longer a cluster is unavailable, the more its
+/// clients spread out their retries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Config {
-    /// The least wait. It should leave time for a transfer to be mined and replicated.
+    /// The minimum wait. It should allow time for a transfer to be mined and replicated.
     pub first_timeout: Span,
-    /// The most wait, however often the request was sent.
+    /// The maximum wait, regardless of the number of attempts.
     pub max_timeout: Span,
 }
 
 impl Config {
-    /// Suits the original's delays of seconds.
+    /// Timeouts that suit the original program's network delays of several seconds.
     pub const ORIGINAL: Self = Self { first_timeout: Span::secs(40), max_timeout: Span::secs(160) };
 
-    /// Whether a client can work with it; if not, what to change.
+    /// Checks the timeouts against their bounds. The error names the field and its allowed range.
     pub fn validate(&self) -> Result<(), String> {
+        self.check_bounds().map_err(|error| error.to_string())
+    }
+
+    fn check_bounds(&self) -> Result<(), ConfigError> {
         validate_timeout("the first timeout", self.first_timeout)?;
         validate_timeout("the longest timeout", self.max_timeout)?;
         if self.first_timeout > self.max_timeout {
             let (first, max) = (self.first_timeout, self.max_timeout);
-            return Err(format!(
-                "the first timeout ({first}) must not be above the longest timeout ({max})"
-            ));
+            return Err(ConfigError::Order { first, max });
         }
         Ok(())
     }
 
-    /// Draws the wait after this many attempts. None is as one: a client that has just recovered
-    /// may hear `Busy` for what it sent before.
+    /// Draws the wait after this many attempts. Zero counts as one, because a client that has just
+    /// recovered may get `Busy` for a request that it sent earlier.
     pub(super) fn wait(&self, attempts: u32, rng: &mut Rng) -> Span {
         let doublings = attempts.clamp(1, 32);
         let ceiling = self.first_timeout.times(1 << doublings).min(self.max_timeout);
@@ -51,18 +52,27 @@ impl Config {
     }
 }
 
-/// Suits delays of tens of milliseconds.
+/// Timeouts that suit network delays of tens of milliseconds.
 impl Default for Config {
     fn default() -> Self {
         Self { first_timeout: Span::ms(400), max_timeout: Span::ms(3200) }
     }
 }
 
-fn validate_timeout(field: &str, timeout: Span) -> Result<(), String> {
+/// A timeout that is out of bounds.
+#[derive(Debug, thiserror::Error)]
+enum ConfigError {
+    #[error("the first timeout ({first}) must not be above the longest timeout ({max})")]
+    Order { first: Span, max: Span },
+    #[error("{field} must be {TIMEOUT_SHORTEST} to {TIMEOUT_LONGEST}; it is {timeout}")]
+    Range { field: &'static str, timeout: Span },
+}
+
+fn validate_timeout(field: &'static str, timeout: Span) -> Result<(), ConfigError> {
     if (TIMEOUT_SHORTEST..=TIMEOUT_LONGEST).contains(&timeout) {
         return Ok(());
     }
-    Err(format!("{field} must be {TIMEOUT_SHORTEST} to {TIMEOUT_LONGEST}; it is {timeout}"))
+    Err(ConfigError::Range { field, timeout })
 }
 
 #[cfg(test)]

@@ -1,72 +1,88 @@
-//! The part of a session that survives a reload.
+//! A client's persistent state, which survives a page reload.
 
 use super::MAX_UNANSWERED;
-use crate::bank::{MAX_OUTSTANDING, Request};
+use crate::bank::{MAX_OUTSTANDING, Request, RequestId};
 use crate::base::ClientId;
 use serde::{Deserialize, Serialize};
 
-/// The highest number that a request may have: the highest whole number that JavaScript, and so
-/// every reader of what is saved, counts exactly.
+/// The highest sequence number: the largest integer that JavaScript represents exactly.
 pub const MAX_SEQ: u64 = (1 << 53) - 1;
 
-/// What survives of a client's session when the page is closed.
+/// The part of a client's session that is saved to storage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Saved {
-    /// Whose session it is. Sessions that were saved long ago do not say so.
+    /// The owner of the session. Absent in data from early releases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub client: Option<ClientId>,
-    /// The number of the next new request, from 1 on.
+    /// The sequence number of the next new request, starting at 1.
     pub next_seq: u64,
-    /// The requests without a final answer, by ascending number.
+    /// The unanswered requests, by ascending sequence number.
     pub unanswered: Vec<Request>,
 }
 
 impl Saved {
-    /// Whether it can be this client's session; if not, what contradicts it.
-    ///
-    /// It comes from storage that people can edit, so nothing about it is taken for granted.
+    /// Checks that this is a consistent session of `client`. Users can edit the storage that it
+    /// comes from.
     pub fn check(&self, client: ClientId) -> Result<(), String> {
+        self.check_consistency(client).map_err(|error| error.to_string())
+    }
+
+    fn check_consistency(&self, client: ClientId) -> Result<(), Inconsistency> {
         if let Some(other) = self.client.filter(|own| *own != client) {
-            return Err(format!("it is {other}'s, not {client}'s"));
+            return Err(Inconsistency::Owner { other, client });
         }
         if !(1..=MAX_SEQ + 1).contains(&self.next_seq) {
-            return Err(format!("the next request's number cannot be {}", self.next_seq));
+            return Err(Inconsistency::NextSeq(self.next_seq));
         }
         if self.unanswered.len() > MAX_UNANSWERED {
-            let count = self.unanswered.len();
-            return Err(format!(
-                "{count} requests are unanswered; at most {MAX_UNANSWERED} can be"
-            ));
+            return Err(Inconsistency::TooManyUnanswered(self.unanswered.len()));
         }
-        self.unanswered.iter().try_for_each(|request| self.check_one(client, request))?;
+        self.unanswered.iter().try_for_each(|request| self.check_request(client, request))?;
         if self.unanswered.windows(2).any(|two| two[0].id.seq >= two[1].id.seq) {
-            return Err("the unanswered requests are not in ascending order".to_owned());
+            return Err(Inconsistency::Unordered);
         }
         Ok(())
     }
 
-    fn check_one(&self, client: ClientId, request: &Request) -> Result<(), String> {
+    fn check_request(&self, client: ClientId, request: &Request) -> Result<(), Inconsistency> {
         let Request { id, lowest_unanswered, .. } = *request;
         if id.client != client {
-            return Err(format!("request {id} is not {client}'s"));
+            return Err(Inconsistency::ForeignRequest { id, client });
         }
         if id.seq >= self.next_seq {
             let next = self.next_seq;
-            return Err(format!("request {id} is unanswered, but the next number is {next}"));
+            return Err(Inconsistency::UnusedSeq { id, next });
         }
         let in_window = (1..=id.seq).contains(&lowest_unanswered)
             && id.seq - lowest_unanswered < MAX_OUTSTANDING;
         if !in_window {
-            return Err(format!(
-                "request {id} cannot have {lowest_unanswered} unanswered below it"
-            ));
+            return Err(Inconsistency::OutsideWindow { id, lowest_unanswered });
         }
         Ok(())
     }
 }
 
-/// A session without any requests.
+/// A contradiction in a client's saved state.
+#[derive(Debug, thiserror::Error)]
+enum Inconsistency {
+    #[error("it is {other}'s, not {client}'s")]
+    Owner { other: ClientId, client: ClientId },
+    #[error("the next request's number cannot be {0}")]
+    NextSeq(u64),
+    #[error("{0} requests are unanswered; at most {MAX_UNANSWERED} can be")]
+    TooManyUnanswered(usize),
+    #[error("the unanswered requests are not in ascending order")]
+    Unordered,
+    #[error("request {id} is not {client}'s")]
+    ForeignRequest { id: RequestId, client: ClientId },
+    #[error("request {id} is unanswered, but the next number is {next}")]
+    UnusedSeq { id: RequestId, next: u64 },
+    #[error("request {id} cannot have {lowest_unanswered} unanswered below it")]
+    OutsideWindow { id: RequestId, lowest_unanswered: u64 },
+}
+
+/// A fresh session.
 impl Default for Saved {
     fn default() -> Self {
         Self { client: None, next_seq: 1, unanswered: Vec::new() }
@@ -76,7 +92,7 @@ impl Default for Saved {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::bank::{Operation, RequestId};
+    use crate::bank::Operation;
 
     fn client(number: u8) -> ClientId {
         ClientId::new(number).unwrap()
@@ -88,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_saved_comes_back_from_json() {
+    fn saved_state_round_trips_through_json() {
         let unanswered = vec![request(1, 3, 3), request(1, 7, 3)];
         let saved = Saved { client: Some(client(1)), next_seq: 8, unanswered };
         assert_eq!(saved.check(client(1)), Ok(()));
@@ -97,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn what_contradicts_itself_is_refused_and_named() {
+    fn inconsistent_saved_state_is_rejected_with_a_reason() {
         let many = (1..=33).map(|seq| request(1, seq, 1)).collect();
         for (next_seq, unanswered, expected) in [
             (0, vec![], "the next request's number cannot be 0"),
@@ -122,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_session_that_does_not_say_whose_it_is_is_still_read() {
+    fn saved_state_without_an_owner_is_accepted() {
         let saved: Saved = serde_json::from_str(r#"{"next_seq":3,"unanswered":[]}"#).unwrap();
         assert_eq!((saved.next_seq, saved.check(client(1))), (3, Ok(())));
     }

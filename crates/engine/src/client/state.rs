@@ -1,33 +1,33 @@
-//! What a client reports: the states of its requests, its events, and what to do for it.
+//! A client's outputs: its effects, its events and the status of its requests.
 
 use super::{MAX_UNANSWERED, Saved};
 use crate::bank::{Request, RequestId, Verdict};
 use crate::base::{ServerId, Time};
 use std::fmt;
 
-/// What the world is to do for a client, in the order of the fields: a number that is not saved
-/// must not be used.
+/// The effects that a client asks its caller to perform, in field order: a sequence number must be
+/// saved before it is sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Output {
-    /// Replaces what was saved before; `None` if that still holds.
+    /// The new state to save, or `None` if it is unchanged.
     pub save: Option<Saved>,
-    /// Requests to send, each with the server to send it to.
+    /// Requests to send, each with its target.
     pub sends: Vec<(ServerId, Request)>,
-    /// What happened, in order.
+    /// Events for the trace, in order.
     pub events: Vec<Event>,
 }
 
-/// A request as people look at it.
+/// A request and its progress, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestState {
     pub request: Request,
-    /// The server that somebody chose for its first attempt, if anybody did.
+    /// The server that the user chose for the first attempt, if any.
     pub via: Option<ServerId>,
-    /// When it was submitted, or when its client recovered with it.
+    /// The time of submission, or of the client's recovery.
     pub submitted_at: Time,
-    /// How often it was sent since then.
+    /// The number of attempts since then.
     pub attempts: u32,
-    /// Whom it was sent to last.
+    /// The target of the latest attempt.
     pub last_target: Option<ServerId>,
     pub status: Status,
 }
@@ -45,71 +45,70 @@ impl RequestState {
     }
 }
 
-/// What became of a request.
+/// The status of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// It waits for its answer.
+    /// Waiting for a reply.
     Pending,
-    /// It was answered, for good.
+    /// Completed by a reply.
     Done {
-        /// The answer; [`Verdict::is_final`] holds.
+        /// The result, which is never [`Verdict::Busy`].
         verdict: Verdict,
-        /// When it came.
+        /// The time of the reply.
         at: Time,
     },
 }
 
-/// Something that happened to a client.
+/// An event on a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
     /// A new request was sent for the first time.
     Submitted {
         request: Request,
-        /// Whom it was sent to.
+        /// The target server.
         to: ServerId,
     },
-    /// A request was sent again, after a silence, a `Busy` or a recovery.
+    /// A request was resent, after a timeout, a `Busy` reply or a recovery.
     Resent {
         id: RequestId,
-        /// Which attempt this is, counted from 1 and anew after a recovery.
+        /// The attempt's number, starting at 1 and restarting after a recovery.
         attempt: u32,
-        /// Whom it was sent to.
+        /// The target server.
         to: ServerId,
     },
-    /// A server had no room for a request.
+    /// A server replied that its queue is full.
     Busy {
         id: RequestId,
         from: ServerId,
-        /// When it is sent again.
+        /// The time of the next retry.
         resend_at: Time,
     },
-    /// A request was answered, for good.
+    /// A reply completed a request.
     Answered {
         id: RequestId,
         from: ServerId,
-        /// The answer; [`Verdict::is_final`] holds.
+        /// The result, which is never [`Verdict::Busy`].
         verdict: Verdict,
-        /// How often it had been sent.
+        /// The number of attempts.
         attempts: u32,
     },
-    /// A reply meant nothing to this client.
+    /// The client ignored a reply.
     Ignored {
-        /// The request that it names.
+        /// The request id in the reply.
         id: RequestId,
         from: ServerId,
-        /// Why it means nothing.
         reason: Ignored,
     },
 }
 
-/// Why a reply means nothing to a client. Where several hold, the first in this order is given.
+/// The reason that a client ignores a reply. If several apply, the first in this order is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Ignored {
-    /// It answers another client's request.
+    /// The reply is for another client's request.
     NotOurs,
-    /// No request had that number.
+    /// The client never used that sequence number.
     NeverAsked,
-    /// The request was answered before: this reply is late, or a duplicate.
+    /// The request is already complete, so the reply is late or a duplicate.
     AlreadyAnswered,
 }
 
@@ -123,22 +122,23 @@ impl fmt::Display for Ignored {
     }
 }
 
-/// Why a client takes no new request now. Where several hold, the first in this order is given.
+/// The reason that a client cannot submit a request now. If several apply, the first in this order
+/// is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub enum SubmitError {
-    /// The server that it should go through is not in the cluster.
+    /// The chosen server does not exist.
     #[error("there is no server {server}: choose one of the cluster's")]
     NoSuchServer { server: ServerId },
     /// [`MAX_UNANSWERED`] requests are unanswered.
     #[error("{MAX_UNANSWERED} requests are unanswered: wait for one of them")]
     TooManyUnanswered,
-    /// The oldest unanswered request lies so far back that the bank would refuse the next number.
+    /// The oldest unanswered request is so old that the next sequence number is outside the window.
     #[error("request #{seq} has waited too long: wait for its answer first")]
     OldestUnanswered {
-        /// The oldest one's number.
+        /// That request's sequence number.
         seq: u64,
     },
-    /// The session has used up its numbers.
+    /// The session has used up its sequence numbers.
     #[error("this session has used up its numbers: start anew")]
     OutOfNumbers,
 }

@@ -1,4 +1,4 @@
-//! Tests of a client as a whole.
+//! Tests of a client's retries, server choice, limits and recovery.
 
 use super::*;
 use crate::bank::{Invalid, Refusal};
@@ -33,12 +33,12 @@ fn committed(seq: u64) -> Reply {
     reply(seq, Verdict::Committed { height: Index(seq) })
 }
 
-/// What Alice saves.
+/// Builds Alice's saved state.
 fn saved(next_seq: u64, unanswered: Vec<Request>) -> Saved {
     Saved { client: Some(alice()), next_seq, unanswered }
 }
 
-/// Wakes a client at its next time, and returns that time and whom it asked.
+/// Wakes a client at its next retry, and returns that time and the servers that it sent to.
 fn wake(client: &mut Client) -> (Time, Vec<ServerId>) {
     let now = client.next_wake().expect("something is unanswered");
     client.wake(now);
@@ -51,12 +51,12 @@ fn a_request_is_saved_and_sent_and_ends_with_its_answer() {
     let mut client = client(3);
     let id = client.submit(transfer(5), Some(server(2)), Time(1)).unwrap();
     let request = Request { id, lowest_unanswered: 1, operation: transfer(5), signature: None };
-    let asked = Output {
+    let submitted = Output {
         save: Some(saved(2, vec![request])),
         sends: vec![(server(2), request)],
         events: vec![Event::Submitted { request, to: server(2) }],
     };
-    assert_eq!(client.take_output(), asked);
+    assert_eq!(client.take_output(), submitted);
     assert_eq!(client.take_output(), Output::default(), "output is given out once");
 
     client.receive(server(3), committed(1), Time(2));
@@ -97,7 +97,7 @@ fn a_late_duplicate_or_foreign_reply_changes_nothing() {
     client.take_output();
     let bob = ClientId::new(2).unwrap();
     let foreign = Reply { id: RequestId { client: bob, seq: 1 }, ..committed(1) };
-    for (strange, reason) in [
+    for (unexpected, reason) in [
         (committed(1), Ignored::AlreadyAnswered),
         (reply(1, Verdict::Busy), Ignored::AlreadyAnswered),
         (reply(1, Verdict::Stale { lowest_accepted: 99 }), Ignored::AlreadyAnswered),
@@ -105,68 +105,68 @@ fn a_late_duplicate_or_foreign_reply_changes_nothing() {
         (committed(0), Ignored::NeverAsked),
         (foreign, Ignored::NotOurs),
     ] {
-        client.receive(server(2), strange, Time(3));
-        let ignored = Event::Ignored { id: strange.id, from: server(2), reason };
+        client.receive(server(2), unexpected, Time(3));
+        let ignored = Event::Ignored { id: unexpected.id, from: server(2), reason };
         let output = client.take_output();
         assert_eq!(output, Output { events: vec![ignored], ..Output::default() });
     }
-    assert_eq!(client.leader_guess(), Some(server(1)), "ignored replies teach nothing");
+    assert_eq!(client.leader_guess(), Some(server(1)), "ignored replies do not change the guess");
 }
 
 #[test]
-fn silence_makes_it_ask_others_and_wait_longer() {
+fn a_timeout_switches_server_and_backs_off() {
     let mut client = client(3);
     client.submit(transfer(5), Some(server(1)), Time::ZERO).unwrap();
     client.take_output();
     let (mut last, mut sent_at) = (server(1), Time::ZERO);
     for longest_wait in [200, 400, 800, 800, 800] {
-        let (now, asked) = wake(&mut client);
+        let (now, tried) = wake(&mut client);
         let waited = now.since(sent_at);
         assert!(waited >= Span::ms(100) && waited <= Span::ms(longest_wait), "{waited}");
-        assert_eq!(asked.len(), 1);
-        assert_ne!(asked[0], last, "nobody is asked again who has just kept silent");
-        (last, sent_at) = (asked[0], now);
+        assert_eq!(tried.len(), 1);
+        assert_ne!(tried[0], last, "a server that just timed out is skipped");
+        (last, sent_at) = (tried[0], now);
     }
     assert_eq!(client.requests()[0].attempts, 6);
     assert_eq!(client.requests()[0].last_target, Some(last));
 }
 
-/// Where but one of many servers can answer, chance alone might leave it out for minutes.
+/// If only one of many servers can answer, purely random choice might miss it for minutes.
 #[test]
-fn all_are_asked_before_any_is_asked_again() {
+fn every_server_is_tried_before_any_is_retried() {
     let mut client = client(9);
     client.submit(transfer(5), Some(server(4)), Time::ZERO).unwrap();
     let first = client.take_output().sends.into_iter().map(|(to, _)| to);
-    let mut asked: Vec<ServerId> = first.collect();
-    while asked.len() < 45 {
-        asked.extend(wake(&mut client).1);
+    let mut tried: Vec<ServerId> = first.collect();
+    while tried.len() < 45 {
+        tried.extend(wake(&mut client).1);
     }
-    for round in asked.chunks(9) {
+    for round in tried.chunks(9) {
         assert_eq!(round.iter().copied().collect::<Set<_>>().len(), 9, "{round:?}");
     }
-    assert!(asked.windows(2).all(|pair| pair[0] != pair[1]), "{asked:?}");
+    assert!(tried.windows(2).all(|pair| pair[0] != pair[1]), "{tried:?}");
 }
 
 #[test]
-fn a_leader_is_asked_until_it_is_silent() {
+fn the_presumed_leader_is_used_until_it_times_out() {
     let mut client = client(5);
     client.submit(transfer(1), Some(server(4)), Time(1)).unwrap();
     client.receive(server(3), committed(1), Time(2));
     client.submit(transfer(2), None, Time(3)).unwrap();
     client.submit(transfer(3), Some(server(4)), Time(3)).unwrap();
     let output = client.take_output();
-    let asked: Vec<ServerId> = output.sends.iter().map(|(to, _)| *to).collect();
-    assert_eq!(asked, [server(4), server(3), server(4)], "a chosen server comes before the guess");
+    let tried: Vec<ServerId> = output.sends.iter().map(|(to, _)| *to).collect();
+    assert_eq!(tried, [server(4), server(3), server(4)], "a chosen server comes before the guess");
 
-    // Whoever is due first: the guess replaces a silent server, and is dropped if silent itself.
+    // The presumed leader is forgotten once it times out.
     client.receive(server(3), committed(3), Time(4));
-    let (_, asked) = wake(&mut client);
-    assert_ne!(asked, [server(3)]);
+    let (_, tried) = wake(&mut client);
+    assert_ne!(tried, [server(3)]);
     assert_eq!(client.leader_guess(), None);
 }
 
 #[test]
-fn a_lone_server_is_asked_again_and_again() {
+fn a_single_server_gets_every_retry() {
     let mut client = client(1);
     client.submit(Operation::Balance, None, Time(1)).unwrap();
     client.take_output();
@@ -188,14 +188,14 @@ fn after_a_busy_answer_it_waits_and_asks_another_server() {
     assert!(resend_at.since(busy_at) >= CONFIG.first_timeout);
     let event = Event::Busy { id, from: server(2), resend_at };
     assert_eq!(client.take_output(), Output { events: vec![event], ..Output::default() });
-    let (now, asked) = wake(&mut client);
+    let (now, tried) = wake(&mut client);
     assert_eq!(now, resend_at);
-    assert_ne!(asked, [server(2)], "a server that cannot serve it is not asked again at once");
+    assert_ne!(tried, [server(2)], "a server that cannot serve it is not asked again at once");
     assert_eq!(client.leader_guess(), None);
 }
 
 #[test]
-fn requests_carry_the_lowest_unanswered_number_of_their_time() {
+fn requests_carry_the_lowest_unanswered_number_at_submission() {
     let mut client = client(3);
     for _ in 0..3 {
         client.submit(transfer(1), None, Time(1)).unwrap();
@@ -212,7 +212,7 @@ fn requests_carry_the_lowest_unanswered_number_of_their_time() {
 }
 
 #[test]
-fn what_cannot_be_submitted_is_refused_and_changes_nothing() {
+fn a_rejected_submission_changes_nothing() {
     let mut client = client(3);
     let unknown = client.submit(transfer(1), Some(server(4)), Time(1));
     assert_eq!(unknown, Err(SubmitError::NoSuchServer { server: server(4) }));
@@ -224,7 +224,7 @@ fn what_cannot_be_submitted_is_refused_and_changes_nothing() {
     let one_more = client.submit(transfer(1), None, Time(1));
     assert_eq!(one_more, Err(SubmitError::TooManyUnanswered));
 
-    // All but the first are answered, up to the end of the window.
+    // Answer all requests but the first, up to the end of the window.
     for seq in 2..=MAX_OUTSTANDING {
         client.receive(server(1), committed(seq), Time(2));
         if seq + (MAX_UNANSWERED as u64) - 1 <= MAX_OUTSTANDING {
@@ -238,13 +238,13 @@ fn what_cannot_be_submitted_is_refused_and_changes_nothing() {
 }
 
 #[test]
-fn a_stale_answer_moves_the_numbers_to_what_the_bank_accepts() {
+fn a_stale_reply_skips_to_an_unused_sequence_number() {
     let mut client = client(3);
     client.submit(transfer(1), None, Time(1)).unwrap();
     client.receive(server(1), reply(1, Verdict::Stale { lowest_accepted: 40 }), Time(2));
     assert_eq!(client.take_output().save, Some(saved(40, vec![])));
     assert_eq!(client.submit(transfer(1), None, Time(3)).unwrap().seq, 40);
-    // It never goes back, and never leaves the numbers that can be saved.
+    // The next number never decreases, and never exceeds what can be saved.
     client.receive(server(1), reply(40, Verdict::Stale { lowest_accepted: 7 }), Time(4));
     assert_eq!(client.submit(transfer(1), None, Time(5)).unwrap().seq, 41);
     client.receive(server(1), reply(41, Verdict::Stale { lowest_accepted: u64::MAX }), Time(6));
@@ -254,7 +254,7 @@ fn a_stale_answer_moves_the_numbers_to_what_the_bank_accepts() {
 }
 
 #[test]
-fn a_recovered_client_soon_sends_again_all_that_is_unanswered() {
+fn a_recovered_client_resends_all_unanswered_requests() {
     let mut before = client(3);
     for amount in 1..=3 {
         before.submit(transfer(amount), Some(server(1)), Time(1)).unwrap();
@@ -288,7 +288,7 @@ fn a_recovered_client_waits_when_an_old_attempt_meets_a_busy_server() {
 }
 
 #[test]
-fn what_was_saved_by_somebody_else_is_refused() {
+fn another_clients_saved_state_is_rejected() {
     let mut bob = Saved::default();
     let id = RequestId { client: ClientId::new(2).unwrap(), seq: 1 };
     bob.next_seq = 2;

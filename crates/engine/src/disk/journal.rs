@@ -1,27 +1,27 @@
-//! A journal beside a disk that is written late.
+//! A journal that protects `localStorage` against a browser crash.
 //!
-//! A browser takes what a page writes to `localStorage` at once, and brings it to its own disk some
-//! time later: Chromium after five seconds at first, then about once a minute, and more rarely the
-//! more is written. Whoever kills the browser loses what had not arrived. So what changes is also put
-//! into a journal, which the browser flushes when it is told to: in numbered batches, one at a time,
-//! while the next one gathers ([`Gathering`]).
+//! A browser accepts a `localStorage` write at once, but flushes it to disk later. Chromium does so
+//! after five seconds at first, then about once a minute, and less often the more is written.
+//! Killing the browser loses the unflushed writes. So each change also goes into a journal that the
+//! browser flushes on request. The journal is written in numbered batches, one at a time, while a
+//! [`BatchBuilder`] collects the next.
 //!
-//! What the browser finds on its disk after a crash is `localStorage` as it was at some moment. The
-//! page then does again what the journal has beyond that ([`recover`]), and all servers are back at one
-//! moment: that of the newest batch.
+//! After a crash, `localStorage` is as it was at some earlier moment. The page replays the
+//! journal's later batches ([`recover`]), which brings all servers to the same moment: that of the
+//! newest batch.
 //!
-//! # Late, or edited?
+//! # Lost writes and manual edits
 //!
-//! People may edit `localStorage`, to see what comes of it, and the journal must not undo that. So
-//! `localStorage` holds, beside all else, a [`Mark`]: the newest batch whose changes it has. An edit
-//! leaves the mark alone; what was written late comes with an old one. [`Journal::compare`] decides.
+//! Users may edit `localStorage` to see what happens, and the journal must not undo that. So
+//! `localStorage` also holds a [`Mark`], the newest batch that it includes. An edit leaves the mark
+//! current, whereas lost writes leave an old one. [`Journal::compare`] tells the two apart.
 //!
 //! # Caveats
 //!
-//! - What changed within the last batch that was under way is lost, even if the page showed it as
-//!   committed: see `docs/limits.md`.
-//! - Who deletes everything while no page is open, within a minute of the bank's beginning, looks like
-//!   a browser that was killed before it had written anything. The bank then comes back.
+//! - Changes in the batch that was being written are lost, even if the page showed them as
+//!   committed; see `docs/limits.md`.
+//! - Deleting everything while no page is open, within the bank's first minute, looks like a crash
+//!   before the first flush. The bank is then restored.
 
 use super::{Disk, DiskError, MemoryDisk, Write};
 
@@ -31,18 +31,18 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
-/// How long, in milliseconds, a browser may take to write to `localStorage` for the first time.
+/// The longest that a browser may take to flush `localStorage` for the first time.
 const FIRST_WRITE_MS: f64 = 60_000.0;
 
-/// How many UTF-16 units are written before the journal begins again with a copy of everything.
+/// The number of UTF-16 units written before the journal restarts with a full copy.
 const UNITS_BETWEEN_COPIES: usize = 4 << 20;
 
-/// How far a disk has come, as it says itself.
+/// A marker stored on the disk that records its position in the journal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The newest batch whose changes it has.
+    /// The newest batch that the disk includes.
     pub batch: u64,
-    /// How many keys it had then, if nothing was changed since.
+    /// The number of keys at that batch, or `None` if the disk has changed since.
     pub keys: Option<u32>,
 }
 
@@ -62,39 +62,39 @@ impl FromStr for Mark {
     }
 }
 
-/// What a journal says of itself.
+/// A journal's metadata.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Journal {
-    /// Its newest batch; 0 if there is none.
+    /// The newest batch, or 0 if there is none.
     pub newest: u64,
-    /// How long it was kept until then, in milliseconds.
+    /// The journal's age when that batch was written.
     pub age_ms: f64,
 }
 
-/// A disk, seen beside its journal.
+/// The state of a disk relative to its journal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum JournalStatus {
-    /// It has all that the journal has, but for what somebody changed or removed on purpose.
+    /// The disk is up to date, apart from deliberate edits.
     Level,
-    /// It lacks what came after this batch.
+    /// The disk lacks the batches after this one.
     Behind {
-        /// The newest batch that it has.
+        /// The newest batch that the disk includes.
         batch: u64,
     },
-    /// It has all batches, and fewer keys than then: somebody removed some.
+    /// The disk includes all batches, but someone has removed keys.
     Fewer,
 }
 
 impl Journal {
-    /// Compares a disk with its journal. `keys` is how many it has now, and `is_empty` tells that there
-    /// is no bank on it.
+    /// Compares a disk with this journal. `keys` is the disk's current number of keys, and
+    /// `is_empty` is true if it holds no bank.
     pub fn compare(&self, mark: Option<Mark>, keys: u32, is_empty: bool) -> JournalStatus {
         match mark {
             Some(Mark { batch, .. }) if batch < self.newest => JournalStatus::Behind { batch },
             Some(Mark { batch, keys: Some(then) }) if batch == self.newest && keys < then => {
                 JournalStatus::Fewer
             }
-            // No mark has ever arrived, or somebody deleted it with all the rest.
+            // The mark was never flushed, or was deleted with everything else.
             None if is_empty && self.newest > 0 && self.age_ms < FIRST_WRITE_MS => {
                 JournalStatus::Behind { batch: 0 }
             }
@@ -103,19 +103,19 @@ impl Journal {
     }
 }
 
-/// What changed between two moments.
+/// One journal entry: the changes between two moments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Batch {
-    /// True if it is a copy of everything: what it does not name was not there.
+    /// Whether this is a full copy, in which case keys that it omits did not exist.
     pub whole: bool,
     /// The new values of keys, and the keys that were removed.
     pub writes: Vec<Write>,
 }
 
-/// Brings a disk to where its journal is. `batches` are those that it lacks.
+/// Brings a disk up to date by replaying the batches that it lacks.
 pub fn recover(batches: Vec<Batch>, disk: &mut dyn Disk) -> Result<(), DiskError> {
     let copy = replay(batches, MemoryDisk::copy_of(disk)?)?;
-    // What goes makes room for what comes.
+    // Remove keys first, to free space for the writes.
     let (writes, removals): (Vec<_>, Vec<_>) =
         copy.differences(disk)?.into_iter().partition(|difference| difference.ours.is_some());
     removals.iter().try_for_each(|difference| disk.remove(&difference.key))?;
@@ -124,7 +124,7 @@ pub fn recover(batches: Vec<Batch>, disk: &mut dyn Disk) -> Result<(), DiskError
     })
 }
 
-/// The keys that a whole journal has and the disk has not.
+/// Returns the keys that a complete journal has and the disk lacks.
 pub fn missing(batches: Vec<Batch>, disk: &dyn Disk) -> Result<Vec<Arc<str>>, DiskError> {
     let differences = replay(batches, MemoryDisk::new())?.differences(disk)?.into_iter();
     Ok(differences.filter(|it| it.theirs.is_none()).map(|it| it.key).collect())
@@ -140,12 +140,12 @@ fn replay(batches: Vec<Batch>, mut copy: MemoryDisk) -> Result<MemoryDisk, DiskE
     Ok(copy)
 }
 
-/// What the next batch will hold.
+/// Collects the changed keys for the next batch.
 #[derive(Debug)]
-pub struct Gathering {
+pub struct BatchBuilder {
     newest: u64,
     changed: Set<Arc<str>>,
-    /// The units written since the journal was last a copy of everything; `None` if it is none yet.
+    /// UTF-16 units written since the last full copy. `None` if the next batch must be one.
     since_copy: Option<usize>,
 }
 
@@ -153,44 +153,44 @@ pub struct Gathering {
 #[derive(Debug, PartialEq, Eq)]
 pub struct Next {
     pub number: u64,
-    /// The keys that changed, or `None` for a copy of everything, with which the journal begins anew.
+    /// The changed keys, or `None` for a full copy, which restarts the journal.
     pub keys: Option<Set<Arc<str>>>,
 }
 
-impl Gathering {
-    /// Goes on after the newest batch that the disk or its journal has. The first one is a copy.
+impl BatchBuilder {
+    /// Continues after the newest batch of the disk or its journal. The first batch is a full copy.
     pub fn after(newest: u64) -> Self {
         Self { newest, changed: Set::new(), since_copy: None }
     }
 
-    /// The newest batch that was taken.
+    /// Returns the number of the last batch taken.
     pub fn newest(&self) -> u64 {
         self.newest
     }
 
-    /// True if nothing has changed since then.
+    /// Returns whether nothing has changed since the last batch.
     pub fn is_empty(&self) -> bool {
         self.changed.is_empty()
     }
 
-    /// Records a change to a key, which is so many units long with its value.
+    /// Records a change to a key. `units` is the length of the key and its value in UTF-16 units.
     pub fn note(&mut self, key: &str, units: usize) {
         self.changed.insert(key.into());
         self.since_copy = self.since_copy.map(|before| before + units);
     }
 
-    /// The next batch, with all that has changed.
+    /// Takes the next batch, with all changes so far.
     pub fn take(&mut self) -> Next {
         self.newest += 1;
         let changed = std::mem::take(&mut self.changed);
-        let goes_on = self.since_copy.is_some_and(|units| units < UNITS_BETWEEN_COPIES);
-        if !goes_on {
+        let is_incremental = self.since_copy.is_some_and(|units| units < UNITS_BETWEEN_COPIES);
+        if !is_incremental {
             self.since_copy = Some(0);
         }
-        Next { number: self.newest, keys: goes_on.then_some(changed) }
+        Next { number: self.newest, keys: is_incremental.then_some(changed) }
     }
 
-    /// The last batch has not arrived, or may not have: the next one makes up for it.
+    /// Makes the next batch a full copy. Call this if the last batch may not have been written.
     pub fn begin_anew(&mut self) {
         self.since_copy = None;
     }

@@ -1,61 +1,62 @@
-//! Every key that is kept, in one place.
+//! The names of all storage keys.
 //!
-//! | key | holds |
+//! | key | value |
 //! |---|---|
-//! | `raftbank/format` | the version of this layout and of its records |
+//! | `raftbank/format` | the version of this layout and its records |
 //! | `raftbank/cluster` | the cluster's configuration |
-//! | `raftbank/S1/state` | the server's term and vote, its log's end, and the last block that it knows as committed |
-//! | `raftbank/S1/snapshot` | the server's ledger, and the last block that is in it |
-//! | `raftbank/S1/change` | blocks that are taking the place of others, for a moment |
-//! | `raftbank/S1/block/7` | the server's block at height 7 |
-//! | `raftbank/S1/repair` | the next step of a repair, while there is one; it is no [`ServerKey`] |
-//! | `raftbank/Alice/requests` | the client's next number and unanswered requests |
-//! | `raftbank/Alice/damaged` | what was there instead and could not be read, for whoever wants to look |
+//! | `raftbank/S1/state` | the server's term, vote, log end and last known committed block |
+//! | `raftbank/S1/snapshot` | the server's snapshot: a block and the ledger after it |
+//! | `raftbank/S1/change` | a replacement of the log's tail, while it is in progress |
+//! | `raftbank/S1/block/7` | the server's block at index 7 |
+//! | `raftbank/S1/repair` | the next step of a repair in progress; not a [`ServerKey`] |
+//! | `raftbank/Alice/requests` | the client's next sequence number and unanswered requests |
+//! | `raftbank/Alice/damaged` | an unreadable `requests` value, kept for inspection |
 //!
-//! A server's own disk holds the part after `raftbank/S1/`. Heights are written as plain numbers,
-//! as a reader of the browser's storage expects them; [`ServerKey`] puts them into their numeric
-//! order. Each key has one spelling: `block/07` is none of ours.
+//! A server's own disk uses the part after `raftbank/S1/`. Indexes are unpadded, for people who
+//! browse the storage, and [`ServerKey`] orders them numerically. Each key has exactly one
+//! spelling, so `block/07` is invalid.
 
 use crate::base::{ClientId, Index, ServerId, quote};
 use std::fmt;
 use std::str::FromStr;
 
-/// What all keys begin with, to live beside other pages of the same origin.
+/// The prefix of all keys, which separates them from those of other pages on the same origin.
 pub const PREFIX: &str = "raftbank/";
 
-/// The longest key that somebody may put on a server's disk, in bytes: far longer than any of ours.
+/// Maximum length in bytes of a key that a user may write to a server's disk. Real keys are far
+/// shorter.
 pub const KEY_LONGEST: usize = 100;
 
-/// The longest value that somebody may put there, in bytes: several times the largest of ours.
+/// Maximum length in bytes of a value that a user may write: several times the largest real value.
 pub const VALUE_LONGEST: usize = 256 << 10;
 
-/// A key of the whole cluster, as it stands in `localStorage`.
+/// A full `localStorage` key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Key {
     /// The cluster's configuration.
     Cluster,
-    /// Something that a server keeps.
+    /// A key on a server's disk.
     Server(ServerId, ServerKey),
-    /// A client's next number and unanswered requests.
+    /// A client's next sequence number and unanswered requests.
     Requests(ClientId),
-    /// What stood there and could not be read.
+    /// A client's unreadable `requests` value, kept for inspection.
     Damaged(ClientId),
 }
 
-/// A key on a server's own disk. The order is: state, snapshot, change, then blocks by height.
+/// A key on a server's own disk. Keys are ordered: state, snapshot, change, then blocks by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ServerKey {
     /// The term, the vote, and the last block that is known to be committed.
     State,
-    /// What stands for all blocks up to some height, which are kept no longer.
+    /// The snapshot that replaces the compacted blocks.
     Snapshot,
-    /// Blocks that are taking the place of others.
+    /// A replacement of the log's tail that is in progress.
     Change,
-    /// The block at this height, from 1 on: genesis follows from the configuration.
+    /// The block at this index, starting at 1. Genesis is derived from the configuration.
     Block(Index),
 }
 
-/// What a server's keys begin with in `localStorage`.
+/// Returns the prefix of a server's keys in `localStorage`.
 pub fn server_prefix(server: ServerId) -> String {
     format!("{PREFIX}{server}/")
 }
@@ -126,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_are_read_back_as_they_are_written() {
+    fn keys_round_trip() {
         for text in [
             "raftbank/cluster",
             "raftbank/S1/state",
@@ -146,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn foreign_keys_are_refused_by_name() {
+    fn unknown_keys_are_rejected() {
         for text in [
             "",
             "raftbank",

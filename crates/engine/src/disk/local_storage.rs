@@ -6,25 +6,25 @@ use std::sync::Arc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Storage;
 
-/// The key under which [`LocalStorageDisk::open`] tries whether writing works.
+/// The key that [`LocalStorageDisk::open`] uses for a test write.
 const PROBE: &str = "raftbank/probe";
 
-/// The keys of `localStorage` that begin with [`PREFIX`]. Other pages' keys are neither listed
-/// nor touched.
+/// The keys of `localStorage` that start with [`PREFIX`]. Other pages' keys are neither listed nor
+/// touched.
 ///
-/// What is written is there for every later page as soon as the call returns. The browser brings it
-/// to its own disk later, in the order in which it was written: if it is killed before, the newest
-/// writes are lost, which the [`journal`](super::journal) makes up for. The room is limited, usually to
-/// 5,242,880 UTF-16 units of keys and values for all pages of one origin.
+/// A write is visible to later page loads as soon as the call returns. The browser flushes writes
+/// to disk later, in order. If it is killed first, the newest writes are lost, and the
+/// [`journal`](super::journal) restores them. The quota is usually 5,242,880 UTF-16 units of keys
+/// and values per origin.
 #[derive(Clone, Debug)]
 pub struct LocalStorageDisk {
     storage: Storage,
 }
 
 impl LocalStorageDisk {
-    /// The page's storage, once it has proved that it can be written.
+    /// Opens the page's storage, and checks that it is writable.
     ///
-    /// Storage that is full is open all the same, because what it holds must stay readable.
+    /// Full storage still opens, because its contents must stay readable.
     pub fn open() -> Result<Self, DiskError> {
         let window = web_sys::window().ok_or_else(|| blocked("there is no window"))?;
         let storage = window.local_storage().map_err(|error| blocked(&reason(&error)))?;
@@ -39,7 +39,7 @@ impl LocalStorageDisk {
             self.storage.set_item(PROBE, "1").and_then(|()| self.storage.remove_item(PROBE));
         match tried {
             Ok(()) => Ok(()),
-            // Some browsers forbid storage by giving it no room at all: then it is empty.
+            // Some browsers block storage with a quota of zero. Such storage is also empty.
             Err(error) if is_full(&error) && self.length()? > 0 => Ok(()),
             Err(error) => Err(blocked(&reason(&error))),
         }
@@ -66,7 +66,7 @@ impl Disk for LocalStorageDisk {
     }
 
     /// # Panics
-    /// If the key is outside [`PREFIX`]: another page's keys are not ours to write.
+    /// If the key is outside [`PREFIX`]: it may belong to another page.
     fn write(&mut self, key: &str, value: &str) -> Result<(), DiskError> {
         assert!(key.starts_with(PREFIX), "'{key}' is outside {PREFIX}");
         self.storage.set_item(key, value).map_err(|error| {
@@ -79,7 +79,7 @@ impl Disk for LocalStorageDisk {
     }
 
     /// # Panics
-    /// If the key is outside [`PREFIX`]: another page's keys are not ours to remove.
+    /// If the key is outside [`PREFIX`]: it may belong to another page.
     fn remove(&mut self, key: &str) -> Result<(), DiskError> {
         assert!(key.starts_with(PREFIX), "'{key}' is outside {PREFIX}");
         self.storage.remove_item(key).map_err(|error| blocked(&reason(&error)))
@@ -90,13 +90,13 @@ fn blocked(why: &str) -> DiskError {
     DiskError::Blocked { why: why.to_owned() }
 }
 
-/// Whether an exception says that there is no room. Firefox has a name of its own for it.
+/// Returns whether an exception means that the quota is exceeded. Firefox has its own name for it.
 fn is_full(error: &JsValue) -> bool {
     let name = property(error, "name");
     matches!(name.as_deref(), Some("QuotaExceededError" | "NS_ERROR_DOM_QUOTA_REACHED"))
 }
 
-/// What an exception says of itself.
+/// Formats an exception's name and message.
 fn reason(error: &JsValue) -> String {
     match (property(error, "name"), property(error, "message")) {
         (Some(name), Some(message)) => format!("{name}: {message}"),

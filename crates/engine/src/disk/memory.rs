@@ -1,44 +1,44 @@
-//! The disk inside a simulated world, with the faults that disks have.
+//! The simulated disk, with buffered writes, power loss and a quota.
 
 use super::{ApplyError, Disk, DiskError, Write};
 use crate::base::{Map, Set};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// What a disk holds durably: key to value.
+/// A disk's durable contents.
 pub type Image = Map<Arc<str>, Arc<str>>;
 
-/// A disk that is plain data: a durable image, and the writes that wait for a sync.
+/// An in-memory disk: a durable image, and the writes that are waiting for a sync.
 ///
-/// Cloning it copies pointers; the texts themselves are shared.
+/// Cloning copies pointers; the strings are shared.
 ///
-/// Reading sees the durable image alone: whoever stages a write has its value in memory already,
-/// and whoever recovers must not see what could still be lost.
+/// Reads see only the durable image. A writer already has its staged values in memory, and recovery
+/// must not see anything that could still be lost.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MemoryDisk {
-    /// What survives a crash.
+    /// The contents that survive a crash.
     durable: Image,
-    /// What was written since the last sync, in order. The owner bounds it by syncing.
+    /// The writes since the last sync, in order. The owner bounds this by syncing.
     staged: VecDeque<Write>,
-    /// The room that the durable image takes, in UTF-16 units of keys and values.
+    /// The size of the durable image, in UTF-16 units of keys and values.
     used: u64,
-    /// The most room that it may take, in the same units; `None` is no limit.
+    /// The maximum size in the same units, or `None` for no limit.
     quota: Option<u64>,
 }
 
 impl MemoryDisk {
-    /// An empty disk without a limit.
+    /// Creates an empty disk without a quota.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// A disk that holds this image durably, without a limit.
+    /// Creates a disk with this durable image and no quota.
     pub fn from_image(durable: Image) -> Self {
-        let used = durable.iter().map(|(key, value)| units(key) + units(value)).sum();
+        let used = durable.iter().map(|(key, value)| utf16_len(key) + utf16_len(value)).sum();
         Self { durable, used, ..Self::default() }
     }
 
-    /// A disk that holds what another one holds now.
+    /// Copies the current contents of another disk.
     pub fn copy_of(other: &dyn Disk) -> Result<Self, DiskError> {
         let mut image = Image::new();
         for key in other.keys()? {
@@ -49,31 +49,30 @@ impl MemoryDisk {
         Ok(Self::from_image(image))
     }
 
-    /// What is durable.
+    /// Returns the durable contents.
     pub fn image(&self) -> &Image {
         &self.durable
     }
 
-    /// What is not durable yet, in the order in which it will be.
+    /// Returns the writes that are not durable yet, in order.
     pub fn staged(&self) -> impl ExactSizeIterator<Item = &Write> + Clone {
         self.staged.iter()
     }
 
-    /// Writes into the buffer. Nothing is durable until [`MemoryDisk::sync`].
+    /// Buffers a write. It is not durable until [`MemoryDisk::sync`].
     pub fn stage(&mut self, write: Write) {
         self.staged.push_back(write);
     }
 
-    /// Makes everything that is staged durable, in order, and says how many writes that were.
+    /// Makes all staged writes durable, in order, and returns their number.
     ///
-    /// Where there is no room for one, it stops there: those before it are durable, and it stays
-    /// staged with those after it, so that a later sync goes on in the same order.
+    /// If a write exceeds the quota, syncing stops there. Earlier writes are durable. That write
+    /// and the later ones stay staged, so that the next sync continues in order.
     pub fn sync(&mut self) -> Result<usize, ApplyError> {
         self.sync_first(self.staged.len())
     }
 
-    /// Like [`MemoryDisk::sync`], for the first `count` staged writes only: what a disk did that
-    /// stopped midway.
+    /// Syncs only the first `count` staged writes, as a disk does that is interrupted.
     pub fn sync_first(&mut self, count: usize) -> Result<usize, ApplyError> {
         let count = count.min(self.staged.len());
         for done in 0..count {
@@ -86,8 +85,8 @@ impl MemoryDisk {
         Ok(count)
     }
 
-    /// Loses power: of the staged writes the first `keep` reached the medium, and the rest are
-    /// gone. Returns how many were kept, which is fewer if there was no room.
+    /// Simulates a power loss: the first `keep` staged writes become durable, and the rest are
+    /// lost. Returns the number kept, which is lower if the disk filled up.
     pub fn lose_power(&mut self, keep: usize) -> usize {
         let kept = match self.sync_first(keep) {
             Ok(kept) => kept,
@@ -97,22 +96,21 @@ impl MemoryDisk {
         kept
     }
 
-    /// Limits the room that keys and values may take, in UTF-16 units, as browsers count it.
+    /// Limits the size of all keys and values, in UTF-16 units as browsers count them.
     ///
-    /// A limit below what is used takes nothing away; it refuses what needs more room than now.
+    /// A quota below the current size removes nothing, but rejects any write that grows the disk.
     pub fn set_quota(&mut self, quota: Option<u64>) {
         self.quota = quota;
     }
 
-    /// The room that the durable image takes, in UTF-16 units of keys and values.
+    /// Returns the size of the durable image, in UTF-16 units of keys and values.
     pub fn used(&self) -> u64 {
         self.used
     }
 
-    /// The keys whose durable values on `other` differ from the ones here, in ascending order.
+    /// Returns the keys whose durable values differ on `other`, in ascending order.
     ///
-    /// The page compares a crashed server's image with `localStorage` before a restart, because
-    /// somebody may have edited that meanwhile.
+    /// Before restarting a crashed server, the page uses this to find edits to `localStorage`.
     pub fn differences(&self, other: &dyn Disk) -> Result<Vec<Difference>, DiskError> {
         let mut keys: Set<_> = self.durable.keys().cloned().collect();
         keys.extend(other.keys()?);
@@ -127,13 +125,13 @@ impl MemoryDisk {
         Ok(differences)
     }
 
-    /// Makes a write durable at once, ahead of the staged ones. Their order is kept only if none of
-    /// them has the same key.
+    /// Makes a write durable at once, ahead of the staged ones. This is equivalent to writing in
+    /// order only if none of them has the same key.
     pub(crate) fn apply_one(&mut self, write: &Write) -> Result<(), DiskError> {
-        let before = self.room(write.key());
+        let before = self.size_of_entry(write.key());
         match write {
             Write::Put { key, value } => {
-                let used = self.used - before + units(key) + units(value);
+                let used = self.used - before + utf16_len(key) + utf16_len(value);
                 let grows = used > self.used;
                 if grows && self.quota.is_some_and(|quota| used > quota) {
                     return Err(DiskError::Full { key: key.to_string() });
@@ -149,19 +147,19 @@ impl MemoryDisk {
         Ok(())
     }
 
-    /// The room that a key and its durable value take; `None` if it has none.
-    fn room(&self, key: &str) -> u64 {
-        self.durable.get(key).map_or(0, |value| units(key) + units(value))
+    /// Returns the size of a key and its durable value, or 0 if the key is absent.
+    fn size_of_entry(&self, key: &str) -> u64 {
+        self.durable.get(key).map_or(0, |value| utf16_len(key) + utf16_len(value))
     }
 }
 
-/// A key that two disks do not agree on.
+/// A key whose value differs between two disks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     pub key: Arc<str>,
-    /// What the one that was asked holds there.
+    /// The value on the disk that [`MemoryDisk::differences`] was called on.
     pub ours: Option<Arc<str>>,
-    /// What the one that it was compared with holds there.
+    /// The value on the other disk.
     pub theirs: Option<Arc<str>>,
 }
 
@@ -189,8 +187,8 @@ impl Disk for MemoryDisk {
     }
 }
 
-/// The length of a text as JavaScript, and so a browser's quota, counts it.
-fn units(text: &str) -> u64 {
+/// Returns the length of a string in UTF-16 units, which browser quotas count.
+fn utf16_len(text: &str) -> u64 {
     (if text.is_ascii() { text.len() } else { text.encode_utf16().count() }) as u64
 }
 

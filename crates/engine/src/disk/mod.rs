@@ -1,31 +1,30 @@
-//! What survives a crash: disks, the keys on them, and the form of what is kept there.
+//! Durable storage: a key-value disk, its key layout and its record format.
 //!
-//! Raft's promises rest on a few things outliving a crash: the current term, the vote and the log
-//! (paper, figure 2, "persistent state"). A server therefore never answers from memory what it
-//! has not put on its disk, and after a crash it knows nothing but its disk. This module is that
-//! disk, and no more: it does not know what the values mean.
+//! Raft's safety depends on the current term, the vote and the log surviving a crash (paper, figure
+//! 2, "persistent state"). A server therefore stores them before it replies, and after a crash it
+//! knows only what is on its disk. This module provides that disk, and does not interpret the
+//! values.
 //!
-//! A [`Disk`] is a small ordered map from key to text. There are two:
+//! A [`Disk`] is a small ordered map from keys to text. There are two implementations:
 //!
-//! - [`MemoryDisk`] is the disk inside a simulated world. It tells apart what was *staged*
-//!   (written, but still in a buffer) from what is *durable*, and it can fail as disks do: power
-//!   may be lost between a write and its sync, so that only a prefix of the staged writes is
-//!   kept, and the disk may be full.
-//! - `LocalStorageDisk` (wasm32 only) is the browser's `localStorage`. What is written there
-//!   outlives the page at once, and the browser itself somewhat later; the [`journal`] makes up for
-//!   that. The page keeps it equal to the durable images of the world's memory disks, and reads it
-//!   again when a server restarts or the tab is reloaded.
+//! - [`MemoryDisk`] is the simulated disk. It distinguishes *staged* writes, which are still
+//!   buffered, from *durable* ones. It can fill up, and it can lose power before a sync, which
+//!   keeps only a prefix of the staged writes.
+//! - `LocalStorageDisk` (wasm32 only) is the browser's `localStorage`. A write survives a page
+//!   reload at once, but a browser crash only after a delay, which the [`journal`] covers. The page
+//!   mirrors the simulated disks' durable contents to it, and reads it back when a server restarts
+//!   or the tab reloads.
 //!
-//! [`layout`] names every key in one place. [`record`] is the form of each value that does not
-//! prove itself: readable JSON beside a checksum. (A block needs none: its hash is one.)
+//! [`layout`] defines every key. [`record`] stores a value as readable JSON with a checksum. Blocks
+//! need no record, because their hash is a checksum.
 //!
 //! # Caveats
 //!
-//! - Writes become durable in the order in which they were made, one whole key at a time. Real
-//!   disks can tear a write and reorder those between two syncs; `localStorage` does neither.
-//! - There are no transactions over several keys. Whoever writes must choose an order in which
-//!   every prefix is a state that can be recovered from.
-//! - A checksum finds damage and careless edits. It does not stop somebody who means to forge.
+//! - Writes become durable in order, one whole key at a time. Real disks can tear a write, or
+//!   reorder writes between syncs; `localStorage` does neither.
+//! - There are no multi-key transactions. The writer must choose an order in which every prefix is
+//!   recoverable.
+//! - A checksum detects damage and careless edits, not deliberate forgery.
 
 #[doc(hidden)]
 pub mod format;
@@ -46,23 +45,22 @@ pub use partial::Partial;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Keys and values that outlive a crash.
+/// A key-value store that survives a crash.
 pub trait Disk {
-    /// Every key that holds a durable value, in ascending order of their text.
+    /// Returns all keys with a durable value, in lexicographic order.
     fn keys(&self) -> Result<Vec<Arc<str>>, DiskError>;
 
-    /// The durable value of a key, or `None` if it has none.
+    /// Returns a key's durable value, if any.
     fn read(&self, key: &str) -> Result<Option<Arc<str>>, DiskError>;
 
-    /// Gives a key a value that is durable when this returns. When it fails, the key's earlier
-    /// value stays.
+    /// Sets a key durably. On failure, the key keeps its previous value.
     fn write(&mut self, key: &str, value: &str) -> Result<(), DiskError>;
 
-    /// Removes a key and its value, durably. Removing a key that is not there does nothing.
+    /// Removes a key durably. Removing a missing key does nothing.
     fn remove(&mut self, key: &str) -> Result<(), DiskError>;
 
-    /// Makes writes durable in their order, up to the first that fails. The error says how many
-    /// were done before it.
+    /// Applies writes durably and in order, stopping at the first failure. The error tells how many
+    /// succeeded.
     fn apply(&mut self, writes: &[Write]) -> Result<(), ApplyError> {
         for (done, write) in writes.iter().enumerate() {
             let result = match write {
@@ -79,28 +77,28 @@ pub trait Disk {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Write {
-    /// The key takes this value, whatever it held.
+    /// Sets the key's value.
     Put {
         key: Arc<str>,
-        /// Its new value.
+        /// The new value.
         value: Arc<str>,
     },
-    /// The key goes away, with its value.
+    /// Removes the key.
     Remove { key: Arc<str> },
 }
 
 impl Write {
-    /// Gives a key a value.
+    /// Creates a write that sets a key.
     pub fn put(key: impl Into<Arc<str>>, value: impl Into<Arc<str>>) -> Self {
         Self::Put { key: key.into(), value: value.into() }
     }
 
-    /// Removes a key.
+    /// Creates a write that removes a key.
     pub fn remove(key: impl Into<Arc<str>>) -> Self {
         Self::Remove { key: key.into() }
     }
 
-    /// The key that it changes.
+    /// Returns the affected key.
     pub fn key(&self) -> &Arc<str> {
         match self {
             Self::Put { key, .. } | Self::Remove { key } => key,
@@ -108,24 +106,24 @@ impl Write {
     }
 }
 
-/// Why a disk did not do what it was asked.
+/// A failed disk operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 pub enum DiskError {
-    /// There is no room for this key's new value. Its earlier value stays.
+    /// There is no space for this key's new value. It keeps its previous one.
     #[error("the disk is full: there is no room for '{key}'")]
     Full { key: String },
-    /// The disk is missing or does not let itself be used.
+    /// The disk is unavailable, or access is denied.
     #[error("the disk cannot be used: {why}")]
     Blocked { why: String },
 }
 
-/// How far a list of writes came, and what stopped it.
+/// A failure partway through a list of writes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{error} ({done} writes before it were done)")]
 pub struct ApplyError {
-    /// How many of the writes, from the first on, are durable.
+    /// The number of writes that became durable.
     pub done: usize,
-    /// Why the next one is not.
+    /// The error of the next write.
     pub error: DiskError,
 }

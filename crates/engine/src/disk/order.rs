@@ -1,6 +1,6 @@
-//! The order that an administrator leaves on a server's disk while it is repaired.
+//! A repair order: the current step of a repair, stored on the disk of the server being repaired.
 //!
-//! It is kept there so that a repair goes on after a power cut.
+//! It is stored there so that the repair resumes after a crash or a reload.
 
 use crate::base::{Index, Membership, ServerId, Set, Term};
 use std::fmt;
@@ -10,35 +10,36 @@ pub(crate) const ORDER_KEY: &str = "repair";
 
 const REQUESTED: &str = "requested";
 
-/// The state of a repair, as it is kept on the server's disk.
+/// The state of a repair, as stored on the server's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Order {
     pub(crate) step: Step,
-    /// The seat that the server gets in the end, if the repair changes the members.
+    /// The server's role in the membership after the repair, if the repair changes the membership.
     pub(crate) rejoin: Option<Seat>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
-    /// Nothing is decided yet.
+    /// A repair was requested, and no step is chosen yet.
     Requested,
-    /// Remove what cannot be read, and keep the rest.
+    /// Remove the unreadable keys, and keep the rest.
     Salvage,
-    /// Start from what can be read, and leave the rest on the disk until a leader has replaced it.
+    /// Start from the readable keys, and leave the rest on the disk until a leader has replaced
+    /// them.
     Refill,
     /// Keep only the term and the vote.
     Discard,
-    /// Keep nothing. Begin in this term, and abstain until the log has reached this height in it.
+    /// Wipe the disk. Start in this term, and abstain until the log reaches this index in it.
     Reset(Term, Index),
-    /// The disk is sound again.
+    /// The disk is usable again.
     Rejoin,
 }
 
-/// A server's place in a membership, from the lowest to the highest.
+/// A server's role in a membership, ordered from lowest to highest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Seat {
-    /// No member.
+    /// Not a member.
     Outsider,
     Learner,
     Voter,
@@ -53,7 +54,7 @@ impl Seat {
         }
     }
 
-    /// The same members, but with this seat for one server. `None` if no voter would be left.
+    /// Returns `members` with `server` in this role, or `None` if that leaves no voter.
     pub fn given_to(self, server: ServerId, members: &Membership) -> Option<Membership> {
         let seated = |servers: &Set<ServerId>, seat| {
             let others = servers.iter().copied().filter(|other| *other != server);
@@ -65,17 +66,18 @@ impl Seat {
 }
 
 impl Step {
-    /// True if it removes keys from the disk.
+    /// Returns whether this step removes keys from the disk.
     pub fn erases(self) -> bool {
         matches!(self, Self::Salvage | Self::Discard | Self::Reset(..))
     }
 }
 
 impl Order {
-    /// The order with which a repair begins.
+    /// The first order of a repair.
     pub(crate) const REQUEST: Self = Self { step: Step::Requested, rejoin: None };
 
-    /// The order of a repair that has ended. It keeps a server without a state from starting.
+    /// The order left by a finished repair. It prevents a server without a `state` record from
+    /// starting.
     pub(crate) const ENDED: Self = Self { step: Step::Rejoin, rejoin: None };
 
     pub(crate) fn parse(text: &str) -> Option<Self> {
@@ -99,7 +101,7 @@ impl Order {
         Some(Self { step, rejoin })
     }
 
-    /// The order that is left once the disk is sound.
+    /// Returns the order that remains once the disk is usable.
     pub(crate) fn after_start(self) -> Option<Self> {
         self.rejoin.map(|_| Self { step: Step::Rejoin, ..self })
     }

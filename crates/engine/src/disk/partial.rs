@@ -1,23 +1,23 @@
-//! A part of a disk, seen as a disk of its own.
+//! A view of the keys under one prefix, as a disk of its own.
 
 use super::{Disk, DiskError};
 use std::sync::Arc;
 
-/// The keys of a disk that begin with a prefix, without that prefix.
+/// The keys of a disk that start with a prefix, with that prefix removed.
 ///
-/// One `localStorage` holds the whole cluster; each server sees only what lies under its name.
+/// One `localStorage` holds the whole cluster, and each server sees only the keys under its name.
 pub struct Partial<'a, D: Disk + ?Sized> {
     disk: &'a mut D,
     prefix: String,
 }
 
 impl<'a, D: Disk + ?Sized> Partial<'a, D> {
-    /// The part of `disk` whose keys begin with `prefix`.
+    /// Creates a view of the keys of `disk` that start with `prefix`.
     pub fn new(disk: &'a mut D, prefix: impl Into<String>) -> Self {
         Self { disk, prefix: prefix.into() }
     }
 
-    fn whole(&self, key: &str) -> String {
+    fn full_key(&self, key: &str) -> String {
         format!("{}{key}", self.prefix)
     }
 }
@@ -29,16 +29,16 @@ impl<D: Disk + ?Sized> Disk for Partial<'_, D> {
     }
 
     fn read(&self, key: &str) -> Result<Option<Arc<str>>, DiskError> {
-        self.disk.read(&self.whole(key))
+        self.disk.read(&self.full_key(key))
     }
 
     fn write(&mut self, key: &str, value: &str) -> Result<(), DiskError> {
-        let key = self.whole(key);
+        let key = self.full_key(key);
         self.disk.write(&key, value)
     }
 
     fn remove(&mut self, key: &str) -> Result<(), DiskError> {
-        let key = self.whole(key);
+        let key = self.full_key(key);
         self.disk.remove(&key)
     }
 }
@@ -50,17 +50,17 @@ mod tests {
 
     #[test]
     fn a_partial_disk_has_only_its_own_keys() {
-        let mut whole = MemoryDisk::new();
-        whole.write("x/S1/state", "one").unwrap();
-        whole.write("x/S2/state", "two").unwrap();
+        let mut disk = MemoryDisk::new();
+        disk.write("x/S1/state", "one").unwrap();
+        disk.write("x/S2/state", "two").unwrap();
 
-        let mut part = Partial::new(&mut whole, "x/S1/");
+        let mut part = Partial::new(&mut disk, "x/S1/");
         assert_eq!(part.keys().unwrap(), [Arc::from("state")]);
         assert_eq!(part.read("state"), Ok(Some("one".into())));
         part.write("block/1", "new").unwrap();
         part.remove("state").unwrap();
 
-        let keys: Vec<Arc<str>> = whole.keys().unwrap();
+        let keys: Vec<Arc<str>> = disk.keys().unwrap();
         assert_eq!(keys, ["x/S1/block/1".into(), "x/S2/state".into()]);
     }
 }

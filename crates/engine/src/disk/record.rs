@@ -1,11 +1,11 @@
-//! A value as it is kept: readable JSON beside a checksum.
+//! The format of a stored value: readable JSON with a checksum.
 //!
 //! ```json
 //! {"checksum":"d80e341acf58c107","value":{"term":3,"vote":"S1"}}
 //! ```
 //!
-//! The checksum is the first sixteen hexadecimal digits of the SHA-256 of the value's text, byte
-//! for byte as it stands in the record. So any edit shows, even one of blanks alone.
+//! The checksum is the first sixteen hex digits of the SHA-256 of the value's exact text. It
+//! detects any edit, even one of whitespace.
 
 use crate::base::Hash;
 use serde::de::DeserializeOwned;
@@ -13,20 +13,20 @@ use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::error::Category;
 use serde_json::value::RawValue;
 
-/// How many hexadecimal digits of the hash are kept.
+/// Number of hex digits in a checksum.
 const CHECKSUM_DIGITS: usize = 16;
 
-/// The record of a value.
+/// Serializes a value as a record.
 ///
 /// # Panics
-/// If the value cannot be JSON, such as a map whose keys are no strings: that is a bug in its
-/// type, not in its content.
+/// If the value cannot be represented as JSON, such as a map with non-string keys. That is a bug in
+/// its type.
 pub fn write<T: Serialize>(value: &T) -> String {
     let value = serde_json::to_string(value).expect("what is kept can be written as JSON");
     format!(r#"{{"checksum":"{}","value":{value}}}"#, checksum(&value))
 }
 
-/// The value of a record, or precisely what is wrong with it.
+/// Parses a record and verifies its checksum.
 pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, RecordError> {
     let envelope =
         serde_json::from_str::<Envelope>(text).map_err(|error| match error.classify() {
@@ -42,7 +42,7 @@ pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, RecordError> {
     serde_json::from_str(value).map_err(|error| RecordError::WrongShape(error.to_string()))
 }
 
-/// The outer form of a record. Both parts are optional here so that what is missing can be named.
+/// A record's outer object. Both fields are optional so that the error can name a missing one.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Envelope<'a> {
@@ -51,35 +51,35 @@ struct Envelope<'a> {
     value: Option<&'a RawValue>,
 }
 
-/// A value that is there, even if it is `null`.
+/// Deserializes a present value as `Some`, even if it is `null`.
 fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<&'de RawValue>, D::Error> {
     Deserialize::deserialize(deserializer).map(Some)
 }
 
-/// Why a text is not the record of a value. The first that holds, in this order, is given.
+/// An error from [`read`]. If several apply, the first in this order is reported.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum RecordError {
-    /// It is not JSON at all; what the parser said.
+    /// The text is not JSON. Holds the parser's message.
     #[error("it is not JSON ({0})")]
     NoJson(String),
-    /// It is JSON, but not a checksum and a value; what the parser said.
+    /// The JSON is not an object with a checksum and a value. Holds the parser's message.
     #[error("it is not a record of checksum and value ({0})")]
     NoRecord(String),
-    /// It has no checksum.
+    /// The checksum is missing.
     #[error("it has no checksum")]
     NoChecksum,
-    /// It has no value.
+    /// The value is missing.
     #[error("it has no value")]
     NoValue,
-    /// The value is not the one that the checksum was made for.
+    /// The checksum does not match the value.
     #[error("it was changed: its checksum says '{written}', its value makes '{computed}'")]
     WrongChecksum {
         /// The checksum in the record.
         written: String,
-        /// The checksum of the value in the record.
+        /// The checksum computed from the value.
         computed: String,
     },
-    /// The value is intact, but not of the expected type: another version may have written it.
+    /// The value is intact but has the wrong type. Another version may have written it.
     #[error("its value is not what belongs there ({0})")]
     WrongShape(String),
 }
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_is_read_back() {
+    fn a_record_round_trips() {
         assert_eq!(read(&write(&vote())), Ok(vote()));
         assert_eq!(read::<Option<u8>>(&write(&None::<u8>)), Ok(None));
     }
@@ -120,7 +120,7 @@ mod tests {
     #[test]
     fn errors_are_precise() {
         let good = write(&vote());
-        let stranger = write(&"a text");
+        let wrong_type = write(&"a text");
         for (text, expected) in [
             ("", "it is not JSON (EOF while parsing a value at line 1 column 0)"),
             ("{{", "it is not JSON (key must be a string at line 1 column 2)"),
@@ -134,10 +134,10 @@ mod tests {
             (r#"{"checksum":"00","value":1}"#, "it was changed: its checksum says '00', its"),
             (&good.replace("S1", "S2"), "it was changed: its checksum says '"),
             (&good.replace(r#","vote"#, r#", "vote"#), "it was changed: its checksum says '"),
-            (&stranger, "its value is not what belongs there (invalid type: string"),
+            (&wrong_type, "its value is not what belongs there (invalid type: string"),
         ] {
-            let said = read::<Vote>(text).unwrap_err().to_string();
-            assert!(said.starts_with(expected), "{text}: {said}");
+            let message = read::<Vote>(text).unwrap_err().to_string();
+            assert!(message.starts_with(expected), "{text}: {message}");
         }
     }
 }

@@ -2,6 +2,9 @@
 
 pub(crate) mod journal {
     #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `BatchBuilder`")]
+    pub use crate::disk::journal::BatchBuilder as Gathering;
+    #[doc(hidden)]
     #[deprecated(since = "0.3.0", note = "renamed to `JournalStatus`")]
     pub use crate::disk::journal::JournalStatus as Standing;
 }

@@ -1,22 +1,22 @@
-//! What holds for a client whatever the network and the power do to it.
+//! Property test of a client under message loss, duplication, reordering and crashes.
 
 use super::*;
 use crate::base::{Map, Set};
 use proptest::prelude::*;
 
-/// Something that happens to a client, to its messages, or to the power.
+/// One random step of the test.
 #[derive(Clone, Debug)]
 enum Step {
     Submit {
         via: Option<u8>,
     },
-    /// A server gets one of the requests on their way and answers it.
+    /// A server receives one of the requests in flight, and replies.
     Serve {
         which: usize,
         server: u8,
         busy: bool,
     },
-    /// One of the replies on their way arrives, and maybe stays there to arrive again.
+    /// One of the replies in flight arrives. With `again`, a duplicate stays in flight.
     Deliver {
         which: usize,
         again: bool,
@@ -46,19 +46,19 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// A client, what it has saved, its messages on their way, and what it ever did.
-struct Play {
+/// A client with its disk, its messages in flight, and a record of its past behaviour.
+struct Harness {
     client: Client,
     now: Time,
     disk: Saved,
     requests: Vec<Request>,
     replies: Vec<(ServerId, Reply)>,
-    /// Every request that was ever submitted, by number.
+    /// Every request ever submitted, by sequence number.
     submitted: Map<u64, Request>,
     answered: Set<u64>,
 }
 
-impl Play {
+impl Harness {
     fn new() -> Self {
         Self {
             client: client(3),
@@ -102,7 +102,7 @@ impl Play {
             }
             Step::Crash => self.crash(),
         }
-        self.settle();
+        self.process_output();
     }
 
     fn window_is_used_up(&self) -> bool {
@@ -120,8 +120,8 @@ impl Play {
             Client::recover(alice(), servers, CONFIG, rng, saved, self.now).expect("own record");
     }
 
-    /// Does what the client asks for, and holds it against everything it ever did.
-    fn settle(&mut self) {
+    /// Executes the client's output, and checks it against the recorded history.
+    fn process_output(&mut self) {
         let output = self.client.take_output();
         if let Some(saved) = output.save {
             assert_eq!(saved.check(alice()), Ok(()));
@@ -157,25 +157,25 @@ fn pick<T>(items: &mut Vec<T>, which: usize) -> Option<T> {
 }
 
 proptest! {
-    /// Whatever is lost, repeated, reordered or crashed: a number names one request, which is
-    /// answered at most once; and once the network heals, everything is answered.
+    /// Under any faults, each sequence number names one request and is answered at most once. Once
+    /// the network heals, every request is answered.
     #[test]
     fn every_request_is_answered_once(steps in prop::collection::vec(step(), 0..400)) {
-        let mut play = Play::new();
+        let mut harness = Harness::new();
         for step in steps {
-            play.take(step);
+            harness.take(step);
         }
-        // Healed: each round, whatever is due is sent, served and answered.
+        // Without faults, each round sends, serves and answers all requests that are due.
         for _ in 0..=MAX_UNANSWERED {
-            play.take(Step::Wake);
-            while !play.requests.is_empty() {
-                play.take(Step::Serve { which: 0, server: 1, busy: false });
+            harness.take(Step::Wake);
+            while !harness.requests.is_empty() {
+                harness.take(Step::Serve { which: 0, server: 1, busy: false });
             }
-            while !play.replies.is_empty() {
-                play.take(Step::Deliver { which: 0, again: false });
+            while !harness.replies.is_empty() {
+                harness.take(Step::Deliver { which: 0, again: false });
             }
         }
-        prop_assert_eq!(play.client.unanswered(), 0);
-        prop_assert!(play.submitted.keys().eq(play.answered.iter()));
+        prop_assert_eq!(harness.client.unanswered(), 0);
+        prop_assert!(harness.submitted.keys().eq(harness.answered.iter()));
     }
 }

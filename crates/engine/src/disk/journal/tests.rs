@@ -1,4 +1,4 @@
-//! Crashes of a browser that writes late, and people who edit what it keeps.
+//! Tests that the journal repairs a browser crash but preserves manual edits.
 
 use super::*;
 
@@ -17,7 +17,7 @@ fn disk(pairs: &[(&str, &str)]) -> MemoryDisk {
 }
 
 #[test]
-fn marks_are_read_back() {
+fn marks_round_trip() {
     for (text, mark) in
         [("7", Mark { batch: 7, keys: None }), ("7 120", Mark { batch: 7, keys: Some(120) })]
     {
@@ -29,11 +29,11 @@ fn marks_are_read_back() {
 }
 
 #[test]
-fn a_late_disk_is_told_from_an_edited_one() {
+fn compare_distinguishes_lost_writes_from_edits() {
     const LONG_MS: f64 = 1e6;
     let mark = |batch, keys| Some(Mark { batch, keys });
     let behind = |batch| JournalStatus::Behind { batch };
-    for (what, newest, age_ms, mark, keys, is_empty, expected) in [
+    for (case, newest, age_ms, mark, keys, is_empty, expected) in [
         ("a first visit", 0, 0.0, None, 0, true, JournalStatus::Level),
         ("closed as it should be", 9, LONG_MS, mark(9, Some(40)), 40, false, JournalStatus::Level),
         ("killed", 9, LONG_MS, mark(5, Some(40)), 40, false, behind(5)),
@@ -64,14 +64,14 @@ fn a_late_disk_is_told_from_an_edited_one() {
         ("kept for a while without the journal", 9, 2000.0, None, 40, false, JournalStatus::Level),
     ] {
         let journal = Journal { newest, age_ms };
-        assert_eq!(journal.compare(mark, keys, is_empty), expected, "{what}");
+        assert_eq!(journal.compare(mark, keys, is_empty), expected, "{case}");
     }
 }
 
-/// Whenever the browser is killed, and however much it had written by then, the disk is afterwards
-/// as it was with the newest batch.
+/// However much the browser had flushed before it was killed, recovery reaches the state of the
+/// newest batch.
 #[test]
-fn a_late_disk_is_brought_to_the_newest_batch() {
+fn recovery_reaches_the_newest_batch() {
     let moments: [&[(&str, &str)]; 4] = [
         &[("S1/state", "1"), ("S2/state", "1")],
         &[("S1/block/1", "a"), ("S1/state", "1"), ("S2/state", "1")],
@@ -87,7 +87,7 @@ fn a_late_disk_is_brought_to_the_newest_batch() {
     for newest in 1..=batches.len() {
         for had in 0..=newest {
             let mut late = had.checked_sub(1).map_or(MemoryDisk::new(), |had| disk(moments[had]));
-            // Of the next batch it may have a part.
+            // The disk may have part of the next batch.
             if let Some(next) = batches[..newest].get(had) {
                 late.apply(&next.writes[..1]).unwrap();
             }
@@ -98,14 +98,14 @@ fn a_late_disk_is_brought_to_the_newest_batch() {
 }
 
 #[test]
-fn an_edit_of_what_did_not_change_again_stays() {
+fn recovery_keeps_an_edit_to_a_key_that_it_does_not_replay() {
     let mut late = disk(&[("S1/block/1", "edited"), ("S1/state", "1")]);
     recover(vec![batch(false, &[("S1/state", Some("2"))])], &mut late).unwrap();
     assert_eq!(late, disk(&[("S1/block/1", "edited"), ("S1/state", "2")]));
 }
 
 #[test]
-fn a_full_disk_is_made_room_on_first() {
+fn recovery_removes_keys_before_it_writes() {
     let mut late = disk(&[("old", "12345678")]);
     late.set_quota(Some(11));
     recover(vec![batch(true, &[("new", Some("12345678"))])], &mut late).unwrap();
@@ -115,7 +115,7 @@ fn a_full_disk_is_made_room_on_first() {
 }
 
 #[test]
-fn what_was_removed_is_named() {
+fn missing_lists_the_removed_keys() {
     let batches = vec![
         batch(true, &[("a", Some("1")), ("b", Some("1")), ("c", Some("1"))]),
         batch(false, &[("b", None), ("d", Some("1"))]),
@@ -125,20 +125,20 @@ fn what_was_removed_is_named() {
 }
 
 #[test]
-fn batches_gather_what_changed_between_copies_of_everything() {
-    let mut gathering = Gathering::after(7);
-    gathering.note("a", 10);
-    assert_eq!(gathering.take(), Next { number: 8, keys: None }, "the first is a copy");
-    assert!(gathering.is_empty());
+fn batches_are_incremental_between_full_copies() {
+    let mut builder = BatchBuilder::after(7);
+    builder.note("a", 10);
+    assert_eq!(builder.take(), Next { number: 8, keys: None }, "the first is a copy");
+    assert!(builder.is_empty());
     for key in ["b", "a", "b"] {
-        gathering.note(key, 10);
+        builder.note(key, 10);
     }
     let changed: Set<Arc<str>> = ["a", "b"].map(Arc::from).into_iter().collect();
-    assert_eq!(gathering.take(), Next { number: 9, keys: Some(changed) });
-    gathering.begin_anew();
-    assert_eq!(gathering.take(), Next { number: 10, keys: None }, "it makes up for a lost one");
-    gathering.note("a", UNITS_BETWEEN_COPIES);
-    assert_eq!(gathering.take(), Next { number: 11, keys: None }, "the journal stays small");
-    assert_eq!(gathering.take(), Next { number: 12, keys: Some(Set::new()) });
-    assert_eq!(gathering.newest(), 12);
+    assert_eq!(builder.take(), Next { number: 9, keys: Some(changed) });
+    builder.begin_anew();
+    assert_eq!(builder.take(), Next { number: 10, keys: None }, "it makes up for a lost one");
+    builder.note("a", UNITS_BETWEEN_COPIES);
+    assert_eq!(builder.take(), Next { number: 11, keys: None }, "the journal stays small");
+    assert_eq!(builder.take(), Next { number: 12, keys: Some(Set::new()) });
+    assert_eq!(builder.newest(), 12);
 }

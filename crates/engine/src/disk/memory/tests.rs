@@ -1,4 +1,4 @@
-//! Tests of the memory disk.
+//! Tests of the simulated disk: syncing, power loss, quotas and differences.
 
 use super::*;
 use proptest::prelude::*;
@@ -22,7 +22,7 @@ fn staged_writes_are_not_durable_before_the_sync() {
 }
 
 #[test]
-fn a_lost_power_keeps_the_first_staged_writes() {
+fn a_power_loss_keeps_a_prefix_of_the_staged_writes() {
     let mut disk = disk(&[("a", "1")]);
     disk.stage(Write::put("a", "2"));
     disk.stage(Write::put("b", "3"));
@@ -60,7 +60,7 @@ fn a_power_loss_on_a_full_disk_keeps_only_what_fits() {
 }
 
 #[test]
-fn room_is_counted_as_browsers_count_it() {
+fn size_is_counted_in_utf16_units() {
     // One character outside the basic plane takes two UTF-16 units.
     let mut disk = disk(&[("é", "𝄞")]);
     assert_eq!(disk.used(), 3);
@@ -75,7 +75,7 @@ fn room_is_counted_as_browsers_count_it() {
 }
 
 #[test]
-fn differences_name_what_changed_appeared_and_vanished() {
+fn differences_list_changed_added_and_removed_keys() {
     let ours = disk(&[("changed", "1"), ("same", "2"), ("vanished", "3")]);
     let theirs = disk(&[("appeared", "4"), ("changed", "5"), ("same", "2")]);
     let found = ours.differences(&theirs).unwrap();
@@ -100,7 +100,7 @@ fn a_durable_write_never_overtakes_a_staged_one() {
     let _ = disk.write("a", "2");
 }
 
-/// What a test does to a disk.
+/// A random operation on a disk.
 #[derive(Clone, Debug)]
 enum Step {
     Stage(Write),
@@ -119,7 +119,7 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// What a disk without limits or faults holds after these writes.
+/// Returns the contents of an unlimited, fault-free disk after these writes.
 fn image_after(writes: &[Write]) -> Image {
     let mut image = Image::new();
     for write in writes {
@@ -132,8 +132,8 @@ fn image_after(writes: &[Write]) -> Image {
 }
 
 proptest! {
-    /// Whatever is lost or refused, what is durable is what some prefix of the writes that were
-    /// not lost would have left, and never less than the last sync promised.
+    /// The durable image always equals a prefix of the surviving writes, and includes everything
+    /// that was synced.
     #[test]
     fn durable_writes_are_a_prefix_of_all_writes(
         quota in prop::option::of(0u64..80),
@@ -170,7 +170,8 @@ proptest! {
             }
             prop_assert_eq!(disk.image(), &image_after(&history[..durable]));
             prop_assert!(disk.staged().eq(&history[durable..]));
-            let used: u64 = disk.image().iter().map(|(key, value)| units(key) + units(value)).sum();
+            let used: u64 =
+                disk.image().iter().map(|(key, value)| utf16_len(key) + utf16_len(value)).sum();
             prop_assert_eq!(disk.used(), used);
             prop_assert!(quota.is_none_or(|quota| used <= quota));
         }
@@ -178,7 +179,7 @@ proptest! {
 
     /// Writing the differences of one disk to another makes them equal.
     #[test]
-    fn differences_are_all_that_differs(
+    fn applying_the_differences_makes_disks_equal(
         ours in prop::collection::vec(step(), 0..30),
         theirs in prop::collection::vec(step(), 0..30),
     ) {

@@ -1,0 +1,12 @@
+//! Released names of `channel`.
+
+use crate::base::Endpoint;
+use crate::channel::Channel;
+
+impl Channel {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `restore`")]
+    pub fn mend(&mut self, from: Endpoint, to: Endpoint) {
+        self.restore(from, to);
+    }
+}
