@@ -1,5 +1,7 @@
-//! A part of a chain, with all that proves it: a receipt, or what a server has.
+//! The file format of receipts and exported chains: consecutive blocks with their signatures and
+//! certificates.
 
+use super::error::ExcerptError;
 use crate::bank::{Outcome, RequestId, Transaction};
 use crate::base::{Index, Membership, ServerId, json};
 use crate::chain::{Block, founding};
@@ -11,42 +13,43 @@ use serde::{Deserialize, Serialize};
 use std::str::FromStr;
 use std::sync::Arc;
 
-/// Of how many terms a pruned chain keeps the votes: some 35 kB.
+/// Number of terms whose election certificates a pruned chain keeps, about 35 kB.
 pub const ELECTIONS_KEPT: usize = 64;
 
-/// The format of receipts and chains. A file that names none has this one.
+/// The format version of receipts and chains. A file without a version has this one.
 const VERSION: u32 = 1;
 
-/// What everybody knows of a bank. Its genesis block names the rest by hash.
+/// A bank's public identity. The genesis block commits to the other fields by hash.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Bank {
     pub genesis: Block,
     /// The public keys of its servers and clients.
     pub keys: Keyring,
-    /// Its first members.
+    /// The initial membership.
     pub members: Membership,
 }
 
-/// A part of a chain, with its signatures.
+/// A segment of a signed chain: either a receipt for one request, or a server's whole log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "ExcerptFile", into = "ExcerptFile")]
 pub struct Excerpt {
     pub bank: Arc<Bank>,
-    /// The request that it is a receipt for, if it is one.
+    /// The request, if this is a receipt.
     pub request: Option<RequestId>,
-    /// The members at the first block, if they had changed by then. Nothing here proves them.
+    /// The membership at the first block, if it has changed since genesis. This excerpt does not
+    /// prove it.
     pub members: Option<Membership>,
-    /// The votes for the leader of the first block's term and for those before, in order: all of them, or
-    /// at least [`ELECTIONS_KEPT`]. The other blocks bring their own.
+    /// The election certificates up to the first block's term, in order: all of them, or at least
+    /// [`ELECTIONS_KEPT`]. Later blocks carry their own.
     pub elections: Vec<Arc<ElectionCertificate>>,
-    /// Consecutive blocks, each signed. The first is there for the next to follow, and no more.
+    /// Consecutive signed blocks. The first serves only as the parent of the second.
     pub blocks: Vec<Block>,
-    /// Proof of how much is committed.
+    /// The certificate that proves how far the chain is committed.
     pub commit: Option<Arc<CommitCertificate>>,
 }
 
-/// An excerpt with the version of its format.
+/// The serialized form of an [`Excerpt`], with a format version.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct ExcerptFile {
@@ -82,10 +85,11 @@ impl TryFrom<ExcerptFile> for Excerpt {
 #[doc(hidden)]
 pub enum ParseError {
     #[error(
-        "it has format version {0}, and this Raftbank reads up to {VERSION}. Open it with a newer Raftbank"
+        "it has format version {0}, and this Raftbank reads up to {VERSION}. Open it with a newer \
+         Raftbank"
     )]
     Newer(u32),
-    #[error("it is neither receipt nor chain: {0}")]
+    #[error("it is neither a receipt nor a chain: {0}")]
     Malformed(#[from] serde_json::Error),
 }
 
@@ -93,7 +97,7 @@ fn check_version(version: u32) -> Result<(), ParseError> {
     if version > VERSION { Err(ParseError::Newer(version)) } else { Ok(()) }
 }
 
-/// Reads it from its JSON.
+/// Parses an excerpt from JSON.
 impl FromStr for Excerpt {
     type Err = String;
 
@@ -103,12 +107,17 @@ impl FromStr for Excerpt {
 }
 
 impl Bank {
-    /// Checks signatures on its chain, if its keys and members are those that genesis names.
+    /// Returns a verifier for this bank's signatures. Fails if the keys and members do not match
+    /// the genesis block.
     pub fn verifier(&self) -> Result<Verifier, String> {
+        Ok(self.checked_verifier()?)
+    }
+
+    pub(super) fn checked_verifier(&self) -> Result<Verifier, ExcerptError> {
         let named = self.genesis.header().parent;
         match self.genesis.height() == Index::ZERO && founding(&self.keys, &self.members) == named {
             true => Ok(Verifier::new(self.keys.clone(), self.genesis.hash())),
-            false => Err("its keys and members are not those that its genesis block names".into()),
+            false => Err(ExcerptError::ForeignKeys),
         }
     }
 }
@@ -126,24 +135,24 @@ impl Excerpt {
         Ok(json::parse(&text)?)
     }
 
-    /// Whether a text wants to be an excerpt, and not another file of this bank.
+    /// Returns whether `text` looks like an excerpt rather than another kind of Raftbank file.
     pub fn is_one(text: &str) -> bool {
         Kind::of(text) == Kind::Excerpt
     }
 
-    /// The part of it that proves what became of a request. Whoever gets it checks it with
-    /// [`verify_receipt`](Self::verify_receipt).
+    /// Extracts the receipt for a request: the part of this excerpt that proves its outcome. The
+    /// recipient checks it with [`verify_receipt`](Self::verify_receipt).
     pub fn receipt(&self, request: RequestId) -> Result<Self, String> {
         let holder = self.find(request)?.0.height();
         let commit = self.commit.as_ref().ok_or("nothing proves that its block is committed")?;
-        // Whoever checks the receipt must know the members, so their changes come along.
-        let is_shown =
+        // The recipient must know the membership, so include the blocks that change it.
+        let is_included =
             |block: &Block| block.height() == holder || block.body().membership.is_some();
-        let shown = self.blocks.iter().skip(1).position(is_shown);
+        let shown = self.blocks.iter().skip(1).position(is_included);
         let first = shown.expect("one of them holds the transfer");
         let last = commit.answers.values().map(|answer| answer.height).fold(holder, Index::max);
         let blocks = self.blocks[first..].iter().take_while(|block| block.height() <= last);
-        // The election for the excerpt's own first block is among the others already.
+        // The election of this excerpt's first block is already in `self.elections`.
         let election = |block: &Block| block.proof()?.election.clone();
         let more = self.blocks[..=first].iter().skip(1).filter_map(election);
         Ok(Self {
@@ -156,7 +165,7 @@ impl Excerpt {
         })
     }
 
-    /// All that servers have signed in it, correct or not.
+    /// Returns every signed server statement in the excerpt, without verifying the signatures.
     pub fn signed(&self) -> Vec<(ServerId, Text, Signature)> {
         let mut signed = Vec::new();
         let proofs = || self.blocks.iter().filter_map(|block| Some((block, block.proof()?)));
@@ -180,13 +189,21 @@ impl Excerpt {
         signed
     }
 
-    /// The block that holds a request's transfer. The first block does not count: it is not proved.
+    /// Finds the block that contains a request's transfer. The first block is skipped, because it
+    /// is not fully verified.
     #[doc(hidden)]
     pub fn find(&self, request: RequestId) -> Result<(&Block, &Transaction, Outcome), String> {
+        Ok(self.find_transfer(request)?)
+    }
+
+    pub(super) fn find_transfer(
+        &self,
+        request: RequestId,
+    ) -> Result<(&Block, &Transaction, Outcome), ExcerptError> {
         let transfers = |block: &'_ Block| block.receipts().position(|(it, _)| it.id == request);
         let found = self.blocks.iter().skip(1).find_map(|it| Some((it, transfers(it)?)));
-        let (block, place) = found.ok_or_else(|| format!("{request} is in none of its blocks"))?;
-        let (transaction, outcome) = block.receipts().nth(place).expect("it was just found");
+        let (block, position) = found.ok_or(ExcerptError::NoSuchTransfer(request))?;
+        let (transaction, outcome) = block.receipts().nth(position).expect("it was just found");
         Ok((block, transaction, outcome))
     }
 }

@@ -1,4 +1,4 @@
-//! What several excerpts prove together.
+//! Cross-checks several excerpts of one bank for lies and conflicting commits.
 
 use super::{Excerpt, Lie, Pair, Statements};
 use crate::base::{Endpoint, Map, ServerId};
@@ -10,44 +10,45 @@ use std::collections::BTreeSet;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Conviction {
     pub lie: Lie,
-    /// The liar's, for each of the two texts.
+    /// The liar's signature on each of the two statements.
     pub signatures: [Signature; 2],
 }
 
-/// Two committed blocks that cannot both be in one chain, by the numbers of their excerpts.
+/// Two committed blocks that cannot be on one chain, with the positions of their excerpts in the
+/// input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Conflict {
     pub excerpts: [usize; 2],
     pub blocks: [BlockId; 2],
 }
 
-/// What an audit found.
+/// The result of [`audit`].
 #[derive(Clone, Debug, Default)]
 pub struct Findings {
-    /// Of each excerpt the highest committed block, or why it proves nothing.
+    /// For each excerpt: its highest committed block, or its verification error.
     pub committed: Vec<Result<Option<BlockId>, String>>,
-    /// For each liar, a lie of each kind.
+    /// For each liar, one lie of each kind that it committed.
     pub convictions: Vec<Conviction>,
     pub conflicts: Vec<Conflict>,
-    /// Excerpts of which nobody can tell whether they contradict each other: the blocks between them
-    /// are missing.
+    /// Pairs of excerpts that cannot be compared, because the blocks between them are missing.
     pub apart: Vec<[usize; 2]>,
 }
 
-/// Puts excerpts together. All should be of the bank of the first; others prove nothing here.
+/// Audits several excerpts together. Excerpts of a different bank than the first are rejected.
 ///
-/// What is signed counts, even in an excerpt that proves nothing. An excerpt's word is taken for its
-/// [`members`](Excerpt::members); a [`Report`](super::Report) asks for proof of them.
+/// Valid signatures count even in an excerpt that fails verification. An excerpt's
+/// [`members`](Excerpt::members) are trusted here, whereas a [`Report`](super::Report) requires
+/// proof of them.
 pub fn audit(excerpts: &[Excerpt]) -> Findings {
     let committed =
         excerpts.iter().map(|excerpt| match excerpt.bank.genesis == excerpts[0].bank.genesis {
             true => excerpt.verify().map(|block| block.map(Block::id)),
-            false => Err("it is of another bank than the first".to_owned()),
+            false => Err("it is from a different bank than the first".to_owned()),
         });
     examine(&excerpts.iter().collect::<Vec<_>>(), committed.collect())
 }
 
-/// Looks for lies and conflicts among excerpts of which it is known what each proves committed.
+/// Looks for lies and conflicts, given the committed block that each excerpt proves.
 pub(super) fn examine(
     excerpts: &[&Excerpt],
     committed: Vec<Result<Option<BlockId>, String>>,
@@ -70,7 +71,7 @@ fn convictions(
     verifier: &Verifier,
     statements: &mut Statements,
 ) -> Vec<Conviction> {
-    // Sorted, so that the same lie is cited whatever the order of the excerpts.
+    // Sorted, so that the reported lie does not depend on the order of the excerpts.
     let signed: BTreeSet<_> = excerpts.iter().flat_map(|excerpt| excerpt.signed()).collect();
     let mut convictions: Map<(ServerId, Pair), Conviction> = Map::new();
     for (server, text, signature) in signed {
@@ -88,8 +89,8 @@ fn compare(findings: &mut Findings, statements: &Statements) {
         Some((number, (*block.as_ref().ok()?)?))
     };
     let committed: Vec<_> = findings.committed.iter().enumerate().filter_map(committed).collect();
-    for (place, one) in committed.iter().enumerate() {
-        for other in &committed[place + 1..] {
+    for (position, one) in committed.iter().enumerate() {
+        for other in &committed[position + 1..] {
             let (lower, higher) =
                 if one.1.height <= other.1.height { (one, other) } else { (other, one) };
             let excerpts = [one.0, other.0];

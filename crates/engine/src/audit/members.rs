@@ -1,35 +1,36 @@
-//! Whose majority counts. An excerpt that begins in the middle of a chain only claims its members.
+//! Establishes the membership whose majority an excerpt needs.
+//!
+//! An excerpt that starts in the middle of a chain only claims its membership. Another excerpt may
+//! prove it.
 
 use super::Excerpt;
 use crate::base::{Hash, Membership};
 use std::collections::BTreeMap;
 
-/// What the members of an excerpt rest on.
+/// The evidence for an excerpt's membership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Basis {
-    /// Every block since genesis, or a chain that the caller trusts.
+    /// All blocks since genesis, or a chain that the caller trusts.
     Chain,
-    /// They are the members that genesis names. The blocks in between are missing.
+    /// The membership equals the initial one, but the blocks since genesis are missing.
     Genesis,
 }
 
 #[derive(Clone, Debug, thiserror::Error)]
 pub(super) enum MembersError {
-    #[error(
-        "it says that the members were {0}, and nothing proves that. It takes a chain that shows the change"
-    )]
+    #[error("it claims without proof that the members were {0}. Add a chain that shows the change")]
     Unproved(Membership),
     #[error("it counts {claimed} as the members, but the chain shows {known}")]
     Contradicted { claimed: Membership, known: Box<Membership> },
 }
 
-/// The members after each block for which they are established.
+/// The established membership after each known block.
 #[derive(Default)]
 pub(super) struct KnownMembers<'a>(BTreeMap<Hash, (&'a Membership, Basis)>);
 
 impl<'a> KnownMembers<'a> {
-    /// Checks the members that a verified excerpt begins with. Only excerpts that begin no later can
-    /// prove them, so learn those first.
+    /// Checks the membership that a verified excerpt starts with. Only excerpts that start no later
+    /// can prove it, so call [`Self::learn`] on those first.
     pub fn check(&self, excerpt: &Excerpt) -> Result<Basis, MembersError> {
         let (first, claimed) = (&excerpt.blocks[0], excerpt.first_members());
         let bank = &excerpt.bank;

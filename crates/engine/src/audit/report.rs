@@ -1,4 +1,4 @@
-//! The verdict on a set of files, whatever their order and whichever banks they are of.
+//! The audit of a set of files, which may be in any order and from different banks.
 
 use super::findings::examine;
 use super::members::{Basis, KnownMembers};
@@ -8,20 +8,20 @@ use crate::base::{Hash, Map, shared_sort};
 use crate::chain::Block;
 use crate::sign::BlockId;
 
-/// What one file proves.
+/// The facts that one file proves.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Proof {
-    /// In a sentence without its full stop.
+    /// A one-sentence summary, without a full stop.
     pub summary: String,
-    /// The highest block that is proved committed. Nothing for the chain of a server without blocks.
+    /// The highest block that is proved committed. `None` for a chain that has only genesis.
     pub committed: Option<BlockId>,
-    /// True if a majority of the bank's first members has signed, and no file has the earlier blocks
-    /// that would show whether they were still the members.
+    /// Whether the proof relies on a majority of the initial members, while no file has the earlier
+    /// blocks to show that they were still the members.
     pub assumes_first_members: bool,
 }
 
-/// Why a file proves nothing.
+/// The reason that a file proves nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum NoProof {
@@ -30,30 +30,31 @@ pub enum NoProof {
     /// A hash or a signature is wrong or missing.
     #[error("{0}")]
     Invalid(String),
-    /// It is not known whether those who signed were a majority.
+    /// The membership is unknown, so the signers may not be a majority.
     #[error("{0}")]
     Members(String),
     #[error("nothing in it is proved to be committed")]
     NotCommitted,
 }
 
-/// What an audit found. Files are named by their place in the input.
+/// The result of auditing a set of files. Files are identified by their position in the input.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Report {
     pub files: Vec<Result<Proof, NoProof>>,
-    /// How many banks they are of. Files of different banks say nothing about each other.
+    /// The number of distinct banks. Files of different banks are not compared.
     pub banks: usize,
-    /// These show a liar only if the files come from one run, which no file can prove: see
-    /// [`Report::SHARED_KEYS`].
+    /// The lies found. They prove a liar only if all files come from one run, which no file can
+    /// prove; see [`Report::SHARED_KEYS`].
     pub convictions: Vec<Conviction>,
     pub conflicts: Vec<Conflict>,
-    /// Files of one bank that cannot be compared, because the blocks between them are missing.
+    /// Pairs of files of one bank that cannot be compared, because the blocks between them are
+    /// missing.
     pub apart: Vec<[usize; 2]>,
 }
 
 impl Report {
-    /// What must be said with every conviction that rests on files.
+    /// The caveat to show with every conviction that is based on files.
     pub const SHARED_KEYS: &str = "Two runs of one seed look the same: the keys are simulated, and \
         branches, replays, lessons and older banks share them.";
 
@@ -61,13 +62,14 @@ impl Report {
         Self::trusting(files, 0)
     }
 
-    /// Takes the word of the first `trusted` files for their members: they are the caller's own chains.
+    /// Like [`Self::of`], but trusts the membership in the first `trusted` files, which are the
+    /// caller's own chains.
     #[doc(hidden)]
     pub fn trusting(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Self {
         let mut banks: Map<Hash, Vec<(usize, &Excerpt)>> = Map::new();
-        for (place, file) in files.iter().enumerate() {
+        for (position, file) in files.iter().enumerate() {
             if let Ok(excerpt) = file {
-                banks.entry(excerpt.bank.genesis.hash()).or_default().push((place, excerpt));
+                banks.entry(excerpt.bank.genesis.hash()).or_default().push((position, excerpt));
             }
         }
         let mut report = Self {
@@ -81,7 +83,8 @@ impl Report {
         report
     }
 
-    /// It holds only if every file is proved, and all are shown to lie on one chain.
+    /// Returns the overall verdict. It holds only if every file is verified and all are on one
+    /// chain.
     pub fn verdict(&self) -> Verdict {
         if !self.convictions.is_empty() || !self.conflicts.is_empty() {
             return Verdict::Broken;
@@ -95,11 +98,11 @@ impl Report {
     }
 
     fn compare(&mut self, bank: Vec<(usize, &Excerpt)>) {
-        let (places, excerpts): (Vec<usize>, Vec<&Excerpt>) = bank.into_iter().unzip();
+        let (positions, excerpts): (Vec<usize>, Vec<&Excerpt>) = bank.into_iter().unzip();
         let committed =
-            |place: &usize| Ok(self.files[*place].as_ref().ok().and_then(|it| it.committed));
-        let findings = examine(&excerpts, places.iter().map(committed).collect());
-        let in_input = |pair: [usize; 2]| pair.map(|number| places[number]);
+            |position: &usize| Ok(self.files[*position].as_ref().ok().and_then(|it| it.committed));
+        let findings = examine(&excerpts, positions.iter().map(committed).collect());
+        let in_input = |pair: [usize; 2]| pair.map(|number| positions[number]);
         let conflicts = findings.conflicts.into_iter();
         self.conflicts
             .extend(conflicts.map(|it| Conflict { excerpts: in_input(it.excerpts), ..it }));
@@ -108,7 +111,8 @@ impl Report {
     }
 }
 
-/// Files that begin earlier are checked first, since they may prove the members of the others.
+/// Verifies the files in order of their first block, because earlier ones may prove the membership
+/// of later ones.
 fn prove_all(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Vec<Result<Proof, NoProof>> {
     let mut members = KnownMembers::default();
     files[..trusted].iter().flatten().for_each(|chain| members.learn(chain, Basis::Chain));
@@ -116,8 +120,8 @@ fn prove_all(files: &[Result<Excerpt, NoProof>], trusted: usize) -> Vec<Result<P
     shared_sort::sort_by_key(&mut order, |(_, file)| {
         file.as_ref().ok().map(|it| (it.blocks.first().map(Block::height), it.members.is_some()))
     });
-    let proofs = order.into_iter().map(|(place, file)| {
-        (place, file.as_ref().map_err(Clone::clone).and_then(|it| prove(it, &mut members)))
+    let proofs = order.into_iter().map(|(position, file)| {
+        (position, file.as_ref().map_err(Clone::clone).and_then(|it| prove(it, &mut members)))
     });
     proofs.collect::<Map<_, _>>().into_values().collect()
 }
@@ -126,7 +130,7 @@ fn prove<'a>(excerpt: &'a Excerpt, members: &mut KnownMembers<'a>) -> Result<Pro
     let committed = excerpt.verify().map_err(NoProof::Invalid)?;
     let basis = members.check(excerpt).map_err(|error| NoProof::Members(error.to_string()))?;
     members.learn(excerpt, basis);
-    let summary = excerpt.summary(committed).map_err(NoProof::Invalid)?;
+    let summary = excerpt.summary(committed).map_err(|error| NoProof::Invalid(error.into()))?;
     if committed.is_none() && excerpt.blocks.last() != Some(&excerpt.bank.genesis) {
         return Err(NoProof::NotCommitted);
     }

@@ -1,4 +1,4 @@
-//! What servers have signed, and the pairs in it that no honest server signs.
+//! Collects the statements that servers have signed, and detects contradictory pairs.
 
 use super::Conviction;
 use crate::base::{Hash, Index, Map, ServerId, Term, shared_sort};
@@ -6,83 +6,86 @@ use crate::sign::{BlockId, Signature, Text};
 use std::fmt;
 use std::sync::Arc;
 
-/// What convicts: two texts that no honest server signs both.
+/// A kind of contradiction: two statements that no honest server would both sign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Pair {
     /// Two different votes in one term.
     TwoVotes,
-    /// Two blocks of one term, neither before the other.
+    /// Two blocks of one term, neither an ancestor of the other.
     TwoBlocks,
-    /// An answer for a block, and in a later term a vote for a log that ends below it.
+    /// An acknowledgement of a block, and in a later term a vote for a log that ends below it.
     VoteForLess,
 }
 
-/// A proved lie.
+/// Two contradictory statements by one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Lie {
     pub liar: ServerId,
     pub pair: Pair,
-    /// Both were signed by the liar.
+    /// The two statements, both signed by the liar.
     pub texts: [Text; 2],
 }
 
-/// All that servers are known to have signed. Whoever adds to it has checked the signatures.
+/// The statements that servers are known to have signed. The caller verifies the signatures before
+/// adding them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Statements {
-    /// The known blocks, each with its height and its parent.
+    /// Each known block's index and parent hash.
     blocks: Map<Hash, (Index, Hash)>,
-    said: Map<ServerId, Said>,
-    /// What speaks only of lower heights was forgotten.
+    by_server: Map<ServerId, ServerStatements>,
+    /// Statements about lower indexes have been dropped.
     since: Index,
 }
 
-/// What one server signed.
+/// The statements of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Said {
-    /// Its first vote of each term: for whom, and for which last block.
+struct ServerStatements {
+    /// Its first vote in each term: the candidate and its last block.
     votes: Map<Term, Recorded<(ServerId, BlockId)>>,
-    /// Of each term the highest block that it answered for.
+    /// The highest block that it acknowledged in each term.
     answers: Map<Term, Recorded<BlockId>>,
-    /// The blocks that it made, by term and height.
+    /// The blocks that it mined, by term and index.
     blocks: Map<(Term, Index), Recorded<BlockId>>,
 }
 
-/// Something that was signed, with the signature if the caller gave it. Checkpoints share that.
+/// A statement, with its signature if the caller gave one. The `Arc` keeps simulation checkpoints
+/// cheap.
 type Recorded<T> = (T, Option<Arc<Signature>>);
 
 impl Statements {
-    /// Learns a block's place in its chain. Do that before adding the text in which its leader signs
-    /// it: where blocks are unknown, the audit cannot tell whether one is before the other.
+    /// Records a block's index and parent. Call this before adding the leader's statement about the
+    /// block, because ancestry can be decided only between known blocks.
     pub fn learn(&mut self, block: Hash, height: Index, parent: Hash) {
         self.blocks.insert(block, (height, parent));
     }
 
-    /// Whether a block's place in its chain is known.
+    /// Returns whether a block's index and parent are known.
     pub fn knows(&self, block: Hash) -> bool {
         self.blocks.contains_key(&block)
     }
 
-    /// Forgets what speaks only of lower heights. That can hide a liar, but convict nobody.
+    /// Drops the statements about indexes below `height`. This can hide a liar, but cannot convict
+    /// anyone.
     pub fn forget_below(&mut self, height: Index) {
         if height <= self.since {
             return;
         }
         self.since = height;
         self.blocks.retain(|_, (at, _)| *at >= height);
-        for said in self.said.values_mut() {
-            said.votes.retain(|_, ((_, last), _)| last.height >= height);
-            said.answers.retain(|_, (block, _)| block.height >= height);
-            said.blocks.retain(|(_, at), _| *at >= height);
+        for signed in self.by_server.values_mut() {
+            signed.votes.retain(|_, ((_, last), _)| last.height >= height);
+            signed.answers.retain(|_, (block, _)| block.height >= height);
+            signed.blocks.retain(|(_, at), _| *at >= height);
         }
     }
 
-    /// Adds a text that the server signed, and returns the lie that this proves, if it proves one.
+    /// Adds a statement that `server` signed. Returns the lie that it proves, if any.
     pub fn add(&mut self, server: ServerId, text: Text) -> Option<Lie> {
         let (pair, (other, _)) = self.record(server, (text, None))?;
         Some(Lie::new(server, pair, [other, text]))
     }
 
-    /// Like [`Self::add`], and returns the lie with the two signatures as they were recorded.
+    /// Like [`Self::add`], but also returns both signatures.
     pub(crate) fn add_signed(
         &mut self,
         server: ServerId,
@@ -95,38 +98,40 @@ impl Statements {
         Some(Conviction { lie, signatures })
     }
 
-    /// Records a text, and returns an earlier one that it contradicts.
+    /// Records a statement, and returns an earlier one that it contradicts.
     fn record(
         &mut self,
         server: ServerId,
         (text, signature): Recorded<Text>,
     ) -> Option<(Pair, Recorded<Text>)> {
-        let said = self.said.entry(server).or_default();
+        let signed = self.by_server.entry(server).or_default();
         match text {
-            Text::Vote { term, candidate, last } => said.vote(term, ((candidate, last), signature)),
-            Text::Answer(block) => said.answer((block, signature)),
+            Text::Vote { term, candidate, last } => {
+                signed.vote(term, ((candidate, last), signature))
+            }
+            Text::Answer(block) => signed.answer((block, signature)),
             Text::Block(block) => {
-                let other = said.fork(&block, &self.blocks);
-                said.blocks.insert((block.term, block.height), (block, signature));
+                let other = signed.fork(&block, &self.blocks);
+                signed.blocks.insert((block.term, block.height), (block, signature));
                 other.map(|(other, signature)| (Pair::TwoBlocks, (Text::Block(other), signature)))
             }
             Text::Transfer { .. } => None,
         }
     }
 
-    /// The highest block of a term that a server has answered for.
+    /// Returns the highest block of a term that a server has acknowledged.
     pub(crate) fn answer(&self, server: ServerId, term: Term) -> Option<BlockId> {
-        self.said.get(&server)?.answers.get(&term).map(|(block, _)| *block)
+        self.by_server.get(&server)?.answers.get(&term).map(|(block, _)| *block)
     }
 
-    /// Whether one block is the other, or before it on its chain. None if blocks between them are
+    /// Returns whether `one` is `other` or an ancestor of it, or `None` if blocks between them are
     /// unknown.
     pub fn is_before(&self, one: &BlockId, other: &BlockId) -> Option<bool> {
         is_before(&self.blocks, one, other)
     }
 }
 
-impl Said {
+impl ServerStatements {
     fn vote(
         &mut self,
         term: Term,
@@ -150,10 +155,10 @@ impl Said {
         less.map(|(term, vote)| (Pair::VoteForLess, text(*term, vote.clone())))
     }
 
-    /// Another block that the server made in the same term, if neither is before the other.
+    /// Finds a block that the server mined in the same term, but on a different chain than `block`.
     ///
-    /// The nearest blocks below and above it suffice of which that can be told: if they are on one chain
-    /// with it, so are those that were on one chain with them.
+    /// Checking the nearest comparable block below and above is enough: if those are on one chain
+    /// with `block`, so are all the blocks that were on one chain with them.
     fn fork(&self, block: &BlockId, known: &Map<Hash, (Index, Hash)>) -> Option<Recorded<BlockId>> {
         let relation = |other: &BlockId| match other.height <= block.height {
             true => is_before(known, other, block),
@@ -186,7 +191,7 @@ fn is_before(known: &Map<Hash, (Index, Hash)>, one: &BlockId, other: &BlockId) -
 }
 
 impl Lie {
-    /// The texts are put into an order that does not depend on which became known first.
+    /// Orders the statements canonically, regardless of which was seen first.
     fn new(liar: ServerId, pair: Pair, mut texts: [Text; 2]) -> Self {
         shared_sort::sort(&mut texts);
         if pair == Pair::VoteForLess {
@@ -196,17 +201,17 @@ impl Lie {
     }
 }
 
-/// `S3 lied: it made two different blocks 8 in term 1`.
+/// Formats as `S3 lied: it mined two different blocks 8 in term 1`.
 impl fmt::Display for Lie {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} lied: ", self.liar)?;
         match &self.texts {
             [Text::Block(one), Text::Block(other)] if one.height == other.height => {
-                write!(f, "it made two different blocks {} in term {}", one.height, one.term)
+                write!(f, "it mined two different blocks {} in term {}", one.height, one.term)
             }
             [Text::Block(one), Text::Block(other)] => {
                 let (term, one, other) = (one.term, one.height, other.height);
-                write!(f, "in term {term} it made block {one}, and block {other} on another chain")
+                write!(f, "in term {term} it mined block {one}, and block {other} on another chain")
             }
             [Text::Vote { term, candidate: one, .. }, Text::Vote { candidate: other, .. }] => {
                 match one == other {
@@ -219,7 +224,8 @@ impl fmt::Display for Lie {
                 let last = format!("block {} of term {}", last.height, last.term);
                 write!(
                     f,
-                    "it had {block}, and voted in term {term} for a log that ends with {last}"
+                    "it acknowledged {block}, then voted in term {term} for a log that ends with \
+                     {last}"
                 )
             }
             [one, other] => write!(f, "it {one}, and it {other}"),
@@ -228,12 +234,12 @@ impl fmt::Display for Lie {
 }
 
 impl Pair {
-    /// Why no honest server signs both.
+    /// Returns a sentence that explains why no honest server signs both statements.
     pub fn reason(self) -> &'static str {
         match self {
             Self::TwoVotes => "An honest server votes once a term, for one log.",
-            Self::TwoBlocks => "An honest leader makes one chain in its term.",
-            Self::VoteForLess => "An honest server votes for no log that ends below its own.",
+            Self::TwoBlocks => "An honest leader mines one chain in its term.",
+            Self::VoteForLess => "An honest server never votes for a log that ends before its own.",
         }
     }
 }

@@ -1,62 +1,71 @@
-//! Whether an excerpt proves what it says. It takes nobody's word, and no running bank.
+//! Offline verification of a single excerpt, from its hashes and signatures alone.
 
+use super::error::{BlockFlaw, ExcerptError};
 use super::members::KnownMembers;
 use super::{ELECTIONS_KEPT, Excerpt};
 use crate::bank::{Outcome, Refusal, Transaction};
 use crate::base::{Endpoint, Index, Membership};
-use crate::chain::{Block, verify_proof};
+use crate::chain::{Block, check_proof};
 use crate::sign::{CertificateError, ElectionCertificate, Text, Verifier};
 
-/// The members from some block on.
+/// A membership, and the index from which it applies.
 #[derive(Clone, Copy)]
 struct Members<'a> {
     since: Index,
-    are: &'a Membership,
+    membership: &'a Membership,
 }
 
 impl Excerpt {
-    /// Checks the whole excerpt, and returns the highest block that it proves committed.
+    /// Verifies the whole excerpt, and returns the highest block that it proves committed.
     pub fn verify(&self) -> Result<Option<&Block>, String> {
-        let verifier = self.bank.verifier()?;
-        let first = self.verify_beginning(&verifier)?;
-        let are = self.first_members();
-        let mut members = vec![Members { since: first.height(), are }];
+        Ok(self.committed_block()?)
+    }
+
+    fn committed_block(&self) -> Result<Option<&Block>, ExcerptError> {
+        let verifier = self.bank.checked_verifier()?;
+        let first = self.verify_first_block(&verifier)?;
+        let membership = self.first_members();
+        let mut members = vec![Members { since: first.height(), membership }];
         for (parent, block) in self.blocks.iter().zip(&self.blocks[1..]) {
             let after = self.verify_next(parent, block, members[members.len() - 1], &verifier);
-            members.push(after.map_err(|why| format!("{block} is not proved: {why}"))?);
+            members.push(after.map_err(|flaw| ExcerptError::Block(block.id(), flaw))?);
         }
         let Some(commit) = &self.commit else { return Ok(None) };
-        commit.verify(&verifier).map_err(|error| format!("its commit certificate: {error}"))?;
+        commit.verify(&verifier).map_err(ExcerptError::CommitCertificate)?;
         let downwards = self.blocks.iter().zip(&members).rev();
-        let committed = commit.commits(downwards.map(|(block, members)| (block.id(), members.are)));
+        let committed =
+            commit.commits(downwards.map(|(block, members)| (block.id(), members.membership)));
         Ok(self.blocks.iter().find(|block| Some(block.id()) == committed))
     }
 
-    /// The transfer that a receipt is for, what became of it, and the block that holds it. It fails if
-    /// the receipt only claims who the members were.
+    /// Verifies a receipt, and returns its transfer, the outcome and the containing block. Fails if
+    /// the receipt claims a membership that it does not prove.
     pub fn verify_receipt(&self) -> Result<(Transaction, Outcome, &Block), String> {
         let payment = self.payment(self.verify()?)?;
         KnownMembers::default().check(self).map_err(|error| error.to_string())?;
         Ok(payment)
     }
 
-    /// The members at its first block, by its own word.
+    /// Returns the membership that the excerpt claims for its first block.
     pub(super) fn first_members(&self) -> &Membership {
         self.members.as_ref().unwrap_or(&self.bank.members)
     }
 
-    fn payment(&self, committed: Option<&Block>) -> Result<(Transaction, Outcome, &Block), String> {
-        let request = self.request.ok_or("it is no receipt")?;
+    fn payment(
+        &self,
+        committed: Option<&Block>,
+    ) -> Result<(Transaction, Outcome, &Block), ExcerptError> {
+        let request = self.request.ok_or(ExcerptError::NotAReceipt)?;
         let committed = committed.map(Block::height);
-        let (block, transaction, outcome) = self.find(request)?;
+        let (block, transaction, outcome) = self.find_transfer(request)?;
         match Some(block.height()) <= committed {
             true => Ok((*transaction, outcome, block)),
-            false => Err(format!("nothing proves that {block} is committed")),
+            false => Err(ExcerptError::Uncommitted(block.id())),
         }
     }
 
-    /// What it proves, in a sentence without its end.
-    pub fn say(&self) -> Result<String, String> {
+    /// Verifies the excerpt, and describes what it proves in one sentence without a full stop.
+    pub fn describe(&self) -> Result<String, String> {
         let proved = self.summary(self.verify()?)?;
         Ok(match &self.members {
             Some(members) => format!("{proved}, if {members} were the members by then"),
@@ -64,8 +73,8 @@ impl Excerpt {
         })
     }
 
-    /// What it shows if its chain is committed up to this block.
-    pub(super) fn summary(&self, committed: Option<&Block>) -> Result<String, String> {
+    /// Describes what the excerpt shows, given that its chain is committed up to this block.
+    pub(super) fn summary(&self, committed: Option<&Block>) -> Result<String, ExcerptError> {
         Ok(match self.request {
             Some(_) => {
                 let (transaction, outcome, block) = self.payment(committed)?;
@@ -84,34 +93,33 @@ impl Excerpt {
         })
     }
 
-    /// That the first block is genesis, or was made by whoever led its term.
-    fn verify_beginning(&self, verifier: &Verifier) -> Result<&Block, String> {
-        let first = self.blocks.first().ok_or("it has no block")?;
+    /// Checks that the first block is genesis, or is signed by the elected leader of its term.
+    fn verify_first_block(&self, verifier: &Verifier) -> Result<&Block, ExcerptError> {
+        let first = self.blocks.first().ok_or(ExcerptError::Empty)?;
         let genesis = self.bank.genesis.id();
         self.verify_elections(verifier)?;
         let last = self.elections.last();
         if first.height() == Index::ZERO {
             let is_genesis = first.id() == genesis && last.is_none() && self.members.is_none();
-            let other = || "it does not begin with the bank's genesis block".to_owned();
-            return is_genesis.then_some(first).ok_or_else(other);
+            return is_genesis.then_some(first).ok_or(ExcerptError::WrongGenesis);
         }
         let (leader, signature) = match first.proof() {
             Some(proof) => (proof.leader, &proof.signature),
-            None => return Err(format!("nobody has signed {first}")),
+            None => return Err(ExcerptError::Unsigned(first.id())),
         };
         let elected = last.filter(|last| last.last.height < first.height());
         if elected.map(|it| (it.term, it.candidate)) != Some((first.term(), leader)) {
-            return Err(format!("nothing proves that {leader} led term {}", first.term()));
+            return Err(ExcerptError::UnprovenLeader(leader, first.term()));
         }
         match verifier.verify(Endpoint::Server(leader), &Text::Block(first.id()), signature) {
             true => Ok(first),
-            false => Err(format!("{leader} has not signed {first}")),
+            false => Err(ExcerptError::LeaderSignature(leader, first.id())),
         }
     }
 
-    /// That each leader was elected on a block of the one before, and the first one on genesis, unless the
-    /// votes of that time are no longer kept.
-    fn verify_elections(&self, verifier: &Verifier) -> Result<(), String> {
+    /// Checks that each leader was elected on a block of the previous leader, and the first on
+    /// genesis, unless the oldest certificates were pruned.
+    fn verify_elections(&self, verifier: &Verifier) -> Result<(), ExcerptError> {
         let mut before: Option<&ElectionCertificate> = None;
         let is_cut = self.elections.len() >= ELECTIONS_KEPT;
         for election in &self.elections {
@@ -126,63 +134,62 @@ impl Excerpt {
                 }
             };
             if !follows || term <= last.term {
-                return Err(format!("it leaves out who led before term {term}"));
+                return Err(ExcerptError::MissingElection(term));
             }
             match election.verify(verifier, &self.bank.members) {
                 Ok(()) => {}
-                // Nobody can tell who the members were.
+                // The membership at that time is unknown.
                 Err(CertificateError::NoMajority) if self.members.is_some() => {}
-                Err(error) => return Err(format!("the votes of term {term}: {error}")),
+                Err(error) => return Err(ExcerptError::Votes(term, error)),
             }
             before = Some(election);
         }
         Ok(())
     }
 
-    /// That a block follows its parent. Returns the members from it on.
+    /// Checks that a block follows its parent. Returns the membership after it.
     fn verify_next<'a>(
         &self,
         parent: &Block,
         block: &'a Block,
         members: Members<'a>,
         verifier: &Verifier,
-    ) -> Result<Members<'a>, String> {
+    ) -> Result<Members<'a>, BlockFlaw> {
         let header = block.header();
         if (header.parent, header.height) != (parent.hash(), parent.height().next()) {
-            return Err(format!("it does not follow {parent}"));
+            return Err(BlockFlaw::Link(parent.id()));
         }
         if block.term() < parent.term() {
-            return Err(format!("it is of an earlier term than {parent}"));
+            return Err(BlockFlaw::Term(parent.id()));
         }
-        verify_proof(parent, block, members.are, verifier)?;
+        check_proof(parent, block, members.membership, verifier)?;
         let Some(changed) = &block.body().membership else { return Ok(members) };
-        if !changed.may_follow(members.are) {
-            return Err(format!("{} cannot become {changed} in one step", members.are));
+        if !changed.may_follow(members.membership) {
+            let change = Box::new([members.membership.clone(), changed.clone()]);
+            return Err(BlockFlaw::MembershipStep(change));
         }
         self.verify_change(block, members, verifier)?;
-        Ok(Members { since: block.height(), are: changed })
+        Ok(Members { since: block.height(), membership: changed })
     }
 
-    /// That the change of members before this one is committed, unless the excerpt begins after it.
+    /// Checks that the previous membership change is committed, unless the excerpt starts after it.
     fn verify_change(
         &self,
         block: &Block,
         before: Members,
         verifier: &Verifier,
-    ) -> Result<(), String> {
+    ) -> Result<(), BlockFlaw> {
         if self.blocks.first().is_some_and(|first| before.since <= first.height()) {
             return Ok(());
         }
         let change = block.proof().and_then(|proof| proof.change.as_ref());
         let change = change.filter(|change| change.verify(verifier).is_ok());
         let since = |it: &&Block| (before.since..block.height()).contains(&it.height());
-        let downwards = self.blocks.iter().rev().filter(since).map(|it| (it.id(), before.are));
+        let downwards =
+            self.blocks.iter().rev().filter(since).map(|it| (it.id(), before.membership));
         match change.and_then(|change| change.commits(downwards)) {
             Some(_) => Ok(()),
-            None => Err(format!(
-                "nothing proves that the change of members in block {} is committed",
-                before.since
-            )),
+            None => Err(BlockFlaw::PreviousChange(before.since)),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Leader Completeness and State Machine Safety: what is committed stays, everywhere.
+//! Checks Leader Completeness and State Machine Safety: a committed block is never lost or
+//! replaced.
 
 use super::Property::{LeaderCompleteness, StateMachineSafety};
 use super::committed::Committed;
@@ -7,13 +8,13 @@ use super::violations::Violations;
 use crate::base::{Index, Term};
 use crate::chain::Block;
 
-/// A server was elected: its log must hold whatever was committed in earlier terms.
+/// Checks that a new leader's log contains everything committed in earlier terms.
 pub(super) fn elected(violations: &mut Violations, committed: &Committed, replica: &Replica) {
     must_hold(violations, committed, replica, committed.height_before(replica.term));
 }
 
-/// Blocks up to a height were committed, in this term: the leaders of later terms must hold them
-/// already. Only those who still lead are asked, since the log of a deposed leader may change.
+/// Checks that leaders of terms after `term` already have the blocks just committed in it. Only
+/// current leaders are checked, because a deposed leader's log may change.
 pub(super) fn extended<'a>(
     violations: &mut Violations,
     committed: &Committed,
@@ -32,17 +33,17 @@ fn must_hold(violations: &mut Violations, committed: &Committed, leader: &Replic
         let missing = first_difference(committed, log, height);
         let committed_in = committed.term_of(missing);
         format!(
-            "{id} leads term {term} without the block of height {missing}, which was committed in \
+            "{id} leads term {term} without block {missing}, which was committed in \
              term {committed_in}"
         )
     });
 }
 
-/// A log, or what is committed, has changed: whoever has such a log may win an election by it
-/// (paper §5.4.1), so it must hold what is committed.
+/// Checks that a log which is up to date enough to win an election (paper §5.4.1) contains
+/// everything committed. Runs whenever a log or the committed chain changes.
 ///
-/// What an earlier run committed says nothing here: its last block may have been committed along
-/// with a later one that this server has not heard of.
+/// Commits from an earlier run are ignored: their last block may have been committed together with
+/// a later one that this server has not seen.
 pub(super) fn may_lead(violations: &mut Violations, committed: &Committed, replica: &Replica) {
     let Some(tip) = committed.own_tip() else { return };
     let height = committed.height();
@@ -54,15 +55,14 @@ pub(super) fn may_lead(violations: &mut Violations, committed: &Committed, repli
     violations.check(LeaderCompleteness, is_agreed(committed, log, height), || {
         let missing = first_difference(committed, log, height);
         format!(
-            "the log of {id} ends with height {} of term {}, which is enough to be elected by \
-             those who know height {height} of term {} as committed; but it lacks the block of \
-             height {missing}",
+            "the log of {id} ends with block {} of term {}, so it could win the votes of servers \
+             that have committed block {height} of term {}; but it lacks block {missing}",
             own.1, own.0, agreed.0
         )
     });
 }
 
-/// The lowest height up to `height` at which a log has not what is committed. It is looked for
+/// Returns the lowest index up to `height` at which a log differs from the committed chain. Used
 /// only to describe a violation.
 fn first_difference(committed: &Committed, log: &Log, height: Index) -> Index {
     let heights = (committed.base().0.max(log.base().0)..=height.0).map(Index);
@@ -70,13 +70,13 @@ fn first_difference(committed: &Committed, log: &Log, height: Index) -> Index {
     differing.next().unwrap_or(height)
 }
 
-/// True if a log is the committed chain up to a height, as far as both are known there.
+/// Returns whether a log matches the committed chain up to an index, as far as both are known.
 fn is_agreed(committed: &Committed, log: &Log, height: Index) -> bool {
     height < committed.base() || log.holds(height, committed.prefix(height))
 }
 
-/// A server says that its log is committed up to a height. True if that agrees with what others
-/// said before, so that the blocks above may be taken as committed.
+/// Checks a server's reported commit index. Returns whether its log agrees with earlier reports, so
+/// that its further blocks can be taken as committed.
 pub(super) fn claimed(
     violations: &mut Violations,
     committed: &Committed,
@@ -86,36 +86,35 @@ pub(super) fn claimed(
     let known = committed.height().min(height);
     let agrees = is_agreed(committed, &replica.log, known);
     let is_consistent = replica.log.last() >= height && replica.committed <= height;
-    violations.check_with_excuse(StateMachineSafety, agrees && is_consistent, is_consistent, || {
-        let Replica { id, log, committed: former, .. } = replica;
-        if !agrees {
-            let differing = first_difference(committed, log, known);
-            format!(
-                "{id} knows height {differing} as committed with another block than the servers \
-                 before it"
-            )
-        } else if log.last() < height {
-            format!("{id} knows height {height} as committed, but its log ends at {}", log.last())
-        } else {
-            format!("{id} knew height {former} as committed, and now only {height}")
-        }
-    });
+    violations.check_with_excuse(
+        StateMachineSafety,
+        agrees && is_consistent,
+        is_consistent,
+        || {
+            let Replica { id, log, committed: previous, .. } = replica;
+            if !agrees {
+                let differing = first_difference(committed, log, known);
+                format!("{id} committed a different block {differing} than other servers did")
+            } else if log.last() < height {
+                format!("{id} has commit index {height}, but its log ends at {}", log.last())
+            } else {
+                format!("the commit index of {id} decreased from {previous} to {height}")
+            }
+        },
+    );
     agrees
 }
 
-/// A server removes its log from a height on: it must not be known there as committed.
+/// Checks that a server truncates only above its commit index.
 pub(super) fn truncated(violations: &mut Violations, replica: &Replica, from: Index) {
     let Replica { id, committed, .. } = replica;
     violations.check_with_excuse(StateMachineSafety, from > *committed, false, || {
-        format!(
-            "{id} dropped its blocks from height {from} on, after it knew height {committed} as \
-             committed"
-        )
+        format!("{id} truncated its log at block {from}, although block {committed} was committed")
     });
 }
 
-/// A server has applied a block: the next one of its own log, and the one that all others apply
-/// at that height.
+/// Checks that a server applies the next block of its own log, and the same block as all other
+/// servers.
 pub(super) fn applied(
     violations: &mut Violations,
     committed: &Committed,
@@ -125,7 +124,7 @@ pub(super) fn applied(
     let height = block.height();
     let in_order = replica.applied.next() == height;
     let is_own = replica.log.get(height).is_some_and(|entry| is_same(&entry.block, block));
-    // What is kept no longer is compared by its prefix, once the log reaches what is.
+    // Older blocks are compared by prefix hash once the log reaches the kept window.
     let is_agreed = height < committed.base()
         || committed.block(height).is_some_and(|agreed| is_same(agreed, block));
     let is_consistent = in_order && is_own;
@@ -136,17 +135,19 @@ pub(super) fn applied(
         || {
             let Replica { id, applied, .. } = replica;
             if !in_order {
-                format!("{id} applied height {height} directly after {applied}")
+                format!("{id} applied block {height} directly after block {applied}")
             } else if !is_own {
                 format!("{id} applied {block}, which is not in its log")
             } else {
-                format!("{id} applied {block}, but another block was applied there before")
+                format!(
+                    "{id} applied {block}, but a different block was already applied at that index"
+                )
             }
         },
     );
 }
 
-/// True if two blocks are the same in every part, not by their hash alone.
+/// Compares two blocks field by field, without trusting their hashes.
 fn is_same(one: &Block, other: &Block) -> bool {
     one.hash() == other.hash() && one.header() == other.header() && one.body() == other.body()
 }

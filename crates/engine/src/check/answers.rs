@@ -1,4 +1,5 @@
-//! Acknowledged Stays, and of Exactly Once the part that an answer can break.
+//! Checks replies against the committed chain: Acknowledged Stays, No Phantom Replies, and part of
+//! Exactly Once.
 
 use super::Property::{AcknowledgedStays, ExactlyOnce, NoPhantoms};
 use super::committed::Committed;
@@ -8,15 +9,15 @@ use crate::bank::{Operation, Outcome, Reply, RequestId, Verdict};
 use crate::base::{AccountId, Index, Map, ServerId, Set};
 use crate::chain::Block;
 
-/// What clients were answered, and what they may therefore expect.
+/// The outcomes that clients have received, which must stay in the committed chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Answers {
-    /// The transfers whose outcome some client knows, by height, for the blocks that are kept.
-    promised: Map<Index, Set<RequestId>>,
+    /// The acknowledged transfers in the kept blocks, by index.
+    acknowledged: Map<Index, Set<RequestId>>,
 }
 
 impl Answers {
-    /// A client has its answer to what it asked, if that is known.
+    /// Checks a reply that a client has received. `asked` is the original operation, if known.
     pub fn answered(
         &mut self,
         violations: &mut Violations,
@@ -26,30 +27,33 @@ impl Answers {
     ) {
         match verdict {
             Verdict::Committed { height } => {
-                self.promise(violations, committed, id, height, Outcome::Applied);
+                self.acknowledge(violations, committed, id, height, Outcome::Applied);
             }
             Verdict::Refused { height, refusal } => {
-                self.promise(violations, committed, id, height, Outcome::Refused(refusal));
+                self.acknowledge(violations, committed, id, height, Outcome::Refused(refusal));
             }
             Verdict::Balance { committed: balance, pending: _, height } => {
-                told_balance(violations, committed, id, balance, height);
+                check_balance(violations, committed, id, balance, height);
             }
             Verdict::Stale { .. } => {
                 violations.check(AcknowledgedStays, is_used(committed, id, asked), || {
-                    format!("{id} was answered as over, which its client has never said")
+                    format!(
+                        "{id} was rejected as stale, but its sequence number was neither \
+                         acknowledged nor reused"
+                    )
                 });
             }
             Verdict::Invalid { .. } | Verdict::Busy => {}
         }
     }
 
-    /// The chain begins at this height now.
+    /// Drops the acknowledgements below the chain's new base.
     pub fn forget_below(&mut self, base: Index) {
-        self.promised.forget_below(&base);
+        self.acknowledged.forget_below(&base);
     }
 
-    /// A server has applied a block where another is committed: it must not go against what a
-    /// client knows.
+    /// Checks that a block which a server applied in place of the committed one does not contradict
+    /// an acknowledged outcome.
     pub fn contradicted(
         &self,
         violations: &mut Violations,
@@ -58,16 +62,16 @@ impl Answers {
         block: &Block,
     ) {
         let height = block.height();
-        for id in self.promised.get(&height).into_iter().flatten() {
-            let promised = committed.block(height).and_then(|agreed| outcome_in(agreed, *id));
-            violations.check(AcknowledgedStays, outcome_in(block, *id) == promised, || {
-                format!("{id} was answered at height {height}, where {server} now applied {block}")
+        for id in self.acknowledged.get(&height).into_iter().flatten() {
+            let acknowledged = committed.block(height).and_then(|agreed| outcome_in(agreed, *id));
+            violations.check(AcknowledgedStays, outcome_in(block, *id) == acknowledged, || {
+                format!("{id} was acknowledged in block {height}, but {server} now applied {block}")
             });
         }
     }
 
-    /// A client was told that its transfer came out so at this height.
-    fn promise(
+    /// Checks and records that a client was told this outcome at this index.
+    fn acknowledge(
         &mut self,
         violations: &mut Violations,
         committed: &Committed,
@@ -75,52 +79,54 @@ impl Answers {
         height: Index,
         outcome: Outcome,
     ) {
-        let place = committed.replay().place(id);
-        // What is over and below what is kept cannot be looked up any more.
-        if height <= committed.base() && place.is_none() && committed.replay().is_over(id) {
+        let index = committed.replay().index_of(id);
+        // A finished request below the kept window can no longer be looked up.
+        if height <= committed.base() && index.is_none() && committed.replay().is_acknowledged(id) {
             return;
         }
-        let found = match height <= committed.base() && place == Some(height) {
-            // That block is not to be had any more; its outcome is remembered.
+        let found = match height <= committed.base() && index == Some(height) {
+            // The block is no longer kept, but the request's index is.
             true => Some(outcome),
             false => committed.block(height).and_then(|block| outcome_in(block, id)),
         };
         violations.check(AcknowledgedStays, found == Some(outcome), || {
-            let truth = match found {
+            let actual = match found {
                 Some(found) => format!("it is {found}"),
-                None => "it does not stand there".to_owned(),
+                None => "that block does not contain it".to_owned(),
             };
             format!(
-                "{id} was answered as {outcome} at height {height}, but in the committed chain \
-                 {truth}"
+                "{id} was answered as {outcome} in block {height}, but in the committed chain \
+                 {actual}"
             )
         });
-        violations.check(ExactlyOnce, place == Some(height), || match place {
-            Some(place) => {
-                format!("{id} was answered at height {height}, but took effect at height {place}")
+        violations.check(ExactlyOnce, index == Some(height), || match index {
+            Some(index) => {
+                format!("{id} was acknowledged in block {height}, but took effect in block {index}")
             }
-            None => format!("{id} was answered at height {height}, but took effect nowhere"),
+            None => format!("{id} was acknowledged in block {height}, but never took effect"),
         });
         if found == Some(outcome) {
-            self.promised.entry(height).or_default().insert(id);
+            self.acknowledged.entry(height).or_default().insert(id);
         }
     }
 }
 
-/// True if a number is over by what its client said, or stands in the chain for something else.
+/// Returns whether the client has acknowledged this sequence number, or used it for a different
+/// committed transfer.
 fn is_used(committed: &Committed, id: RequestId, asked: Option<Operation>) -> bool {
-    let stands_for = |height| {
+    let operation_at = |height| {
         let mut receipts = committed.block(height)?.receipts();
         let found = receipts.find(|(transaction, _)| transaction.id == id);
         found.map(|(transaction, _)| transaction.to_request().operation)
     };
     let replay = committed.replay();
-    let place = replay.place(id);
-    replay.is_over(id) || place.is_some_and(|at| stands_for(at).is_none_or(|it| Some(it) != asked))
+    let index = replay.index_of(id);
+    replay.is_acknowledged(id)
+        || index.is_some_and(|at| operation_at(at).is_none_or(|it| Some(it) != asked))
 }
 
-/// A client was told its balance.
-fn told_balance(
+/// Checks a balance that a client has received against the committed chain.
+fn check_balance(
     violations: &mut Violations,
     committed: &Committed,
     id: RequestId,
@@ -128,22 +134,22 @@ fn told_balance(
     height: Index,
 ) {
     let account = id.client.account();
-    // Of what is kept no longer, nothing can be said.
+    // Balances below the kept window are unknown.
     if height < committed.base() {
         return;
     }
     let held = committed.balance_at(account, height);
     violations.check(AcknowledgedStays, held == Some(balance), || {
-        let truth = match held {
+        let actual = match held {
             Some(held) => format!("{account} held {held}"),
-            None => format!("nothing was known there of {account}"),
+            None => format!("the balance of {account} is unknown"),
         };
-        format!("{id} was answered with a balance of {balance} at height {height}, where {truth}")
+        format!("{id} was answered with a balance of {balance} at block {height}, where {actual}")
     });
 }
 
-/// A server replies: of what it says came of a transfer, the committed chain must hold the receipt,
-/// and what it says of a balance must follow from its own log.
+/// Checks a reply as it is sent. A transfer's outcome must be in the committed chain, and a pending
+/// balance must follow from the server's log.
 pub(super) fn replied(
     violations: &mut Violations,
     committed: &Committed,
@@ -163,7 +169,7 @@ pub(super) fn replied(
                 || {
                     format!(
                         "{server} replied to {id} that its balance will be {pending}, but its log \
-                     leads from {held} at height {height} to {expected}"
+                     leads from {held} at block {height} to {expected}"
                     )
                 },
             );
@@ -172,22 +178,22 @@ pub(super) fn replied(
         Verdict::Invalid { .. } | Verdict::Stale { .. } | Verdict::Busy => return,
     };
     let has_receipt = match height <= committed.base() {
-        // That block is not to be had any more; its outcome may be remembered.
+        // The block is no longer kept, but the request's index may be.
         true => {
-            let place = committed.replay().place(id);
-            place == Some(height) || place.is_none() && committed.replay().is_over(id)
+            let index = committed.replay().index_of(id);
+            index == Some(height) || index.is_none() && committed.replay().is_acknowledged(id)
         }
         false => committed.block(height).and_then(|it| outcome_in(it, id)) == Some(outcome),
     };
     violations.check(NoPhantoms, has_receipt, || {
         format!(
-            "{server} replied to {id} that it is {outcome} at height {height}, of which the \
-             committed chain holds no receipt"
+            "{server} replied to {id} that it is {outcome} in block {height}, but the committed \
+             chain has no such outcome"
         )
     });
 }
 
-/// What an account that holds so much at a height will hold once all of a log is committed.
+/// Returns an account's balance at the end of `log`, given that it is `held` at `height`.
 fn pending_balance(log: &Log, account: AccountId, held: u64, height: Index) -> i128 {
     let blocks = (height.0 + 1..=log.last().0).filter_map(|at| log.get(Index(at)));
     let receipts = blocks.flat_map(|entry| entry.block.receipts());
@@ -200,7 +206,7 @@ fn pending_balance(log: &Log, account: AccountId, held: u64, height: Index) -> i
     })
 }
 
-/// What a block says came of a request.
+/// Returns the outcome that a block records for a request.
 fn outcome_in(block: &Block, id: RequestId) -> Option<Outcome> {
     let mut receipts = block.receipts();
     receipts.find(|(transaction, _)| transaction.id == id).map(|(_, outcome)| outcome)

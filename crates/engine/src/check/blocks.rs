@@ -1,7 +1,7 @@
-//! Valid Chain: every block by itself, and its link to the one before it.
+//! Checks Valid Chain: each block's hash, proof of work, body root and link to its parent.
 //!
-//! Headers and bodies are encoded here once more, from the documented layout, so that an error
-//! in the engine's encoding does not hide itself.
+//! Headers and bodies are encoded again here, from the documented layout, so that a bug in the
+//! engine's encoding cannot hide itself.
 
 use super::Property::ValidChain;
 use super::violations::Violations;
@@ -10,10 +10,10 @@ use crate::base::{Index, ServerId};
 use crate::chain::{Block, Body, Header};
 use sha2::{Digest, Sha256};
 
-/// Judges a block that stands at `height` in a server's log, after `parent`: its hash has at least
-/// `difficulty` leading zero bits, whatever it asks for itself. If the same block stands in another
-/// log, it was judged there: then it must only be the same in every part.
-pub(super) fn judge(
+/// Checks a block at index `height` of a server's log, after `parent`. Its hash must meet the
+/// cluster's `difficulty`, whatever its header declares. If `known` is an identical block from
+/// another log, only the link is checked.
+pub(super) fn check(
     violations: &mut Violations,
     (server, height, difficulty): (ServerId, Index, u8),
     parent: &Block,
@@ -30,34 +30,34 @@ pub(super) fn judge(
     });
 }
 
-/// What is wrong between a block and its parent.
+/// Returns the problem with a block's link to its parent, if any.
 fn link_flaw(height: Index, parent: &Block, block: &Block) -> Option<String> {
     let header = block.header();
     if header.height != height {
-        return Some(format!("it stands at height {height}"));
+        return Some(format!("it is stored at index {height}"));
     }
     if header.parent != parent.hash() {
         let (named, found) = (header.parent.short(), parent.hash().short());
-        return Some(format!("it links to {named}, but after {found} it stands"));
+        return Some(format!("it links to {named}, but follows {found}"));
     }
     if header.term < parent.header().term {
-        return Some(format!("the block before it is of the later term {}", parent.term()));
+        return Some(format!("its parent has the later term {}", parent.term()));
     }
     None
 }
 
-/// What is wrong with a block by itself.
+/// Returns the problem with a block's own hashes and content, if any.
 fn own_flaw(block: &Block, least: u8) -> Option<String> {
     let hash = header_hash(block.header());
     if hash != block.hash().0 {
-        return Some("its header has another hash".to_owned());
+        return Some("its hash does not match its header".to_owned());
     }
     let (work, difficulty) = (leading_zero_bits(&hash), block.header().difficulty.max(least));
     if work < u32::from(difficulty) {
         return Some(format!("its hash has {work} leading zero bits instead of {difficulty}"));
     }
     if body_root(block.body()) != block.header().body_root.0 {
-        return Some("its body is not the one that its header names".to_owned());
+        return Some("its body does not match its body root".to_owned());
     }
     if block.body().transactions.len() != block.body().outcomes.len() {
         return Some("not every transaction in it has one outcome".to_owned());
@@ -65,7 +65,7 @@ fn own_flaw(block: &Block, least: u8) -> Option<String> {
     None
 }
 
-/// The hash of 92 bytes: parent, body root, height, term, difficulty (four bytes) and nonce.
+/// Hashes the header's 92 bytes: parent, body root, index, term, difficulty (four bytes) and nonce.
 fn header_hash(header: &Header) -> [u8; 32] {
     let mut digest = Sha256::new();
     digest.update(header.parent.0);
@@ -77,8 +77,8 @@ fn header_hash(header: &Header) -> [u8; 32] {
     digest.finalize().into()
 }
 
-/// The hash of both lists, each after its length, of the state root, and of the membership, if
-/// there is one: each of its sets after its size. All numbers take eight bytes.
+/// Hashes the body: both length-prefixed lists, the state root, and any membership as
+/// length-prefixed sets. All numbers take eight bytes.
 fn body_root(body: &Body) -> [u8; 32] {
     let mut bytes: Vec<u8> = Vec::with_capacity(64 + 56 * body.transactions.len());
     let mut numbers = |numbers: &[u64]| {

@@ -1,7 +1,7 @@
-//! No honest server takes a forged certificate from another, however many servers lie.
+//! Checks that no honest server accepts a forged certificate, however many servers lie.
 //!
-//! The signers are counted here once more, so that a check that the engine lacks does not hide itself.
-//! Each function returns what is wrong, if anything is.
+//! The signers are counted again here, so that a check missing from the engine cannot hide itself.
+//! Each function returns the flaw that it finds, if any.
 
 use super::replica::{Log, is_quorum};
 use crate::base::{Endpoint, Membership};
@@ -9,9 +9,9 @@ use crate::chain::Block;
 use crate::server::Checkpoint;
 use crate::sign::{BlockId, CommitCertificate, ElectionCertificate, Text, Verifier};
 
-/// A block from another server is about to be appended to `log`.
+/// Checks a block from another server that is about to be appended to `log`.
 pub(super) fn block_flaw(verifier: &Verifier, log: &Log, block: &Block) -> Option<&'static str> {
-    let Some(proof) = block.proof() else { return Some("nobody has signed it") };
+    let Some(proof) = block.proof() else { return Some("it is unsigned") };
     let (parent, members) = (&log.tip().block, log.membership());
     if block.term() > parent.term() {
         let vote = Text::Vote { term: block.term(), candidate: proof.leader, last: parent.id() };
@@ -31,15 +31,15 @@ pub(super) fn block_flaw(verifier: &Verifier, log: &Log, block: &Block) -> Optio
     };
     let is_proved = |it| is_answered_by_quorum(verifier, it, members, is_since_change);
     let is_proved = proof.change.as_deref().is_some_and(is_proved);
-    (!is_proved).then_some("no quorum has answered for the change of members before it")
+    (!is_proved).then_some("no quorum has acknowledged the previous membership change")
 }
 
-/// A snapshot from another server was installed.
+/// Checks a snapshot from another server that was just installed.
 pub(super) fn snapshot_flaw(verifier: &Verifier, checkpoint: &Checkpoint) -> Option<&'static str> {
-    let Some(proof) = &checkpoint.proof else { return Some("nobody has signed it") };
+    let Some(proof) = &checkpoint.proof else { return Some("it is unsigned") };
     let is_its_block = |answered| answered == checkpoint.block.id();
     if !is_answered_by_quorum(verifier, &proof.commit, &checkpoint.membership, is_its_block) {
-        return Some("no quorum has answered for its block");
+        return Some("no quorum has acknowledged its block");
     }
     let is_forged = proof.elections.iter().any(|election| has_forged_vote(verifier, election));
     is_forged.then_some("it holds forged votes")

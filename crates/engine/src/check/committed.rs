@@ -1,4 +1,4 @@
-//! The chain that the servers have agreed on, and the money as it stands after each block.
+//! The checkers' model of the committed chain, with the balances after each block.
 
 use super::money::Replay;
 use super::replica::Prefix;
@@ -10,119 +10,118 @@ use crate::server::Checkpoint;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// How many blocks of the committed chain are kept. A server that is further behind is judged by
-/// its log again as soon as it reaches them, since a prefix stands for all before it.
+/// Number of committed blocks kept in memory. A server that lags further is checked again once it
+/// reaches them, because a prefix hash covers all earlier blocks.
 pub const BLOCKS_KEPT: usize = 1024;
 
-/// All accounts with what they hold.
+/// Every account with its balance.
 pub type Balances = Arc<[(AccountId, u64)]>;
 
-/// The committed chain: at each height the block that some server first knew as committed, for the
-/// last [`BLOCKS_KEPT`] heights. It begins with genesis, or with a snapshot that an earlier run left
-/// behind.
+/// The last [`BLOCKS_KEPT`] blocks of the committed chain. Each is the first block that any server
+/// reported as committed at its index. The chain starts at genesis, or at a snapshot from an
+/// earlier run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Committed {
-    first: Agreed,
-    blocks: VecDeque<Agreed>,
+    first: CommittedBlock,
+    blocks: VecDeque<CommittedBlock>,
     replay: Replay,
-    /// Who belongs to the cluster from each of these heights on.
+    /// The membership from each of these indexes on.
     memberships: Map<Index, Membership>,
-    /// The greatest height that a server knew as committed from its disk.
+    /// The highest commit index that a server read from its disk.
     inherited: Index,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Agreed {
+struct CommittedBlock {
     block: Block,
-    /// Of the chain up to it.
+    /// The prefix hash of the chain up to this block.
     prefix: Prefix,
     /// The latest term in which a block up to this one was committed.
     term: Term,
-    /// After it.
+    /// The balances after this block.
     balances: Balances,
 }
 
 impl Committed {
-    pub(super) fn new(opening: &Ledger, genesis: &Block, founders: &Membership) -> Self {
+    pub(super) fn new(opening: &Ledger, genesis: &Block, initial_members: &Membership) -> Self {
         let replay = Replay::new(opening);
         let balances = replay.balances();
         let (block, prefix) = (genesis.clone(), Prefix::of(genesis));
-        let first = Agreed { block, prefix, term: Term(0), balances };
-        let memberships = [(Index::ZERO, founders.clone())].into();
+        let first = CommittedBlock { block, prefix, term: Term(0), balances };
+        let memberships = [(Index::ZERO, initial_members.clone())].into();
         Self { first, blocks: VecDeque::new(), replay, memberships, inherited: Index::ZERO }
     }
 
-    /// The chain goes on from a snapshot that an earlier run left behind. What came before is not
-    /// to be had.
+    /// Restarts the chain at a snapshot from an earlier run. Earlier blocks are unknown.
     pub(super) fn adopt(&mut self, checkpoint: &Checkpoint, prefix: Prefix) {
         self.replay.adopt(&checkpoint.ledger);
         let (block, term) = (checkpoint.block.clone(), checkpoint.block.term());
-        self.first = Agreed { block, prefix, term, balances: self.replay.balances() };
+        self.first = CommittedBlock { block, prefix, term, balances: self.replay.balances() };
         self.blocks.clear();
         self.memberships = [(checkpoint.height(), checkpoint.membership.clone())].into();
     }
 
-    /// An earlier run committed all that is known so far.
+    /// Marks all known blocks as committed by an earlier run.
     pub(super) fn inherit(&mut self) {
         self.inherited = self.height();
     }
 
-    /// The last block, if this run committed it.
+    /// Returns the last block, if this run committed it.
     pub(super) fn own_tip(&self) -> Option<&Block> {
         let height = self.height();
         self.block(height).filter(|_| height > self.base().max(self.inherited))
     }
 
-    /// The lowest height that is kept: 0 until the chain outgrows what is kept, unless it was taken
-    /// over from an earlier run.
+    /// Returns the lowest kept index. It is 0 until the chain outgrows the window, unless the chain
+    /// started at a snapshot.
     pub fn base(&self) -> Index {
         self.first.block.height()
     }
 
-    /// The height of the last committed block.
+    /// Returns the index of the last committed block.
     pub fn height(&self) -> Index {
         Index(self.base().0.saturating_add(self.blocks.len() as u64))
     }
 
-    /// The committed block at a height, genesis at 0; nothing below what is kept.
+    /// Returns the committed block at an index, if it is kept. Genesis is at 0.
     pub fn block(&self, height: Index) -> Option<&Block> {
         self.agreed(height).map(|agreed| &agreed.block)
     }
 
-    /// All balances after the last committed block.
+    /// Returns all balances after the last committed block.
     pub fn balances(&self) -> &Balances {
         &self.blocks.back().unwrap_or(&self.first).balances
     }
 
-    /// All balances after the block at a height.
+    /// Returns all balances after the block at an index.
     pub fn balances_at(&self, height: Index) -> Option<&Balances> {
         self.agreed(height).map(|agreed| &agreed.balances)
     }
 
-    /// What one account held after the block at a height.
+    /// Returns one account's balance after the block at an index.
     pub fn balance_at(&self, account: AccountId, height: Index) -> Option<u64> {
         let balances = self.balances_at(height)?;
         balances.iter().find(|(id, _)| *id == account).map(|(_, balance)| *balance)
     }
 
-    /// Who belongs to the cluster after the block at a height.
+    /// Returns the membership after the block at an index.
     pub fn membership_at(&self, height: Index) -> Option<&Membership> {
         self.memberships.range(..=height).next_back().map(|(_, membership)| membership)
     }
 
-    /// What is replayed so far.
+    /// Returns the state of the checkers' own execution of the chain.
     pub(super) fn replay(&self) -> &Replay {
         &self.replay
     }
 
-    /// The chain up to a height.
+    /// Returns the prefix hash of the chain up to an index.
     pub(super) fn prefix(&self, height: Index) -> Option<Prefix> {
         self.agreed(height).map(|agreed| agreed.prefix)
     }
 
-    /// How far the chain was committed in terms before this one.
+    /// Returns the highest index committed in a term before `term`.
     pub(super) fn height_before(&self, term: Term) -> Index {
-        // What is not kept any more was compared when it was.
+        // Blocks below the window were compared while they were kept.
         if self.first.term >= term {
             return Index::ZERO;
         }
@@ -130,12 +129,12 @@ impl Committed {
         Index(self.base().0.saturating_add(before as u64))
     }
 
-    /// The term in which the chain up to a height was committed.
+    /// Returns the term in which the chain up to an index was committed.
     pub(super) fn term_of(&self, height: Index) -> Term {
         self.agreed(height).map_or(Term(0), |agreed| agreed.term)
     }
 
-    /// The next block is committed, in this term.
+    /// Appends and executes the next block, which was committed in `term`.
     pub(super) fn push(&mut self, violations: &mut Violations, block: &Block, term: Term) {
         let before = self.prefix(self.height()).expect("the chain has its last block");
         let prefix = before.then(block.hash());
@@ -148,25 +147,25 @@ impl Committed {
         if let Some(membership) = &block.body().membership {
             self.memberships.insert(self.height().next(), membership.clone());
         }
-        self.blocks.push_back(Agreed { block: block.clone(), prefix, term, balances });
+        self.blocks.push_back(CommittedBlock { block: block.clone(), prefix, term, balances });
         if self.blocks.len() > BLOCKS_KEPT {
             self.forget_first();
         }
     }
 
-    /// Lets the chain begin with the next block.
+    /// Drops the oldest kept block.
     fn forget_first(&mut self) {
         let Some(first) = self.blocks.pop_front() else { return };
         self.first = first;
         let base = self.base();
         self.replay.forget(&self.first.block);
-        if let Some(founders) = self.membership_at(base).cloned() {
+        if let Some(initial_members) = self.membership_at(base).cloned() {
             self.memberships.forget_below(&base);
-            self.memberships.insert(base, founders);
+            self.memberships.insert(base, initial_members);
         }
     }
 
-    fn agreed(&self, height: Index) -> Option<&Agreed> {
+    fn agreed(&self, height: Index) -> Option<&CommittedBlock> {
         match height.0.checked_sub(self.base().0)? {
             0 => Some(&self.first),
             above => self.blocks.get(usize::try_from(above - 1).ok()?),

@@ -1,7 +1,7 @@
-//! The checks' view of edited disks and repairs, where servers can notice that they lost blocks.
+//! Adapts the checkers to edited disks and repairs, in runs where servers can detect lost blocks.
 //!
-//! Such a server is not blamed for the edit. It counts as down until it takes part in an election by
-//! the log that it has left, and is held to every invariant from then on.
+//! A damaged server is not blamed for the edit. It counts as down until it takes part in an
+//! election based on its remaining log. From then on, every invariant applies to it.
 
 use super::Checkers;
 use super::replica::Role;
@@ -14,8 +14,8 @@ use crate::server::Fact;
 use crate::trace::{DiskRecord, EventKind};
 
 impl Checkers {
-    /// Call this before the first event. `damaged` are the servers that begin with a loss, and
-    /// `repairs` the orders on the disks.
+    /// Enables this handling. Call it before the first event. `damaged` are the servers that start
+    /// with lost blocks, and `repairs` are the repair orders on the disks.
     pub(crate) fn allow_damage(
         &mut self,
         damaged: impl Iterator<Item = ServerId>,
@@ -24,8 +24,8 @@ impl Checkers {
         self.allows_damage = true;
         damaged.for_each(|server| self.disks.damaged(server));
         repairs.for_each(|(server, order)| self.members.inherit_repair(server, order.rejoin));
-        if let Some(trial) = &mut self.trial {
-            trial.edits = Some(Edits::default());
+        if let Some(accountability) = &mut self.accountability {
+            accountability.edits = Some(Edits::default());
         }
     }
 
@@ -56,12 +56,13 @@ impl Checkers {
         }
         if let Step::Reset(..) = step {
             self.disks.forget(server);
-            self.replica(server).vote_told = None;
+            self.replica(server).sent_vote = None;
         }
     }
 
-    /// A damaged server may vote for a log that is ahead of its own and reaches what is committed.
-    /// With any other vote it relies on its own log, so what that lacks counts from then on.
+    /// Checks a damaged server's vote. It may vote for a log that is ahead of its own and contains
+    /// all committed blocks. Any other vote relies on its own log, so its missing blocks count from
+    /// then on.
     pub(super) fn observe_vote(&mut self, voter: ServerId, term: Term, candidate: ServerId) {
         let end = |block: &Block| (block.term(), block.height());
         let own = end(&self.replica(voter).log.tip().block);
@@ -77,19 +78,20 @@ impl Checkers {
     }
 }
 
-/// Finds the servers that an edit has made forget something without noticing.
+/// Finds servers that have lost data to a disk edit without being able to detect it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Edits {
-    /// Those that have written their state in this run, so that it names their log's end.
+    /// Servers that have written `state` in this run, so that it records their log's end.
     recording: Set<ServerId>,
-    /// Those whose state was edited, or whose log's end may not be recorded.
+    /// Servers whose `state` was edited, or that were edited while their log's end may be
+    /// unrecorded.
     suspects: Set<ServerId>,
 }
 
 impl Edits {
-    /// A server that starts from such a disk with this event.
-    pub fn observe(&mut self, what: &EventKind) -> Option<ServerId> {
-        match what {
+    /// Returns the server that this event starts from such a disk, if any.
+    pub fn observe(&mut self, kind: &EventKind) -> Option<ServerId> {
+        match kind {
             EventKind::Persisted(server, writes) => {
                 let has_state =
                     writes.iter().any(|write| matches!(write, DiskRecord::State { .. }));

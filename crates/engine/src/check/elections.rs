@@ -1,4 +1,4 @@
-//! Election Safety, and Leader Append-Only.
+//! Checks Election Safety and Leader Append-Only.
 
 use super::Property::{ElectionSafety, LeaderAppendOnly};
 use super::replica::{Replica, is_quorum};
@@ -8,25 +8,25 @@ use crate::raft::Message;
 use crate::server::Packet;
 use crate::trace::Envelope;
 
-/// How many elected leaders are remembered. An older term comes back only if a server forgot
-/// thousands of elections; a day's page must not remember every one of them.
-const REMEMBERED: usize = 4096;
+/// Number of past leaders kept, which bounds memory in long runs. An older term could recur only if
+/// a server forgot thousands of elections.
+const MAX_KEPT: usize = 4096;
 
-/// Who was elected in which term, for the latest terms, and by whom the next ones may be.
+/// The leaders of recent terms, and the votes of current elections.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Elections {
     leaders: Map<Term, ServerId>,
-    /// The latest term in which a vote reached each candidate, and whose votes did.
+    /// For each candidate: the latest term in which it received votes, and the voters.
     votes: Map<ServerId, (Term, Set<ServerId>)>,
-    /// The latest term in which each candidate asked for votes, and the end of the log that it named.
+    /// For each candidate: the latest term in which it requested votes, and its last log position.
     requests: Map<ServerId, (Term, (Term, Index))>,
 }
 
 impl Elections {
-    /// Records a request for votes, if the message is one.
-    pub fn note_request(&mut self, passage: &Envelope) {
+    /// Records a vote request, if the message is one.
+    pub fn record_request(&mut self, envelope: &Envelope) {
         if let (Endpoint::Server(candidate), Packet::Raft(Message::RequestVote(request), _)) =
-            (passage.from, &*passage.packet)
+            (envelope.from, &*envelope.packet)
             && !request.pre_vote
         {
             let end = (request.last_log.term, request.last_log.index);
@@ -34,12 +34,12 @@ impl Elections {
         }
     }
 
-    /// The end of the log with which a candidate asked for votes, if this is its latest term.
+    /// Returns the last log position in a candidate's vote request, if `term` is its latest.
     pub fn log_end(&self, candidate: ServerId, term: Term) -> Option<(Term, Index)> {
         self.requests.get(&candidate).filter(|(of, _)| *of == term).map(|(_, end)| *end)
     }
 
-    /// A vote has reached its candidate.
+    /// Records a vote that has reached its candidate.
     pub fn voted(&mut self, voter: ServerId, term: Term, candidate: ServerId) {
         let (latest, voters) = self.votes.entry(candidate).or_default();
         if term > *latest {
@@ -50,21 +50,21 @@ impl Elections {
         }
     }
 
-    /// A server won an election, by the votes of a quorum of those that it knows as members.
-    /// Nobody else may have won that of the same term, nor may it itself in an earlier life, since
-    /// it might then make other blocks in the same term.
+    /// Checks that a new leader has the votes of a quorum of its membership, and that this term had
+    /// no leader before. Even the same server must not win twice, because it could then mine
+    /// different blocks in one term.
     pub fn won(&mut self, violations: &mut Violations, winner: &Replica) {
         let Replica { id, term, log, .. } = winner;
-        let former = self.leaders.get(term).copied();
+        let previous = self.leaders.get(term).copied();
         let votes = self.votes.get(id).filter(|(of, _)| of == term);
         let voted = |voter| voter == *id || votes.is_some_and(|(_, them)| them.contains(&voter));
         let is_elected = is_quorum(log.membership(), voted);
-        let holds = former.is_none() && is_elected;
-        // False votes can elect a second server, but only by arriving.
-        let is_excusable = is_elected && former != Some(*id);
-        violations.check_with_excuse(ElectionSafety, holds, is_excusable, || match former {
-            Some(former) if former != *id => {
-                format!("{id} was elected in term {term}, which {former} had won already")
+        let holds = previous.is_none() && is_elected;
+        // A liar's votes can elect a second server, but only if they actually arrive.
+        let is_excusable = is_elected && previous != Some(*id);
+        violations.check_with_excuse(ElectionSafety, holds, is_excusable, || match previous {
+            Some(previous) if previous != *id => {
+                format!("{id} was elected in term {term}, which {previous} had won already")
             }
             Some(_) => format!("{id} was elected twice in term {term}"),
             None => {
@@ -73,33 +73,33 @@ impl Elections {
             }
         });
         self.leaders.entry(*term).or_insert(*id);
-        if self.leaders.len() > REMEMBERED {
+        if self.leaders.len() > MAX_KEPT {
             self.leaders.pop_first();
         }
     }
 }
 
-/// A server puts a block at the end of its log: what any leader may do.
+/// Counts a leader's append as a passed check.
 pub(super) fn appended(violations: &mut Violations, replica: &Replica) {
     if replica.leads() {
         violations.check(LeaderAppendOnly, true, String::new);
     }
 }
 
-/// Another log takes the place of a server's: what no leader may let happen.
+/// Checks that a server whose log is replaced by a snapshot is not a leader.
 pub(super) fn replaced(violations: &mut Violations, replica: &Replica) {
     let Replica { id, term, .. } = replica;
     if replica.leads() {
         violations.check(LeaderAppendOnly, false, || {
-            format!("{id} leads term {term}, and put a snapshot in the place of its log")
+            format!("{id} leads term {term}, and replaced its log with a snapshot")
         });
     }
 }
 
-/// A server removes or overwrites its log from a height on: what no leader may do.
+/// Checks that a server that truncates its log is not a leader.
 pub(super) fn truncated(violations: &mut Violations, replica: &Replica, from: Index) {
     let Replica { id, term, .. } = replica;
     violations.check(LeaderAppendOnly, !replica.leads(), || {
-        format!("{id} leads term {term}, and dropped its blocks from height {from} on")
+        format!("{id} leads term {term}, and truncated its log at block {from}")
     });
 }

@@ -1,7 +1,7 @@
-//! Part of Durability: no repair erases the last copy of a committed block.
+//! Checks part of Durability: no repair erases the last copy of a committed block.
 //!
-//! The other checks treat an edited disk as unknown. This one follows it key by key, since its intact
-//! blocks may be the only ones left. A disk that was never seen may hold anything.
+//! The other checkers treat an edited disk as unknown. This one tracks it key by key, because its
+//! intact blocks may be the only copies left. A disk that was never observed may contain anything.
 
 use super::Property::Durability;
 use super::committed::Committed;
@@ -12,24 +12,24 @@ use crate::chain::Block;
 use crate::disk::layout::ServerKey;
 use crate::trace::DiskRecord;
 
-/// The blocks of which one disk has a copy.
+/// The blocks that one disk contains.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Copies {
-    /// The height up to which its snapshot stands for the blocks.
+    /// The last index that its snapshot covers.
     pub base: Index,
     pub blocks: Map<Index, Hash>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Erasures {
-    /// The disks that were changed since their servers last started; `None` where unknown.
+    /// The disks edited since their servers last started; `None` if the content is unknown.
     changed: Map<ServerId, Option<Copies>>,
-    /// The server whose disk a repair is erasing. Its start shows what is left.
+    /// The server whose disk a repair is erasing. Its next start shows what remains.
     erasing: Option<ServerId>,
 }
 
 impl Erasures {
-    /// Records that somebody has changed a key.
+    /// Records an edit of a key.
     pub fn edited(&mut self, disks: &Disks, server: ServerId, key: &str, value: Option<&str>) {
         self.erasing = None;
         let copies = self.changed.entry(server).or_insert_with(|| disks.copies(server));
@@ -51,7 +51,8 @@ impl Erasures {
         self.erasing = Some(server);
     }
 
-    /// Checks what a server that has just started is missing. `servers` are all of the cluster's.
+    /// Checks that the repair of a server that has just started erased no last copy. `servers`
+    /// lists all servers.
     pub fn recovered(
         &mut self,
         violations: &mut Violations,

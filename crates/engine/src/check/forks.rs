@@ -1,28 +1,29 @@
-//! Whether a lie explains a fork. A lie about other blocks or other terms excuses nothing.
+//! Decides whether a proven lie explains a fork. A lie about other blocks or terms does not.
 //!
-//! Two committed blocks of one height lie on two branches, which begin after the last block that their
-//! chains share. By the argument in [`audit`](crate::audit), one of two things holds then:
+//! Two committed blocks at one index lie on two branches, which start after their last common
+//! ancestor. By the argument in [`audit`](crate::audit), one of the following then holds:
 //!
-//! - Both branches have blocks of one term. So its leader made two chains, or somebody voted twice in it.
-//! - A server answered in a term of one branch, and then voted for less: for a leader that opened a
-//!   later term on the other branch.
+//! - Both branches have blocks of one term. So its leader mined two chains, or a server voted twice
+//!   in it.
+//! - A server acknowledged a block of one branch, then voted for a shorter log: that of a leader
+//!   who opened a later term on the other branch.
 //!
-//! Only blocks that some log has held count, so refused blocks belong to no branch.
+//! Only blocks that entered some log count, so rejected blocks belong to no branch.
 
 use crate::audit::{Lie, Statements};
 use crate::base::{Hash, Index, Map, ServerId, Set, Term};
 use crate::chain::Block;
 use crate::sign::{BlockId, Text};
 
-/// The tree of all blocks that were in some log.
+/// The tree of all blocks that have been in some log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Forks {
     blocks: Map<(Index, Hash), Block>,
-    /// The terms in which two votes or two blocks of one server are proved.
+    /// The terms in which a server provably voted twice or mined two chains.
     equivocations: Set<Term>,
 }
 
-/// What is known of the servers' signatures.
+/// The signed statements and the known liars.
 #[derive(Clone, Copy)]
 pub(super) struct Evidence<'a> {
     pub statements: &'a Statements,
@@ -34,7 +35,7 @@ impl Forks {
         self.blocks.entry((block.height(), block.hash())).or_insert_with(|| block.clone());
     }
 
-    pub fn note_lie(&mut self, lie: &Lie) {
+    pub fn record_lie(&mut self, lie: &Lie) {
         match lie.texts {
             [Text::Vote { term, .. }, Text::Vote { .. }] => _ = self.equivocations.insert(term),
             [Text::Block(block), Text::Block(_)] => _ = self.equivocations.insert(block.term),
@@ -48,8 +49,8 @@ impl Forks {
         self.equivocations.retain(|term| *term >= oldest);
     }
 
-    /// Whether a lie explains that two blocks of this height are both committed. `None` if blocks
-    /// between them and their common ancestor are unknown.
+    /// Returns whether a lie explains that two blocks at this index are both committed, or `None`
+    /// if blocks between them and their common ancestor are unknown.
     pub fn is_explained(
         &self,
         height: Index,
@@ -64,7 +65,7 @@ impl Forks {
         )
     }
 
-    /// The first blocks in which the chains of two blocks differ.
+    /// Returns the first blocks at which two chains differ.
     fn roots(&self, mut height: Index, mut hashes: [Hash; 2]) -> Option<[&Block; 2]> {
         loop {
             let [one, other] = hashes.map(|hash| self.blocks.get(&(height, hash)));
@@ -77,7 +78,7 @@ impl Forks {
         }
     }
 
-    /// A block, and all its descendants after it.
+    /// Returns a block and all its descendants.
     fn branch<'a>(&'a self, root: &'a Block) -> Vec<&'a Block> {
         let (mut branch, mut hashes) = (vec![root], Set::from([root.hash()]));
         for (_, block) in self.blocks.range((root.height().next(), Hash::ZERO)..) {
@@ -89,8 +90,8 @@ impl Forks {
         branch
     }
 
-    /// Both branches have a block of one term, and a lie in that term accounts for it. A leader that
-    /// lies may never have sent its signatures for both.
+    /// Returns whether both branches have a block of one term in which there was a lie. A known
+    /// liar as leader is enough, because it may never have sent both signatures.
     fn share_a_term(&self, one: &[&Block], other: &[&Block], evidence: Evidence) -> bool {
         let (terms, others) = (terms(one), terms(other));
         let is_shared =
@@ -102,8 +103,8 @@ impl Forks {
     }
 }
 
-/// A liar had a block in a term of the branch `left`, and helped to elect a leader of the branch
-/// `elected` whose log ended below that block. Whoever made a block had it.
+/// Returns whether a liar had a block of the branch `left`, yet voted for a leader of the branch
+/// `elected` whose log ended below that block. Mining a block counts as having it.
 fn voted_for_less(left: &[&Block], elected: &[&Block], evidence: Evidence) -> bool {
     let (terms, first) = (terms(left), left[0].height());
     let mut elections = elected.iter().filter_map(|block| block.proof()?.election.as_ref());

@@ -1,8 +1,9 @@
-//! When a lie is told that Raft cannot survive.
+//! Detects the first Byzantine message that Raft cannot tolerate.
 //!
-//! Until then every promise holds in full: while a liar has had no occasion to lie, and whatever it does
-//! by tricks that honest servers see through. From then on the promises about several servers together may
-//! break without a bug ([`Violations::excuse_from_now`](super::violations::Violations::excuse_from_now)).
+//! Until then every invariant must hold: while a liar has had no chance to lie, or only uses tricks
+//! that honest servers detect. From then on, invariants that involve several servers may be
+//! violated without a bug
+//! ([`Violations::excuse_from_now`](super::violations::Violations::excuse_from_now)).
 
 use super::{Checkers, Violation};
 use crate::action::{ActionKind, Trick};
@@ -12,17 +13,18 @@ use crate::server::Packet;
 use crate::trace::{Event, EventKind};
 
 impl Checkers {
-    /// Of each property, the first violation that no lie excuses: a bug, or a rule that is off.
+    /// Returns each invariant's first violation that no lie excuses. It indicates a bug, or a rule
+    /// that is switched off.
     pub(crate) fn unexcused(&self) -> impl Iterator<Item = &Violation> {
         self.violations.unexcused()
     }
 
-    /// Whether a lie was told that can break promises.
+    /// Returns whether a server has told a lie that can violate invariants.
     pub(crate) fn has_heard_lie(&self) -> bool {
         self.violations.has_excuse()
     }
 
-    /// Looks at an event of a run in which servers sign, before the other judges do.
+    /// Inspects an event of a signed run, before the other checkers do.
     pub(super) fn observe_lies(&mut self, event: &Event) {
         match &event.what {
             EventKind::Acted(action) => {
@@ -30,18 +32,20 @@ impl Checkers {
                     self.tricks.set(server, trick);
                 }
             }
-            EventKind::Sent(passage) => {
-                if let Endpoint::Server(sender) = passage.from
+            EventKind::Sent(envelope) => {
+                if let Endpoint::Server(sender) = envelope.from
                     && let Some(replica) = self.replicas.get_mut(&sender)
-                    && self.tricks.endangers_safety(sender, replica.leads(), &passage.packet)
+                    && self.tricks.endangers_safety(sender, replica.leads(), &envelope.packet)
                 {
                     replica.has_lied = true;
                     self.violations.excuse_from_now();
                 }
             }
             EventKind::Server(server, fact) => {
-                if let (Some(trial), Some(replica)) = (&mut self.trial, self.replicas.get(server)) {
-                    trial.check_certificates(event, replica, fact);
+                if let (Some(accountability), Some(replica)) =
+                    (&mut self.accountability, self.replicas.get(server))
+                {
+                    accountability.check_certificates(event, replica, fact);
                 }
             }
             _ => {}
@@ -49,12 +53,12 @@ impl Checkers {
     }
 }
 
-/// The tricks that are switched on.
+/// The Byzantine tricks that are switched on for each server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Tricks(Set<(ServerId, Trick)>);
 
 impl Tricks {
-    /// A server takes up one more trick, or gives up all.
+    /// Switches on one more trick for a server, or switches all off with `None`.
     fn set(&mut self, server: ServerId, trick: Option<Trick>) {
         match trick {
             Some(trick) => _ = self.0.insert((server, trick)),
@@ -62,11 +66,12 @@ impl Tricks {
         }
     }
 
-    /// Whether a message is such a lie. `leads` tells whether its sender leads.
+    /// Returns whether a message is a lie that can endanger safety. `leads` is true if its sender
+    /// is a leader.
     fn endangers_safety(&self, sender: ServerId, leads: bool, packet: &Packet) -> bool {
         let mut tricks = self.0.iter().filter(|(liar, _)| *liar == sender);
         tricks.any(|(_, trick)| match trick {
-            // Any message may come from its twin.
+            // Any message may come from the liar's second copy.
             Trick::TwoChains => leads,
             Trick::VoteForAll => matches!(
                 packet,

@@ -1,4 +1,4 @@
-//! Keeps the judges' copy of each server's log in step with what that server reports.
+//! Keeps the checkers' copy of each server's log in sync with the server's events.
 
 use super::replica::{Log, Prefix};
 use super::{Checkers, agreement, blocks, elections, money, progress};
@@ -6,12 +6,13 @@ use crate::base::{Index, Membership, ServerId, Term};
 use crate::chain::Block;
 use crate::server::Checkpoint;
 
-/// How many anchors are kept. A run begins with one for each server at the most, and only servers
-/// that are behind all that is known of the committed chain add more.
+/// Maximum number of anchors. A run starts with at most one per server, and only servers that lag
+/// behind the kept committed chain add more.
 const ANCHORS_KEPT: usize = 64;
 
 impl Checkers {
-    /// A server begins a life with this log. What it shares with the former one was judged.
+    /// Handles a server's start with this log. Blocks that it had before the restart were already
+    /// checked.
     pub(super) fn recovered(
         &mut self,
         server: ServerId,
@@ -19,10 +20,10 @@ impl Checkers {
         snapshot: Option<&Checkpoint>,
         blocks: &[Block],
     ) {
-        // What comes from before the run is taken over: its requests, and the snapshots, for
-        // which nothing vouches but themselves. A server with a damaged disk brings them late.
+        // Trust the requests and snapshots from before this run, which cannot be verified. A server
+        // with a damaged disk may supply them late.
         if self.replicas.get(&server).is_none_or(|replica| !replica.has_started) {
-            blocks.iter().for_each(|block| self.live.brought_back(block));
+            blocks.iter().for_each(|block| self.live.recovered(block));
             let unknown = snapshot.filter(|it| it.height() > self.committed.height());
             if let Some(checkpoint) = unknown {
                 let prefix = self.prefix_of(&checkpoint.block);
@@ -32,15 +33,15 @@ impl Checkers {
         }
         self.replica(server);
         progress::recovered(&mut self.violations, &self.replicas[&server], term);
-        // A snapshot that was not yet on the disk is gone with the life that took it.
+        // A snapshot that was not yet durable is lost in the crash.
         if snapshot.map_or(Index::ZERO, Checkpoint::height) < self.replica(server).log.base() {
             let (block, members) = match snapshot {
                 Some(checkpoint) => (checkpoint.block.clone(), checkpoint.membership.clone()),
-                None => (self.genesis.clone(), self.founders.clone()),
+                None => (self.genesis.clone(), self.initial_members.clone()),
             };
             self.replace_log(server, &block, members);
         }
-        self.replica(server).begin_life(term);
+        self.replica(server).restart(term);
         if let Some(checkpoint) = snapshot {
             self.begins_after(server, checkpoint);
         }
@@ -53,19 +54,21 @@ impl Checkers {
         }
     }
 
-    /// The log of a server begins after a snapshot: what it has above stays if it continues it.
+    /// Handles a snapshot that a server took, installed or recovered. Later blocks stay if they
+    /// follow from it.
     pub(super) fn begins_after(&mut self, server: ServerId, checkpoint: &Checkpoint) {
         let (height, block) = (checkpoint.height(), &checkpoint.block);
         self.replica(server);
         progress::began_after(&mut self.violations, &self.replicas[&server], height);
         money::snapshot(&mut self.violations, &self.committed, server, checkpoint);
-        // A crash before the sync brings the former snapshot back, and nobody else may know its prefix.
+        // A crash before the sync restores the previous snapshot, whose prefix hash may be known
+        // nowhere else.
         let log = &self.replicas[&server].log;
-        if let Some(former) = log.at(log.base()).filter(|_| log.base() < self.committed.base()) {
-            self.anchor(&former.block.clone(), former.prefix);
+        if let Some(previous) = log.at(log.base()).filter(|_| log.base() < self.committed.base()) {
+            self.anchor(&previous.block.clone(), previous.prefix);
         }
-        let stays = self.replica(server).log.at(height).is_some_and(|it| it.block == *block);
-        match stays {
+        let keeps_log = self.replica(server).log.at(height).is_some_and(|it| it.block == *block);
+        match keeps_log {
             true => self.drop_first(server, height),
             false => {
                 elections::replaced(&mut self.violations, &self.replicas[&server]);
@@ -78,18 +81,18 @@ impl Checkers {
         progress::heights(&mut self.violations, &self.replicas[&server]);
     }
 
-    /// A server's log is empty, and begins after this block.
-    fn replace_log(&mut self, server: ServerId, block: &Block, founders: Membership) {
+    /// Replaces a server's log with an empty one that starts after `block`.
+    fn replace_log(&mut self, server: ServerId, block: &Block, initial_members: Membership) {
         let prefix = self.prefix_of(block);
         let end = self.replica(server).log.last();
         self.drop_first(server, end);
-        self.replica(server).log = Log::after(block.clone(), prefix, founders);
+        self.replica(server).log = Log::after(block.clone(), prefix, initial_members);
     }
 
-    /// The prefix up to a block that a snapshot stands for: as it is known from anybody's log.
+    /// Returns the prefix hash up to a snapshot's block, from the committed chain or any log.
     ///
-    /// If it is not, an earlier run left the snapshot behind. Then the block is an anchor: every
-    /// log that comes to hold it counts as the same up to there, for as long as the run goes on.
+    /// If it is unknown, the snapshot is from an earlier run. The block then becomes an *anchor*:
+    /// for the rest of the run, all logs that contain it count as identical up to there.
     fn prefix_of(&mut self, block: &Block) -> Prefix {
         let height = block.height();
         if self.committed.block(height) == Some(block)
@@ -102,7 +105,7 @@ impl Checkers {
         known.unwrap_or_else(|| self.anchor(block, Prefix::of(block)))
     }
 
-    /// Fixes the prefix of a block in all logs, unless it is fixed already, and returns it.
+    /// Fixes a block's prefix hash for all logs, unless it is already fixed, and returns it.
     fn anchor(&mut self, block: &Block, prefix: Prefix) -> Prefix {
         let anchor = *self.anchors.entry((block.height(), block.hash())).or_insert(prefix);
         if self.anchors.len() > ANCHORS_KEPT {
@@ -111,14 +114,14 @@ impl Checkers {
         anchor
     }
 
-    /// Lets a server's log begin after this height.
+    /// Drops a server's blocks up to and including this index.
     fn drop_first(&mut self, server: ServerId, height: Index) {
-        let Self { holdings, replicas, .. } = self;
+        let Self { log_entries, replicas, .. } = self;
         let log = &mut replicas.get_mut(&server).expect("the server is known").log;
         while log.base() < height {
             let at = log.base().next();
             let Some(entry) = log.pop_first() else { break };
-            holdings.release(server, (at, entry.prefix), entry.block.term());
+            log_entries.release(server, (at, entry.prefix), entry.block.term());
         }
     }
 
@@ -131,7 +134,7 @@ impl Checkers {
     }
 
     pub(super) fn appended(&mut self, server: ServerId, block: &Block) {
-        // A block that is not put at the end overwrites what was there.
+        // Appending at an existing index overwrites the log from there.
         if block.height() <= self.replica(server).log.last() {
             self.truncated(server, block.height());
         }
@@ -145,19 +148,19 @@ impl Checkers {
         while log.last() >= from {
             let height = log.last();
             let Some(entry) = log.pop() else { break };
-            self.holdings.release(server, (height, entry.prefix), entry.block.term());
+            self.log_entries.release(server, (height, entry.prefix), entry.block.term());
         }
     }
 
     fn extend_log(&mut self, server: ServerId, block: &Block) {
-        let Self { violations, holdings, anchors, replicas, difficulty, .. } = self;
+        let Self { violations, log_entries, anchors, replicas, difficulty, .. } = self;
         let next = replicas[&server].log.last().next();
         let anchor = anchors.get(&(next, block.hash())).copied();
         let log = &mut replicas.get_mut(&server).expect("the server is known").log;
         let parent = log.tip().block.clone();
         let prefix = log.push(block.clone(), anchor).prefix;
         let height = log.last();
-        let known = holdings.hold(violations, server, (height, prefix), block);
-        blocks::judge(violations, (server, height, *difficulty), &parent, block, known.as_ref());
+        let known = log_entries.hold(violations, server, (height, prefix), block);
+        blocks::check(violations, (server, height, *difficulty), &parent, block, known.as_ref());
     }
 }

@@ -1,4 +1,4 @@
-//! Log Matching.
+//! Checks Log Matching: logs with the same index and term are identical up to there.
 
 use super::Property::LogMatching;
 use super::replica::Prefix;
@@ -6,23 +6,23 @@ use super::violations::Violations;
 use crate::base::{Index, Map, ServerId, Term};
 use crate::chain::Block;
 
-/// All blocks that any log holds, by height and term. What no log holds any more cannot be in
-/// conflict with a log, so it is dropped.
+/// The blocks in all logs, by index, term and prefix hash. A block that leaves every log can no
+/// longer conflict with one, and is dropped.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Holdings {
-    held: Map<(Index, Term, Prefix), Holding>,
+pub(super) struct LogEntries {
+    held: Map<(Index, Term, Prefix), SharedEntry>,
 }
 
-/// A block after a certain prefix, and in whose logs it stands there.
+/// A block with a particular prefix, and the servers whose logs contain it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Holding {
+struct SharedEntry {
     block: Block,
     holders: Holders,
 }
 
-impl Holdings {
-    /// A server's log now ends with this block at this height. Gives back the same block as
-    /// another log holds it, after the same blocks, if one does.
+impl LogEntries {
+    /// Checks and records a block appended to a server's log. Returns another log's copy of it, if
+    /// one has the same prefix.
     pub fn hold(
         &mut self,
         violations: &mut Violations,
@@ -35,36 +35,36 @@ impl Holdings {
         let mut alike = alike.take_while(|((at, of, _), _)| (*at, *of) == (height, term));
         let others = alike.find(|((_, _, other), _)| *other != prefix);
         violations.check(LogMatching, others.is_none(), || {
-            let other = others.and_then(|(_, holding)| holding.holders.first());
-            let other = other.expect("what is held has a holder");
+            let other = others.and_then(|(_, shared)| shared.holders.first());
+            let other = other.expect("a recorded entry is in some log");
             format!(
-                "the logs of {server} and {other} both have a block of term {term} at height \
-                 {height}, but are not the same up to there"
+                "the logs of {server} and {other} both have a block of term {term} at index \
+                 {height}, but differ up to that index"
             )
         });
         let key = (height, term, prefix);
-        if let Some(holding) = self.held.get_mut(&key) {
-            holding.holders.add(server);
-            return Some(holding.block.clone());
+        if let Some(shared) = self.held.get_mut(&key) {
+            shared.holders.add(server);
+            return Some(shared.block.clone());
         }
         let mut holders = Holders::default();
         holders.add(server);
-        self.held.insert(key, Holding { block: block.clone(), holders });
+        self.held.insert(key, SharedEntry { block: block.clone(), holders });
         None
     }
 
-    /// A server's log no longer has this block at this height.
+    /// Records that a block has left a server's log.
     pub fn release(&mut self, server: ServerId, (height, prefix): (Index, Prefix), term: Term) {
         let key = (height, term, prefix);
-        let holding = self.held.get_mut(&key).expect("what stands in a log is held");
-        holding.holders.remove(server);
-        if holding.holders == Holders::default() {
+        let shared = self.held.get_mut(&key).expect("every log entry is recorded");
+        shared.holders.remove(server);
+        if shared.holders == Holders::default() {
             self.held.remove(&key);
         }
     }
 }
 
-/// A set of servers.
+/// A set of servers, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Holders(u16);
 

@@ -1,8 +1,9 @@
-//! Part of Valid Chain: the members change only as somebody asked.
+//! Checks part of Valid Chain: the membership changes only on request.
 //!
-//! An administrator may ask for any members. A request that has a cause in the trace comes from a retry
-//! or a repair, and is compared with the committed members. It may move a server to the seat that the
-//! administrator gave it. A server under repair may also get a lower seat, and the one that it had.
+//! An administrator may request any membership. A request with a cause in the trace comes from a
+//! retry or a repair, and is compared with the committed membership. It may give a server the
+//! [`Seat`] (voter, learner or none) that the administrator chose. A server under repair may also
+//! be demoted, and later restored.
 
 use super::Property::ValidChain;
 use super::committed::Committed;
@@ -12,26 +13,27 @@ use crate::chain::Block;
 use crate::disk::order::Seat;
 use std::collections::VecDeque;
 
-/// The most requests, and the most blocks without one, that are remembered.
-const REMEMBERED: usize = 256;
+/// Maximum number of requests kept, and of unrequested blocks.
+const MAX_KEPT: usize = 256;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct MemberRequests {
-    /// The justified requests that no later committed change has overtaken, oldest first.
+    /// The justified requests that no later committed change has superseded, oldest first.
     justified: VecDeque<Membership>,
-    /// Blocks that were mined with other members.
-    unasked: VecDeque<Hash>,
+    /// Blocks that were mined with a membership that no justified request named.
+    unrequested: VecDeque<Hash>,
     /// The latest request of any kind.
     latest: Option<Membership>,
-    /// The latest request without a cause.
+    /// The latest request without a cause, which is the administrator's.
     wanted: Option<Membership>,
-    /// The highest seat to which each server has a claim, where that is known.
+    /// The highest seat that each server is entitled to, if known.
     claims: Map<ServerId, Seat>,
     /// The servers that have been under repair since that request.
     under_repair: Set<ServerId>,
-    /// Those of them whose repair has ended.
+    /// Those among them whose repair has ended.
     repaired: Set<ServerId>,
-    /// Repairs of an earlier run. On revision 2 their requests look like an administrator's.
+    /// Repairs from an earlier run. On engine revision 2, their requests look like an
+    /// administrator's.
     inherited: Set<ServerId>,
 }
 
@@ -43,13 +45,14 @@ impl MemberRequests {
         self.raise_claim(server, seat.unwrap_or(Seat::Learner));
     }
 
-    /// Records that a new run goes on from the disks of this one. No request is retried across that.
+    /// Records a reload, where a new run continues from this run's disks. No request is retried
+    /// across it.
     pub fn reloaded(&mut self) {
         self.latest = None;
         self.inherited = self.under_repair.difference(&self.repaired).copied().collect();
     }
 
-    /// Records a request for a repair. Revision 2 refills even a server that is no member, as a learner.
+    /// Records a repair request. Engine revision 2 refills even a non-member, as a learner.
     pub fn repair_requested(&mut self, server: ServerId) {
         self.order_changed(server, true);
         self.inherited.remove(&server);
@@ -67,26 +70,27 @@ impl MemberRequests {
         }
     }
 
-    /// Records a request for other members.
+    /// Records a request for a membership change.
     pub fn requested(&mut self, committed: &Committed, members: &Membership, has_cause: bool) {
         let is_repeated = self.latest.replace(members.clone()).as_ref() == Some(members);
         if is_repeated && has_cause && self.justified.back() == Some(members) {
             return;
         }
-        let may_be_a_repairs = has_cause || is_repeated || !self.inherited.is_empty();
+        let may_be_from_repair = has_cause || is_repeated || !self.inherited.is_empty();
         if !has_cause {
-            self.note_wanted(members, may_be_a_repairs);
+            self.record_wanted(members, may_be_from_repair);
         }
         let now = committed.membership_at(committed.height());
-        if !may_be_a_repairs || now.is_none_or(|now| self.is_justified(now, members)) {
+        if !may_be_from_repair || now.is_none_or(|now| self.is_justified(now, members)) {
             push_bounded(&mut self.justified, members.clone());
         }
     }
 
-    /// Records an administrator's request. One that `may_be_a_repairs` takes no claim away.
-    fn note_wanted(&mut self, members: &Membership, may_be_a_repairs: bool) {
+    /// Records an administrator's request. If it `may_be_from_repair`, existing entitlements are
+    /// kept.
+    fn record_wanted(&mut self, members: &Membership, may_be_from_repair: bool) {
         self.wanted = Some(members.clone());
-        if !may_be_a_repairs {
+        if !may_be_from_repair {
             self.claims.clear();
         }
         for server in ServerId::first(MAX_SERVERS) {
@@ -102,7 +106,7 @@ impl MemberRequests {
             let (old, new) = (Seat::of(server, now), Seat::of(server, next));
             let is_under_repair = self.under_repair.contains(&server);
             if is_under_repair && new < old {
-                // A repair that takes a seat away may give it back.
+                // A repair that demotes a server may restore it.
                 self.raise_claim(server, old);
             }
             new == old
@@ -111,14 +115,14 @@ impl MemberRequests {
         })
     }
 
-    /// Records a block that was mined on a log with the members `before`.
+    /// Records a block that was mined on a log whose membership was `before`.
     pub fn mined(&mut self, block: &Block, before: &Membership) {
         let Some(members) = block.body().membership.as_ref().map(Membership::settled) else {
             return;
         };
         let completes_change = before.is_joint() && before.settled() == members;
         if !completes_change && !self.justified.contains(&members) {
-            push_bounded(&mut self.unasked, block.hash());
+            push_bounded(&mut self.unrequested, block.hash());
         }
     }
 
@@ -129,17 +133,17 @@ impl MemberRequests {
         };
         violations.check_with_excuse(
             ValidChain,
-            !self.unasked.contains(&block.hash()),
+            !self.unrequested.contains(&block.hash()),
             true,
             || {
                 format!(
-                    "block {} changes the members to {members}, which nobody asked for",
+                    "block {} changes the membership to {members}, which nobody requested",
                     block.height()
                 )
             },
         );
-        let overtaken = self.justified.iter().position(|asked| *asked == members).unwrap_or(0);
-        self.justified.drain(..overtaken);
+        let superseded = self.justified.iter().position(|asked| *asked == members).unwrap_or(0);
+        self.justified.drain(..superseded);
     }
 
     fn raise_claim(&mut self, server: ServerId, seat: Seat) {
@@ -149,7 +153,7 @@ impl MemberRequests {
 }
 
 fn push_bounded<T>(queue: &mut VecDeque<T>, item: T) {
-    if queue.len() == REMEMBERED {
+    if queue.len() == MAX_KEPT {
         queue.pop_front();
     }
     queue.push_back(item);

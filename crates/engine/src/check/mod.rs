@@ -1,61 +1,60 @@
-//! Judges: they check every event of a run against the system's promises, in tests and on the page.
+//! Invariant checkers, which verify every event of a run, in tests and on the page.
 //!
-//! They read the trace and nothing else, and they decide by definitions: what a committed block is,
-//! what a balance is. As little as possible is shared with the engine, which could be wrong in the
-//! same way: blocks are hashed, and the chain is executed, by code of their own. They say *whether*
-//! a promise was kept; that it is kept is for the engine to see to.
+//! The checkers read only the trace. They share as little code as possible with the engine, which
+//! could be wrong in the same way: they hash blocks and execute the chain with their own
+//! implementations. They only detect violations, and never influence a run.
 //!
-//! # What they know
+//! # The model
 //!
-//! From the facts that servers report, the judges keep a copy of each server's role, term and log
-//! ([`replica`]), and the chain that the servers agree on ([`committed`]), which they execute
-//! themselves ([`money`]); and from the writes that became durable, a copy of what each server's
-//! disk holds ([`disks`]). The committed chain is what servers *say* is committed: whoever speaks
-//! first sets the standard, and whoever speaks otherwise later breaks a promise. The promises are
-//! [`Property::ALL`]; each judge has a file of its own. What clients saw is judged by [`history`],
-//! which says how, and proves it.
+//! From the servers' events, the checkers maintain:
 //!
-//! # What an event costs
+//! - a copy of each server's role, term and log ([`replica`]);
+//! - a copy of each disk, from the writes that became durable ([`disks`]);
+//! - the committed chain ([`committed`]), which they re-execute ([`money`]).
 //!
-//! No more the longer the chain is. Beside each block of a log stands a hash over all blocks up to
-//! it ([`replica::Prefix`]), so that "these two logs agree up to height 5000" is one comparison. A
-//! block is hashed again once for all the logs that it stands in. Only a recovery looks at a whole
-//! log, as it must.
+//! The committed chain is whatever servers *report* as committed. The first report for an index
+//! defines the block, and a different later report is a violation. [`Property::ALL`] lists the
+//! invariants, and each file here checks a few related ones. [`history`] checks linearizability,
+//! and proves its method sound.
 //!
-//! # What stays in memory
+//! # Cost per event
 //!
-//! Nothing that grows with the chain. Of the committed chain the last [`BLOCKS_KEPT`] blocks are
-//! kept, with the balances after each and the places of the requests in them; the copies of logs
-//! and disks begin after their servers' snapshots, as these do. Dropped is what cannot matter any
-//! more: blocks that no log holds ([`matching`]), elections of long ago ([`elections`]), and the
-//! requests that have their answer ([`history`]). Of the violations of each property the first is
-//! kept, the rest counted.
+//! The cost does not grow with the chain. Each log entry stores a hash of all blocks up to it
+//! ([`replica::Prefix`]), so "these two logs agree up to index 5000" is one comparison. A block is
+//! re-hashed once, however many logs contain it. Only a recovery examines a whole log.
 //!
-//! A server that is further behind than what is kept is not judged by what it says of heights
-//! below; but its log is compared, whole, once it reaches them.
+//! # Memory
 //!
-//! # Where servers lie
+//! Memory does not grow with the chain either. The last [`BLOCKS_KEPT`] committed blocks are kept,
+//! with the balances after each and the indexes of their requests. The copies of logs and disks are
+//! compacted along with the originals. Blocks that no log holds ([`matching`]), old elections
+//! ([`elections`]) and answered requests ([`history`]) are dropped. For each invariant, the first
+//! violation is kept and the rest are counted.
 //!
-//! Every violation is recorded, whoever caused it. But a lie excuses only what comes after it, only if it
-//! can endanger safety at all ([`lies`]), and only promises about several servers together
-//! ([`Property::needs_honesty`]). The [`Accountability`] adds what signatures promise.
+//! A server that lags behind this window is not checked until it reaches it. Its whole log is then
+//! compared, by its prefix hash.
+//!
+//! # Byzantine servers
+//!
+//! Every violation is recorded, whatever caused it. A violation is *excused*, and so is no sign of
+//! a bug, only if it follows a lie that can endanger safety ([`lies`]) and the invariant involves
+//! several servers ([`Property::needs_honesty`]). [`Accountability`] checks the additional
+//! guarantees of signatures.
 //!
 //! # Caveats
 //!
-//! - A server reports that its commit index rose *before* it reports the blocks that the same
-//!   message brought. So a commit index is judged at the first event that is not a change of that
-//!   server's log.
-//! - A vote is judged when it is told to others and when it is written; that it is written before
-//!   it is told, is not.
-//! - What a snapshot on a disk holds is judged when its server says that it takes it, not as it is
-//!   written.
-//! - They begin with the run, at the highest snapshot that the disks bring back, for which they
-//!   have only its own word. What was committed after it they learn when servers say so again, so a
-//!   loss that only the disks of a former run could show goes unseen; random runs that begin anew
-//!   from their disks take their judges along.
-//! - Somebody who edits disks can break promises without any fault of the engine. The judges say
-//!   that they are broken, not whose fault it is.
+//! - A server reports a higher commit index *before* it reports the blocks from the same message.
+//!   So a commit index is checked at the first event that does not change that server's log.
+//! - A vote is checked when it is sent and when it is written, but not that it is written first.
+//! - A snapshot's content is checked when the server reports taking it, not when it is written.
+//! - The checkers start with the run, at the highest snapshot on the disks, which they trust. They
+//!   learn of later commits only when servers report them again, so they miss a loss that only an
+//!   earlier run could show. Random runs that restart from their disks therefore keep their
+//!   checkers.
+//! - Editing a disk can violate invariants without any bug in the engine. The checkers report the
+//!   violation, not its cause.
 
+mod accountability;
 mod agreement;
 mod answers;
 mod blocks;
@@ -80,13 +79,12 @@ mod rule_effect;
 mod testing;
 #[cfg(test)]
 mod tests;
-mod trial;
 mod violations;
 
+pub use accountability::Accountability;
 pub use committed::{BLOCKS_KEPT, Balances, Committed};
 pub use property::Property;
 pub use rule_effect::RuleEffect;
-pub use trial::Accountability;
 pub use violations::{Ruling, Violation};
 
 pub use crate::legacy::check::*;
@@ -105,67 +103,72 @@ use elections::Elections;
 use erasure::Erasures;
 use history::Live;
 use lies::Tricks;
-use matching::Holdings;
+use matching::LogEntries;
 use members::MemberRequests;
 use replica::{Prefix, Replica, Role};
 use violations::{Moment, Violations};
 
-/// The judges. What they find depends on the events alone, in their order.
+/// All invariant checkers of a run. Their results depend only on the sequence of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checkers {
     violations: Violations,
     genesis: Block,
     /// Leading zero bits that a block's hash must have.
     difficulty: u8,
-    /// Who belongs to the cluster after genesis.
-    founders: Membership,
+    /// The membership at genesis.
+    initial_members: Membership,
     replicas: Map<ServerId, Replica>,
     committed: Committed,
-    /// A commit index that is judged once its server's log has caught up.
-    claim: Option<Claim>,
-    /// The server that has just begun a life, until anybody does anything else.
+    /// A reported commit index, to be checked once its server's log has caught up.
+    claim: Option<CommitReport>,
+    /// The server that has just started, until the next server event.
     recovered: Option<ServerId>,
     elections: Elections,
-    holdings: Holdings,
-    /// Of blocks whose past is not known: the prefix that counts as theirs in all logs.
+    log_entries: LogEntries,
+    /// Fixed prefix hashes for blocks whose ancestors are unknown, shared by all logs.
     anchors: Map<(Index, Hash), Prefix>,
     disks: Disks,
-    /// True if servers can notice that they lost blocks.
+    /// Whether servers can detect that they have lost blocks.
     allows_damage: bool,
     erasures: Erasures,
     members: MemberRequests,
     answers: Answers,
     live: Live,
-    /// Where servers sign.
-    trial: Option<Accountability>,
+    /// The accountability check, if signatures are enabled.
+    accountability: Option<Accountability>,
     tricks: Tricks,
 }
 
-/// A server's word that its log is committed up to a height.
+/// A server's report of its commit index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Claim {
+struct CommitReport {
     server: ServerId,
     height: Index,
     moment: Moment,
-    /// It has this from its disk: the height was committed in a former life, by whoever belonged
-    /// to the cluster then.
+    /// Whether the index was read from disk. It was then committed before the restart, under the
+    /// membership of that time.
     is_inherited: bool,
 }
 
 impl Checkers {
-    /// New judges for a bank with these accounts and this difficulty.
-    pub fn new(opening: &Ledger, genesis: &Block, founders: &Membership, difficulty: u8) -> Self {
+    /// Creates checkers for a bank with this opening ledger, initial membership and difficulty.
+    pub fn new(
+        opening: &Ledger,
+        genesis: &Block,
+        initial_members: &Membership,
+        difficulty: u8,
+    ) -> Self {
         Self {
             violations: Violations::default(),
             genesis: genesis.clone(),
             difficulty,
-            founders: founders.clone(),
+            initial_members: initial_members.clone(),
             replicas: Map::new(),
-            committed: Committed::new(opening, genesis, founders),
+            committed: Committed::new(opening, genesis, initial_members),
             claim: None,
             recovered: None,
             elections: Elections::default(),
-            holdings: Holdings::default(),
+            log_entries: LogEntries::default(),
             anchors: Map::new(),
             disks: Disks::default(),
             allows_damage: false,
@@ -173,30 +176,30 @@ impl Checkers {
             members: MemberRequests::default(),
             answers: Answers::default(),
             live: Live::new(opening),
-            trial: None,
+            accountability: None,
             tricks: Tricks::default(),
         }
     }
 
-    /// The same judges, who hear what is signed, too.
-    pub fn with_trial(self, verifier: Option<Verifier>) -> Self {
-        Self { trial: verifier.map(Accountability::new), ..self }
+    /// Enables the accountability check, if there is a verifier.
+    pub fn with_accountability(self, verifier: Option<Verifier>) -> Self {
+        Self { accountability: verifier.map(Accountability::new), ..self }
     }
 
-    /// What signatures have proved, where servers sign.
-    pub fn trial(&self) -> Option<&Accountability> {
-        self.trial.as_ref()
+    /// Returns the accountability check, if signatures are enabled.
+    pub fn accountability(&self) -> Option<&Accountability> {
+        self.accountability.as_ref()
     }
 
-    /// Looks at the next event.
+    /// Checks the next event.
     pub fn observe(&mut self, event: &Event) {
-        self.settle_claim(&event.what);
+        self.check_pending_commit(&event.what);
         if event.id == EventId(1) {
             self.members.reloaded();
         }
-        self.violations.hear(event.into());
-        if let Some(trial) = &mut self.trial {
-            trial.observe(event);
+        self.violations.set_moment(event.into());
+        if let Some(accountability) = &mut self.accountability {
+            accountability.observe(event);
             self.observe_lies(event);
         }
         match &event.what {
@@ -211,9 +214,9 @@ impl Checkers {
                 self.written(*server, writes);
                 self.disks.synced(&mut self.violations, *server);
             }
-            EventKind::Sent(passage) => {
-                self.elections.note_request(passage);
-                if let Some((voter, term, candidate)) = progress::vote_told(passage) {
+            EventKind::Sent(envelope) => {
+                self.elections.record_request(envelope);
+                if let Some((voter, term, candidate)) = progress::sent_vote(envelope) {
                     self.replica(voter);
                     let Self { violations, replicas, .. } = self;
                     let replica = replicas.get_mut(&voter).expect("the server is known");
@@ -221,8 +224,8 @@ impl Checkers {
                     self.observe_vote(voter, term, candidate);
                 }
             }
-            EventKind::Arrived(passage) => {
-                if let Some((voter, term, candidate)) = progress::vote_told(passage) {
+            EventKind::Arrived(envelope) => {
+                if let Some((voter, term, candidate)) = progress::sent_vote(envelope) {
                     self.elections.voted(voter, term, candidate);
                 }
             }
@@ -239,22 +242,22 @@ impl Checkers {
         }
     }
 
-    /// The result for each property, in the order of [`Property::ALL`].
+    /// Returns the result for each invariant, in the order of [`Property::ALL`].
     pub fn verdicts(&self) -> impl Iterator<Item = Ruling<'_>> {
         self.violations.rulings()
     }
 
-    /// The first violation of each property that was violated.
+    /// Returns the first violation of each violated invariant.
     pub fn violations(&self) -> impl Iterator<Item = &Violation> {
         self.verdicts().filter_map(|ruling| ruling.violation)
     }
 
-    /// True if no property was ever violated.
+    /// Returns whether no invariant has been violated.
     pub fn is_clean(&self) -> bool {
         self.violations().next().is_none()
     }
 
-    /// The chain that the servers agree on, with the balances that it leads to.
+    /// Returns the committed chain and its balances.
     pub fn committed(&self) -> &Committed {
         &self.committed
     }
@@ -295,7 +298,7 @@ impl Checkers {
             Fact::Truncated(from) => self.truncated(server, *from),
             Fact::Appended(block) => self.appended(server, block),
             Fact::Committed(height) => {
-                self.claim = Some(Claim { server, height: *height, moment, is_inherited });
+                self.claim = Some(CommitReport { server, height: *height, moment, is_inherited });
             }
             Fact::Applied { block, balances } => self.applied(server, block, balances),
             Fact::Mined { block, .. } if block.body().membership.is_some() => {
@@ -332,8 +335,8 @@ impl Checkers {
     }
 
     fn replica(&mut self, id: ServerId) -> &mut Replica {
-        let Self { replicas, genesis, founders, .. } = self;
-        replicas.entry(id).or_insert_with(|| Replica::new(id, genesis, founders))
+        let Self { replicas, genesis, initial_members, .. } = self;
+        replicas.entry(id).or_insert_with(|| Replica::new(id, genesis, initial_members))
     }
 
     fn written(&mut self, server: ServerId, writes: &[DiskRecord]) {
@@ -342,7 +345,7 @@ impl Checkers {
         for write in writes {
             disks.written(violations, committed, server, &[*write]);
             if let DiskRecord::State { committed: Some(last), .. } = write {
-                disks.says_committed(violations, &replicas[&server], *last);
+                disks.check_commit_record(violations, &replicas[&server], *last);
             }
         }
     }
@@ -358,9 +361,11 @@ impl Checkers {
         self.replica(server).role = role;
     }
 
-    /// Judges a commit index that was reported, unless the next event still belongs to it.
-    fn settle_claim(&mut self, next: &EventKind) {
-        let Some(Claim { server, height, moment, is_inherited }) = self.claim else { return };
+    /// Checks the pending commit index, unless the next event changes the same server's log.
+    fn check_pending_commit(&mut self, next: &EventKind) {
+        let Some(CommitReport { server, height, moment, is_inherited }) = self.claim else {
+            return;
+        };
         let is_log_change = |fact: &Fact| {
             matches!(
                 fact,
@@ -374,11 +379,11 @@ impl Checkers {
             return;
         }
         self.claim = None;
-        self.violations.hear(moment);
+        self.violations.set_moment(moment);
         self.commit(server, height, is_inherited);
     }
 
-    /// A server knows its log as committed up to a height.
+    /// Handles a server's new commit index.
     fn commit(&mut self, server: ServerId, height: Index, is_inherited: bool) {
         self.replica(server);
         let Self { violations, committed, replicas, disks, answers, live, members, .. } = self;
@@ -412,7 +417,7 @@ impl Checkers {
 
     fn applied(&mut self, server: ServerId, block: &Block, balances: &[(AccountId, u64)]) {
         let height = block.height();
-        // What is applied counts as committed, said or unsaid.
+        // An applied block counts as committed, even if that was not reported.
         if height > self.replica(server).committed {
             self.commit(server, height, false);
         }

@@ -1,5 +1,5 @@
-//! Conservation of Money, No Overdraft and Replica Agreement; and of Exactly Once the part that
-//! the chain alone can break.
+//! Checks the money by re-executing the committed chain: Conservation of Money, No Overdraft,
+//! Replica Agreement, True Snapshot, and part of Exactly Once.
 
 use super::Property::{
     Conservation, ExactlyOnce, NoOverdraft, ReplicaAgreement, TrueSnapshot, ValidChain,
@@ -12,26 +12,28 @@ use crate::chain::Block;
 use crate::server::Checkpoint;
 use sha2::{Digest, Sha256};
 
-/// The committed chain, executed once more from the opening by what the words mean: who has the
-/// money pays, who has not does not, and nobody pays twice for one request.
+/// An independent implementation of the bank, which re-executes the committed chain: a transfer is
+/// paid if the funds suffice, and at most once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Replay {
     balances: Map<AccountId, u128>,
-    /// All the money at the opening.
+    /// The sum of the opening balances.
     total: u128,
-    /// Where each client's requests took effect, by their numbers, for the blocks that are kept,
-    /// and for those requests that their clients may still ask for.
-    places: Map<ClientId, Map<u64, Index>>,
-    /// What the bank has to remember of each client.
-    sessions: Map<AccountId, Memory>,
-    /// A block said what is not so. What the blocks after it are built on is then not known.
-    derailed: bool,
+    /// The index at which each request took effect, by client and sequence number. Covers the kept
+    /// blocks, and older requests that may still be retried.
+    indexes: Map<ClientId, Map<u64, Index>>,
+    /// Each client's expected session.
+    sessions: Map<AccountId, ModelSession>,
+    /// Whether a block recorded a wrong outcome or a duplicate, so that later state roots cannot be
+    /// checked.
+    has_diverged: bool,
 }
 
-/// The outcomes that a client may still ask for (dissertation §6.3).
+/// The checkers' model of a session: the outcomes that a client may still ask for (dissertation
+/// §6.3).
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Memory {
-    /// The client needs nothing below this number any more.
+struct ModelSession {
+    /// The client has acknowledged all sequence numbers below this one.
     answered_below: u64,
     outcomes: Map<u64, Recorded>,
 }
@@ -42,121 +44,120 @@ impl Replay {
         let balances: Map<_, _> =
             balances.map(|(account, balance)| (*account, u128::from(*balance))).collect();
         let total = balances.values().sum();
-        let sessions = balances.keys().map(|account| (*account, Memory::new())).collect();
-        Self { balances, total, places: Map::new(), sessions, derailed: false }
+        let sessions = balances.keys().map(|account| (*account, ModelSession::new())).collect();
+        Self { balances, total, indexes: Map::new(), sessions, has_diverged: false }
     }
 
-    /// Goes on from the accounts of a snapshot that an earlier run left behind. What it remembers
-    /// of requests is believed.
+    /// Continues from the ledger of a snapshot from an earlier run, trusting its sessions.
     pub fn adopt(&mut self, ledger: &Ledger) {
         let balances = ledger.balances().iter();
         self.balances = balances.map(|(account, held)| (*account, u128::from(*held))).collect();
         for (id, recorded) in remembered(ledger) {
-            self.places.entry(id.client).or_default().insert(id.seq, recorded.height);
+            self.indexes.entry(id.client).or_default().insert(id.seq, recorded.height);
         }
-        self.sessions = memories(ledger);
+        self.sessions = model_sessions(ledger);
     }
 
-    /// Where a request took effect first.
-    pub fn place(&self, request: RequestId) -> Option<Index> {
-        self.places.get(&request.client)?.get(&request.seq).copied()
+    /// Returns the index at which a request first took effect.
+    pub fn index_of(&self, request: RequestId) -> Option<Index> {
+        self.indexes.get(&request.client)?.get(&request.seq).copied()
     }
 
-    /// True if a client once said that it has the answer to this request.
-    pub fn is_over(&self, request: RequestId) -> bool {
-        let memory = self.sessions.get(&request.client.account());
-        memory.is_some_and(|memory| request.seq < memory.answered_below)
+    /// Returns whether the client has acknowledged the reply to this request.
+    pub fn is_acknowledged(&self, request: RequestId) -> bool {
+        let session = self.sessions.get(&request.client.account());
+        session.is_some_and(|session| request.seq < session.answered_below)
     }
 
-    /// This block and those before it are kept no longer; nor are the places of its clients'
-    /// requests in them that are over.
+    /// Drops the indexes of acknowledged requests up to a block that has left the kept window.
     pub fn forget(&mut self, block: &Block) {
         for transaction in &block.body().transactions {
             let client = transaction.id.client;
-            let Some(places) = self.places.get(&client) else { continue };
-            let kept = places.iter().find(|(seq, at)| {
-                **at > block.height() || !self.is_over(RequestId { client, seq: **seq })
+            let Some(indexes) = self.indexes.get(&client) else { continue };
+            let kept = indexes.iter().find(|(seq, at)| {
+                **at > block.height() || !self.is_acknowledged(RequestId { client, seq: **seq })
             });
             let first_kept = kept.map_or(u64::MAX, |(seq, _)| *seq);
-            self.places.entry(client).or_default().forget_below(&first_kept);
+            self.indexes.entry(client).or_default().forget_below(&first_kept);
         }
     }
 
-    /// All balances by now.
+    /// Returns the current balances.
     pub fn balances(&self) -> Balances {
         let balances = self.balances.iter();
         balances.map(|(id, balance)| (*id, u64::try_from(*balance).unwrap_or(u64::MAX))).collect()
     }
 
-    /// Executes the block at a height, and judges what it says came of its transactions.
+    /// Executes the block at an index, and checks its recorded outcomes and state root.
     pub fn execute(&mut self, violations: &mut Violations, height: Index, block: &Block) {
         for (transaction, stated) in block.receipts() {
             let id = transaction.id;
-            let former = self.place(id);
-            // What is over has taken effect, or was no transfer, or never was to.
-            let is_new = former.is_none() && !self.is_over(id);
-            violations.check_with_excuse(ExactlyOnce, is_new, false, || match former {
-                Some(former) => {
-                    format!("{id} takes effect at height {former}, and again at height {height}")
+            let previous = self.index_of(id);
+            // An acknowledged sequence number must never take effect again, whatever it was used
+            // for.
+            let is_new = previous.is_none() && !self.is_acknowledged(id);
+            violations.check_with_excuse(ExactlyOnce, is_new, false, || match previous {
+                Some(previous) => {
+                    format!("{id} takes effect in block {previous}, and again in block {height}")
                 }
                 None => format!(
-                    "{id} takes effect at height {height}, after its client had said that it was \
-                     answered"
+                    "{id} takes effect in block {height}, after its client had acknowledged the \
+                     reply"
                 ),
             });
             if !is_new {
-                self.derailed = true;
+                self.has_diverged = true;
                 continue;
             }
-            self.places.entry(id.client).or_default().insert(id.seq, height);
+            self.indexes.entry(id.client).or_default().insert(id.seq, height);
             let outcome = self.pay(transaction);
-            self.derailed |= outcome != Ok(stated);
+            self.has_diverged |= outcome != Ok(stated);
             self.remember(transaction, Recorded { height, outcome: stated });
             violations.check(NoOverdraft, outcome == Ok(stated), || {
                 let right = outcome.map_or_else(str::to_owned, |outcome| outcome.to_string());
                 format!(
-                    "block {height} says of {id}, {transaction}: {stated}; but by the chain \
-                     before it is {right}"
+                    "block {height} records {id}, {transaction}, as {stated}; but on re-execution \
+                     it is {right}"
                 )
             });
         }
         let sum: u128 = self.balances.values().sum();
         violations.check(Conservation, sum == self.total, || {
-            format!("the chain leads to {sum} at height {height}, not {}", self.total)
+            format!("the balances total {sum} at block {height}, not {}", self.total)
         });
-        if !self.derailed {
+        if !self.has_diverged {
             let root =
                 state_root(self.balances.iter().map(|(id, held)| (*id, *held)), &self.sessions);
             let stated = block.body().state_root;
             violations.check(ValidChain, root == stated, || {
                 let (root, stated) = (root.short(), stated.short());
-                format!("{block} names the state root {stated}, but the chain leads to {root}")
+                format!("{block} has the state root {stated}, but the chain leads to {root}")
             });
         }
     }
 
-    /// A client may ask again for this outcome, and for none that it does not need any more.
+    /// Records an outcome in the client's session, and drops the acknowledged ones.
     fn remember(&mut self, transaction: &Transaction, recorded: Recorded) {
         let Transaction { id, lowest_unanswered, .. } = *transaction;
-        let Some(memory) = self.sessions.get_mut(&transaction.from()) else { return };
-        memory.answered_below = memory.answered_below.max(lowest_unanswered);
-        memory.outcomes.insert(id.seq, recorded);
-        memory.outcomes.forget_below(&memory.answered_below);
+        let Some(session) = self.sessions.get_mut(&transaction.from()) else { return };
+        session.answered_below = session.answered_below.max(lowest_unanswered);
+        session.outcomes.insert(id.seq, recorded);
+        session.outcomes.forget_below(&session.answered_below);
     }
 
-    /// Moves the money if it is there.
+    /// Executes a transfer, or describes why it is invalid.
     fn pay(&mut self, transaction: &Transaction) -> Result<Outcome, &'static str> {
         let Transaction { to, amount, .. } = *transaction;
         let from = transaction.from();
-        let held = *self.balances.get(&from).ok_or("from nobody's account")?;
+        let held = *self.balances.get(&from).ok_or("from an unknown account")?;
         if !self.balances.contains_key(&to) {
-            return Err("to nobody's account");
+            return Err("to an unknown account");
         }
         if from == to {
             return Err("a payment to oneself");
         }
         if amount == 0 {
-            return Err("a payment of nothing");
+            return Err("a payment of zero");
         }
         let Some(left) = held.checked_sub(u128::from(amount)) else {
             let balance = u64::try_from(held).unwrap_or(u64::MAX);
@@ -168,19 +169,19 @@ impl Replay {
     }
 }
 
-impl Memory {
-    /// Of a client that has asked nothing yet. Numbers start at 1.
+impl ModelSession {
+    /// Creates an empty session. Sequence numbers start at 1.
     fn new() -> Self {
         Self { answered_below: 1, outcomes: Map::new() }
     }
 }
 
-/// The hash of how many accounts there are, of each account with its balance, and of each client's
-/// memory: the number below which it is over, how many outcomes there are, and each with its
-/// number and height. All numbers take eight bytes.
+/// Computes the state root independently. It hashes the number of accounts, each account with its
+/// balance, then each session: `answered_below`, the number of outcomes, and each outcome with its
+/// sequence number and index. All numbers take eight bytes.
 fn state_root(
     balances: impl ExactSizeIterator<Item = (AccountId, u128)>,
-    sessions: &Map<AccountId, Memory>,
+    sessions: &Map<AccountId, ModelSession>,
 ) -> Hash {
     let mut digest = Sha256::new();
     let mut number = |number: u64| digest.update(number.to_le_bytes());
@@ -189,7 +190,7 @@ fn state_root(
         number(account.number().into());
         number(u64::try_from(balance).unwrap_or(u64::MAX));
     }
-    for Memory { answered_below, outcomes } in sessions.values() {
+    for ModelSession { answered_below, outcomes } in sessions.values() {
         number(*answered_below);
         number(outcomes.len() as u64);
         for (seq, Recorded { height, outcome }) in outcomes {
@@ -203,17 +204,17 @@ fn state_root(
     Hash(digest.finalize().into())
 }
 
-/// What a ledger remembers of each client.
-fn memories(ledger: &Ledger) -> Map<AccountId, Memory> {
+/// Converts a ledger's sessions to the checkers' model.
+fn model_sessions(ledger: &Ledger) -> Map<AccountId, ModelSession> {
     let sessions = ClientId::first(u8::MAX).filter_map(|id| Some((id, ledger.session(id)?)));
-    let memory = |session: &Session| Memory {
+    let to_model = |session: &Session| ModelSession {
         answered_below: session.answered_below(),
         outcomes: session.recorded().clone(),
     };
-    sessions.map(|(id, session)| (id.account(), memory(session))).collect()
+    sessions.map(|(id, session)| (id.account(), to_model(session))).collect()
 }
 
-/// The outcomes that a ledger's sessions remember.
+/// Returns the outcomes in a ledger's sessions.
 pub(super) fn remembered(ledger: &Ledger) -> impl Iterator<Item = (RequestId, Recorded)> + '_ {
     let sessions = ClientId::first(u8::MAX).filter_map(|id| Some((id, ledger.session(id)?)));
     sessions.flat_map(|(client, session)| {
@@ -222,7 +223,7 @@ pub(super) fn remembered(ledger: &Ledger) -> impl Iterator<Item = (RequestId, Re
     })
 }
 
-/// A snapshot stands for the committed chain up to its height, and holds the accounts after it.
+/// Checks that a snapshot's block, ledger and membership match the committed chain at its index.
 pub(super) fn snapshot(
     violations: &mut Violations,
     committed: &Committed,
@@ -230,7 +231,7 @@ pub(super) fn snapshot(
     checkpoint: &Checkpoint,
 ) {
     let height = checkpoint.height();
-    // What an earlier run committed before the earliest snapshot is not to be had.
+    // Blocks below the kept window are unknown.
     if height < committed.base() {
         return;
     }
@@ -241,23 +242,23 @@ pub(super) fn snapshot(
     let balances = checkpoint.ledger.balances().iter();
     let root = state_root(
         balances.map(|(account, held)| (*account, u128::from(*held))),
-        &memories(&checkpoint.ledger),
+        &model_sessions(&checkpoint.ledger),
     );
-    let has_root = committed.replay().derailed || root == checkpoint.block.body().state_root;
+    let has_root = committed.replay().has_diverged || root == checkpoint.block.body().state_root;
     let has_members = committed.membership_at(height) == Some(&checkpoint.membership);
     violations.check(TrueSnapshot, is_block && is_ledger && has_root && has_members, || {
         let why = match (committed.block(height), is_block) {
-            (None, _) => "nobody knows that height as committed",
+            (None, _) => "that block is not committed",
             (Some(_), false) => "another block is committed there",
             (Some(_), true) if !is_ledger => "the committed chain leads to other balances there",
-            (Some(_), true) if !has_root => "its block names another state root",
-            (Some(_), true) => "the committed chain leads to other members there",
+            (Some(_), true) if !has_root => "its ledger does not match its block's state root",
+            (Some(_), true) => "the committed chain has a different membership there",
         };
-        format!("{server} has a snapshot of height {height}, but {why}")
+        format!("{server} has a snapshot at index {height}, but {why}")
     });
 }
 
-/// A server says what all accounts hold after a block that it has applied.
+/// Checks the balances that a server reports after applying a block.
 pub(super) fn applied(
     violations: &mut Violations,
     committed: &Committed,
@@ -269,10 +270,10 @@ pub(super) fn applied(
     let sum: u128 = balances.iter().map(|(_, balance)| u128::from(*balance)).sum();
     let total = committed.replay().total;
     violations.check(Conservation, sum == total, || {
-        format!("{server} has {sum} in all accounts at height {height}, not {total}")
+        format!("{server} has {sum} in all accounts at block {height}, not {total}")
     });
-    // Where it has applied another block, State Machine Safety is broken, and the balances
-    // would prove nothing.
+    // If it applied a different block, State Machine Safety already reports that, and comparing
+    // balances would add nothing.
     if committed.block(height).is_none_or(|agreed| agreed.hash() != block.hash()) {
         return;
     }
@@ -283,6 +284,6 @@ pub(super) fn applied(
             each.join(", ")
         };
         let (found, expected) = (shown(balances), shown(expected));
-        format!("{server} has {found} at height {height}, but the chain leads to {expected}")
+        format!("{server} has {found} at block {height}, but the chain leads to {expected}")
     });
 }

@@ -1,60 +1,61 @@
-//! What is promised.
+//! The list of invariants, with their names, descriptions and sources.
 
 use std::fmt;
 
-/// A promise of the system that must hold after every event of every run.
+/// An invariant that must hold after every event of every run.
 ///
-/// The first five are Raft's (paper, figure 3), the others the chain's and the bank's.
+/// The first five are Raft's (paper, figure 3). The others concern the chain, the bank and the
+/// disks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Property {
     /// At most one leader is elected in a term.
     ElectionSafety,
-    /// A leader never overwrites or deletes what is in its log.
+    /// A leader never overwrites or deletes blocks in its log.
     LeaderAppendOnly,
-    /// Logs that agree on a height and term agree on everything up to there.
+    /// Logs with the same term at some index are identical up to that index.
     LogMatching,
-    /// What is committed in a term stands in the log of the leader of every later term.
+    /// A block committed in one term is in the log of the leader of every later term.
     LeaderCompleteness,
-    /// No two servers commit or apply different blocks at one height.
+    /// No two servers commit or apply different blocks at one index.
     StateMachineSafety,
-    /// Every block in every log links to the one before it, has its work, and is what it says. The
-    /// members change only as somebody asked.
+    /// Every block in every log links to its parent, has valid proof of work, and matches its body
+    /// root and state root. The membership changes only on request.
     ValidChain,
-    /// All accounts together always hold what they held at the opening.
+    /// The sum of all balances never changes.
     Conservation,
-    /// A transfer is paid if its account holds the money at that place, and only then.
+    /// A transfer is paid if and only if its account has sufficient funds at that point.
     NoOverdraft,
     /// No request takes effect twice.
     ExactlyOnce,
-    /// What a client was answered is in the committed chain, and stays there.
+    /// Every result that a client received is in the committed chain, and stays there.
     AcknowledgedStays,
-    /// All servers hold the same balances at the same height.
+    /// All servers have the same balances at the same index.
     ReplicaAgreement,
-    /// To its clients the cluster is one bank that does one thing at a time.
+    /// To its clients, the cluster behaves like a single bank that executes one request at a time.
     Linearizability,
-    /// A server gives one vote in a term, restarts included.
+    /// A server votes at most once per term, even across restarts.
     OneVote,
-    /// Term, snapshot, commit and applied heights of a server never go back; restarts bring no term
-    /// back in which it has voted.
+    /// A running server's term and its snapshot, commit and applied indexes never decrease. It
+    /// never restarts in a term before its last vote.
     NothingGoesBack,
-    /// Of each server: snapshot ≤ applied ≤ committed ≤ last.
+    /// On each server: snapshot ≤ applied ≤ committed ≤ last index.
     OrderedHeights,
-    /// A snapshot stands for the committed chain up to its height, and holds its accounts.
+    /// A snapshot matches the committed chain and its balances at the snapshot's index.
     TrueSnapshot,
-    /// What a server replies of a transfer stands in the committed chain by then, and what it says
-    /// of a balance follows from its log.
+    /// A server reports a transfer's outcome only once it is committed, and a pending balance
+    /// follows from its log.
     NoPhantoms,
-    /// What is committed is on the leader's disk and on those of a quorum, and no quorum is ever
-    /// without it. No disk says that more is committed than its server knew. No repair erases the last
-    /// copy of a committed block.
+    /// A committed block is on the disks of the leader and a quorum, and no quorum ever lacks it.
+    /// No disk records a higher commit index than its server knew. No repair erases the last copy
+    /// of a committed block.
     Durability,
-    /// After every single write a disk holds one chain to recover from, and what its snapshot
-    /// replaced is soon gone.
+    /// After every write, a disk holds one recoverable chain. Blocks replaced by a snapshot are
+    /// soon removed.
     SoundDisk,
 }
 
 impl Property {
-    /// All of them, in order.
+    /// All invariants, in declaration order.
     pub const ALL: [Self; 19] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -77,8 +78,9 @@ impl Property {
         Self::SoundDisk,
     ];
 
-    /// Whether a lie can break it. The others are about one server or one chain, and hold whatever
-    /// liars do. Single checks differ from their property: see `Violations::check_with_excuse`.
+    /// Returns whether a Byzantine server can violate this invariant. The others concern one server
+    /// or one chain, and hold whatever liars do. Individual checks can override this; see
+    /// `Violations::check_with_excuse`.
     pub(super) fn needs_honesty(self) -> bool {
         match self {
             Self::ElectionSafety
@@ -103,7 +105,7 @@ impl Property {
         }
     }
 
-    /// Its name for people.
+    /// Returns the display name.
     pub fn name(self) -> &'static str {
         match self {
             Self::ElectionSafety => "Election Safety",
@@ -128,65 +130,62 @@ impl Property {
         }
     }
 
-    /// What it says, in one sentence.
+    /// Returns a short description for users.
     pub fn meaning(self) -> &'static str {
         match self {
             Self::ElectionSafety => "At most one leader is elected in a term.",
-            Self::LeaderAppendOnly => "A leader never overwrites or deletes what is in its log.",
+            Self::LeaderAppendOnly => "A leader never overwrites or deletes blocks in its log.",
             Self::LogMatching => {
-                "Logs that agree on a height and term agree on everything up to there."
+                "Logs with the same term at some index are identical up to that index."
             }
             Self::LeaderCompleteness => {
-                "What is committed in a term stands in the log of the leader of every later term."
+                "A block committed in one term is in the log of the leader of every later term."
             }
             Self::StateMachineSafety => {
-                "No two servers commit or apply different blocks at one height."
+                "No two servers commit or apply different blocks at one index."
             }
             Self::ValidChain => {
-                "Every block in every log links to the one before it, has its work, \
-                 and is what it says. The members change only as somebody asked."
+                "Every block links to its parent, has valid proof of work, and matches its body \
+                 root and state root. The membership changes only on request."
             }
-            Self::Conservation => {
-                "All accounts together always hold what they held at the opening."
-            }
+            Self::Conservation => "The sum of all balances never changes.",
             Self::NoOverdraft => {
-                "A transfer is paid if its account holds the money at that place, \
-                 and only then."
+                "A transfer is paid if and only if its account has sufficient funds at that point."
             }
             Self::ExactlyOnce => "No request takes effect twice.",
             Self::AcknowledgedStays => {
-                "What a client was answered is in the committed chain, and stays there."
+                "Every result that a client received is in the committed chain, and stays there."
             }
-            Self::ReplicaAgreement => "All servers hold the same balances at the same height.",
+            Self::ReplicaAgreement => "All servers have the same balances at the same index.",
             Self::Linearizability => {
-                "To its clients the cluster is one bank that does one thing at a time, \
-                 after it was asked and before it answers."
+                "To its clients, the cluster is a single bank that executes one request at a \
+                 time, between the request and its reply."
             }
-            Self::OneVote => "A server gives one vote in a term, restarts included.",
+            Self::OneVote => "A server votes at most once per term, even across restarts.",
             Self::NothingGoesBack => {
-                "Term, snapshot, commit and applied heights of a server never go back; \
-                 restarts bring no term back in which it has voted."
+                "A running server's term and its snapshot, commit and applied indexes never \
+                 decrease. It never restarts in a term before its last vote."
             }
-            Self::OrderedHeights => "Of each server: snapshot ≤ applied ≤ committed ≤ last.",
+            Self::OrderedHeights => "On each server: snapshot ≤ applied ≤ committed ≤ last index.",
             Self::TrueSnapshot => {
-                "A snapshot stands for the committed chain up to its height, and holds its accounts."
+                "A snapshot matches the committed chain and its balances at the snapshot's index."
             }
             Self::NoPhantoms => {
-                "What a server replies of a transfer stands in the committed chain by then, \
-                 and what it says of a balance follows from its log."
+                "A server reports a transfer's outcome only once it is committed, and a pending \
+                 balance follows from its log."
             }
             Self::Durability => {
-                "What is committed is on the leader's disk and on those of a quorum, \
-                 and no quorum is ever without it. No repair erases its last copy."
+                "A committed block is on the disks of the leader and a quorum, and no quorum ever \
+                 lacks it. No repair erases its last copy."
             }
             Self::SoundDisk => {
-                "After every single write a disk holds one chain to recover from, \
-                 and what its snapshot replaced is soon gone."
+                "After every write, a disk holds one recoverable chain. Blocks replaced by a \
+                 snapshot are soon removed."
             }
         }
     }
 
-    /// Where it is stated.
+    /// Returns the publication or project that states this invariant.
     pub fn source(self) -> &'static str {
         match self {
             Self::ElectionSafety => "Raft paper, figure 3 and §5.2",
@@ -221,7 +220,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_lists_every_property_at_its_place() {
+    fn all_lists_every_property_in_order() {
         for (position, property) in Property::ALL.into_iter().enumerate() {
             assert_eq!(property as usize, position, "{property}");
         }

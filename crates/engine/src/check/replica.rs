@@ -1,27 +1,27 @@
-//! Copies of the servers, made from the trace: role, term and log of each.
+//! The checkers' copy of each server's role, term and log, reconstructed from the trace.
 
 use crate::base::{Hash, Index, Membership, ServerId, Set, Term};
 use crate::chain::Block;
 use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
 
-/// A hash over the hashes of all blocks from genesis up to some height. Two logs with the same
-/// prefix at a height are the same up to there, which so takes one comparison to find out.
+/// A running hash of all block hashes from genesis up to some index. Two logs are identical up to
+/// an index if their prefix hashes there are equal.
 ///
-/// It does not trust the links between the blocks.
+/// It does not rely on the blocks' own parent links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Prefix([u8; 32]);
 
 impl Prefix {
-    /// Below any other.
+    /// The minimum value, for range queries.
     pub const LEAST: Self = Self([0; 32]);
 
-    /// Of genesis alone.
+    /// Returns the prefix hash of a chain that consists of this block alone.
     pub fn of(genesis: &Block) -> Self {
         Self(genesis.hash().0)
     }
 
-    /// With one more block.
+    /// Extends the prefix by one block.
     pub fn then(self, block: Hash) -> Self {
         let mut digest = Sha256::new();
         digest.update(self.0);
@@ -30,7 +30,7 @@ impl Prefix {
     }
 }
 
-/// A server, as far as it has reported.
+/// A server's last reported role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     Down,
@@ -39,30 +39,30 @@ pub(super) enum Role {
     Leader,
 }
 
-/// One server.
+/// The checkers' copy of one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Replica {
     pub id: ServerId,
     pub role: Role,
     pub term: Term,
-    /// Its log in memory. While it is down, the log that it had: its disk holds that or less.
+    /// Its in-memory log. While it is down, its last log, of which its disk holds a prefix.
     pub log: Log,
-    /// How far it said, in this life, that its log is committed.
+    /// The commit index that it has reported since its last start.
     pub committed: Index,
-    /// How far it has applied in this life.
+    /// The last index that it has applied since its last start.
     pub applied: Index,
-    /// The last vote that it told anybody of, in whatever life.
-    pub vote_told: Option<(Term, ServerId)>,
-    /// Whether it has told a lie that can break promises, in whatever life.
+    /// The last vote that it sent, including before restarts.
+    pub sent_vote: Option<(Term, ServerId)>,
+    /// Whether it has ever told a lie that can violate invariants.
     pub has_lied: bool,
-    /// Whether it has been up in this run.
+    /// Whether it has started in this run.
     pub has_started: bool,
 }
 
 impl Replica {
     pub fn new(id: ServerId, genesis: &Block, membership: &Membership) -> Self {
         let log = Log::after(genesis.clone(), Prefix::of(genesis), membership.clone());
-        let (committed, applied, vote_told) = (Index::ZERO, Index::ZERO, None);
+        let (committed, applied, sent_vote) = (Index::ZERO, Index::ZERO, None);
         let (role, term) = (Role::Down, Term(0));
         Self {
             id,
@@ -71,15 +71,15 @@ impl Replica {
             log,
             committed,
             applied,
-            vote_told,
+            sent_vote,
             has_lied: false,
             has_started: false,
         }
     }
 
-    /// Begins a new life. Nothing is known to be committed but what its snapshot stands for, and
-    /// all after that is applied again.
-    pub fn begin_life(&mut self, term: Term) {
+    /// Resets the volatile state for a restart. Only the snapshot is known to be committed, and
+    /// later blocks are applied again.
+    pub fn restart(&mut self, term: Term) {
         self.role = Role::Follower;
         self.has_started = true;
         self.term = term;
@@ -92,43 +92,44 @@ impl Replica {
     }
 }
 
-/// A server's blocks, from the one after genesis or after its snapshot's on.
+/// A server's blocks after genesis or its snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Log {
-    /// What its first block stands after.
+    /// The block before the first entry.
     before: Entry,
     entries: VecDeque<Entry>,
-    /// Who belongs to the cluster after the block that it begins after.
-    founders: Membership,
-    /// The blocks in it that change that, by height, upwards.
+    /// The membership at that block.
+    initial_members: Membership,
+    /// The membership changes in the log, by ascending index.
     changes: VecDeque<(Index, Membership)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
     pub block: Block,
-    /// Of the log up to this block.
+    /// The prefix hash of the log up to this block.
     pub prefix: Prefix,
 }
 
 impl Log {
-    /// An empty log after this block.
-    pub fn after(block: Block, prefix: Prefix, founders: Membership) -> Self {
+    /// Creates an empty log that starts after `block`.
+    pub fn after(block: Block, prefix: Prefix, initial_members: Membership) -> Self {
         let before = Entry { block, prefix };
-        Self { before, entries: VecDeque::new(), founders, changes: VecDeque::new() }
+        Self { before, entries: VecDeque::new(), initial_members, changes: VecDeque::new() }
     }
 
-    /// The membership in force: the last one in it, committed or not (dissertation §4.1).
+    /// Returns the effective membership: the last one in the log, committed or not (dissertation
+    /// §4.1).
     pub fn membership(&self) -> &Membership {
-        self.changes.back().map_or(&self.founders, |(_, membership)| membership)
+        self.changes.back().map_or(&self.initial_members, |(_, membership)| membership)
     }
 
-    /// The height of the last block in it that changes the members.
+    /// Returns the index of the last block that changes the membership.
     pub fn last_change(&self) -> Option<Index> {
         self.changes.back().map(|(height, _)| *height)
     }
 
-    /// The height of the block that it begins after.
+    /// Returns the index of the block before the first entry.
     pub fn base(&self) -> Index {
         self.before.block.height()
     }
@@ -137,7 +138,7 @@ impl Log {
         Index(self.base().0.saturating_add(self.entries.len() as u64))
     }
 
-    /// The last block, or the one that an empty log begins after.
+    /// Returns the last entry, or the base if the log is empty.
     pub fn tip(&self) -> &Entry {
         self.entries.back().unwrap_or(&self.before)
     }
@@ -147,18 +148,18 @@ impl Log {
         self.entries.get(usize::try_from(above.checked_sub(1)?).ok()?)
     }
 
-    /// The block at a height, which may be the one that it begins after.
+    /// Returns the entry at an index, including the base.
     pub fn at(&self, height: Index) -> Option<&Entry> {
         if height == self.base() { Some(&self.before) } else { self.get(height) }
     }
 
-    /// True if the log is this one up to a height. What lies before its beginning was compared
-    /// when it began there.
+    /// Returns whether the log has this prefix hash at an index. Indexes below the base were
+    /// compared when the snapshot was taken.
     pub fn holds(&self, height: Index, prefix: Option<Prefix>) -> bool {
         height < self.base() || self.at(height).map(|entry| entry.prefix) == prefix
     }
 
-    /// Adds a block at the end. `anchor` is its prefix where that is known otherwise.
+    /// Appends a block. `anchor` overrides its prefix hash.
     pub fn push(&mut self, block: Block, anchor: Option<Prefix>) -> &Entry {
         let prefix = anchor.unwrap_or_else(|| self.tip().prefix.then(block.hash()));
         if let Some(membership) = &block.body().membership {
@@ -168,25 +169,25 @@ impl Log {
         self.tip()
     }
 
-    /// Takes off the last block.
+    /// Removes the last block.
     pub fn pop(&mut self) -> Option<Entry> {
         let height = self.last();
         self.changes.pop_back_if(|(at, _)| *at == height);
         self.entries.pop_back()
     }
 
-    /// Takes off the first block; the log begins after it then.
+    /// Removes the first block, which becomes the base.
     pub fn pop_first(&mut self) -> Option<Entry> {
         let first = self.entries.pop_front()?;
         let height = self.base().next();
-        if let Some((_, founders)) = self.changes.pop_front_if(|(at, _)| *at == height) {
-            self.founders = founders;
+        if let Some((_, initial_members)) = self.changes.pop_front_if(|(at, _)| *at == height) {
+            self.initial_members = initial_members;
         }
         self.before = first.clone();
         Some(first)
     }
 
-    /// The height up to which these blocks, which begin where it does, are those of this log.
+    /// Returns the index up to which `blocks`, which start after the same base, match this log.
     pub fn shared_with(&self, blocks: &[Block]) -> Index {
         let pairs = self.entries.iter().zip(blocks);
         let same = pairs.take_while(|(entry, block)| entry.block.hash() == block.hash());
@@ -194,8 +195,8 @@ impl Log {
     }
 }
 
-/// True if these servers can decide: a majority of the voters, and while the voters change, of
-/// those before as well (paper §6).
+/// Returns whether the servers selected by `is_in` are a majority of the voters and, during joint
+/// consensus, of the outgoing voters too (paper §6).
 pub(super) fn is_quorum(membership: &Membership, is_in: impl Fn(ServerId) -> bool) -> bool {
     let is_majority = |set: &Set<ServerId>| {
         let count = set.iter().filter(|server| is_in(**server)).count();

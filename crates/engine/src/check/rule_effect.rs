@@ -1,21 +1,21 @@
-//! What each rule of the engine is for.
+//! Maps each switchable rule of the engine to the guarantee that it protects.
 
 use super::Property;
 use crate::base::Rule;
 
-/// What breaks when a rule is switched off.
+/// The consequence of switching a rule off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RuleEffect {
-    /// This promise.
+    /// This invariant can be violated.
     Safety(Property),
-    /// Nothing that is wrong ever happens, but what should happen does not: what stalls.
+    /// Safety holds, but progress can stall, as this sentence describes.
     Liveness(&'static str),
-    /// Nothing breaks by itself, but who lies cannot be found out.
+    /// No invariant is violated, but Byzantine servers cannot be identified.
     Accountability,
 }
 
 impl RuleEffect {
-    /// What a rule defends.
+    /// Returns the consequence of switching `rule` off.
     pub fn of(rule: Rule) -> Self {
         match rule {
             Rule::ElectionRestriction | Rule::CommitCurrentTerm => {
@@ -31,7 +31,7 @@ impl RuleEffect {
             Rule::Verification => Self::Safety(Property::ValidChain),
             Rule::JointConsensus => Self::Safety(Property::StateMachineSafety),
             Rule::PreVote => {
-                Self::Liveness("A server that returns from isolation disrupts a leader that works.")
+                Self::Liveness("A server that returns from isolation disrupts a healthy leader.")
             }
             Rule::CheckQuorum => {
                 Self::Liveness("Clients stall behind a leader that cannot hear its followers.")
@@ -50,8 +50,8 @@ mod tests {
 
     #[test]
     fn three_rules_defend_liveness_and_the_others_safety() {
-        let is_alive = |rule: &Rule| matches!(RuleEffect::of(*rule), RuleEffect::Liveness(_));
-        let alive: Vec<Rule> = Rule::ALL.into_iter().filter(is_alive).collect();
+        let is_liveness = |rule: &Rule| matches!(RuleEffect::of(*rule), RuleEffect::Liveness(_));
+        let alive: Vec<Rule> = Rule::ALL.into_iter().filter(is_liveness).collect();
         assert_eq!(alive, [Rule::PreVote, Rule::CheckQuorum, Rule::OpeningBlock]);
     }
 }

@@ -1,4 +1,4 @@
-//! Invented runs for tests: blocks and events that need no engine.
+//! Test fixtures that feed hand-written events and blocks to the checkers, without an engine.
 
 use super::{Checkers, Property};
 use crate::action::Action;
@@ -13,14 +13,14 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What Alice, Bob and Carol open with.
+/// The opening balances of Alice, Bob and Carol.
 pub(super) const OPENING: [u64; 3] = [100, 100, 100];
 
-/// A transaction with what a block says came of it.
+/// A transaction with its recorded outcome.
 pub(super) type Receipt = (Transaction, Outcome);
 
-/// Judges, and events that are made up for them, one millisecond after the other.
-pub(super) struct Story {
+/// A hand-written trace. Each method feeds events to the checkers, one millisecond apart.
+pub(super) struct TestTrace {
     pub checkers: Checkers,
     pub genesis: Block,
     events: u64,
@@ -28,48 +28,48 @@ pub(super) struct Story {
     terms: BTreeMap<u8, Term>,
 }
 
-impl Story {
-    /// A bank where Alice, Bob and Carol open with 100 each, and blocks take no work.
+impl TestTrace {
+    /// Starts a trace of a bank at difficulty 0, in which Alice, Bob and Carol have 100 each.
     pub fn new() -> Self {
-        Self::of_difficulty(0)
+        Self::with_difficulty(0)
     }
 
-    /// The same, where blocks take so much work.
-    pub fn of_difficulty(difficulty: u8) -> Self {
+    /// Like [`Self::new`], at the given difficulty.
+    pub fn with_difficulty(difficulty: u8) -> Self {
         let opening = AccountId::first(3).zip(OPENING).collect();
         let opening = Ledger::open(&opening).expect("a bank");
         let genesis = chain::genesis(&opening);
         LEDGERS.with_borrow_mut(|ledgers| ledgers.insert(genesis.hash(), opening.clone()));
-        let founders = Membership::of(ServerId::first(3));
-        let checkers = Checkers::new(&opening, &genesis, &founders, difficulty);
+        let initial_members = Membership::of(ServerId::first(3));
+        let checkers = Checkers::new(&opening, &genesis, &initial_members, difficulty);
         Self { checkers, genesis, events: 0, terms: BTreeMap::new() }
     }
 
-    /// S1 leads term 1, and has applied one block with these receipts.
-    pub fn told(receipts: &[Receipt], balances: [u64; 3]) -> (Self, Block) {
-        let mut story = Self::new();
-        let first = block(&story.genesis, 1, receipts);
-        story.asked(receipts);
-        (1..=3).for_each(|id| _ = story.recovers(id, 0, &[]));
-        story.leads(1, 1).appends(1, &[&first]).persists(1, &[&first]).persists(2, &[&first]);
-        story.commits(1, 1).applies(1, &first, balances);
-        (story, first)
+    /// Starts a trace in which S1 leads term 1 and has applied one block with these receipts.
+    pub fn after_first_block(receipts: &[Receipt], balances: [u64; 3]) -> (Self, Block) {
+        let mut trace = Self::new();
+        let first = block(&trace.genesis, 1, receipts);
+        trace.asked(receipts);
+        (1..=3).for_each(|id| _ = trace.recovers(id, 0, &[]));
+        trace.leads(1, 1).appends(1, &[&first]).persists(1, &[&first]).persists(2, &[&first]);
+        trace.commits(1, 1).applies(1, &first, balances);
+        (trace, first)
     }
 
-    /// S1 leads, its first block makes these the members, and it knows it as committed once it is
-    /// on the disks of the holders.
-    pub fn of_members(membership: &Membership, holders: &[u8]) -> Self {
-        let mut story = Self::new();
-        let first = changing(&story.genesis, 1, &[], Some(membership.clone()));
+    /// Starts a trace in which S1's first block sets this membership. S1 commits it once it is on
+    /// the disks of `holders`.
+    pub fn with_members(membership: &Membership, holders: &[u8]) -> Self {
+        let mut trace = Self::new();
+        let first = block_with_members(&trace.genesis, 1, &[], Some(membership.clone()));
         for id in membership.all() {
-            story.recovers(id.number(), 0, &[]);
+            trace.recovers(id.number(), 0, &[]);
         }
-        story.leads(1, 1).appends(1, &[&first]);
+        trace.leads(1, 1).appends(1, &[&first]);
         for holder in holders {
-            story.persists(*holder, &[&first]);
+            trace.persists(*holder, &[&first]);
         }
-        story.commits(1, 1);
-        story
+        trace.commits(1, 1);
+        trace
     }
 
     pub fn event(&mut self, what: EventKind) -> &mut Self {
@@ -89,7 +89,7 @@ impl Story {
         self.fact(server, Fact::Recovered { term: Term(term), vote: None, snapshot: None, blocks })
     }
 
-    /// A server begins a life with a snapshot, and blocks after it.
+    /// Starts a server from a snapshot and the blocks after it.
     pub fn recovers_from(
         &mut self,
         server: u8,
@@ -103,13 +103,13 @@ impl Story {
         self.fact(server, Fact::Recovered { term: Term(term), vote: None, snapshot, blocks })
     }
 
-    /// A server is elected by all others.
+    /// Elects a server with the votes of all others.
     pub fn leads(&mut self, server: u8, term: u64) -> &mut Self {
         let others: Vec<u8> = (1..=5).filter(|other| *other != server).collect();
         self.wins(server, term, &others)
     }
 
-    /// A server is elected by these others.
+    /// Elects a server with the votes of `voters`.
     pub fn wins(&mut self, server: u8, term: u64, voters: &[u8]) -> &mut Self {
         for voter in voters {
             self.event(EventKind::Arrived(vote(*voter, term, server)));
@@ -117,7 +117,7 @@ impl Story {
         self.fact(server, Fact::BecameLeader(Term(term)))
     }
 
-    /// A server gives its vote.
+    /// Sends a vote.
     pub fn votes(&mut self, voter: u8, term: u64, candidate: u8) -> &mut Self {
         self.event(EventKind::Sent(vote(voter, term, candidate)))
     }
@@ -137,22 +137,22 @@ impl Story {
         self
     }
 
-    /// Blocks become durable on a server's disk, each after its term.
+    /// Makes blocks durable on a server's disk, each preceded by its term if that is new.
     pub fn persists(&mut self, server: u8, blocks: &[&Block]) -> &mut Self {
-        let mut kept = Vec::new();
+        let mut records = Vec::new();
         for block in blocks {
             let (height, term, hash) = (block.height(), block.term(), block.hash());
-            if self.terms.insert(server, term).is_none_or(|former| former < term) {
-                kept.push(DiskRecord::State { term, vote: None, committed: None });
+            if self.terms.insert(server, term).is_none_or(|previous| previous < term) {
+                records.push(DiskRecord::State { term, vote: None, committed: None });
             }
-            kept.push(DiskRecord::Block { height, term, hash });
+            records.push(DiskRecord::Block { height, term, hash });
         }
-        self.writes(server, &kept)
+        self.writes(server, &records)
     }
 
-    /// Writes become durable on a server's disk.
-    pub fn writes(&mut self, server: u8, kept: &[DiskRecord]) -> &mut Self {
-        self.event(EventKind::Persisted(self::server(server), kept.into()))
+    /// Makes writes durable on a server's disk.
+    pub fn writes(&mut self, server: u8, records: &[DiskRecord]) -> &mut Self {
+        self.event(EventKind::Persisted(self::server(server), records.into()))
     }
 
     pub fn truncates(&mut self, server: u8, from: u64) -> &mut Self {
@@ -169,7 +169,7 @@ impl Story {
         self.fact(server, Fact::Applied { block: block.clone(), balances })
     }
 
-    /// Clients ask for these transfers.
+    /// Submits these transfers from their clients.
     pub fn asked(&mut self, receipts: &[Receipt]) -> &mut Self {
         for (transaction, _) in receipts {
             self.submits(transaction.to_request());
@@ -177,7 +177,7 @@ impl Story {
         self
     }
 
-    /// A client asks for its balance.
+    /// Submits a balance check.
     pub fn asks_balance(&mut self, client: u8, seq: u64) -> &mut Self {
         let (id, operation) = (request(client, seq), Operation::Balance);
         self.submits(Request { id, lowest_unanswered: 1, operation, signature: None })
@@ -194,14 +194,14 @@ impl Story {
         self.event(EventKind::Client(id.client, answer))
     }
 
-    /// Ends the story: nothing was wrong with it.
-    pub fn is_clean(&mut self) {
-        self.breaks(&[]);
+    /// Asserts that no invariant was violated so far.
+    pub fn assert_clean(&mut self) {
+        self.assert_violates(&[]);
     }
 
-    /// Ends the story: exactly these promises were broken. What the judges said of the first.
-    pub fn breaks(&mut self, expected: &[Property]) -> String {
-        // A last commit index is judged only when something else happens.
+    /// Asserts that exactly these invariants were violated so far. Returns the first one's message.
+    pub fn assert_violates(&mut self, expected: &[Property]) -> String {
+        // A pending commit index is checked only at the next event.
         self.event(EventKind::Acted(Action::Heal.into()));
         let found: Vec<_> = self.checkers.violations().collect();
         let properties: Vec<_> = found.iter().map(|violation| violation.property).collect();
@@ -218,19 +218,19 @@ pub(super) fn request(client: u8, seq: u64) -> RequestId {
     RequestId { client: ClientId::new(client).expect("a client's number"), seq }
 }
 
-/// A transfer that was applied.
+/// Builds a transfer that was applied.
 pub(super) fn paid(from: u8, seq: u64, to: u8, amount: u64) -> Receipt {
     let to = AccountId::new(to).expect("an account's number");
     (Transaction { id: request(from, seq), lowest_unanswered: 1, to, amount }, Outcome::Applied)
 }
 
-/// A transfer that was refused for lack of money.
+/// Builds a transfer that was refused for insufficient funds.
 pub(super) fn refused(from: u8, seq: u64, to: u8, amount: u64, balance: u64) -> Receipt {
     let refusal = Refusal::InsufficientFunds { balance };
     (paid(from, seq, to, amount).0, Outcome::Refused(refusal))
 }
 
-/// A vote on its way.
+/// Builds a message that grants a vote.
 fn vote(voter: u8, term: u64, candidate: u8) -> Envelope {
     let term = Term(term);
     let reply =
@@ -244,31 +244,30 @@ fn vote(voter: u8, term: u64, candidate: u8) -> Envelope {
     }
 }
 
-/// The accounts after these transfers, each in a block of its own from height 1 on, as a snapshot
-/// of a block.
+/// Builds a snapshot at `block` whose ledger has executed these transfers, one per index from 1.
 pub(super) fn checkpoint(block: &Block, receipts: &[Receipt]) -> Arc<Checkpoint> {
     let opening = AccountId::first(3).zip(OPENING).collect();
     let mut ledger = Ledger::open(&opening).expect("a bank");
     for ((transaction, _), height) in receipts.iter().zip(1..) {
-        ledger.execute(transaction, Index(height)).expect("the transfer may stand there");
+        ledger.execute(transaction, Index(height)).expect("the transfer is admissible");
     }
     let membership = Membership::of(ServerId::first(3));
     Arc::new(Checkpoint { block: block.clone(), ledger, membership, proof: None })
 }
 
 thread_local! {
-    /// The accounts after each block that was made up here, so that the next one can name them.
+    /// The ledger after each test block, from which the next block's state root is computed.
     static LEDGERS: RefCell<BTreeMap<Hash, Ledger>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// A block after another, with a sound header and no work asked for. It names the accounts as its
-/// transactions leave them, whatever it says came of these.
+/// Builds a block of difficulty 0 with a valid header. Its state root comes from executing the
+/// transactions, whatever outcomes it records.
 pub(super) fn block(parent: &Block, term: u64, receipts: &[Receipt]) -> Block {
-    changing(parent, term, receipts, None)
+    block_with_members(parent, term, receipts, None)
 }
 
-/// A block that changes the membership.
-pub(super) fn changing(
+/// Builds a block that changes the membership.
+pub(super) fn block_with_members(
     parent: &Block,
     term: u64,
     receipts: &[Receipt],
@@ -276,9 +275,9 @@ pub(super) fn changing(
 ) -> Block {
     let (transactions, outcomes) = receipts.iter().copied().unzip();
     LEDGERS.with_borrow_mut(|ledgers| {
-        let mut ledger = ledgers.get(&parent.hash()).expect("the parent was made up here").clone();
+        let mut ledger = ledgers.get(&parent.hash()).expect("the parent is a test block").clone();
         for (transaction, _) in receipts {
-            // What may not stand in a chain changes nothing.
+            // An inadmissible transaction leaves the ledger unchanged.
             let _ = ledger.execute(transaction, parent.height().next());
         }
         let body = Body { transactions, outcomes, state_root: ledger.state_root(), membership };

@@ -1,4 +1,4 @@
-//! What the judges have found.
+//! The checkers' results: how often each invariant was checked, and its first violation.
 
 use super::Property;
 use crate::bank::RequestId;
@@ -6,39 +6,39 @@ use crate::base::Time;
 use crate::trace::{Event, EventId};
 use std::fmt;
 
-/// A promise that was broken, and when.
+/// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// Which promise.
+    /// The violated invariant.
     pub property: Property,
-    /// The event that broke it.
+    /// The event that violated it.
     pub event: EventId,
     pub at: Time,
-    /// The client's request that it is about, if it is about one.
+    /// The client request involved, if any.
     pub request: Option<RequestId>,
-    /// What is wrong: a plain sentence that names servers, terms and heights.
+    /// A sentence that describes the violation, naming servers, terms and indexes.
     pub what: String,
 }
 
-/// The result for one property.
+/// The result for one invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ruling<'a> {
     pub property: Property,
-    /// How often it was checked.
+    /// The number of checks.
     pub checked: u64,
-    /// How often it failed.
+    /// The number of failed checks.
     pub violations: u64,
-    /// The first time that it failed.
+    /// The first violation.
     pub violation: Option<&'a Violation>,
 }
 
-/// Counts and first violations, by property.
+/// The counts and first violations of all invariants.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Violations {
-    /// The event that is being judged.
+    /// The event being checked.
     moment: Moment,
-    cases: [Case; Property::ALL.len()],
-    /// Whether a lie was told that can break promises.
+    results: [PropertyResult; Property::ALL.len()],
+    /// Whether a server has told a lie that can violate invariants.
     has_excuse: bool,
 }
 
@@ -50,74 +50,73 @@ pub(super) struct Moment {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Case {
+struct PropertyResult {
     checked: u64,
     violations: u64,
     first: Option<Violation>,
-    /// The first one that no lie excuses.
+    /// The first violation that no lie excuses.
     unexcused: Option<Violation>,
 }
 
 impl Violations {
     /// Sets the event to which the next checks belong.
-    pub fn hear(&mut self, moment: Moment) {
+    pub fn set_moment(&mut self, moment: Moment) {
         self.moment = moment;
     }
 
-    /// Records that a property was checked, and whether it held. `what` describes the first
-    /// violation.
-    pub fn check(&mut self, property: Property, holds: bool, what: impl FnOnce() -> String) {
-        self.judge(property, None, holds, property.needs_honesty(), what);
+    /// Records one check of an invariant. `describe` is called only for a violation that is kept.
+    pub fn check(&mut self, property: Property, holds: bool, describe: impl FnOnce() -> String) {
+        self.record(property, None, holds, property.needs_honesty(), describe);
     }
 
-    /// The same, where it is not the property that decides whether a lie can excuse a violation.
+    /// Like [`Self::check`], but the caller decides whether a lie can excuse a violation.
     pub fn check_with_excuse(
         &mut self,
         property: Property,
         holds: bool,
         is_excusable: bool,
-        what: impl FnOnce() -> String,
+        describe: impl FnOnce() -> String,
     ) {
-        self.judge(property, None, holds, is_excusable, what);
+        self.record(property, None, holds, is_excusable, describe);
     }
 
-    /// The same, for a promise about one request.
+    /// Like [`Self::check`], for a check about one request.
     pub fn check_request(
         &mut self,
         property: Property,
         id: RequestId,
         holds: bool,
-        what: impl FnOnce() -> String,
+        describe: impl FnOnce() -> String,
     ) {
-        self.judge(property, Some(id), holds, property.needs_honesty(), what);
+        self.record(property, Some(id), holds, property.needs_honesty(), describe);
     }
 
-    fn judge(
+    fn record(
         &mut self,
         property: Property,
         request: Option<RequestId>,
         holds: bool,
         is_excusable: bool,
-        what: impl FnOnce() -> String,
+        describe: impl FnOnce() -> String,
     ) {
         let Moment { event, at } = self.moment;
-        let case = &mut self.cases[property as usize];
-        case.checked += 1;
+        let result = &mut self.results[property as usize];
+        result.checked += 1;
         if holds {
             return;
         }
-        case.violations += 1;
-        let found = || Violation { property, event, at, request, what: what() };
+        result.violations += 1;
+        let found = || Violation { property, event, at, request, what: describe() };
         if is_excusable && self.has_excuse {
-            case.first.get_or_insert_with(found);
+            result.first.get_or_insert_with(found);
         } else {
-            let unexcused = case.unexcused.get_or_insert_with(found);
-            case.first.get_or_insert_with(|| unexcused.clone());
+            let unexcused = result.unexcused.get_or_insert_with(found);
+            result.first.get_or_insert_with(|| unexcused.clone());
         }
     }
 
-    /// A lie was told. Later violations are still recorded, but those that it can cause are no
-    /// sign of a bug.
+    /// Records that a server has lied. Later violations are still recorded, but those that a lie
+    /// can cause no longer indicate a bug.
     pub fn excuse_from_now(&mut self) {
         self.has_excuse = true;
     }
@@ -126,17 +125,17 @@ impl Violations {
         self.has_excuse
     }
 
-    /// Of each property, the first violation that no lie excuses.
+    /// Returns each invariant's first violation that no lie excuses.
     pub fn unexcused(&self) -> impl Iterator<Item = &Violation> {
-        self.cases.iter().filter_map(|case| case.unexcused.as_ref())
+        self.results.iter().filter_map(|result| result.unexcused.as_ref())
     }
 
     pub fn rulings(&self) -> impl Iterator<Item = Ruling<'_>> {
-        Property::ALL.into_iter().zip(&self.cases).map(|(property, case)| Ruling {
+        Property::ALL.into_iter().zip(&self.results).map(|(property, result)| Ruling {
             property,
-            checked: case.checked,
-            violations: case.violations,
-            violation: case.first.as_ref(),
+            checked: result.checked,
+            violations: result.violations,
+            violation: result.first.as_ref(),
         })
     }
 }
@@ -147,7 +146,7 @@ impl From<&Event> for Moment {
     }
 }
 
-/// `State Machine Safety, at 12.345ms (event 7): S1 …`
+/// Formats as `State Machine Safety, at 12.345ms (event 7): S1 …`.
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}, at {} (event {}): {}", self.property, self.at, self.event.0, self.what)

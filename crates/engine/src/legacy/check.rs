@@ -1,5 +1,8 @@
 //! Released names of `check`.
 
+use crate::check::{Accountability, Checkers};
+use crate::sign::Verifier;
+
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `Accountability`")]
 pub use crate::check::Accountability as Trial;
@@ -9,3 +12,17 @@ pub use crate::check::Checkers as Judges;
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `RuleEffect`")]
 pub use crate::check::RuleEffect as Defence;
+
+impl Checkers {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `with_accountability`")]
+    pub fn with_trial(self, verifier: Option<Verifier>) -> Self {
+        self.with_accountability(verifier)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `accountability`")]
+    pub fn trial(&self) -> Option<&Accountability> {
+        self.accountability()
+    }
+}

@@ -1,11 +1,16 @@
 //! Everything that exists only for earlier releases.
 //!
-//! Each public module of the engine re-exports its namesake here, which keeps released names at
-//! their released paths. The rest of the engine uses none of these names.
+//! Most modules here forward released names to their current ones. The public module of the same
+//! name re-exports them, and the rest of the engine does not use them. [`server`] keeps the released
+//! wording of disk errors, on which the seals of released runs depend.
 
+mod audit;
+pub(crate) mod chain;
+mod channel;
 pub(crate) mod check;
 pub(crate) mod disk;
 mod fields;
 pub(crate) mod scenario;
+pub(crate) mod server;
 pub(crate) mod sim;
 pub(crate) mod trace;

@@ -1,4 +1,6 @@
+//! Tests of the audit with real signed blocks.
+
 mod findings;
+mod fixture;
 mod pairs;
 mod receipts;
-mod scene;

@@ -1,3 +1,5 @@
+//! Tests of each kind of contradictory pair of statements.
+
 use crate::audit::{Pair, Statements};
 use crate::base::{Hash, Index, ServerId, Term};
 use crate::sign::{BlockId, Text};
@@ -6,7 +8,7 @@ fn server(number: usize) -> ServerId {
     ServerId::new(number as u8).expect("a server")
 }
 
-/// Blocks in these examples and histories are hashed by their numbers.
+/// Builds a block id, using the block's number as its hash.
 fn block(number: usize, term: u64, height: u64) -> BlockId {
     let mut hash = Hash::ZERO;
     hash.0[0] = number as u8;
@@ -17,7 +19,8 @@ fn vote(term: u64, candidate: usize, last: BlockId) -> Text {
     Text::Vote { term: Term(term), candidate: server(candidate), last }
 }
 
-/// The pair that convicts S3 of having signed these texts, whatever their order.
+/// Returns the contradiction in these statements by S3, and asserts that their order does not
+/// matter.
 fn convicts(texts: &[Text], chains: &[&[BlockId]]) -> Option<Pair> {
     let pair = |texts: &[Text]| {
         let mut statements = Statements::default();
@@ -58,7 +61,7 @@ fn two_blocks_of_a_term_convict_unless_one_is_before_the_other() {
 }
 
 #[test]
-fn a_vote_for_less_than_was_answered_for_convicts() {
+fn a_vote_below_an_acknowledged_block_convicts() {
     let (answer, last) = (Text::Answer(block(1, 2, 5)), block(2, 2, 4));
     assert_eq!(convicts(&[answer, vote(3, 1, last)], &[]), Some(Pair::VoteForLess));
     assert_eq!(convicts(&[answer, vote(3, 1, block(3, 1, 9))], &[]), Some(Pair::VoteForLess));
@@ -69,7 +72,7 @@ fn a_vote_for_less_than_was_answered_for_convicts() {
 }
 
 #[test]
-fn what_is_forgotten_convicts_nobody() {
+fn forgotten_statements_convict_nobody() {
     let [low, high] = [block(1, 1, 4), block(2, 1, 9)];
     let lies_after = |height: u64| {
         let mut statements = Statements::default();

@@ -1,35 +1,34 @@
-//! The same check while the run goes on, with nothing kept that can no longer matter.
+//! The online linearizability checker, which runs during a simulation in bounded memory.
 //!
-//! Events come in the order of their time, so the sweep of the parent module is simply what
-//! happens: the floor is one number, the largest position that anybody was answered. A request
-//! remembers the floor at which it was asked. A transfer is judged when its block commits, and
-//! once more when it is answered; a balance check when it is answered.
+//! It implements the [parent module](super)'s algorithm incrementally. Events arrive in time order,
+//! so the floor is a single number: the highest position in any reply so far. Each request records
+//! the floor at its invocation. A transfer is checked when its block commits and again when it is
+//! answered; a balance check when it is answered.
 //!
-//! That a transfer stands above its floor goes without saying here: positions are given out as
-//! blocks commit, so whatever was answered before it was asked has a lower one, or none, which was
-//! objected to when it was answered. What servers *say* of heights can be against time, though,
-//! and is judged too.
+//! A transfer's position is always above its floor here, because positions are assigned as blocks
+//! commit. Anything answered earlier has a lower position, or has none and was already reported.
+//! The indexes that servers *report* can still contradict real time, so they are checked too.
 //!
-//! # What is final, and forgotten
+//! # Discarded state
 //!
-//! - A request that has its answer. No later floor is taken from it but through the one number.
-//! - What an account held before the lowest floor that a balance check of its owner still has, or
-//!   a later one can have. What a client asks is bounded, and so is all that is kept for it; but
-//!   while a balance check stays open, others may pay into the account without end. Of that, the
-//!   last [`CHANGES_KEPT`] changes are kept, and a balance check that stays open for more is not
-//!   judged.
-//! - A request of an earlier run, once its client has gone on by [`MAX_OUTSTANDING`] numbers.
+//! - Answered requests. They affect later floors only through that single number.
+//! - An account's balances below the lowest floor of its open and future balance checks. Other
+//!   clients can pay into the account indefinitely while a check stays open, so only the last
+//!   [`CHANGES_KEPT`] changes are kept. A balance check that stays open for longer is not checked.
+//! - Requests of an earlier run, once their client has advanced by [`MAX_OUTSTANDING`] sequence
+//!   numbers.
 //!
-//! In two points this is stricter than the check of a whole history.
+//! # Differences from the offline check
 //!
-//! - The balance must have been held at a position that is known to be committed *when the answer
-//!   arrives*. A server that tells what is not committed yet is at fault, even if it is committed
-//!   afterwards.
-//! - A balance must come from a height at least as high as any that was committed *when it was
-//!   asked for*, whether or not some client had heard of it. That is what ReadIndex promises: a
-//!   quorum that still follows the leader after the question has committed nothing elsewhere. So a
-//!   stale read shows even if no client noticed it. No client can be answered from a height that
-//!   is not committed, and a transfer that is asked for after such an answer takes effect above it.
+//! This checker is stricter in two ways.
+//!
+//! - A reported balance must have held at a position that is known to be committed *when the reply
+//!   arrives*. Reporting uncommitted state is a violation, even if it commits later.
+//! - A balance must be read at an index at least as high as any that was committed *when it was
+//!   requested*, whether or not a client knew of it. ReadIndex guarantees this: a quorum that still
+//!   follows the leader after the request has committed nothing elsewhere. So a stale read is
+//!   detected even if no client noticed it. Likewise, a transfer requested after a reply must take
+//!   effect above that reply's index.
 
 use crate::bank::{Ledger, MAX_OUTSTANDING, Operation, Outcome, Refusal, Request, RequestId};
 use crate::bank::{Transaction, Verdict};
@@ -40,45 +39,57 @@ use crate::check::money::remembered;
 use crate::check::violations::Violations;
 use std::collections::VecDeque;
 
-/// How many changes of one account are kept for a balance check that stays open.
+/// Number of balance changes kept per account for an open balance check.
 pub const CHANGES_KEPT: usize = 1024;
 
-/// The judge of the run that goes on.
+/// The state of the online linearizability checker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::check) struct Live {
-    /// The largest position that was answered to anybody.
+    /// The highest position in any reply so far.
     floor: u64,
-    /// The largest height that is committed, or was answered to anybody.
+    /// The highest index that is committed or was in any reply.
     floor_height: Index,
     /// The position of the last committed transfer.
     position: u64,
-    /// Requests that have no answer yet.
+    /// The unanswered requests.
     open: Map<RequestId, Open>,
-    /// Requests of an earlier run, which the disks brought back: where they are committed, if
-    /// they are.
-    before: Map<RequestId, Option<Place>>,
+    /// Requests of an earlier run that were found on the disks, with their position if committed.
+    before: Map<RequestId, Option<Placement>>,
     accounts: Map<AccountId, Account>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Open {
-    /// Nothing is known of what an earlier run asked.
+    /// `None` for a request of an earlier run, whose content is unknown.
     asked: Option<Request>,
     floor: u64,
     floor_height: Index,
-    place: Option<Place>,
+    placement: Option<Placement>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Place {
+struct Placement {
     position: u64,
     outcome: Outcome,
 }
 
-/// What an account held: from each of these positions on, so much.
+/// An account's balance history, as `(position, balance)` pairs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Account {
     changes: VecDeque<(u64, u64)>,
+}
+
+/// The reason that a committed transfer cannot be part of a linearization.
+#[derive(Debug, thiserror::Error)]
+enum IllegalWrite {
+    #[error("had taken effect before the run began")]
+    ExecutedBeforeRun,
+    #[error("was not requested, or was already answered")]
+    NotOpen,
+    #[error("differs from the request")]
+    Altered,
+    #[error("takes effect a second time")]
+    Duplicate,
 }
 
 impl Live {
@@ -88,12 +99,12 @@ impl Live {
         live
     }
 
-    /// The run goes on from the accounts of a snapshot that an earlier run left behind.
+    /// Continues from the ledger of a snapshot from an earlier run.
     pub fn adopt(&mut self, ledger: &Ledger) {
         self.begin_at(ledger);
         for (id, recorded) in remembered(ledger) {
-            let place = Place { position: self.position, outcome: recorded.outcome };
-            self.before.insert(id, Some(place));
+            let placement = Placement { position: self.position, outcome: recorded.outcome };
+            self.before.insert(id, Some(placement));
         }
     }
 
@@ -103,100 +114,100 @@ impl Live {
         self.accounts = balances.map(|(id, balance)| (*id, account(*balance))).collect();
     }
 
-    /// A disk brought a block back whose requests were made in an earlier run.
-    pub fn brought_back(&mut self, block: &Block) {
+    /// Records the requests in a block that was recovered from an earlier run's disk.
+    pub fn recovered(&mut self, block: &Block) {
         for transaction in &block.body().transactions {
             self.before.entry(transaction.id).or_insert(None);
         }
     }
 
-    /// A client asks something new.
+    /// Records a new request.
     pub fn invoked(&mut self, request: &Request) {
         self.begin(request.id, Some(*request));
     }
 
-    /// A client sends again what it asked, perhaps in an earlier run.
+    /// Records a retry, which may be of a request from an earlier run.
     pub fn resent(&mut self, id: RequestId) {
         if !self.open.contains_key(&id) {
             self.begin(id, None);
         }
     }
 
-    /// What a client waits for an answer to, if that is known.
+    /// Returns the operation of an unanswered request, if known.
     pub fn asked(&self, id: RequestId) -> Option<Operation> {
         self.open.get(&id)?.asked.map(|request| request.operation)
     }
 
     fn begin(&mut self, id: RequestId, asked: Option<Request>) {
-        // What comes from an earlier run was asked before anything was answered in this one.
+        // A request from an earlier run precedes every reply in this one.
         let (floor, floor_height) = match asked {
             Some(_) => (self.floor, self.floor_height),
             None => (0, Index::ZERO),
         };
-        let place = self.before.get(&id).copied().flatten();
-        self.open.insert(id, Open { asked, floor, floor_height, place });
+        let placement = self.before.get(&id).copied().flatten();
+        self.open.insert(id, Open { asked, floor, floor_height, placement });
     }
 
-    /// The next block of the chain is committed.
+    /// Checks and executes the transfers of the next committed block.
     pub fn committed(&mut self, violations: &mut Violations, block: &Block) {
         for transaction in &block.body().transactions {
             self.position += 1;
-            let outcome = self.judge_write(violations, block.height(), transaction);
+            let outcome = self.execute_write(violations, block.height(), transaction);
             violations.check_request(Linearizability, transaction.id, outcome.is_ok(), || {
-                let why = outcome.err().unwrap_or_default();
+                let why = outcome.expect_err("only a failed check is described");
                 format!("{}, in {block}, {why}", transaction.id)
             });
         }
         self.floor_height = self.floor_height.max(block.height());
     }
 
-    /// Carries a transfer out where it stands, if it may stand there.
-    fn judge_write(
+    /// Checks that a committed transfer was requested and is not a duplicate, then executes it.
+    fn execute_write(
         &mut self,
         violations: &mut Violations,
         height: Index,
         transaction: &Transaction,
-    ) -> Result<(), String> {
+    ) -> Result<(), IllegalWrite> {
         let (id, position) = (transaction.id, self.position);
         let (to, amount) = (transaction.to, transaction.amount);
         let was_before = match self.before.get(&id) {
-            Some(Some(_)) => return Err("had taken effect before the run began".to_owned()),
+            Some(Some(_)) => return Err(IllegalWrite::ExecutedBeforeRun),
             Some(None) => true,
             None => false,
         };
         let asked = self.open.get(&id);
         if asked.is_none() && !was_before {
-            return Err("was not asked for, or has its answer already".to_owned());
+            return Err(IllegalWrite::NotOpen);
         }
         let wanted = asked.and_then(|open| open.asked);
         if wanted.is_some_and(|it| it.operation != Operation::Transfer { to, amount }) {
-            return Err("was not asked for so".to_owned());
+            return Err(IllegalWrite::Altered);
         }
-        if asked.is_some_and(|open| open.place.is_some()) {
-            return Err("takes effect a second time".to_owned());
+        if asked.is_some_and(|open| open.placement.is_some()) {
+            return Err(IllegalWrite::Duplicate);
         }
         let floor_height = asked.map_or(Index::ZERO, |open| open.floor_height);
         violations.check_request(Linearizability, id, height > floor_height, || {
             format!(
-                "{id} takes effect at height {height}, but was asked when height {floor_height} \
-                 was known"
+                "{id} takes effect in block {height}, but was requested when block {floor_height} \
+                 was already committed"
             )
         });
         let outcome = self.pay(id.client.account(), to, amount);
-        // Accounts that do not exist are No Overdraft's business.
+        // No Overdraft reports unknown accounts.
         let Some(outcome) = outcome else { return Ok(()) };
-        let place = Place { position, outcome };
+        let placement = Placement { position, outcome };
         if let Some(open) = self.open.get_mut(&id) {
-            open.place = Some(place);
+            open.placement = Some(placement);
         }
         if was_before {
-            self.before.insert(id, Some(place));
+            self.before.insert(id, Some(placement));
             self.forget_before(id);
         }
         Ok(())
     }
 
-    /// A client has its answer.
+    /// Checks a reply that a client has received.
     pub fn answered(&mut self, violations: &mut Violations, id: RequestId, verdict: Verdict) {
         if !self.open.contains_key(&id) {
             self.begin(id, None);
@@ -213,14 +224,15 @@ impl Live {
                 self.answered_read(violations, id, &open, committed, height);
             }
             Verdict::Invalid { reason } => {
-                let took_effect = open.place.is_some();
-                let is_right = !took_effect && open.asked.is_none_or(|it| !self.is_possible(&it));
-                violations.check_request(Linearizability, id, is_right, || {
-                    let truth = if took_effect { "took effect" } else { "it is not so" };
-                    format!("{id} was answered as never valid ({reason}), but {truth}")
+                let took_effect = open.placement.is_some();
+                let is_justified =
+                    !took_effect && open.asked.is_none_or(|it| !self.is_possible(&it));
+                violations.check_request(Linearizability, id, is_justified, || {
+                    let actual = if took_effect { "took effect" } else { "it is valid" };
+                    format!("{id} was rejected as invalid ({reason}), but {actual}")
                 });
             }
-            // The request ends without an outcome: it may have taken effect or not.
+            // The request ends without an outcome, and may or may not have taken effect.
             Verdict::Stale { .. } | Verdict::Busy => {}
         }
     }
@@ -233,17 +245,17 @@ impl Live {
         answered: Outcome,
         height: Index,
     ) {
-        let place = open.place;
-        let holds = place.is_some_and(|place| place.outcome == answered);
-        violations.check_request(Linearizability, id, holds, || match place {
-            Some(Place { position, outcome }) => format!(
-                "{id} was answered as {answered}, but at its place {position} among the transfers \
+        let placement = open.placement;
+        let holds = placement.is_some_and(|placement| placement.outcome == answered);
+        violations.check_request(Linearizability, id, holds, || match placement {
+            Some(Placement { position, outcome }) => format!(
+                "{id} was answered as {answered}, but at position {position} among the transfers \
                  it is {outcome}"
             ),
-            None => format!("{id} was answered as {answered}, but took effect nowhere"),
+            None => format!("{id} was answered as {answered}, but never took effect"),
         });
-        if let Some(place) = place {
-            self.floor = self.floor.max(place.position);
+        if let Some(placement) = placement {
+            self.floor = self.floor.max(placement.position);
             if holds {
                 self.floor_height = self.floor_height.max(height);
             }
@@ -261,8 +273,8 @@ impl Live {
         let (account, floor, floor_height) = (id.client.account(), open.floor, open.floor_height);
         violations.check_request(Linearizability, id, height >= floor_height, || {
             format!(
-                "{id} was answered from height {height}, but was asked when height {floor_height} \
-                 was known"
+                "{id} was read at block {height}, but was requested when block {floor_height} was \
+                 already committed"
             )
         });
         let Some(history) = self.accounts.get(&account) else { return };
@@ -273,7 +285,7 @@ impl Live {
         violations.check_request(Linearizability, id, position.is_some(), || {
             format!(
                 "{id} was answered with a balance of {balance}, which {account} did not hold at \
-                 any time after it was asked"
+                 any time after the request"
             )
         });
         if let Some(position) = position {
@@ -284,7 +296,7 @@ impl Live {
         }
     }
 
-    /// True if a bank carries this out, or refuses it for lack of money alone.
+    /// Returns whether a request is valid, so that it can fail only for insufficient funds.
     fn is_possible(&self, Request { id, lowest_unanswered, operation, .. }: &Request) -> bool {
         let ahead = id.seq.checked_sub((*lowest_unanswered).max(1));
         let from = id.client.account();
@@ -300,7 +312,7 @@ impl Live {
             && ahead.is_some_and(|ahead| ahead < MAX_OUTSTANDING)
     }
 
-    /// Moves the money if it is there; `None` if an account is missing or too full.
+    /// Executes a transfer. Returns `None` if an account is unknown or would overflow.
     fn pay(&mut self, from: AccountId, to: AccountId, amount: u64) -> Option<Outcome> {
         let balance = self.accounts.get(&from)?.now();
         let received = self.accounts.get(&to)?.now();
@@ -324,20 +336,21 @@ impl Live {
         }
     }
 
-    /// The lowest floor of any balance check of this account, open or to come.
+    /// Returns the lowest floor of any open or future balance check of this account.
     fn lowest_floor(&self, account: AccountId) -> u64 {
         let of_owner = self.open.iter().filter(|(id, _)| id.client.account() == account);
         let reads = of_owner.filter(|(_, open)| {
-            open.asked.is_none_or(|it| it.operation == Operation::Balance) && open.place.is_none()
+            open.asked.is_none_or(|it| it.operation == Operation::Balance)
+                && open.placement.is_none()
         });
         reads.map(|(_, open)| open.floor).fold(self.floor, u64::min)
     }
 
-    /// A client's numbers are open within a window only: what lies further back is over.
+    /// Drops an earlier run's committed requests that have left their client's window.
     fn forget_before(&mut self, newest: RequestId) {
         let oldest = newest.seq.saturating_sub(MAX_OUTSTANDING);
         let range = RequestId { seq: 0, ..newest }..RequestId { seq: oldest, ..newest };
-        let over = self.before.range(range).filter(|(_, place)| place.is_some());
+        let over = self.before.range(range).filter(|(_, placement)| placement.is_some());
         let over: Vec<_> = over.map(|(id, _)| *id).collect();
         for id in over {
             self.before.remove(&id);
@@ -350,12 +363,12 @@ impl Account {
         self.changes.back().map_or(0, |(_, balance)| *balance)
     }
 
-    /// True if it is known what the account held at this position.
+    /// Returns whether the balance at this position is still known.
     fn reaches(&self, position: u64) -> bool {
         self.changes.front().is_some_and(|(since, _)| *since <= position)
     }
 
-    /// The first position from `floor` on at which the account held so much.
+    /// Returns the first position from `floor` on at which the account had this balance.
     fn first(&self, balance: u64, floor: u64) -> Option<u64> {
         let later = self.changes.partition_point(|(since, _)| *since <= floor);
         let from = self.changes.iter().skip(later.saturating_sub(1));

@@ -1,53 +1,54 @@
-//! Linearizability: to its clients the whole cluster looks like one bank that does one thing at a
-//! time (Herlihy and Wing, 1990).
+//! Checks linearizability: to its clients, the cluster behaves like a single bank that executes one
+//! operation at a time (Herlihy and Wing, 1990).
 //!
-//! A [`History`] is what clients saw: what each asked and when, what it was answered and when. It
-//! is *linearizable* if its operations can be put into one order so that
+//! A [`History`] records each client request and reply with its time. It is *linearizable* if its
+//! operations can be put into a total order that
 //!
-//! 1. **it respects real time**: what was answered before something else was asked comes first,
-//! 2. **it is legal**: a bank that carries the operations out in that order, one after the other,
-//!    gives every answer that was given.
+//! 1. **respects real time**: an operation that returned before another was invoked comes first,
+//!    and
+//! 2. **is legal**: a sequential bank that executes the operations in that order gives the same
+//!    replies.
 //!
-//! A request without an answer may have been carried out or not, whichever suits.
+//! An unanswered request may count as executed or not.
 //!
 //! # The commit order as witness
 //!
-//! To look for such an order is hard (the problem is NP-complete), but nobody has to: the chain
-//! *is* one for the transfers. So the history comes with its [`Write`]s in commit order, and what
-//! is left to find out is whether that order respects real time, and where the balance checks fit
-//! in. [`History::check`] does that in O(n log n):
+//! Searching for such an order is NP-complete, but the chain already orders the transfers. So a
+//! history includes its [`Write`]s in commit order. It remains to check that this order respects
+//! real time, and to place the balance checks. [`History::check`] does that in O(n log n):
 //!
-//! - Replay the writes from the opening. Each must be one transfer that was asked for, as it was
-//!   asked for, once; if it was answered, then with the outcome that the replay has. A refused
-//!   transfer is a write that changes nothing. Each transfer that was answered must be among them.
-//! - Sweep over the operations by invocation. Let the *floor* of an operation be the largest
-//!   position of all operations that had returned before it was invoked. A write at position `k`
-//!   needs `k > floor`. A balance check takes the smallest position `p ≥ floor` at which its
-//!   account held the balance that it was answered.
+//! - Replay the writes from the opening balances. Each must match exactly one requested transfer
+//!   and occur once. If it was answered, the reply must match the replayed outcome. A refused
+//!   transfer is a write that changes nothing. Every answered transfer must be among the writes.
+//! - Sweep over the operations in order of invocation. An operation's *floor* is the highest
+//!   position of any operation that returned before it was invoked. A write at position `k` needs
+//!   `k > floor`. A balance check takes the lowest position `p ≥ floor` at which its account had
+//!   the reported balance.
 //!
-//! # Why that is sound
+//! # Soundness
 //!
-//! Say that all these checks pass. Order the operations by position; at the same position the
-//! write comes first, then the balance checks by invocation. Leave out what has no position:
-//! transfers that were neither answered nor committed, and balance checks without an answer.
+//! Suppose that all checks pass. Order the operations by position; at one position, the write comes
+//! first, then the balance checks by invocation. Omit the operations without a position: transfers
+//! that were neither answered nor committed, and unanswered balance checks.
 //!
-//! *The order is legal.* The writes stand in it as they were replayed, and each answer is the
-//! replay's. Balance checks change nothing, and each stands where its account held its balance.
+//! *The order is legal.* The writes are in replay order, and each reply matches the replay. Balance
+//! checks change nothing, and each is placed where its account had that balance.
 //!
-//! *It respects real time.* Let `a` have returned before `b` was invoked. Then the floor of `b` is
-//! at least the position of `a`. If `b` is a write, its position is larger than its floor, so `a`
-//! comes first. If `b` is a balance check, its position is at least that of `a`. Where they are
-//! equal, either `a` is the write there, or it is a balance check that was invoked earlier: it
-//! returned before `b` was invoked. In both cases `a` comes first. ∎
+//! *It respects real time.* Let `a` return before `b` is invoked. Then the floor of `b` is at least
+//! the position of `a`. If `b` is a write, its position is above its floor, so `a` comes first. If
+//! `b` is a balance check, its position is at least that of `a`. If they are equal, `a` is either
+//! the write at that position or a balance check that was invoked earlier. In both cases `a` comes
+//! first. ∎
 //!
-//! So what is accepted is linearizable, whatever the servers did. What is rejected breaks what
-//! *this* system promises, which is more: that the commit order itself is the order. (Two
-//! concurrent transfers that do not touch might be swapped, and the history might be saved.)
+//! So every accepted history is linearizable, whatever the servers did. A rejected one violates
+//! this system's stronger guarantee, that the commit order itself is the linearization. It might
+//! still be linearizable in another order, such as with two independent concurrent transfers
+//! swapped.
 //!
-//! Among the orders that keep the writes as they are, nothing is missed: each balance check takes
-//! the smallest position that it can, which makes every later floor as low as can be. The upper
-//! end of its room, the first write that is invoked after it has returned, needs no search either:
-//! that write's own floor rejects it if there was no room.
+//! The check is complete among orders that keep the writes in commit order: each balance check
+//! takes its lowest possible position, which minimizes all later floors. Its upper bound, the first
+//! write invoked after it returned, needs no search either: if there was no room, that write fails
+//! its own floor.
 
 mod live;
 mod witness;
@@ -59,51 +60,51 @@ use crate::bank::{self, Outcome, RequestId};
 use crate::base::{AccountId, Map};
 use crate::trace::EventId;
 
-/// What clients asked and were answered, and the order in which their transfers were committed.
+/// The clients' requests and replies, and the commit order of their transfers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    /// What every account held at the beginning.
+    /// The opening balances.
     pub opening: Map<AccountId, u64>,
-    /// What was asked, in any order. No two have the same name.
+    /// The requests, in any order, with distinct ids.
     pub operations: Vec<Operation>,
     /// The committed transfers, in commit order: the first is at position 1.
     pub writes: Vec<Write>,
 }
 
-/// One request, from its client's view.
+/// One request, as its client saw it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
     pub id: RequestId,
     pub asked: bank::Operation,
-    /// When: the event at which the client sent it for the first time.
+    /// The event at which the client first sent it.
     pub invoked: EventId,
-    /// The answer, if there was one.
+    /// The reply, if any.
     pub returned: Option<Returned>,
 }
 
-/// An answer, and when its client had it.
+/// A reply, and the time at which the client received it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Returned {
-    /// The event at which it arrived, after the invocation.
+    /// The event at which the reply arrived, after the invocation.
     pub at: EventId,
     pub answer: Answer,
 }
 
-/// The part of an answer that the order decides.
+/// The part of a reply that depends on the order of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// What came of a transfer.
+    /// A transfer's outcome.
     Transfer(Outcome),
-    /// What an account held.
+    /// An account's balance.
     Balance(u64),
 }
 
-/// A transfer in the chain, carried out or refused: a replay tells which.
+/// A committed transfer. Replaying it decides whether it is applied or refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Write {
-    /// The request that it came from; its client is the payer.
+    /// The id of the original request. Its client is the payer.
     pub id: RequestId,
-    /// Who is to get the money.
+    /// The receiver.
     pub to: AccountId,
     pub amount: u64,
 }

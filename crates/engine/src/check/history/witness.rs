@@ -1,4 +1,4 @@
-//! The check of a whole history; the parent module says why it is sound.
+//! The offline linearizability check of a complete history. The parent module proves it sound.
 
 use super::{Answer, History, Operation, Write};
 use crate::bank::{self, Outcome, Refusal, RequestId};
@@ -6,27 +6,26 @@ use crate::base::{AccountId, Map, shared_sort};
 use crate::trace::EventId;
 use std::collections::BTreeMap;
 
-/// The order that was found: for each operation of the history, at the same place, its position;
-/// nothing for those that took no effect. Position 0 is before the first write; a balance check
-/// comes after the write at its position.
+/// A linearization: the position of each operation in the history, or `None` if it had no effect.
+/// Position 0 precedes the first write, and a balance check follows the write at its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Order {
     pub positions: Vec<Option<u64>>,
 }
 
-/// Why the commit order is no witness for a history.
+/// The reason that the commit order is not a linearization of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Objection {
-    /// Two operations have one name.
-    #[error("two requests are named {0}")]
+    /// Two operations have the same id.
+    #[error("two requests have the id {0}")]
     SameName(RequestId),
-    /// An operation returned before it was invoked, or with the answer to another question.
-    #[error("{0} has an answer that cannot be one to it")]
+    /// An operation returned before it was invoked, or with the wrong kind of reply.
+    #[error("{0} has a reply that does not fit the request")]
     Impossible(RequestId),
-    /// The write at this position was not asked for, or not so.
-    #[error("the transfer at position {position}, {id}, was not asked for so")]
+    /// The write at this position matches no request.
+    #[error("the transfer at position {position}, {id}, differs from the request")]
     NeverAsked {
-        /// The name that it bears.
+        /// The write's request id.
         id: RequestId,
         position: u64,
     },
@@ -34,44 +33,44 @@ pub enum Objection {
     #[error("{id} takes effect at position {first}, and again at {second}")]
     Twice { id: RequestId, first: u64, second: u64 },
     /// A transfer was answered, but is not among the writes.
-    #[error("{0} was answered, but stands nowhere in the chain")]
+    #[error("{0} was answered, but is not in the chain")]
     NoPlace(RequestId),
-    /// A transfer was answered with an outcome that it does not have at its position.
-    #[error("{id} stands at position {position}, where it is {outcome}")]
+    /// A transfer's reply differs from its outcome at its position.
+    #[error("{id} is at position {position}, where it is {outcome}")]
     OtherOutcome {
         id: RequestId,
         position: u64,
-        /// What came of it there.
+        /// The outcome at that position.
         outcome: Outcome,
     },
-    /// A transfer stands before something that had returned when it was invoked.
+    /// A transfer is ordered before an operation that returned before the transfer was invoked.
     #[error(
-        "{id} stands at position {position}, but when it was asked, position {floor} had been \
+        "{id} is at position {position}, but when it was requested, position {floor} had been \
          answered"
     )]
     TooEarly {
         id: RequestId,
         position: u64,
-        /// The largest position that had returned.
+        /// The highest position that had returned by then.
         floor: u64,
     },
-    /// From its floor on, the account of a balance check never held what it was answered.
+    /// The account never had the reported balance at or after the balance check's floor.
     #[error(
         "{id} was answered with {balance}, which its account never held from position {floor} \
-         on, which had been answered when it was asked"
+         on, which had been answered when it was requested"
     )]
     NoSuchBalance {
         id: RequestId,
-        /// What it was answered.
+        /// The reported balance.
         balance: u64,
-        /// The largest position that had returned when it was invoked.
+        /// The highest position that had returned when the check was invoked.
         floor: u64,
     },
 }
 
 impl History {
-    /// Finds out whether the commit order shows that the history is linearizable: gives back the
-    /// order, or the first objection. It takes O(n log n) for n operations and writes.
+    /// Checks that the commit order linearizes the history. Returns the linearization, or the first
+    /// objection. Takes O(n log n) for n operations and writes.
     pub fn check(&self) -> Result<Order, Objection> {
         let names = self.names()?;
         let (mut positions, spans) = self.place_writes(&names)?;
@@ -79,7 +78,7 @@ impl History {
         Ok(Order { positions })
     }
 
-    /// Where each name stands among the operations.
+    /// Validates the operations, and maps each id to its index in `operations`.
     fn names(&self) -> Result<BTreeMap<RequestId, usize>, Objection> {
         let mut names = BTreeMap::new();
         for (at, operation) in self.operations.iter().enumerate() {
@@ -93,8 +92,8 @@ impl History {
         Ok(names)
     }
 
-    /// Replays the writes: the position of each operation that is one, and what the accounts held
-    /// from where to where.
+    /// Replays the writes. Returns each write's position by operation, and the accounts' balance
+    /// histories.
     fn place_writes(
         &self,
         names: &BTreeMap<RequestId, usize>,
@@ -120,8 +119,8 @@ impl History {
         Ok((positions, spans))
     }
 
-    /// Goes through the operations by invocation, with the floor at each, and finds the balance
-    /// checks their positions.
+    /// Visits the operations in order of invocation, tracking the floor, and places the balance
+    /// checks.
     fn sweep(&self, positions: &mut [Option<u64>], spans: &Spans) -> Result<(), Objection> {
         let by_invocation = self.sorted(|operation| Some(operation.invoked));
         let by_return = self.sorted(|operation| operation.returned.map(|returned| returned.at));
@@ -136,7 +135,7 @@ impl History {
         Ok(())
     }
 
-    /// The position of one operation above its floor.
+    /// Checks or chooses one operation's position, given its floor.
     fn place(
         &self,
         operation: &Operation,
@@ -158,7 +157,7 @@ impl History {
         }
     }
 
-    /// The operations that have a certain moment, by that moment.
+    /// Sorts the operations by `moment`, omitting those that have none.
     fn sorted(&self, moment: impl Fn(&Operation) -> Option<EventId>) -> Vec<(EventId, usize)> {
         let all = self.operations.iter().enumerate();
         let mut sorted: Vec<_> = all.filter_map(|(at, it)| Some((moment(it)?, at))).collect();
@@ -168,7 +167,8 @@ impl History {
 }
 
 impl Operation {
-    /// True if it returned after it was invoked, with an answer to what was asked.
+    /// Returns whether the operation is unanswered, or returned after its invocation with the right
+    /// kind of reply.
     fn is_possible(&self) -> bool {
         let Some(returned) = self.returned else { return true };
         let is_transfer = matches!(self.asked, bank::Operation::Transfer { .. });
@@ -180,10 +180,10 @@ impl Operation {
     }
 }
 
-/// What each account held, from which position on, until which.
+/// The ranges of positions over which each account had each balance.
 struct Spans {
     now: Map<AccountId, (u64, u64)>,
-    /// Account, balance, until (not included), from; sorted once all are known.
+    /// Finished ranges as `(account, balance, exclusive end, start)`. [`Self::end`] sorts them.
     over: Vec<(AccountId, u64, u64, u64)>,
 }
 
@@ -193,7 +193,7 @@ impl Spans {
         Self { now, over: Vec::new() }
     }
 
-    /// Moves the money if it is there; `None` if there is no such account, or no place for more.
+    /// Executes a transfer. Returns `None` if an account is unknown or would overflow.
     fn pay(&mut self, write: &Write, position: u64) -> Option<Outcome> {
         let from = write.id.client.account();
         let (balance, _) = *self.now.get(&from)?;
@@ -210,19 +210,19 @@ impl Spans {
     }
 
     fn change(&mut self, account: AccountId, balance: u64, position: u64) {
-        if let Some((former, since)) = self.now.insert(account, (balance, position)) {
-            self.over.push((account, former, position, since));
+        if let Some((previous, since)) = self.now.insert(account, (balance, position)) {
+            self.over.push((account, previous, position, since));
         }
     }
 
-    /// All writes are replayed: what is held now is held for ever.
+    /// Extends the final balances to infinity, once all writes are replayed.
     fn end(&mut self) {
         let now = self.now.iter();
         self.over.extend(now.map(|(account, (held, since))| (*account, *held, u64::MAX, *since)));
         self.over.sort();
     }
 
-    /// The first position from `floor` on at which an account held so much.
+    /// Returns the first position from `floor` on at which an account had this balance.
     fn first(&self, account: AccountId, balance: u64, floor: u64) -> Option<u64> {
         let wanted = (account, balance, floor);
         let next = self.over.partition_point(|(of, held, until, _)| (*of, *held, *until) <= wanted);

@@ -1,181 +1,183 @@
-//! What is on the disks.
+//! Tests of the Durability and Sound Disks checks.
 
 use crate::base::{Index, Membership, ServerId, Term};
 use crate::chain::Block;
 use crate::check::Property::*;
-use crate::check::testing::{OPENING, Story, block, changing, checkpoint, paid, server};
+use crate::check::testing::{
+    OPENING, TestTrace, block, block_with_members, checkpoint, paid, server,
+};
 use crate::server::{Checkpoint, Fact};
 use crate::trace::DiskRecord;
 use std::sync::Arc;
 
 #[test]
-fn a_commit_that_is_not_on_a_quorum_of_disks_breaks_durability() {
+fn a_commit_that_is_not_on_a_quorum_of_disks_violates_durability() {
     for (holders, why) in [
-        (&[1][..], "which is on the disks of S1: no quorum of S1-S2-S3"),
+        (&[1][..], "which is on the disks of S1: not a quorum of S1-S2-S3"),
         (&[2, 3], "which is not on its own disk"),
         (&[], "which is not on its own disk"),
     ] {
-        let mut story = Story::new();
-        let first = block(&story.genesis, 1, &[]);
-        story.recovers(1, 0, &[]).recovers(2, 0, &[]).recovers(3, 0, &[]).leads(1, 1);
-        story.appends(1, &[&first]);
+        let mut trace = TestTrace::new();
+        let first = block(&trace.genesis, 1, &[]);
+        trace.recovers(1, 0, &[]).recovers(2, 0, &[]).recovers(3, 0, &[]).leads(1, 1);
+        trace.appends(1, &[&first]);
         for holder in holders {
-            story.persists(*holder, &[&first]);
+            trace.persists(*holder, &[&first]);
         }
-        let what = story.commits(1, 1).breaks(&[Durability]);
-        assert!(what.ends_with(why), "{what}");
+        let message = trace.commits(1, 1).assert_violates(&[Durability]);
+        assert!(message.ends_with(why), "{message}");
     }
 }
 
 #[test]
 fn half_of_the_servers_are_no_quorum() {
     let four = Membership::of(ServerId::first(4));
-    Story::of_members(&four, &[1, 2]).breaks(&[Durability]);
-    Story::of_members(&four, &[1, 2, 4]).is_clean();
+    TestTrace::with_members(&four, &[1, 2]).assert_violates(&[Durability]);
+    TestTrace::with_members(&four, &[1, 2, 4]).assert_clean();
 }
 
 #[test]
 fn a_joint_membership_needs_both_quorums() {
-    let founders = Membership::of(ServerId::first(3));
-    let joint = founders.joint_with(&Membership::of([1, 4, 5].map(server)));
-    Story::of_members(&joint, &[1, 2, 4]).is_clean();
-    Story::of_members(&joint, &[1, 2]).breaks(&[Durability]);
-    Story::of_members(&joint, &[1, 4, 5]).breaks(&[Durability]);
+    let initial_members = Membership::of(ServerId::first(3));
+    let joint = initial_members.joint_with(&Membership::of([1, 4, 5].map(server)));
+    TestTrace::with_members(&joint, &[1, 2, 4]).assert_clean();
+    TestTrace::with_members(&joint, &[1, 2]).assert_violates(&[Durability]);
+    TestTrace::with_members(&joint, &[1, 4, 5]).assert_violates(&[Durability]);
 }
 
-/// The members that a snapshot stands for decide on what comes after it.
+/// The membership in a snapshot defines the quorum for later blocks.
 #[test]
-fn a_change_of_the_members_outlives_its_block() {
+fn a_membership_change_survives_compaction() {
     for (holders, expected) in [(&[1][..], &[][..]), (&[2, 3], &[Durability])] {
-        let mut story = Story::new();
+        let mut trace = TestTrace::new();
         let alone = Membership::of([server(1)]);
-        let first = changing(&story.genesis, 1, &[], Some(alone.clone()));
+        let first = block_with_members(&trace.genesis, 1, &[], Some(alone.clone()));
         let second = block(&first, 1, &[]);
         let whole = Checkpoint::clone(&checkpoint(&first, &[]));
         let taken = Arc::new(Checkpoint { membership: alone, ..whole });
         for id in 1..=3 {
-            story.recovers(id, 0, &[]);
+            trace.recovers(id, 0, &[]);
         }
-        story.leads(1, 1).appends(1, &[&first]).persists(1, &[&first]).commits(1, 1);
-        story.applies(1, &first, OPENING).fact(1, Fact::SnapshotTaken(taken));
-        story.appends(1, &[&second]).is_clean();
+        trace.leads(1, 1).appends(1, &[&first]).persists(1, &[&first]).commits(1, 1);
+        trace.applies(1, &first, OPENING).fact(1, Fact::SnapshotTaken(taken));
+        trace.appends(1, &[&second]).assert_clean();
         for holder in holders {
             if *holder != 1 {
-                story.persists(*holder, &[&first]);
+                trace.persists(*holder, &[&first]);
             }
-            story.persists(*holder, &[&second]);
+            trace.persists(*holder, &[&second]);
         }
-        story.commits(1, 2).breaks(expected);
+        trace.commits(1, 2).assert_violates(expected);
     }
 }
 
 #[test]
-fn a_quorum_without_what_is_committed_breaks_durability() {
-    let (mut story, first) = Story::told(&[], OPENING);
-    story.writes(2, &[DiskRecord::Removed(Index(1))]);
-    let what = story.breaks(&[Durability]);
+fn a_quorum_without_a_committed_block_violates_durability() {
+    let (mut trace, first) = TestTrace::after_first_block(&[], OPENING);
+    trace.writes(2, &[DiskRecord::Removed(Index(1))]);
+    let message = trace.assert_violates(&[Durability]);
     assert_eq!(
-        what,
-        "height 1 is committed, but not on the disks of S2, S3: they are a quorum of S1-S2-S3"
+        message,
+        "block 1 is committed, but not on the disks of S2 and S3: they are a quorum of S1-S2-S3"
     );
-    // With a third disk one may be lost.
-    let (mut story, _) = Story::told(&[], OPENING);
-    story.persists(3, &[&first]).crashes(2).recovers(2, 1, &[]).is_clean();
-    story.crashes(3).recovers(3, 1, &[]).breaks(&[Durability]);
+    // With a copy on a third disk, one copy may be lost.
+    let (mut trace, _) = TestTrace::after_first_block(&[], OPENING);
+    trace.persists(3, &[&first]).crashes(2).recovers(2, 1, &[]).assert_clean();
+    trace.crashes(3).recovers(3, 1, &[]).assert_violates(&[Durability]);
 }
 
 #[test]
-fn a_committed_block_that_is_overwritten_on_the_disks_is_missed() {
-    let (mut story, first) = Story::told(&[], OPENING);
-    let other = block(&story.genesis, 2, &[]);
-    // Written again as it is, it stays.
-    story.persists(2, &[&first]).is_clean();
-    story.persists(2, &[&other]).breaks(&[Durability]);
+fn overwriting_a_committed_block_violates_durability() {
+    let (mut trace, first) = TestTrace::after_first_block(&[], OPENING);
+    let other = block(&trace.genesis, 2, &[]);
+    // Rewriting the same block does not lose it.
+    trace.persists(2, &[&first]).assert_clean();
+    trace.persists(2, &[&other]).assert_violates(&[Durability]);
 }
 
-/// What a snapshot stands for is on the disk as well as the blocks were.
+/// A snapshot counts as a copy of the blocks that it covers.
 #[test]
-fn a_snapshot_keeps_what_is_committed() {
-    let (mut story, first) = Story::told(&[], OPENING);
+fn a_snapshot_counts_as_a_copy_of_its_blocks() {
+    let (mut trace, first) = TestTrace::after_first_block(&[], OPENING);
     let (height, term, hash) = (first.height(), first.term(), first.hash());
     let taken = [DiskRecord::Snapshot { height, term, hash }, DiskRecord::Removed(height)];
-    story
+    trace
         .writes(2, &taken)
         .writes(3, &taken[..1])
         .writes(1, &[DiskRecord::Removed(height)])
-        .is_clean();
+        .assert_clean();
 }
 
 #[test]
-fn a_snapshot_of_another_block_keeps_nothing() {
-    let (mut story, first) = Story::told(&[], OPENING);
-    let other = block(&story.genesis, 2, &[]);
+fn a_snapshot_of_another_block_is_no_copy() {
+    let (mut trace, first) = TestTrace::after_first_block(&[], OPENING);
+    let other = block(&trace.genesis, 2, &[]);
     let (height, term) = (first.height(), first.term());
     let taken = DiskRecord::Snapshot { height, term, hash: first.hash() };
-    story.writes(2, &[taken, DiskRecord::Removed(height)]).is_clean();
-    story.writes(2, &[DiskRecord::Snapshot { height, term, hash: other.hash() }]);
-    story.breaks(&[Durability]);
+    trace.writes(2, &[taken, DiskRecord::Removed(height)]).assert_clean();
+    trace.writes(2, &[DiskRecord::Snapshot { height, term, hash: other.hash() }]);
+    trace.assert_violates(&[Durability]);
 }
 
-/// Its next life would believe it.
+/// The server would trust that record after a restart.
 #[test]
-fn a_disk_that_says_that_more_is_committed_breaks_durability() {
-    let (_, first) = Story::told(&[], OPENING);
+fn a_commit_record_ahead_of_the_server_violates_durability() {
+    let (_, first) = TestTrace::after_first_block(&[], OPENING);
     let (second, other) = (block(&first, 1, &[]), block(&first, 2, &[]));
     for (last, expected) in
         [((&first, 1), &[][..]), ((&second, 2), &[Durability]), ((&other, 1), &[Durability])]
     {
-        let (mut story, _) = Story::told(&[], OPENING);
+        let (mut trace, _) = TestTrace::after_first_block(&[], OPENING);
         let committed = Some((Index(last.1), last.0.hash()));
-        story
+        trace
             .writes(1, &[DiskRecord::State { term: Term(1), vote: None, committed }])
-            .breaks(expected);
+            .assert_violates(expected);
     }
 }
 
 #[test]
 fn a_commit_record_must_not_reach_the_disk_before_its_block() {
     for is_first in [true, false] {
-        let (mut story, first) = Story::told(&[], OPENING);
+        let (mut trace, first) = TestTrace::after_first_block(&[], OPENING);
         let (height, term, hash) = (first.height(), first.term(), first.hash());
         let state = |committed| DiskRecord::State { term, vote: None, committed };
         let mut writes = [DiskRecord::Block { height, term, hash }, state(Some((height, hash)))];
         if is_first {
             writes.reverse();
         }
-        story.writes(3, &[state(None)]).appends(3, &[&first]).commits(3, 1).writes(3, &writes);
-        story.breaks(if is_first { &[Durability] } else { &[] });
+        trace.writes(3, &[state(None)]).appends(3, &[&first]).commits(3, 1).writes(3, &writes);
+        trace.assert_violates(if is_first { &[Durability] } else { &[] });
     }
 }
 
 #[test]
 fn a_snapshot_may_be_lost_until_it_is_on_the_disk() {
     for durable in [false, true] {
-        let mut story = Story::new();
-        let first = block(&story.genesis, 1, &[]);
+        let mut trace = TestTrace::new();
+        let first = block(&trace.genesis, 1, &[]);
         let of_first = checkpoint(&first, &[]);
-        story.recovers(1, 0, &[]).recovers(2, 0, &[]).leads(1, 1).appends(1, &[&first]);
-        story.persists(1, &[&first]).persists(2, &[&first]).commits(1, 1);
-        story.applies(1, &first, OPENING).fact(1, Fact::SnapshotTaken(of_first.clone()));
+        trace.recovers(1, 0, &[]).recovers(2, 0, &[]).leads(1, 1).appends(1, &[&first]);
+        trace.persists(1, &[&first]).persists(2, &[&first]).commits(1, 1);
+        trace.applies(1, &first, OPENING).fact(1, Fact::SnapshotTaken(of_first.clone()));
         if durable {
             let (height, hash) = (first.height(), first.hash());
-            story.writes(1, &[DiskRecord::Snapshot { height, term: Term(1), hash }]);
+            trace.writes(1, &[DiskRecord::Snapshot { height, term: Term(1), hash }]);
         }
-        story.crashes(1).recovers(1, 1, &[&first]);
-        story.breaks(if durable { &[NothingGoesBack] } else { &[] });
+        trace.crashes(1).recovers(1, 1, &[&first]);
+        trace.assert_violates(if durable { &[NothingGoesBack] } else { &[] });
     }
 }
 
-/// A crash may come after any write, so each must leave a chain.
+/// A crash may follow any write, so each must leave a valid chain.
 #[test]
-fn a_disk_that_a_crash_would_leave_without_a_chain_is_not_sound() {
-    let genesis = Story::new().genesis;
+fn a_write_that_leaves_no_valid_chain_violates_sound_disks() {
+    let genesis = TestTrace::new().genesis;
     let first = block(&genesis, 1, &[]);
     let second = block(&first, 1, &[]);
     let third = block(&second, 1, &[]);
     let other = block(&genesis, 1, &[paid(1, 1, 2, 10)]);
     let removed = |heights: [u64; 2]| heights.map(|height| DiskRecord::Removed(Index(height)));
-    let kept = |block: &Block, term| {
+    let block_record = |block: &Block, term| {
         let (height, hash) = (block.height(), block.hash());
         DiskRecord::Block { height, term: Term(term), hash }
     };
@@ -186,31 +188,37 @@ fn a_disk_that_a_crash_would_leave_without_a_chain_is_not_sound() {
     for (writes, why) in [
         (&removed([2, 1])[..], None),
         (&removed([1, 2]), Some("S1 removes its block 1 while it keeps block 2")),
-        (&[kept(&third, 1)], None),
-        (&[kept(&third, 2)], Some("S1 writes block 3 of term 2 while its disk is in term 1")),
-        (&[kept(&other, 1)], Some("S1 writes block 1 where its blocks end with 2")),
-        (&[DiskRecord::Removed(Index(2)), kept(&third, 1)], Some("where its blocks end with 1")),
+        (&[block_record(&third, 1)], None),
+        (
+            &[block_record(&third, 2)],
+            Some("S1 writes block 3 of term 2 while its disk is in term 1"),
+        ),
+        (&[block_record(&other, 1)], Some("S1 writes block 1 while its log ends at 2")),
+        (
+            &[DiskRecord::Removed(Index(2)), block_record(&third, 1)],
+            Some("while its log ends at 1"),
+        ),
         (&[snapshot(&first), DiskRecord::Removed(Index(1))], None),
-        (&[snapshot(&other)], Some("behind a snapshot of height 1 that they do not follow")),
+        (&[snapshot(&other)], Some("after a snapshot at index 1 that they do not follow")),
     ] {
-        let mut story = Story::new();
-        story.recovers(1, 0, &[]).persists(1, &[&first, &second]).writes(1, writes);
-        let what = story.breaks(if why.is_some() { &[SoundDisk] } else { &[] });
-        assert!(what.ends_with(why.unwrap_or_default()), "{what}");
+        let mut trace = TestTrace::new();
+        trace.recovers(1, 0, &[]).persists(1, &[&first, &second]).writes(1, writes);
+        let message = trace.assert_violates(if why.is_some() { &[SoundDisk] } else { &[] });
+        assert!(message.ends_with(why.unwrap_or_default()), "{message}");
     }
 }
 
-/// A full disk may stop a server between a snapshot and the removal of what it replaced. One that
-/// goes on has removed it.
+/// A full disk may stop a server between writing a snapshot and removing the blocks that it
+/// replaces. A server that keeps running must remove them.
 #[test]
-fn a_block_that_outlives_its_snapshot_is_noticed() {
-    let mut story = Story::new();
-    let first = block(&story.genesis, 1, &[]);
+fn a_compacted_block_left_on_disk_violates_sound_disks() {
+    let mut trace = TestTrace::new();
+    let first = block(&trace.genesis, 1, &[]);
     let second = block(&first, 1, &[]);
     let third = block(&second, 1, &[]);
     let (height, term, hash) = (second.height(), second.term(), second.hash());
     let taken = [DiskRecord::Snapshot { height, term, hash }, DiskRecord::Removed(Index(1))];
-    story.recovers(1, 0, &[]).persists(1, &[&first, &second]).writes(1, &taken).is_clean();
-    let what = story.persists(1, &[&third]).breaks(&[SoundDisk]);
-    assert_eq!(what, "S1 keeps its block 2, which its snapshot of height 2 replaced");
+    trace.recovers(1, 0, &[]).persists(1, &[&first, &second]).writes(1, &taken).assert_clean();
+    let message = trace.persists(1, &[&third]).assert_violates(&[SoundDisk]);
+    assert_eq!(message, "S1 keeps its block 2, which its snapshot at index 2 replaced");
 }

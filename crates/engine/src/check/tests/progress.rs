@@ -1,52 +1,52 @@
-//! What a single server must keep to, in memory and on its disk.
+//! Tests of the single-server checks, One Vote and Nothing Goes Back, in memory and on disk.
 
 use crate::base::{Endpoint, Term};
 use crate::check::Property::*;
-use crate::check::testing::{Story, block, server};
+use crate::check::testing::{TestTrace, block, server};
 use crate::raft::{Message, Position, RequestVote};
 use crate::server::{Fact, MessageProof, Packet};
 use crate::trace::{DiskRecord, Envelope, EventKind, MessageId};
 
-/// S1 asks S2 for its vote, and so tells that it votes for itself.
-fn stands(story: &mut Story, term: u64) -> &mut Story {
+/// Sends a vote request from S1 to S2, which implies that S1 votes for itself.
+fn starts_election(trace: &mut TestTrace, term: u64) -> &mut TestTrace {
     let (term, last_log) = (Term(term), Position::default());
     let request = RequestVote { term, last_log, pre_vote: false, transfer: false };
     let packet = Packet::Raft(Message::RequestVote(request), MessageProof::None).into();
     let [from, to] = [1, 2].map(|id| Endpoint::Server(server(id)));
-    story.event(EventKind::Sent(Envelope { message: MessageId(1), from, to, packet }))
+    trace.event(EventKind::Sent(Envelope { message: MessageId(1), from, to, packet }))
 }
 
 #[test]
-fn two_votes_of_one_term_break_one_vote() {
-    let mut story = Story::new();
-    story.votes(1, 1, 2).recovers(1, 1, &[]).votes(1, 1, 2);
-    stands(&mut story, 2).is_clean();
-    let what = story.votes(1, 2, 3).breaks(&[OneVote]);
-    assert_eq!(what, "S1 votes for S3 in term 2, after it voted for S1");
+fn two_votes_of_one_term_violate_one_vote() {
+    let mut trace = TestTrace::new();
+    trace.votes(1, 1, 2).recovers(1, 1, &[]).votes(1, 1, 2);
+    starts_election(&mut trace, 2).assert_clean();
+    let message = trace.votes(1, 2, 3).assert_violates(&[OneVote]);
+    assert_eq!(message, "S1 votes for S3 in term 2, after it voted for S1");
 }
 
 #[test]
-fn a_term_that_comes_back_goes_back() {
-    let mut story = Story::new();
-    story.votes(1, 3, 2).recovers(1, 2, &[]);
-    let what = story.breaks(&[NothingGoesBack]);
-    assert_eq!(what, "S1 recovers in term 2, after it told of its vote in term 3");
-    let mut story = Story::new();
-    story.follows(1, 4).follows(1, 3).breaks(&[NothingGoesBack]);
+fn a_decreasing_term_is_a_violation() {
+    let mut trace = TestTrace::new();
+    trace.votes(1, 3, 2).recovers(1, 2, &[]);
+    let message = trace.assert_violates(&[NothingGoesBack]);
+    assert_eq!(message, "S1 recovers in term 2, after it sent a vote in term 3");
+    let mut trace = TestTrace::new();
+    trace.follows(1, 4).follows(1, 3).assert_violates(&[NothingGoesBack]);
 }
 
 #[test]
-fn a_commit_index_that_falls_goes_back() {
-    let mut story = Story::new();
-    let first = block(&story.genesis, 1, &[]);
+fn a_decreasing_commit_index_is_a_violation() {
+    let mut trace = TestTrace::new();
+    let first = block(&trace.genesis, 1, &[]);
     let second = block(&first, 1, &[]);
-    story.leads(1, 1).appends(1, &[&first, &second]).commits(1, 2).commits(1, 2).is_clean();
-    let what = story.commits(1, 1).breaks(&[StateMachineSafety, NothingGoesBack]);
-    assert_eq!(what, "S1 knew height 2 as committed, and now only 1");
+    trace.leads(1, 1).appends(1, &[&first, &second]).commits(1, 2).commits(1, 2).assert_clean();
+    let message = trace.commits(1, 1).assert_violates(&[StateMachineSafety, NothingGoesBack]);
+    assert_eq!(message, "the commit index of S1 decreased from 2 to 1");
 }
 
 #[test]
-fn a_disk_that_changes_its_mind_is_noticed() {
+fn a_changed_vote_or_lower_term_on_disk_is_a_violation() {
     let (term, earlier) = (Term(2), Term(1));
     let state = |term, vote: Option<u8>| DiskRecord::State {
         term,
@@ -60,30 +60,32 @@ fn a_disk_that_changes_its_mind_is_noticed() {
         (state(term, None), &[OneVote]),
         (state(earlier, None), &[NothingGoesBack]),
     ] {
-        let mut story = Story::new();
-        story.recovers(1, 0, &[]).writes(1, &[state(term, None), state(term, Some(2)), second]);
-        story.breaks(expected);
+        let mut trace = TestTrace::new();
+        trace.recovers(1, 0, &[]).writes(1, &[state(term, None), state(term, Some(2)), second]);
+        trace.assert_violates(expected);
     }
 }
 
-/// What a server comes up with is what its disk was given, whatever it has told anybody of.
+/// A server must recover the term and vote on its disk, whether or not it had sent them.
 #[test]
-fn a_life_begins_with_what_the_last_one_wrote() {
+fn a_restart_must_recover_the_stored_term_and_vote() {
     for (term, vote, expected) in [
         (2, Some(3), &[][..]),
         (2, None, &[OneVote]),
         (2, Some(1), &[OneVote]),
         (1, None, &[NothingGoesBack]),
     ] {
-        let mut story = Story::new();
-        story.recovers(1, 0, &[]);
-        story
+        let mut trace = TestTrace::new();
+        trace.recovers(1, 0, &[]);
+        trace
             .writes(
                 1,
                 &[DiskRecord::State { term: Term(2), vote: Some(server(3)), committed: None }],
             )
             .crashes(1);
         let (term, vote, blocks) = (Term(term), vote.map(server), [].into());
-        story.fact(1, Fact::Recovered { term, vote, snapshot: None, blocks }).breaks(expected);
+        trace
+            .fact(1, Fact::Recovered { term, vote, snapshot: None, blocks })
+            .assert_violates(expected);
     }
 }

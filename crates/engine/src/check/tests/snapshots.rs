@@ -1,95 +1,95 @@
-//! What a snapshot stands for.
+//! Tests of the checks on snapshots.
 
 use crate::base::Membership;
 use crate::check::Property::*;
-use crate::check::testing::{OPENING, Story, block, checkpoint, paid, server};
+use crate::check::testing::{OPENING, TestTrace, block, checkpoint, paid, server};
 use crate::server::{Checkpoint, Fact};
 use std::sync::Arc;
 
 #[test]
-fn a_snapshot_stands_for_the_chain_before_it() {
+fn a_snapshot_can_replace_the_chain_before_it() {
     let receipts = [paid(1, 1, 2, 10)];
-    let (mut story, first) = Story::told(&receipts, [90, 110, 100]);
+    let (mut trace, first) = TestTrace::after_first_block(&receipts, [90, 110, 100]);
     let second = block(&first, 1, &[]);
     let of_first = checkpoint(&first, &receipts);
-    story.appends(1, &[&second]).persists(1, &[&second]).persists(2, &[&second]);
-    story.fact(1, Fact::SnapshotTaken(of_first.clone()));
+    trace.appends(1, &[&second]).persists(1, &[&second]).persists(2, &[&second]);
+    trace.fact(1, Fact::SnapshotTaken(of_first.clone()));
     let installed = Fact::SnapshotInstalled { from: server(1), checkpoint: of_first.clone() };
-    story.commits(1, 2).applies(1, &second, [90, 110, 100]).fact(2, installed);
-    story.appends(2, &[&second]).commits(2, 2).applies(2, &second, [90, 110, 100]);
-    story.crashes(2).recovers_from(2, 1, &of_first, &[&second]);
-    story.commits(2, 2).applies(2, &second, [90, 110, 100]).leads(2, 2).is_clean();
-    // Without its snapshot it would begin anew.
-    story.crashes(2).recovers(2, 2, &[]).breaks(&[NothingGoesBack, Durability]);
+    trace.commits(1, 2).applies(1, &second, [90, 110, 100]).fact(2, installed);
+    trace.appends(2, &[&second]).commits(2, 2).applies(2, &second, [90, 110, 100]);
+    trace.crashes(2).recovers_from(2, 1, &of_first, &[&second]);
+    trace.commits(2, 2).applies(2, &second, [90, 110, 100]).leads(2, 2).assert_clean();
+    // Without its snapshot, the server would start from an empty log.
+    trace.crashes(2).recovers(2, 2, &[]).assert_violates(&[NothingGoesBack, Durability]);
 }
 
 #[test]
-fn a_snapshot_with_other_accounts_or_another_block_is_not_true() {
+fn a_snapshot_must_match_the_committed_chain() {
     let receipts = [paid(1, 1, 2, 10)];
     for wrong in 0..4 {
-        let (mut story, first) = Story::told(&receipts, [90, 110, 100]);
-        let other = block(&story.genesis, 1, &[]);
+        let (mut trace, first) = TestTrace::after_first_block(&receipts, [90, 110, 100]);
+        let other = block(&trace.genesis, 1, &[]);
         let snapshot = match wrong {
             0 => checkpoint(&first, &[]),
             1 => checkpoint(&other, &receipts),
             2 => {
-                let stranger = Membership::of([server(4)]);
+                let other_members = Membership::of([server(4)]);
                 let whole = Checkpoint::clone(&checkpoint(&first, &receipts));
-                Arc::new(Checkpoint { membership: stranger, ..whole })
+                Arc::new(Checkpoint { membership: other_members, ..whole })
             }
             _ => checkpoint(&block(&first, 1, &[]), &receipts),
         };
-        story.follows(1, 2).fact(1, Fact::SnapshotTaken(snapshot)).breaks(&[TrueSnapshot]);
+        trace.follows(1, 2).fact(1, Fact::SnapshotTaken(snapshot)).assert_violates(&[TrueSnapshot]);
     }
 }
 
-/// Alice paid Bob, and Bob paid her back: the balances are as they were, the sessions are not.
+/// Alice paid Bob and Bob paid her back, so the balances are unchanged but the sessions are not.
 #[test]
-fn a_snapshot_that_forgot_who_was_answered_is_not_true() {
+fn a_snapshot_must_include_the_sessions() {
     let receipts = [paid(1, 1, 2, 10), paid(2, 1, 1, 10)];
-    let mut story = Story::new();
-    let first = block(&story.genesis, 1, &receipts[..1]);
+    let mut trace = TestTrace::new();
+    let first = block(&trace.genesis, 1, &receipts[..1]);
     let second = block(&first, 1, &receipts[1..]);
-    story.asked(&receipts).leads(1, 1).appends(1, &[&first, &second]).commits(1, 2);
-    story.applies(1, &first, [90, 110, 100]).applies(1, &second, OPENING);
-    story.fact(1, Fact::SnapshotTaken(checkpoint(&second, &receipts))).is_clean();
-    story.fact(1, Fact::SnapshotTaken(checkpoint(&second, &[])));
-    let what = story.breaks(&[TrueSnapshot]);
-    assert!(what.ends_with("but its block names another state root"), "{what}");
+    trace.asked(&receipts).leads(1, 1).appends(1, &[&first, &second]).commits(1, 2);
+    trace.applies(1, &first, [90, 110, 100]).applies(1, &second, OPENING);
+    trace.fact(1, Fact::SnapshotTaken(checkpoint(&second, &receipts))).assert_clean();
+    trace.fact(1, Fact::SnapshotTaken(checkpoint(&second, &[])));
+    let message = trace.assert_violates(&[TrueSnapshot]);
+    assert!(message.ends_with("but its ledger does not match its block's state root"), "{message}");
 }
 
 #[test]
-fn a_snapshot_that_falls_behind_the_former_goes_back() {
-    let mut story = Story::new();
-    let first = block(&story.genesis, 1, &[]);
+fn a_decreasing_snapshot_index_is_a_violation() {
+    let mut trace = TestTrace::new();
+    let first = block(&trace.genesis, 1, &[]);
     let second = block(&first, 1, &[]);
-    story.leads(1, 1).appends(1, &[&first, &second]).commits(1, 2);
-    story.applies(1, &first, OPENING).applies(1, &second, OPENING);
+    trace.leads(1, 1).appends(1, &[&first, &second]).commits(1, 2);
+    trace.applies(1, &first, OPENING).applies(1, &second, OPENING);
     for last in [&first, &second, &second] {
-        story.fact(1, Fact::SnapshotTaken(checkpoint(last, &[])));
+        trace.fact(1, Fact::SnapshotTaken(checkpoint(last, &[])));
     }
-    story.is_clean();
-    story.follows(1, 2).fact(1, Fact::SnapshotTaken(checkpoint(&first, &[])));
-    let what = story.breaks(&[NothingGoesBack, OrderedHeights]);
-    assert_eq!(what, "the snapshot of S1 goes back from height 2 to 1");
+    trace.assert_clean();
+    trace.follows(1, 2).fact(1, Fact::SnapshotTaken(checkpoint(&first, &[])));
+    let message = trace.assert_violates(&[NothingGoesBack, OrderedHeights]);
+    assert_eq!(message, "the snapshot of S1 goes back from index 2 to 1");
 }
 
 #[test]
-fn a_leader_that_puts_a_snapshot_in_the_place_of_its_log_breaks_leader_append_only() {
-    let (mut story, first) = Story::told(&[], OPENING);
+fn a_leader_that_installs_a_snapshot_violates_leader_append_only() {
+    let (mut trace, first) = TestTrace::after_first_block(&[], OPENING);
     let second = block(&first, 1, &[]);
-    story.appends(1, &[&second]).persists(1, &[&second]).persists(2, &[&second]).commits(1, 2);
-    story.applies(1, &second, OPENING);
+    trace.appends(1, &[&second]).persists(1, &[&second]).persists(2, &[&second]).commits(1, 2);
+    trace.applies(1, &second, OPENING);
     let from = server(1);
     let installed = |of| Fact::SnapshotInstalled { from, checkpoint: checkpoint(of, &[]) };
-    story.fact(1, installed(&first)).fact(3, installed(&second)).is_clean();
-    story.leads(3, 2).follows(1, 2).fact(1, installed(&second)).is_clean();
+    trace.fact(1, installed(&first)).fact(3, installed(&second)).assert_clean();
+    trace.leads(3, 2).follows(1, 2).fact(1, installed(&second)).assert_clean();
     let third = block(&second, 2, &[]);
-    story.appends(3, &[&third]).persists(3, &[&first, &second, &third]);
-    story.persists(2, &[&third]);
-    story.commits(3, 3).applies(3, &third, OPENING);
-    // It has the block already that one stands for, and lacks what the other one does.
-    story.leads(1, 4).fact(1, installed(&third));
-    let what = story.breaks(&[LeaderAppendOnly, LeaderCompleteness]);
-    assert_eq!(what, "S1 leads term 4, and put a snapshot in the place of its log");
+    trace.appends(3, &[&third]).persists(3, &[&first, &second, &third]);
+    trace.persists(2, &[&third]);
+    trace.commits(3, 3).applies(3, &third, OPENING);
+    // S1 already has the first snapshot's block, but lacks that of this one.
+    trace.leads(1, 4).fact(1, installed(&third));
+    let message = trace.assert_violates(&[LeaderAppendOnly, LeaderCompleteness]);
+    assert_eq!(message, "S1 leads term 4, and replaced its log with a snapshot");
 }

@@ -1,4 +1,7 @@
-use super::papers::Papers;
+//! Checks the audit against random and hand-written histories: every conflict must convict a liar,
+//! and no honest server may be convicted.
+
+use super::evidence::Evidence;
 use super::{History, Request, Rule, Servers};
 use crate::audit::{Lie, Statements};
 use crate::base::random::stream;
@@ -6,9 +9,9 @@ use crate::base::{Hash, Index, ServerId, Term};
 use crate::sign::{BlockId, Text};
 use std::ops::Range;
 
-/// What the audit is asked for.
+/// A failure of the audit: it is unsound, or incomplete.
 #[derive(Debug, PartialEq, Eq)]
-enum Broken {
+enum AuditFailure {
     AccusesHonest,
     NamesNobody,
 }
@@ -18,7 +21,7 @@ fn server(number: usize) -> ServerId {
 }
 
 impl History {
-    /// A block is hashed by its number here.
+    /// Returns a block's id, using its number as its hash.
     fn id(&self, number: usize) -> BlockId {
         let (term, height) = self.place(number);
         let mut hash = Hash::ZERO;
@@ -40,12 +43,12 @@ impl History {
         statements
     }
 
-    /// The lies in all that a server ever signed.
+    /// Returns the lies among everything that a server has signed.
     fn lies_of(&self, signer: usize) -> Vec<Lie> {
         let all = 1..self.blocks.len();
-        let said = &self.servers[signer];
-        let votes = said.votes.iter().map(|request| self.text_of(*request));
-        let answers = said.answers.iter().map(|number| Text::Answer(self.id(*number)));
+        let signed = &self.servers[signer];
+        let votes = signed.votes.iter().map(|request| self.text_of(*request));
+        let answers = signed.answers.iter().map(|number| Text::Answer(self.id(*number)));
         let own = all.clone().filter(|number| self.blocks[*number].leader == signer);
         let blocks = own.map(|number| Text::Block(self.id(number)));
         let mut statements = self.statements(all);
@@ -53,12 +56,12 @@ impl History {
         texts.filter_map(|text| statements.add(server(signer), text)).collect()
     }
 
-    /// The lies that these papers prove together.
-    fn lies_in(&self, papers: [Papers; 2]) -> Vec<Lie> {
-        let [one, other] = papers;
+    /// Returns the lies that two sets of evidence prove together.
+    fn lies_in(&self, evidence: [Evidence; 2]) -> Vec<Lie> {
+        let [one, other] = evidence;
         let mut statements = self.statements(one.blocks.iter().chain(&other.blocks).copied());
         let mut texts = Vec::new();
-        for Papers { answers, elections, blocks } in [one, other] {
+        for Evidence { answers, elections, blocks } in [one, other] {
             texts.extend(answers.iter().map(|(by, named)| (*by, Text::Answer(self.id(*named)))));
             texts.extend(
                 blocks.iter().map(|it| (self.blocks[*it].leader, Text::Block(self.id(*it)))),
@@ -71,16 +74,16 @@ impl History {
         texts.into_iter().filter_map(|(by, text)| statements.add(server(by), text)).collect()
     }
 
-    /// The papers of two committed blocks: with all that there is, or as receipts.
-    fn papers(&mut self, blocks: [usize; 2]) -> [Papers; 2] {
+    /// Returns the evidence for two committed blocks, as whole chains or as receipts.
+    fn evidence(&mut self, blocks: [usize; 2]) -> [Evidence; 2] {
         if self.changes || self.below(2) == 0 {
-            return blocks.map(|block| self.chain_papers(block));
+            return blocks.map(|block| self.chain_evidence(block));
         }
         let lowest = blocks.map(|block| self.blocks[block].height).into_iter().min();
         blocks.map(|block| self.receipt(block, lowest.expect("there are two")))
     }
 
-    /// Pairs of committed blocks that contradict each other.
+    /// Returns all pairs of conflicting committed blocks.
     fn conflicts(&self) -> Vec<[usize; 2]> {
         let all = 1..self.blocks.len();
         let committed: Vec<usize> = all.filter(|block| self.is_committed(*block)).collect();
@@ -91,21 +94,21 @@ impl History {
         pairs.filter(is_conflict).collect()
     }
 
-    /// How many conflicts there are, if the audit keeps its promises.
-    fn audit(&mut self) -> Result<usize, Broken> {
+    /// Audits the history. Returns the number of conflicts, unless the audit fails.
+    fn audit(&mut self) -> Result<usize, AuditFailure> {
         let honest: Vec<usize> = (0..self.servers.len()).filter(|it| !self.is_liar(*it)).collect();
         if honest.iter().any(|server| !self.lies_of(*server).is_empty()) {
-            return Err(Broken::AccusesHonest);
+            return Err(AuditFailure::AccusesHonest);
         }
         let conflicts = self.conflicts();
         for blocks in &conflicts {
-            let papers = self.papers(*blocks);
-            let lies = self.lies_in(papers);
+            let evidence = self.evidence(*blocks);
+            let lies = self.lies_in(evidence);
             if lies.is_empty() {
-                return Err(Broken::NamesNobody);
+                return Err(AuditFailure::NamesNobody);
             }
             if lies.iter().any(|lie| honest.iter().any(|it| server(*it) == lie.liar)) {
-                return Err(Broken::AccusesHonest);
+                return Err(AuditFailure::AccusesHonest);
             }
         }
         Ok(conflicts.len())
@@ -116,32 +119,34 @@ fn members(set: Servers) -> impl Iterator<Item = usize> {
     (0..Servers::BITS as usize).filter(move |server| set & 1 << server != 0)
 }
 
-/// Plays histories: how many conflicts they had, or the first seed with which a promise is broken.
-fn play(seeds: Range<u64>, without: Option<Rule>) -> Result<usize, (u64, Broken)> {
-    let play = |seed| History::random(seed, without).audit().map_err(|broken| (seed, broken));
-    seeds.map(play).sum()
+/// Audits a random history per seed. Returns the total number of conflicts, or the first failing
+/// seed.
+fn audit_seeds(seeds: Range<u64>, without: Option<Rule>) -> Result<usize, (u64, AuditFailure)> {
+    let audit_seeds =
+        |seed| History::random(seed, without).audit().map_err(|failure| (seed, failure));
+    seeds.map(audit_seeds).sum()
 }
 
 #[test]
-fn each_contradiction_names_a_liar_and_no_honest_server() {
-    let conflicts = play(0..30_000, None).unwrap_or_else(|broken| panic!("{broken:?}"));
+fn every_conflict_convicts_a_liar_and_no_honest_server() {
+    let conflicts = audit_seeds(0..30_000, None).unwrap_or_else(|failure| panic!("{failure:?}"));
     assert!(conflicts > 5_000, "only {conflicts} contradictions were made");
 }
 
 #[test]
-fn no_rule_is_needless() {
+fn every_rule_is_necessary() {
     for (rule, expected) in [
-        (Rule::NeverBack, Broken::AccusesHonest),
-        (Rule::OneStep, Broken::AccusesHonest),
-        (Rule::OneVote, Broken::AccusesHonest),
-        (Rule::DurableVote, Broken::AccusesHonest),
-        (Rule::DurableLog, Broken::AccusesHonest),
-        (Rule::Follows, Broken::NamesNobody),
-        (Rule::JointChange, Broken::NamesNobody),
-        (Rule::ProvedChange, Broken::NamesNobody),
+        (Rule::NeverBack, AuditFailure::AccusesHonest),
+        (Rule::OneStep, AuditFailure::AccusesHonest),
+        (Rule::OneVote, AuditFailure::AccusesHonest),
+        (Rule::DurableVote, AuditFailure::AccusesHonest),
+        (Rule::DurableLog, AuditFailure::AccusesHonest),
+        (Rule::Follows, AuditFailure::NamesNobody),
+        (Rule::JointChange, AuditFailure::NamesNobody),
+        (Rule::ProvedChange, AuditFailure::NamesNobody),
     ] {
-        let (_, broken) = play(0..300_000, Some(rule)).expect_err("a promise is broken");
-        assert_eq!(broken, expected, "without {rule:?}");
+        let (_, failure) = audit_seeds(0..300_000, Some(rule)).expect_err("the audit fails");
+        assert_eq!(failure, expected, "without {rule:?}");
     }
 }
 
@@ -149,68 +154,68 @@ const S1: usize = 0;
 const S2: usize = 1;
 const S3: usize = 2;
 
-/// Three servers without a past. S3 lies, if anybody does.
-fn three(liars: Servers, without: Option<Rule>) -> History {
-    History::begin(stream(1, "told"), 3, liars, without)
+/// Creates an empty history of three servers. Only S3 may be a liar.
+fn three_servers(liars: Servers, without: Option<Rule>) -> History {
+    History::new(stream(1, "told"), 3, liars, without)
 }
 
 impl History {
-    /// A server stands until it is in this term, and is elected by S3. Returns its first block.
-    fn opens(&mut self, server: usize, term: u64) -> usize {
+    /// Runs elections until `server` wins this term with the vote of S3. Returns its first block.
+    fn elect(&mut self, server: usize, term: u64) -> usize {
         while self.servers[server].term < term {
-            self.stand(server);
+            self.start_election(server);
         }
         if !self.is_liar(S3) {
-            self.ask(S3, self.requests[self.requests.len() - 1]);
+            self.request_vote(S3, self.requests[self.requests.len() - 1]);
         }
         let blocks = self.blocks.len();
-        self.win(server);
+        self.become_leader(server);
         assert_eq!(self.blocks.len(), blocks + 1, "S{} opens term {term}", server + 1);
         blocks
     }
 }
 
 #[test]
-fn whoever_was_sent_old_blocks_does_not_lie() {
+fn an_honest_server_that_receives_old_blocks_is_not_convicted() {
     for (without, crashes) in
         [(None, false), (Some(Rule::NeverBack), false), (Some(Rule::OneStep), true)]
     {
-        let mut history = three(0, without);
-        let old = history.opens(S2, 1);
-        history.opens(S1, 2);
-        let newest = history.opens(S2, 3);
-        let sent = if crashes { newest } else { old };
-        history.take(S1, newest, sent, crashes);
-        history.stand(S1);
-        let expected = without.map(|_| Broken::AccusesHonest);
+        let mut history = three_servers(0, without);
+        let old = history.elect(S2, 1);
+        history.elect(S1, 2);
+        let newest = history.elect(S2, 3);
+        let block_to_send = if crashes { newest } else { old };
+        history.receive_blocks(S1, newest, block_to_send, crashes);
+        history.start_election(S1);
+        let expected = without.map(|_| AuditFailure::AccusesHonest);
         assert_eq!(history.audit().err(), expected, "without {without:?}");
     }
 }
 
 #[test]
-fn a_lie_that_nobody_signed_leads_no_other_into_lying() {
+fn an_unsigned_lie_cannot_get_an_honest_server_convicted() {
     for without in [None, Some(Rule::NeverBack)] {
-        let mut history = three(1 << S3, without);
-        let old = history.opens(S1, 1);
-        let committed = history.opens(S2, 2);
-        history.take(S1, committed, committed, false);
+        let mut history = three_servers(1 << S3, without);
+        let old = history.elect(S1, 1);
+        let committed = history.elect(S2, 2);
+        history.receive_blocks(S1, committed, committed, false);
         let request = Request { term: 3, candidate: S3, last: committed };
-        history.ask(S1, request);
+        history.request_vote(S1, request);
         let election = history.election(request);
         let newest = history.add(committed, election, (3, S3));
-        history.take(S1, newest, old, false);
-        history.opens(S1, 4);
-        let expected = without.map(|_| Broken::AccusesHonest);
+        history.receive_blocks(S1, newest, old, false);
+        history.elect(S1, 4);
+        let expected = without.map(|_| AuditFailure::AccusesHonest);
         assert_eq!(history.audit().err(), expected, "without {without:?}");
     }
 }
 
 #[test]
-fn who_elects_two_leaders_of_a_term_is_named_even_after_a_later_one() {
-    let mut history = three(1 << S3, None);
-    let one = history.opens(S1, 1);
-    let other = history.opens(S2, 1);
-    let later = history.opens(S2, 2);
+fn a_double_voter_is_convicted_even_after_a_later_term() {
+    let mut history = three_servers(1 << S3, None);
+    let one = history.elect(S1, 1);
+    let other = history.elect(S2, 1);
+    let later = history.elect(S2, 2);
     assert_eq!(history.conflicts(), [[one, other], [one, later]]);
     assert_eq!(history.audit(), Ok(2));
 }

@@ -1,19 +1,20 @@
-//! What proves a block, as a receipt or a whole chain shows it.
+//! The evidence for a committed block in the model, as a receipt or a whole chain would contain it.
 
 use super::{Answer, Block, Election, History};
 use crate::base::Set;
 
 #[derive(Clone, Debug)]
-pub(super) struct Papers {
+pub(super) struct Evidence {
     pub answers: Vec<Answer>,
     pub elections: Vec<Election>,
-    /// The blocks whose headers are shown.
+    /// The blocks whose headers are included.
     pub blocks: Set<usize>,
 }
 
 impl History {
-    /// The whole chain up to a committed block, with what each change of members brought.
-    pub(super) fn chain_papers(&mut self, block: usize) -> Papers {
+    /// Returns the whole chain up to a committed block, with the certificates of its membership
+    /// changes.
+    pub(super) fn chain_evidence(&mut self, block: usize) -> Evidence {
         let mut answers = self.certificate(block).expect("the block is committed");
         let chain = self.chain(block);
         let changes = chain.iter().filter_map(|it| self.blocks[*it].change.clone());
@@ -21,18 +22,19 @@ impl History {
         let named = answers.iter().map(|(_, named)| *named).chain([block]);
         let blocks: Set<usize> = named.flat_map(|it| self.chain(it)).collect();
         let elections = blocks.iter().filter_map(|it| self.blocks[*it].election).collect();
-        Papers { answers, elections, blocks }
+        Evidence { answers, elections, blocks }
     }
 
-    /// A receipt for a committed block: the headers from this height on, and votes for all leaders.
+    /// Returns a receipt for a committed block: the headers from index `lowest` on, and the votes
+    /// for all leaders.
     ///
-    /// Where the first block of a term is not shown, a liar may bring other votes, if they fit.
-    pub(super) fn receipt(&mut self, block: usize, lowest: u64) -> Papers {
+    /// If a term's first block is not included, a liar may substitute other votes that fit.
+    pub(super) fn receipt(&mut self, block: usize, lowest: u64) -> Evidence {
         let answers = self.certificate(block).expect("the block is committed");
-        let is_shown = |it: &usize| self.blocks[*it].height >= lowest;
-        let first = self.chain(block).into_iter().rfind(is_shown).expect("at least the block");
+        let is_included = |it: &usize| self.blocks[*it].height >= lowest;
+        let first = self.chain(block).into_iter().rfind(is_included).expect("at least the block");
         let named = answers.iter().map(|(_, named)| *named).chain([block]);
-        let blocks: Set<usize> = named.flat_map(|it| self.chain(it)).filter(is_shown).collect();
+        let blocks: Set<usize> = named.flat_map(|it| self.chain(it)).filter(is_included).collect();
         let mut elections: Vec<Election> =
             blocks.iter().filter_map(|it| self.blocks[*it].election).collect();
         let Block { term, leader, height, election, .. } = self.blocks[first];
@@ -42,7 +44,7 @@ impl History {
             elections.push(election);
             let last = election.request.last;
             if last == 0 {
-                return Papers { answers, elections, blocks };
+                return Evidence { answers, elections, blocks };
             }
             let (term, height) = self.place(last);
             let fitting = self.fitting(term, None, height);
@@ -50,7 +52,7 @@ impl History {
         }
     }
 
-    /// Votes for a leader of this term who was elected on a block below this height.
+    /// Finds votes for a leader of this term whose log ended below this index.
     fn fitting(&mut self, term: u64, leader: Option<usize>, height: u64) -> Option<Election> {
         let fits = |number: &usize| {
             let request = self.requests[*number];

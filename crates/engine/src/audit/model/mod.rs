@@ -1,46 +1,46 @@
-//! Random histories of Raft with signed texts, in which some servers lie: all, in some of them. The audit
-//! is held to its promises there. Time, messages and disks are left out: a server may hear of anything
-//! that was ever said, late or never.
+//! A test-only abstract model of signed Raft, for checking the audit's soundness and completeness.
+//!
+//! It generates random histories in which any number of servers may be Byzantine. Time, messages
+//! and disks are not modelled: a server may receive any earlier statement, late or never.
 
+mod evidence;
 mod honest;
 mod liars;
-mod papers;
 mod tests;
 
 use crate::base::random::{Rng, stream};
 use rand::RngExt;
 
-/// What honest servers do beyond Raft, what Raft itself takes, or what everybody checks. A history can go
-/// without one of them, to see what it is good for.
+/// A rule that the audit depends on. A history can drop one, to show that it is necessary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Rule {
-    /// A server's last block, by term and height, never goes back.
+    /// The end of a server's log never moves backwards, by term and index.
     NeverBack,
-    /// Old blocks make way for new ones in one step, whenever a crash comes.
+    /// A log's tail is replaced atomically, even across a crash.
     OneStep,
-    /// One vote a term, for one candidate and one last block.
+    /// One vote per term, for one candidate and one last block.
     OneVote,
-    /// The vote is on the disk.
+    /// The vote survives a restart.
     DurableVote,
-    /// What was answered for is on the disk.
+    /// Acknowledged blocks survive a restart.
     DurableLog,
-    /// The first block of a term follows the block that was voted for.
+    /// A term's first block directly follows the block named in the votes.
     Follows,
-    /// Voters change by way of a joint membership.
+    /// Voters change through joint consensus.
     JointChange,
-    /// A change of members proves that the one before it is committed.
+    /// A membership change proves that the previous one is committed.
     ProvedChange,
 }
 
 const TERMS: u64 = 5;
 
-/// A set of servers has a bit for each.
+/// A set of servers, as a bit mask.
 type Servers = u16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Members {
     voters: Servers,
-    /// Those before them, while they change; or none.
+    /// The old voters during joint consensus, or else empty.
     outgoing: Servers,
 }
 
@@ -50,18 +50,18 @@ struct Block {
     height: u64,
     term: u64,
     leader: usize,
-    /// In the first block of a term.
+    /// Set in the first block of a term.
     election: Option<Election>,
-    /// From this block on.
+    /// The membership from this block on.
     members: Members,
-    /// In a block that changes the members: the answers that prove the change before it.
+    /// In a block that changes the membership: the acknowledgements that prove the previous change.
     change: Option<Vec<Answer>>,
 }
 
-/// A server and the block that it answered for.
+/// An acknowledgement: a server and a block.
 type Answer = (usize, usize);
 
-/// A candidate asks for votes.
+/// A vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Request {
     term: u64,
@@ -69,7 +69,7 @@ struct Request {
     last: usize,
 }
 
-/// The votes that made a leader.
+/// The votes that elected a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Election {
     request: Request,
@@ -83,27 +83,27 @@ struct Server {
     last: usize,
     commit: usize,
     leader: Option<usize>,
-    /// All votes that it ever signed.
+    /// All votes that it has signed.
     votes: Vec<Request>,
-    /// All blocks that it ever answered for.
+    /// All blocks that it has acknowledged.
     answers: Vec<usize>,
 }
 
 struct History {
     rng: Rng,
     without: Option<Rule>,
-    most_blocks: usize,
-    /// Whether members change in it.
+    max_blocks: usize,
+    /// Whether this history has membership changes.
     changes: bool,
     liars: Servers,
     servers: Vec<Server>,
-    /// Genesis comes first.
+    /// All blocks, starting with genesis.
     blocks: Vec<Block>,
     requests: Vec<Request>,
 }
 
 impl Members {
-    /// True if a majority of the voters is among these, and one of the outgoing ones too.
+    /// Returns whether `some` includes a majority of the voters, and of the outgoing voters.
     fn has_quorum(self, some: Servers) -> bool {
         let is_majority = |of: Servers| 2 * (some & of).count_ones() > of.count_ones();
         is_majority(self.voters) && (self.outgoing == 0 || is_majority(self.outgoing))
@@ -111,8 +111,8 @@ impl Members {
 }
 
 impl History {
-    /// Nothing has happened yet. The first servers are the voters.
-    fn begin(rng: Rng, count: usize, liars: Servers, without: Option<Rule>) -> Self {
+    /// Creates an empty history in which all `count` servers are voters.
+    fn new(rng: Rng, count: usize, liars: Servers, without: Option<Rule>) -> Self {
         let members = Members { voters: (1 << count) - 1, outgoing: 0 };
         let genesis = Block {
             parent: 0,
@@ -125,7 +125,7 @@ impl History {
         };
         Self {
             without,
-            most_blocks: 11,
+            max_blocks: 11,
             changes: false,
             liars,
             servers: vec![Server::default(); count],
@@ -138,10 +138,10 @@ impl History {
     fn random(seed: u64, without: Option<Rule>) -> Self {
         let mut rng = stream(seed, "history");
         let count = [1, 2, 3, 3, 3, 4, 5, 5][rng.random_range(0..8)];
-        let most_liars = rng.random_range(0..=count);
-        let liars = (0..most_liars).fold(0, |liars, _| liars | 1 << rng.random_range(0..count));
-        let mut history = Self::begin(rng, count, liars, without);
-        history.most_blocks = [5, 8, 11][history.below(3)];
+        let max_liars = rng.random_range(0..=count);
+        let liars = (0..max_liars).fold(0, |liars, _| liars | 1 << rng.random_range(0..count));
+        let mut history = Self::new(rng, count, liars, without);
+        history.max_blocks = [5, 8, 11][history.below(3)];
         let is_about_changes = matches!(without, Some(Rule::JointChange | Rule::ProvedChange));
         history.changes = is_about_changes || history.below(5) < 2;
         if history.changes {
@@ -154,25 +154,25 @@ impl History {
     }
 
     fn step(&mut self) {
-        let deed = self.below(17);
-        if (7..=9).contains(&deed) {
+        let action = self.below(17);
+        if (7..=9).contains(&action) {
             return self.forge();
         }
         let Some(server) = self.honest() else { return };
-        match deed {
-            0 => self.stand(server),
+        match action {
+            0 => self.start_election(server),
             1..=3 => {
                 if let Some(request) = self.request() {
-                    self.ask(server, request);
+                    self.request_vote(server, request);
                 }
             }
-            4..=5 => self.win(server),
+            4..=5 => self.become_leader(server),
             6 => self.propose(server),
             10..=13 if self.blocks.len() > 1 => {
                 let newest = self.rng.random_range(1..self.blocks.len());
-                let sent = self.sent(newest);
+                let block_to_send = self.block_to_send(newest);
                 let crashes = !self.keeps(Rule::OneStep) && self.rng.random();
-                self.take(server, newest, sent, crashes);
+                self.receive_blocks(server, newest, block_to_send, crashes);
             }
             14 => self.learn_commit(server),
             15 => self.restart(server),
@@ -207,23 +207,23 @@ impl History {
         self.one_of(&liars)
     }
 
-    /// What Raft compares: term, then height.
+    /// Returns the block's term and index, which Raft compares.
     fn place(&self, block: usize) -> (u64, u64) {
         (self.blocks[block].term, self.blocks[block].height)
     }
 
-    /// The block and all before it, without genesis.
+    /// Returns the block and its ancestors, without genesis.
     fn chain(&self, block: usize) -> Vec<usize> {
         let parent = |block: &usize| Some(self.blocks[*block].parent);
         std::iter::successors(Some(block), parent).take_while(|block| *block != 0).collect()
     }
 
-    /// Whether one block is the other, or before it.
+    /// Returns whether `one` is `other` or an ancestor of it.
     fn is_before(&self, one: usize, other: usize) -> bool {
         one == 0 || self.chain(other).contains(&one)
     }
 
-    /// A quorum out of these from which nobody can be left out, if they are one.
+    /// Picks a minimal quorum from `some`, if it contains one.
     fn quorum_of(&mut self, mut some: Servers, members: Members) -> Option<Servers> {
         if !members.has_quorum(some) {
             return None;
@@ -238,17 +238,17 @@ impl History {
         Some(some)
     }
 
-    /// Of each server that answered for the block, or for a later one of its term on it: the block that
-    /// it named. Liars answer for anything.
+    /// Returns each server's acknowledgement of this block, or of a descendant in the same term.
+    /// Liars acknowledge everything.
     fn answers(&self, block: usize) -> Vec<Answer> {
         let of = |server: usize| {
-            let is_on_it = |named: &&usize| {
+            let is_descendant = |named: &&usize| {
                 self.blocks[**named].term == self.blocks[block].term
                     && self.is_before(block, **named)
             };
             match self.is_liar(server) {
                 true => Some((server, block)),
-                false => Some((server, *self.servers[server].answers.iter().find(is_on_it)?)),
+                false => Some((server, *self.servers[server].answers.iter().find(is_descendant)?)),
             }
         };
         (0..self.servers.len()).filter_map(of).collect()
@@ -259,7 +259,7 @@ impl History {
         block != 0 && self.blocks[block].members.has_quorum(answered)
     }
 
-    /// The fewest answers that prove the block committed.
+    /// Picks a minimal set of acknowledgements that proves the block committed.
     fn certificate(&mut self, block: usize) -> Option<Vec<Answer>> {
         let mut answers = self.answers(block);
         let answered = set(answers.iter().map(|(server, _)| *server));
@@ -268,7 +268,7 @@ impl History {
         Some(answers)
     }
 
-    /// The votes for a request, if they suffice. Liars vote for anything.
+    /// Returns the votes for a request, if they form a quorum. Liars vote for everything.
     fn election(&mut self, request: Request) -> Option<Election> {
         let voted = |it: &usize| self.is_liar(*it) || self.servers[*it].votes.contains(&request);
         let voters = set((0..self.servers.len()).filter(voted));
@@ -276,7 +276,7 @@ impl History {
         Some(Election { request, voters: self.quorum_of(voters, members)? })
     }
 
-    /// The votes that made the leader of the block's term.
+    /// Returns the election of the block's term.
     fn election_of(&self, block: usize) -> Election {
         let found = self.chain(block).into_iter().find_map(|it| self.blocks[it].election);
         found.expect("each term begins with its votes")
@@ -294,8 +294,8 @@ impl History {
         self.blocks.len() - 1
     }
 
-    /// The members from the next block on and what proves the change before, if the leader may change
-    /// them there, and does.
+    /// Randomly changes the membership in the next block, if the leader may. Returns the new
+    /// membership and the proof of the previous change.
     fn change(&mut self, parent: usize, leader: usize) -> Option<(Members, Vec<Answer>)> {
         if !self.changes || self.rng.random() {
             return None;
@@ -321,7 +321,7 @@ impl History {
     }
 
     fn is_full(&self) -> bool {
-        self.blocks.len() >= self.most_blocks
+        self.blocks.len() >= self.max_blocks
     }
 }
 

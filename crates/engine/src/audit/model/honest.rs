@@ -1,10 +1,10 @@
-//! What honest servers do.
+//! The steps of an honest server in the model.
 
 use super::{Block, Election, History, Request, Rule, Server, TERMS};
 use rand::RngExt;
 
 impl History {
-    fn enter(&mut self, server: usize, term: u64) {
+    fn enter_term(&mut self, server: usize, term: u64) {
         let server = &mut self.servers[server];
         if term > server.term {
             (server.term, server.vote, server.leader) = (term, None, None);
@@ -16,23 +16,23 @@ impl History {
         self.servers[server].votes.push(request);
     }
 
-    pub(super) fn stand(&mut self, candidate: usize) {
+    pub(super) fn start_election(&mut self, candidate: usize) {
         let term = self.servers[candidate].term + 1;
         if term > TERMS {
             return;
         }
-        self.enter(candidate, term);
+        self.enter_term(candidate, term);
         let request = Request { term, candidate, last: self.servers[candidate].last };
         self.requests.push(request);
         self.vote(candidate, request);
     }
 
-    /// Somebody asks the server for its vote.
-    pub(super) fn ask(&mut self, voter: usize, request: Request) {
+    /// Handles a vote request.
+    pub(super) fn request_vote(&mut self, voter: usize, request: Request) {
         if request.candidate == voter || request.term < self.servers[voter].term {
             return;
         }
-        self.enter(voter, request.term);
+        self.enter_term(voter, request.term);
         let is_again = |vote: Request| vote.candidate == request.candidate && vote != request;
         let is_free = match self.servers[voter].vote {
             None => true,
@@ -43,8 +43,8 @@ impl History {
         }
     }
 
-    /// The server opens its term, if it has the votes.
-    pub(super) fn win(&mut self, server: usize) {
+    /// Makes the server leader and adds its first block, if it has a quorum of votes.
+    pub(super) fn become_leader(&mut self, server: usize) {
         let Server { term, vote, last, leader, .. } = self.servers[server];
         let Some(request) = vote.filter(|vote| vote.candidate == server) else { return };
         let may_lead = request.term == term && leader.is_none() && last == request.last;
@@ -70,9 +70,15 @@ impl History {
         }
     }
 
-    /// The leader who made `newest` sends its chain up to `block`. A crash may come while the blocks that
-    /// must make way are removed.
-    pub(super) fn take(&mut self, follower: usize, newest: usize, block: usize, crashes: bool) {
+    /// Delivers the chain up to `block` from the leader of `newest`. With `crashes`, the follower
+    /// crashes after truncating conflicting blocks.
+    pub(super) fn receive_blocks(
+        &mut self,
+        follower: usize,
+        newest: usize,
+        block: usize,
+        crashes: bool,
+    ) {
         let Block { term, leader, .. } = self.blocks[newest];
         let Server { term: own_term, leader: own_leader, last, commit, .. } =
             self.servers[follower];
@@ -80,7 +86,7 @@ impl History {
         if leader == follower || term < own_term || has_other || self.blocks[block].term > term {
             return;
         }
-        self.enter(follower, term);
+        self.enter_term(follower, term);
         self.servers[follower].leader = Some(leader);
         if self.is_before(block, last) || !self.is_before(commit, block) {
             return;
@@ -107,12 +113,12 @@ impl History {
     pub(super) fn install_snapshot(&mut self, server: usize) {
         let block = self.below(self.blocks.len());
         let Server { last, commit, .. } = self.servers[server];
-        let is_news = !self.is_before(block, last) && self.is_before(commit, block);
+        let is_newer = !self.is_before(block, last) && self.is_before(commit, block);
         let goes_back = self.place(block) < self.place(last) && self.keeps(Rule::NeverBack);
-        if !is_news || goes_back || !self.is_committed(block) {
+        if !is_newer || goes_back || !self.is_committed(block) {
             return;
         }
-        self.enter(server, self.blocks[block].term);
+        self.enter_term(server, self.blocks[block].term);
         if self.servers[server].leader != Some(server) {
             (self.servers[server].last, self.servers[server].commit) = (block, block);
         }
@@ -127,7 +133,8 @@ impl History {
         }
     }
 
-    /// If it led, its log has grown since its election, so it does not win that again.
+    /// Restarts a server. A former leader cannot win the same election again, because its log has
+    /// grown since.
     pub(super) fn restart(&mut self, server: usize) {
         let Server { last, commit, .. } = self.servers[server];
         self.servers[server].leader = None;

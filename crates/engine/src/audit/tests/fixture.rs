@@ -1,4 +1,4 @@
-//! A bank of three servers, and whatever they sign.
+//! A fixture that builds signed blocks, certificates and excerpts for a bank of three servers.
 
 use crate::audit::{Bank, Excerpt};
 use crate::bank::{Ledger, RequestId, Transaction};
@@ -9,8 +9,8 @@ use crate::sign::{
 };
 use std::sync::Arc;
 
-/// A bank of three servers, and whatever they sign.
-pub struct Scene(pub Arc<Bank>);
+/// A bank of three servers, with access to all their private keys.
+pub struct Fixture(pub Arc<Bank>);
 
 pub fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a server")
@@ -24,7 +24,7 @@ pub fn alice(seq: u64) -> RequestId {
     RequestId { client: ClientId::new(1).expect("Alice"), seq }
 }
 
-impl Scene {
+impl Fixture {
     pub fn new() -> Self {
         let (keys, members) = (Keyring::new(1), Membership::of(ServerId::first(3)));
         let genesis = genesis_with_keys(&opening(), &keys, &members);
@@ -35,7 +35,7 @@ impl Scene {
         Signer::new(1, owner, self.0.genesis.hash()).sign(&text)
     }
 
-    /// The block after `parent` in which Alice pays Bob that amount, with her request of that number.
+    /// Builds the block after `parent` in which Alice's request `seq` pays Bob `amount`.
     pub fn block(&self, parent: &Block, (term, leader): (u64, u8), seq: u64, amount: u64) -> Block {
         let to = AccountId::new(2).expect("Bob");
         let payment = Transaction { id: alice(seq), lowest_unanswered: 1, to, amount };
@@ -47,7 +47,8 @@ impl Scene {
         )
     }
 
-    /// A block of S3 that changes the members, and proves the change before it.
+    /// Builds a block by S3 that changes the membership, with a certificate for the change
+    /// `before`.
     pub fn change(&self, parent: &Block, members: &Membership, before: Option<&Block>) -> Block {
         let candidate = Candidate::build(parent, Term(1), 0, &opening(), []);
         let block = candidate.with_membership(Some(members.clone())).into_block(0);
@@ -62,7 +63,7 @@ impl Scene {
         block.with_proof(BlockProof { leader, signature, election: None, change: None, transfers })
     }
 
-    /// The block as the first of its term: these servers have voted for its leader.
+    /// Makes `block` the first of its term by attaching the votes of `voters`.
     pub fn opens(&self, block: &Block, parent: &Block, voters: [u8; 2]) -> Block {
         let (term, candidate) = (block.term(), block.proof().expect("it is signed").leader);
         let last = parent.id();
@@ -85,7 +86,7 @@ impl Scene {
         CommitCertificate { term, answers: answers.iter().map(answer).collect() }.into()
     }
 
-    /// A chain with these blocks after genesis.
+    /// Builds an excerpt of genesis and these blocks.
     pub fn excerpt(&self, blocks: &[&Block], commit: Arc<CommitCertificate>) -> Excerpt {
         let blocks = [&self.0.genesis].into_iter().chain(blocks.iter().copied()).cloned();
         Excerpt {
@@ -98,7 +99,7 @@ impl Scene {
         }
     }
 
-    /// S3 leads term 1 and makes three blocks, S1 leads term 2 and makes one.
+    /// Builds a chain of three blocks by S3 in term 1, and one by S1 in term 2.
     pub fn two_terms(&self) -> Excerpt {
         let genesis = &self.0.genesis;
         let first = self.opens(&self.block(genesis, (1, 3), 1, 5), genesis, [2, 3]);
@@ -115,7 +116,7 @@ pub fn with(block: &Block, change: impl FnOnce(&mut BlockProof)) -> Block {
     block.with_proof(proof)
 }
 
-/// Alice's receipt for her request with this number, if the chain proves what became of it.
+/// Extracts and verifies the receipt for Alice's request `seq`.
 pub fn receipt(chain: &Excerpt, seq: u64) -> Result<Excerpt, String> {
     let receipt = chain.receipt(alice(seq))?;
     receipt.verify_receipt()?;

@@ -1,15 +1,15 @@
-//! What liars do, beyond voting and answering for anything.
+//! The steps of a Byzantine server in the model, besides voting for and acknowledging everything.
 
 use super::{History, Request, Rule, TERMS};
 use rand::RngExt;
 
 impl History {
-    /// A request for votes that somebody hears now. Liars ask for anything.
+    /// Picks a vote request to deliver: an earlier one, or an arbitrary one from a liar.
     pub(super) fn request(&mut self) -> Option<Request> {
         let liar = self.liar().filter(|_| self.rng.random() && self.requests.len() < 12);
         let Some(candidate) = liar else {
-            let heard: Vec<usize> = (0..self.requests.len()).collect();
-            return self.one_of(&heard).map(|number| self.requests[number]);
+            let earlier: Vec<usize> = (0..self.requests.len()).collect();
+            return self.one_of(&earlier).map(|number| self.requests[number]);
         };
         let last = self.below(self.blocks.len());
         let least = self.blocks[last].term + 1;
@@ -21,8 +21,8 @@ impl History {
         Some(request)
     }
 
-    /// The block up to which the leader of `newest` sends its chain: a liar may send any other.
-    pub(super) fn sent(&mut self, newest: usize) -> usize {
+    /// Picks the last block that the leader of `newest` sends. A liar may send any block.
+    pub(super) fn block_to_send(&mut self, newest: usize) -> usize {
         if self.rng.random_ratio(7, 10) {
             return newest;
         }
@@ -33,7 +33,7 @@ impl History {
         self.one_of(&chain).expect("it has at least the newest")
     }
 
-    /// A liar opens a term, or adds a block anywhere in one.
+    /// Lets a liar open a term, or add a block anywhere in one of its terms.
     pub(super) fn forge(&mut self) {
         let Some(liar) = self.liar().filter(|_| !self.is_full()) else { return };
         if self.rng.random_ratio(4, 10) {
