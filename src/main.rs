@@ -1,6 +1,6 @@
-//! The page's entry: Trunk builds it for WebAssembly, and it mounts the page.
+//! The page's entry point. Trunk builds it for WebAssembly, where it mounts the app.
 //!
-//! Natively there is no page, and it says how to open one.
+//! A native build only prints how to open the page.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

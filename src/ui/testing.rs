@@ -1,10 +1,10 @@
-//! Banks for tests: as they begin, and at random moments.
+//! Helpers for the unit tests of the UI: building simulations and driving them.
 
 use crate::base::{Rules, Span, Time};
 use crate::scenario::parse_action;
 use crate::sim::{Config, Disks, Simulation, swarm};
 
-/// A bank in which nothing has happened yet.
+/// Creates a simulation in which nothing has happened yet.
 pub fn begun(config: Config, seed: u64) -> Simulation {
     Simulation::new(config, seed, Disks::default()).expect("the settings are valid")
 }
@@ -21,7 +21,7 @@ pub fn act(simulation: &mut Simulation, action: &str) {
     simulation.act(parse_action(action).expect("it is an action")).expect("it is possible");
 }
 
-/// Looks at a random run with many faults, every so many steps.
+/// Replays a random run with many faults, and calls `inspect` after each `every` steps.
 pub fn watch(seed: u64, every: u64, mut look: impl FnMut(&Simulation)) {
     let mut replay = swarm::sample(seed, Rules::ALL_ON).replay().expect("it can be repeated");
     while !replay.advance(every).expect("it is repeated as it was") {
@@ -29,7 +29,7 @@ pub fn watch(seed: u64, every: u64, mut look: impl FnMut(&Simulation)) {
     }
 }
 
-/// The time of a moment some milliseconds after the beginning.
+/// Returns the time `ms` milliseconds after the start.
 pub fn at(ms: u64) -> Time {
     Time::ZERO + Span::ms(ms)
 }

@@ -1,4 +1,4 @@
-//! The keys, with the switch that puts them out of use, what the signs in the picture mean, and the glossary.
+//! The sidebar's help panels: keyboard shortcuts, the diagram's legend, and the glossary.
 
 use crate::ui::features::diagram::component::key;
 use crate::ui::model::command::Command;
@@ -11,11 +11,10 @@ use crate::ui::widgets::close_button;
 use crate::ui::widgets::press::press;
 use yew::prelude::*;
 
-/// Where the browser keeps that keys are switched off. No key of the bank's: those begin with
-/// another prefix, see [`crate::disk::layout`].
+/// The `localStorage` key that records whether shortcuts are switched off. It is outside the bank's
+/// prefix: see [`crate::disk::layout`].
 const KEY: &str = "raftbank-keys";
 
-/// True unless keys are switched off.
 pub fn keys_are_on() -> bool {
     browser::kept(KEY).as_deref() != Some("off")
 }

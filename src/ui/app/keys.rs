@@ -1,4 +1,4 @@
-//! Keys and other events of the window.
+//! Window event listeners: keyboard shortcuts, dropped files and focus handling.
 
 use super::help::keys_are_on;
 use crate::ui::features::palette::component::Palette;
@@ -10,18 +10,18 @@ use crate::ui::runtime::driver::Runtime;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-/// Tells the runtime of an event of the window. Ends when it is dropped.
+/// Sends `command` to the runtime on every such window event.
 pub fn watch(event: &'static str, command: Command, runtime: &Runtime) -> Watching {
     let runtime = runtime.clone();
     listen(event, move |_| runtime.send(command.clone()))
 }
 
-/// Carries out what the table of keys says. An open palette takes all keys.
+/// Handles keyboard shortcuts. An open palette receives all keys instead.
 pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Watching {
     let runtime = runtime.clone();
     listen("keydown", move |event| {
         let Ok(event) = event.dyn_into::<KeyboardEvent>() else { return };
-        // What has the focus may have taken the key for itself.
+        // The focused element may have handled the key.
         if event.default_prevented() {
             return;
         }
@@ -42,20 +42,20 @@ pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Wa
     })
 }
 
-/// Takes the focus away if it is on something that matches the selector.
+/// Removes the focus from an element that matches the selector.
 fn let_go_of(selector: &str) {
     if browser::focused().is_some_and(|it| it.matches(selector).unwrap_or(false)) {
         browser::blur();
     }
 }
 
-/// Lets go of a button after it was pressed by a pointer, so that the space bar plays or pauses then,
-/// and never presses the button again. So with a choice from a list.
+/// Removes the focus from a button or a `<select>` after a pointer has used it. The space bar then
+/// plays or pauses instead of activating the control again.
 pub fn let_go_after_clicks() -> [Watching; 2] {
     let chosen = listen("change", |_| let_go_of("select:not(:focus-visible)"));
     let pressed = listen("click", |event| {
         let Some(click) = event.dyn_ref::<MouseEvent>() else { return };
-        // A click that the keyboard makes counts none.
+        // `detail` is 0 for a click made with the keyboard.
         if click.detail() > 0 {
             let_go_of("button, a, summary, [role=button]");
         }
@@ -102,7 +102,7 @@ fn listen(event: &'static str, heard: impl Fn(web_sys::Event) + 'static) -> Watc
     Watching { event, listener }
 }
 
-/// A listener of the window, for as long as this is kept.
+/// A window event listener that is removed when it is dropped.
 pub struct Watching {
     event: &'static str,
     listener: Closure<dyn Fn(web_sys::Event)>,

@@ -1,4 +1,4 @@
-//! The menu behind ⋯. On a phone its lines stand in the column's place.
+//! The ⋯ menu. On a phone it is shown in the sidebar.
 
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
@@ -7,14 +7,14 @@ use crate::ui::platform::browser::{self, set_root};
 use crate::ui::widgets::choices;
 use yew::prelude::*;
 
-/// Where the browser keeps the theme, which `theme.js` puts on before anything is drawn. No key of
-/// the bank's: those begin with another prefix, see [`crate::disk::layout`].
+/// The `localStorage` key of the theme, which `theme.js` applies before the first paint. It is
+/// outside the bank's prefix: see [`crate::disk::layout`].
 const KEY: &str = "raftbank-theme";
 
 const THEMES: [(&str, &str); 3] = [("", "System"), ("light", "Light"), ("dark", "Dark")];
 
-/// A line of the menu: its name, what it is about, its key, and the command that it stands for. The
-/// palette, which has none, is the page's own.
+/// A menu item: its name, description, shortcut key and command. No command means "open the
+/// palette".
 type Line = (&'static str, &'static str, Option<&'static str>, Option<Command>);
 
 fn all() -> [Line; 10] {
@@ -44,7 +44,7 @@ pub fn menu(choose: &Callback<Option<Command>>) -> Html {
     }
 }
 
-/// The same on a phone, as what the column shows: without a projector and keys.
+/// Renders the menu for a phone's sidebar, without the items that need a desktop.
 pub fn sheet(choose: &Callback<Option<Command>>) -> Html {
     let lines = all();
     let lines = lines.iter().filter(|it| !["Projector", "Print", "Keys"].contains(&it.0));

@@ -1,7 +1,7 @@
-//! The page's root: the frame of picture, column, dock and clock. It holds what is shown, and hands
-//! commands to the runtime.
+//! The root component. It lays out the diagram, the sidebar, the workspace and the timeline, holds
+//! the current [`PageModel`], and forwards commands to the runtime.
 //!
-//! The frame never scrolls; panes do. Each region is a feature's own component in its own folder.
+//! The layout itself never scrolls; its panes do. Each region is a component of its own feature.
 
 mod help;
 mod keys;
@@ -102,7 +102,8 @@ pub fn App() -> Html {
             { top::bar(now, menu_is_open, &send) }
         }
     };
-    // With `:has()` instead of these, the browser would search the whole page in every frame.
+    // With `:has()` instead of these classes, the browser would search the whole page in every
+    // frame.
     let class = classes!(
         "app",
         look.workspace.then_some("work"),
@@ -171,7 +172,7 @@ fn skip(event: MouseEvent) {
     );
 }
 
-/// The Cluster region.
+/// Renders the Cluster region.
 fn picture(now: &Shown, send: &Callback<Command>) -> Html {
     html! {
         <section id="cluster" class="stage" aria-label="Cluster">

@@ -1,4 +1,4 @@
-//! What is printed. The screen does not show it.
+//! Renders the printout of a lesson or a moment. It is hidden on screen.
 
 use crate::scenario::prose;
 use crate::ui::features::share::print::{Paper, PrintContext, Quiz};

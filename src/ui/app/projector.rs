@@ -1,5 +1,5 @@
-//! The page on a projector: one sentence, a lesson's question, the picture, and the film. Keys and a
-//! clicker drive it.
+//! The projector layout: one sentence, a lesson's question, the diagram and the timeline. It is
+//! controlled with the keyboard or a presentation remote.
 
 use super::picture;
 use crate::scenario::prose;
@@ -18,7 +18,7 @@ pub fn view(now: &Shown, send: &Callback<Command>) -> Html {
             <section aria-label="Story" aria-live="polite">
                 <h1 class="say">{ prose::plain(&now.voice.says) }</h1>
                 if let Some((question, bets)) = quiz {
-                    // A caption may end with the question.
+                    // A caption may already end with the question.
                     <p class={if now.voice.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
                     <ol class="options" aria-labelledby="question">{ for bets.iter().zip('A'..).map(|it| option(it, is_open)) }</ol>
                 }
@@ -36,7 +36,7 @@ pub fn view(now: &Shown, send: &Callback<Command>) -> Html {
     }
 }
 
-/// An answer, with a letter for a show of hands.
+/// Renders an answer, with a letter for a show of hands.
 fn option((bet, letter): (&Bet, char), is_open: bool) -> Html {
     let is_right = bet.state == BetState::Right;
     html! {

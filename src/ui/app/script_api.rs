@@ -1,9 +1,14 @@
-//! `window.raftbank`: the page for scripts, teachers' own pages and tests.
+//! `window.raftbank`: the scripting API, for teachers' own pages and for tests.
 //!
-//! `state()` gives a plain object, `act(action)` does what scenario text can do, `run(ms)` lets
-//! virtual time pass and resolves when it has, `seek(ms)` shows a moment of the past, `export()` and
-//! `load(run)` take and bring a run, `why(question)` says why something is as it is, `panic(why)` breaks
-//! the engine, to test what the page does then.
+//! | function | effect |
+//! |---|---|
+//! | `state()` | returns the state as a plain object |
+//! | `act(action)` | applies an action, given as scenario text or JSON |
+//! | `run(ms)` | advances virtual time, and resolves when it is done |
+//! | `seek(ms)` | shows a past moment |
+//! | `export()`, `load(run)` | exports or loads a run |
+//! | `why(question)` | explains the current state |
+//! | `panic(why)` | panics, to test the page's panic handling |
 
 use crate::base::{Span, Time};
 use crate::scenario::parse_action;
@@ -33,7 +38,7 @@ const FUNCTIONS: [(&str, Function); 8] = [
     ("panic", Runtime::panic),
 ];
 
-/// The object's functions; it leaves the window when they are dropped.
+/// A guard that removes `window.raftbank` when it is dropped.
 pub struct Exposed {
     _functions: Vec<JsValue>,
 }
@@ -72,7 +77,7 @@ fn plain(value: &impl Serialize) -> Result<JsValue, JsValue> {
     value.serialize(&Serializer::json_compatible()).map_err(|wrong| error(&wrong.to_string()))
 }
 
-/// Milliseconds from 0 on, as virtual microseconds.
+/// Converts a non-negative number of milliseconds to virtual microseconds.
 fn microseconds(ms: &JsValue) -> Result<u64, JsValue> {
     let ms = ms.as_f64().filter(|ms| (0.0..=1e12).contains(ms));
     let ms = ms.ok_or_else(|| error("expected milliseconds of virtual time, from 0 on"))?;
@@ -129,7 +134,7 @@ impl Runtime {
         plain(&answer)
     }
 
-    /// Stops the engine as a bug would, so that what the page does then can be tested.
+    /// Panics as a bug would, so that panic handling can be tested.
     fn panic(&self, why: &JsValue) -> Result<JsValue, JsValue> {
         let why = why.as_string().unwrap_or_default();
         let stops = |_: &mut Inner| -> Result<JsValue, JsValue> { panic!("{why}") };

@@ -1,5 +1,6 @@
-//! The column: one voice at a time. A broken promise speaks first, then a lesson, then
-//! what is selected, then what happens now. Only a selected message takes the column from a lesson.
+//! Chooses the sidebar's content. In order of priority: a comparison or an open panel, a violated
+//! invariant, a lesson, the selection, and the live narration. Only a selected message displaces a
+//! lesson.
 
 use super::help;
 use super::menu;
@@ -30,7 +31,8 @@ pub fn view(now: &Shown, send: &Callback<Command>, choose: &Callback<Option<Comm
     }
 }
 
-/// What stands in the story's place. The menu does so only on a phone; elsewhere it lies over the page.
+/// Returns the panel to show in the sidebar. The menu is one only on a phone; elsewhere it is an
+/// overlay.
 fn panel(now: &Shown) -> Option<Panel> {
     now.watch.look.panel.filter(|panel| *panel != Panel::Menu || now.is_phone())
 }
@@ -90,7 +92,8 @@ fn story(now: &Shown, send: &Callback<Command>) -> Html {
     }
 }
 
-/// A lesson's Back and Next below a message. They close the message, which would hide the next step.
+/// Renders a lesson's Back and Next below a message. They deselect the message, which would hide
+/// the next step.
 fn ways_on(foot: &Foot, send: &Callback<Command>) -> Html {
     let deselecting = on(send.clone(), |send, command| {
         send.emit(Command::Select(None));
@@ -99,7 +102,7 @@ fn ways_on(foot: &Foot, send: &Callback<Command>) -> Html {
     html! { if foot.steps.is_some() { { component::foot(foot, &deselecting) } } }
 }
 
-/// The address that shows the same on the whole page.
+/// Returns the current address in full-page mode.
 fn whole_page() -> String {
     address::with_display(&browser::address(), Display::Page)
 }

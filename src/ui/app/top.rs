@@ -1,4 +1,4 @@
-//! The bar at the top: the name, the ways to the rest of the page, the menu.
+//! The top bar: the logo, warnings about rules and lying servers, navigation, and the menu button.
 
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::{Panel, Selection};

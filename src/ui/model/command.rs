@@ -1,4 +1,4 @@
-//! What components ask for. They decide nothing: one owner, the runtime, carries all of it out.
+//! The commands that components send. Only the runtime executes them, so components hold no logic.
 
 mod lesson;
 
@@ -25,83 +25,82 @@ pub const RESTORE: &str = "Restore the previous bank";
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// Something in the world, the same as scripts can do.
+    /// Applies an action to the simulation, as scripts can.
     Act(Action),
-    /// What a key does, with the server that the key names.
+    /// Handles a keyboard shortcut, with the server whose number was pressed, if any.
     Press(Shortcut, Option<ServerId>),
     Play(bool),
-    /// Lets the next thing happen, and pauses.
+    /// Runs up to the next event, and pauses.
     Step,
-    /// Lets time pass until something worth a look has happened. Asked for again, it is there at
-    /// once.
+    /// Plays up to the next event on the timeline. Sent again meanwhile, it skips there.
     Beat,
     Travel(Travel),
-    /// Sets the speed, by its place among the speeds on offer.
+    /// Sets the speed, by its index in the list of speeds.
     Speed(usize),
-    /// Lets time pass quicker while nothing but heartbeats is under way, or not.
+    /// Switches automatic speed on or off: time passes faster while only heartbeats are in flight.
     SlowDown(bool),
     Reset {
         seed: u64,
     },
-    /// Runs this run again with these rules.
+    /// Replays the current run with other rules.
     Rules(Rules),
     Search(SearchCommand),
-    /// Brings back what the last deed that can be undone took away.
+    /// Undoes the last change that can be undone.
     Undo,
-    /// The promise that this event broke has been read of, or the lie that it proved.
+    /// Dismisses the violation, or the proved lie, that this event reported.
     HearPromise(EventId),
-    /// Checks the signatures that prove a lie, at this step; `None` ends that.
+    /// Shows a step of checking the signatures that prove a lie. `None` ends the check.
     CheckLie(Option<usize>),
-    /// Changes the settings: the network's at once, the cluster's with the next reset.
+    /// Changes the settings: the network's at once, the cluster's at the next reset.
     Configure(Box<Config>),
-    /// Mends all links of a server to the others.
+    /// Restores a server's links to the other servers.
     Rejoin(ServerId),
-    /// Selects something everywhere on the page, or nothing.
+    /// Sets or clears the page-wide selection.
     Select(Option<Selection>),
-    /// Shows something in the column instead of the story, or the story again.
+    /// Opens a panel in the sidebar, or closes it.
     Show(Option<Panel>),
-    /// Opens the form of a client who pays, or closes it.
+    /// Opens a client's payment form, or closes it.
     Pay(Option<ClientId>),
-    /// Shows what the log has of this, in the workspace.
+    /// Opens the workspace's event log with this query.
     SearchLog(Query),
     ChooseFile,
-    /// Shows somebody's own Raft in the bank's place, until something else is asked for.
+    /// Opens the log viewer in place of the bank.
     OwnRaft,
-    /// Shows the Log lab there: with the exercise of this fragment, or as it was left.
+    /// Opens the Log lab with the exercise in this URL fragment, or as it was left.
     Lab(Option<Rc<str>>),
-    /// Starts a cluster from these logs, in which this server's timer runs out first.
+    /// Starts a cluster from these logs. The given server times out first.
     PlayLogs(Box<Logs>, Option<ServerId>),
     Work(bool),
     Pane(Pane),
-    /// Shows blocks up to this height in the inspector; `None` follows the tip.
+    /// Shows blocks up to this index in the inspector. `None` follows the tip.
     Blocks(Option<u64>),
     Tamper(TamperCommand),
     Dock(workspace::Ask),
-    /// Does something in the picture: presses a place, or takes a server somewhere else.
+    /// Handles a click or a drag in the diagram.
     Stage(StageCommand),
-    /// Goes to the moment of an event, and shows it in the log.
+    /// Seeks to an event, and shows it in the event log.
     Jump(u64),
-    /// Asks why something is so, or asks no longer.
+    /// Asks for an explanation, or closes it.
     Why(Option<Question>),
     Download(Download),
     EditShare(ShareEdit),
-    /// Copies what Share offers: the link, the code of a frame, the picture.
+    /// Copies the Share panel's result: the link, the embed code or the image.
     CopyShared,
     SendLink,
-    /// Stops waiting for a run that is on its way.
+    /// Cancels the loading of a run.
     Abandon,
     Display(Display),
     /// Opens a run from its text, or checks a receipt.
     Import(String),
-    /// Speaks of the receipt no longer.
+    /// Closes the result of a receipt check.
     CloseReceipt,
     Learn,
-    /// Begins a lesson of the course, by its name, or goes on with it where it was left.
+    /// Starts a lesson of the course by name, or resumes it where it was left.
     Lesson(&'static str),
     Scenario(Rc<str>),
-    /// Reads on in the lesson, or back, or answers it.
+    /// Navigates in the current lesson, or answers its question.
     Story(LessonCommand),
-    /// Shows the run so far as the text of a lesson.
+    /// Shows the current run as scenario text.
     ShowText,
     /// Deletes a saved bank that cannot be read, and starts a new one.
     StartAnew,
@@ -115,34 +114,34 @@ pub enum Command {
     DeletePrevious,
     /// Shows why the bank is not saved.
     ExplainUnsaved,
-    /// Loads the page again, with the bank as it is saved.
+    /// Reloads the page, which opens the saved bank.
     Reload,
-    /// Says that the server has a newer version of the page.
+    /// Announces that a newer version of the page is available.
     OfferNewVersion,
-    /// The tab is closed or loaded again.
+    /// Reports that the tab is being closed or reloaded.
     Leave,
     LoadNewVersion,
-    /// Closes a banner, by its place.
+    /// Dismisses the banner at this index.
     Dismiss(usize),
-    /// Goes back from a guest to the visitor's own bank.
+    /// Returns from an imported run to the user's own bank.
     Return,
-    /// Makes the guest the visitor's own bank; the one before it becomes the previous bank.
+    /// Makes the imported run the user's own bank. The bank it replaces becomes the previous bank.
     Adopt,
     AddressChanged,
-    /// The page is about to be printed, or has been.
+    /// Reports that printing is about to start (`true`) or has ended.
     Print(bool),
-    /// The window has more or less room than before.
+    /// Reports that the window was resized.
     Resized,
 }
 
-/// *Find a failure*.
+/// A command for *Find a failure*, the random search for a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SearchCommand {
     Start,
     /// Cancels the search, or drops its result.
     Close,
     Open(SearchTab),
-    /// Plays the result that is shown from its beginning.
+    /// Plays the shown result from its start.
     Watch,
 }
 
@@ -155,40 +154,40 @@ pub enum SearchTab {
     Retry,
 }
 
-/// Looking at the past, and at the branches that came of acting there.
+/// A command that moves through time or between branches. Acting in the past creates a branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Travel {
     To(Time),
-    /// Looks at the moment before the last event.
+    /// Seeks to just before the last event.
     StepBack,
-    /// Looks at the mark before this moment.
+    /// Seeks to the previous event on the timeline.
     PreviousMark,
-    /// Looks at the mark after this moment, or at the end where there is none.
+    /// Seeks to the next event on the timeline, or to the end if there is none.
     NextMark,
-    /// Looks at the end of the branch.
+    /// Seeks to the end of the branch.
     Now,
     View(BranchId),
     /// Shows another branch beside this one, or none.
     Compare(Option<BranchId>),
-    /// Goes on with this branch alone, which the browser keeps from now on.
+    /// Makes this branch the live one, which the browser saves.
     GoOn(BranchId),
     Delete(BranchId),
 }
 
-/// What somebody asks of the picture itself.
+/// A pointer or keyboard gesture in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum StageCommand {
-    /// Presses a place where no server and no client stands. `reach` is how exact the pointer is.
+    /// A click outside all servers and clients. `reach` is the hit tolerance.
     Press { at: Point, reach: f64 },
-    /// Takes a server along with the pointer.
+    /// Drags a server to a point.
     Drag { server: ServerId, at: Point },
-    /// Lets it go where it is.
+    /// Drops the dragged server.
     Drop,
-    /// Leaves it where it was.
+    /// Cancels the drag.
     Keep,
-    /// Takes a server to the next group, or to the one before.
+    /// Moves a server to the next or the previous group of the partition.
     Move { server: ServerId, forward: bool },
-    /// Lets a server stand alone.
+    /// Moves a server into a group of its own.
     Part { server: ServerId },
 }
 
@@ -217,21 +216,21 @@ impl From<Seek> for Command {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Download {
-    /// The run, to be imported again.
+    /// The run, as a file that can be imported.
     Run,
     ServerLog(ServerId),
-    /// What passed through the channel.
+    /// The log of all network messages.
     ChannelLog,
-    /// What a server's disk holds.
+    /// The contents of a server's disk.
     Persisted(ServerId),
-    /// What proves to others what became of a payment.
+    /// The signed receipt that proves a payment's outcome.
     Receipt(RequestId),
-    /// The picture that was chosen in Share, as a drawing (SVG).
+    /// The image that is set up in Share, as SVG.
     Drawing,
-    /// The same as a photograph (PNG).
+    /// The same image as PNG.
     Photograph,
-    /// What a key holds that cannot be read.
+    /// The raw value of a storage key that cannot be parsed.
     Key(String),
-    /// The space-time diagram, as it is looked at.
+    /// The space-time diagram, as it is shown.
     Diagram,
 }

@@ -1,28 +1,27 @@
-//! Whose turn it is: which part of the page a frame makes anew.
+//! Spreads the re-rendering of the page over several animation frames.
 //!
-//! To make the whole page anew takes longer than a frame has: not the view models, which are quick,
-//! but the elements of the document and their layout. So while time passes it happens in turns, a
-//! part of the page a frame: what stands about the picture, then the open
-//! tab, then a server from inside, then the log. Each part is as of the frame in which it is made, so
-//! that no two parts are further apart than three frames. A round that has begun is ended before the
-//! next one begins, however slow frames are: no part is left behind.
+//! Rebuilding the whole page takes longer than one frame. The view models are quick; DOM updates
+//! and layout are not. So during playback each frame refreshes one part: first everything around
+//! the diagram, then each open workspace view, then the inspector. Each part shows the state at its
+//! own frame, so no two parts are more than three frames apart. A round always finishes before the
+//! next starts, so no part starves however slow the frames are.
 //!
-//! Where time stands still there is nothing to hurry for, and all is made at once: what a command
-//! leads to, and the moment at which time stops, are shown whole.
+//! While the simulation is paused, everything is refreshed at once. The result of a command, and
+//! the moment at which playback stops, are therefore always shown consistently.
 
-/// How often, in milliseconds, the page is made anew while time passes.
+/// The interval between rounds of refreshing during playback.
 pub const REFRESH_MS: f64 = 100.0;
 
-/// A part of the page that is made anew in a frame of its own, after what stands about the picture.
+/// A part of the page that is refreshed in a frame of its own, after [`Refresh::Head`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// An open view of the workspace, by its place.
+    /// The open workspace view at this index.
     View(usize),
     Inspector,
 }
 
 impl Part {
-    /// The part whose turn comes after this one's.
+    /// Returns the part that is refreshed after this one.
     fn next(self) -> Option<Self> {
         match self {
             Self::View(0) => Some(Self::View(1)),
@@ -32,45 +31,43 @@ impl Part {
     }
 }
 
-/// What a frame makes anew.
+/// The parts of the page that one frame refreshes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Work {
     Rest,
-    /// What stands about the picture.
+    /// Everything except the workspace views and the inspector. It starts a round.
     Head,
-    /// A part that waited for its frame.
     Part(Part),
     All,
 }
 
-/// When the page was made anew, and what of it comes next.
+/// The progress of the current round of refreshing.
 #[derive(Debug, Default)]
 pub struct Turn {
-    /// When a round began last, in the browser's milliseconds.
+    /// The start of the last round, in milliseconds on the browser's clock.
     begun: f64,
     next: Option<Part>,
-    /// True if the next frame makes all of it anew.
+    /// Whether the next frame must refresh everything.
     at_once: bool,
 }
 
 impl Turn {
-    /// The next frame makes the whole page anew.
+    /// Makes the next frame refresh the whole page.
     pub fn all_at_once(&mut self) {
         self.at_once = true;
     }
 
-    /// The whole page was made anew: nothing waits any more.
+    /// Records that the whole page was refreshed, which ends the current round.
     pub fn all_is_made(&mut self) {
         *self = Self { begun: self.begun, ..Self::default() };
     }
 
-    /// True if something waits for the next frame, whether time passes or not.
+    /// Whether work is waiting for the next frame, even if the simulation is paused.
     pub fn is_due(&self) -> bool {
         self.at_once || self.next.is_some()
     }
 
-    /// What a frame makes anew. `at` is its time in milliseconds, `passes` tells whether time passes
-    /// in the world.
+    /// Returns the work for the frame at time `at`, in milliseconds, and advances the schedule.
     pub fn take(&mut self, at: f64, passes: bool) -> Work {
         let is_time = at - self.begun >= REFRESH_MS;
         let work = match self.next {
@@ -100,7 +97,7 @@ mod tests {
 
     const PARTS: [Part; 3] = [Part::View(0), Part::View(1), Part::Inspector];
 
-    /// What frames make anew that come so many milliseconds apart, while time passes.
+    /// Returns the work of `count` frames during playback, `apart` milliseconds from each other.
     fn frames(turn: &mut Turn, from: f64, apart: f64, count: u32) -> Vec<(f64, Work)> {
         let times = (0..count).map(|frame| from + apart * f64::from(frame));
         times.map(|at| (at, turn.take(at, true))).collect()
@@ -138,7 +135,7 @@ mod tests {
         for pending in 1..=4 {
             let mut turn = Turn::default();
             frames(&mut turn, 1000.0, 16.0, pending);
-            // The command makes all anew by itself …
+            // A command refreshes everything itself …
             turn.all_is_made();
             assert!(!turn.is_due());
             assert_eq!(turn.take(1090.0, true), Work::Rest, "{pending}");
@@ -163,7 +160,7 @@ mod tests {
         let mut turn = Turn::default();
         frames(&mut turn, 1000.0, 16.0, 5);
         assert!(!turn.is_due());
-        // Something else moves, such as a seek on its way.
+        // Frames also come while paused, for example during a seek.
         assert_eq!(turn.take(1090.0, false), Work::Rest);
         assert_eq!(turn.take(1101.0, false), Work::All);
         assert_eq!(turn.take(1190.0, false), Work::Rest);

@@ -1,4 +1,4 @@
-//! The state of a run as a plain object, for scripts: what `window.raftbank.state()` gives.
+//! Builds the JSON object that `window.raftbank.state()` returns to scripts.
 
 use crate::bank::{Operation, Verdict};
 use crate::base::{Map, Rule, ServerId, exact};

@@ -1,7 +1,7 @@
-//! What somebody looks at: what is selected, and what the column shows instead of the story.
+//! The state of the user interface: the selection, the open panel and the highlights.
 //!
-//! There is one selection for the whole page. Whoever draws something marks what is selected, and
-//! the column speaks of it.
+//! There is one selection for the whole page. Every view highlights the selected item, and the
+//! inspector describes it.
 
 use super::tamper::Tampering;
 use super::workspace;
@@ -16,13 +16,14 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
     Server(ServerId),
-    /// Both directions of a link, the one from the first to the second before the other.
+    /// Both directions of a link. The direction from the first endpoint to the second is listed
+    /// first.
     Link(Endpoint, Endpoint),
     Message(MessageId),
     Client(ClientId),
     /// A payment or a balance check.
     Request(RequestId),
-    /// The block that a server has at a height.
+    /// A server's block at an index.
     Block(ServerId, Index),
     /// A moment of the run, in the charts.
     Moment(Time),
@@ -34,7 +35,7 @@ impl Selection {
         Self::Link(Endpoint::Server(one), Endpoint::Server(other))
     }
 
-    /// The same, with a link named from its other end.
+    /// Swaps the ends of a link. Other selections are unchanged.
     pub fn reversed(self) -> Self {
         match self {
             Self::Link(one, other) => Self::Link(other, one),
@@ -43,12 +44,12 @@ impl Selection {
     }
 }
 
-/// What can stand in the column instead of the story.
+/// A panel that replaces the narration in the sidebar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
-    /// Seed, load, random faults, and the way to the settings below.
+    /// The Settings overview: seed, load, random faults, and links to the next four panels.
     ThisRun,
-    /// How many servers and clients there are.
+    /// The numbers of servers and clients.
     Members,
     Network,
     /// Mining and timers.
@@ -56,27 +57,25 @@ pub enum Panel {
     Rules,
     Share,
     Keys,
-    /// What the signs in the picture mean.
+    /// The legend of the diagram.
     Help,
-    /// The paper's terms beside ours.
     Glossary,
-    /// The menu, which has no room of its own on a phone.
+    /// The menu. It is in the sidebar only on a phone.
     Menu,
-    /// The course, which takes the picture's place, too.
+    /// The list of lessons, which also covers the diagram.
     Learn,
 }
 
-/// The size of the picture's pane, in CSS pixels unless it is read from afar.
+/// The layout size of the diagram, in CSS pixels unless `is_far` is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pane {
     pub width: u32,
     pub height: u32,
-    /// True if it hangs on a wall: text and shapes are large for their distances.
+    /// Whether the diagram is laid out small and scaled up, to be read from a distance.
     pub is_far: bool,
 }
 
-/// How wide a pane on a wall is laid out, whatever its pixels. At 1920 pixels, the smallest text has
-/// 27 then.
+/// The layout width on a projector. Scaled to 1920 pixels, the smallest text is 27 pixels high.
 const FAR_WIDTH: u32 = 914;
 
 impl Pane {
@@ -84,12 +83,12 @@ impl Pane {
         Self { width, height, is_far: false }
     }
 
-    /// The same pane on a wall.
+    /// Returns this pane as it is laid out on a projector.
     pub fn on_a_wall(self) -> Self {
         self.enlarged(FAR_WIDTH)
     }
 
-    /// The same pane, laid out as if it had this width.
+    /// Returns a pane with the same aspect ratio that is laid out at this width, then scaled up.
     pub fn enlarged(self, width: u32) -> Self {
         let height = u64::from(self.height) * u64::from(width) / u64::from(self.width.max(1));
         Self { width, height: height as u32, is_far: true }
@@ -97,7 +96,7 @@ impl Pane {
 }
 
 impl Default for Pane {
-    /// The pane of a window of 1440 by 900 pixels, until the real one is measured.
+    /// The pane in a window of 1440 by 900 pixels, used until the real one is measured.
     fn default() -> Self {
         Self::new(1072, 764)
     }
@@ -107,46 +106,45 @@ impl Default for Pane {
 pub struct ViewState {
     pub selection: Option<Selection>,
     pub panel: Option<Panel>,
-    /// The client whose card is open as a form.
+    /// The client whose payment form is open.
     pub paying: Option<ClientId>,
     pub pane: Pane,
     pub workspace: bool,
 }
 
 impl ViewState {
-    /// The same place to look from, with nothing selected: another run is looked at.
+    /// Clears the selection and the payment form, for when another run is shown.
     pub fn anew(self) -> Self {
         Self { pane: self.pane, workspace: self.workspace, panel: self.panel, ..Self::default() }
     }
 }
 
-/// What somebody wants to be seen: a lesson what it speaks of, a challenge its goal, a comparison
-/// what differs.
+/// Highlights in the diagram: the subject of a lesson step, the goal of a challenge, or the
+/// differences between two branches.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Emphasis {
-    /// Who is in the spotlight. If anybody is, the others are dimmed.
+    /// The highlighted servers and clients. If there are any, the others are dimmed.
     pub lit: Vec<Endpoint>,
     /// The server that a challenge is about, and whether its goal is reached.
     pub goal: Option<(ServerId, bool)>,
-    /// What differs from another branch.
+    /// The servers whose state differs in the compared branch.
     pub servers_that_differ: Vec<ServerId>,
     pub clients_that_differ: Vec<ClientId>,
-    /// True if clients and their money are left out.
+    /// Whether clients and their balances are hidden.
     pub is_without_clients: bool,
 }
 
 impl Emphasis {
-    /// True if the spotlight is on others.
+    /// Whether an endpoint is dimmed, because only others are highlighted.
     pub fn dims(&self, who: Endpoint) -> bool {
         !self.lit.is_empty() && !self.lit.contains(&who)
     }
 }
 
-/// All that somebody looks at, on the whole page.
+/// All user-interface state that view models are built from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Watch {
     pub look: ViewState,
-    /// What somebody wants to be seen in the picture.
     pub emphasis: Emphasis,
     pub form: ScreenSize,
     /// The newest block in the inspector; `None` follows the tip.
@@ -158,7 +156,8 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// The same place to look from, at another run.
+    /// Keeps the layout and clears everything that refers to the run, for when another run is
+    /// shown.
     pub fn anew(self) -> Self {
         Self { form: self.form, look: self.look.anew(), dock: self.dock.anew(), ..Self::default() }
     }

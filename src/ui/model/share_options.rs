@@ -1,36 +1,35 @@
-//! What somebody chooses who shares.
+//! The options of the Share panel.
 
 use crate::sim::Run;
 use crate::sim::run::Stamp;
 use crate::ui::platform::address::Beside;
 
-/// All choices. Each form keeps its own.
+/// The options for all share formats. Switching the format keeps the others' values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShareOptions {
     pub form: Form,
-    /// The run's name; empty for none.
+    /// The run's name, or empty.
     pub name: String,
-    /// What to watch for; empty for nothing.
+    /// A hint for the recipient on what to watch, or empty.
     pub caption: String,
-    /// What a frame in another page shows beside the picture.
     pub beside: Beside,
-    /// The frame's size in CSS pixels.
+    /// The size of the embed, in CSS pixels.
     pub width: u32,
     pub height: u32,
-    /// True if it is as wide as the page allows, instead.
+    /// Whether the embed takes the full width of its page instead.
     pub fills_page: bool,
     pub frame_theme: Theme,
-    /// The picture's place among [`SHAPES`].
+    /// The image's index in [`SHAPES`].
     pub shape: usize,
     pub picture_theme: Theme,
     pub has_clients: bool,
     pub has_key: bool,
     pub has_caption: bool,
-    /// True if a lesson's link opens at the step that is read.
+    /// Whether a lesson's link opens at the current step.
     pub opens_at_step: bool,
-    /// True if a solved challenge's link holds the solution.
+    /// Whether a solved challenge's link includes the solution.
     pub has_solution: bool,
-    /// True if a lesson is printed with its answers.
+    /// Whether a lesson is printed with its answers.
     pub has_answers: bool,
 }
 
@@ -61,18 +60,18 @@ pub enum Form {
     Embed,
     File,
     Picture,
-    /// A lesson, printed.
+    /// A printed lesson.
     Paper,
 }
 
-/// The name of a theme; nothing if it is the reader's choice.
+/// The name of a theme, or `None` to use the recipient's.
 pub type Theme = Option<&'static str>;
 
 pub struct Shape {
     pub name: &'static str,
     pub width: u32,
     pub height: u32,
-    /// How wide it is laid out: the smaller it is shown, the larger its text.
+    /// The layout width. A smaller one gives larger text once the image is scaled to `width`.
     pub(crate) laid_out: u32,
 }
 
@@ -127,8 +126,8 @@ impl ShareOptions {
         }
     }
 
-    /// The run with its name, its caption, and the moment at which it opens; `None` is its end. What
-    /// else it asks to look at stays.
+    /// Returns the run with the chosen name and caption, set to open at `from` (`None` is its end).
+    /// The rest of its initial view is unchanged.
     pub fn apply(&self, run: &Run, from: Option<Stamp>) -> Run {
         let filled = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let mut run = run.clone();
@@ -138,7 +137,7 @@ impl ShareOptions {
         run
     }
 
-    /// The colours of what others will see.
+    /// Returns the theme of the chosen format.
     pub fn theme(&self) -> Theme {
         match self.form {
             Form::Embed => self.frame_theme,

@@ -1,8 +1,8 @@
-//! The keys that work wherever the focus is, but in a field or a dialog.
+//! Global keyboard shortcuts. They work everywhere except in text fields and dialogs.
 //!
-//! One table says what they do: the handler looks in it, and the list that `?` shows is made from
-//! it, so the two cannot differ. None of the keys needs a modifier, and all of them can be switched
-//! off, for those whose voice or hand presses keys unmeant (WCAG 2.1.4).
+//! One table drives both the key handler and the list that `?` shows, so the two cannot differ. No
+//! shortcut needs a modifier, and all can be switched off, for users of speech input or with a
+//! tremor (WCAG 2.1.4).
 
 use crate::base::ServerId;
 
@@ -17,11 +17,11 @@ pub enum Shortcut {
     Slower,
     Faster,
     Pay,
-    /// Crashes the leader or the server that is selected, or restarts it.
+    /// Crashes or restarts the selected server, or else the leader.
     Power,
     Cut,
     Heal,
-    /// Cuts the selected server off from the others, or rejoins it if it is cut off.
+    /// Isolates the selected server, or reconnects it.
     Isolate,
     /// Selects the server with the key's number.
     Select,
@@ -29,18 +29,17 @@ pub enum Shortcut {
     Workspace,
     Log,
     Find,
-    /// Shows this list.
+    /// Shows the list of shortcuts.
     Keys,
-    /// Lets time pass until something worth a look has happened.
+    /// Plays up to the next event on the timeline.
     Beat,
     BeatBack,
-    /// Closes what was opened last: a form, a panel, a selection, the projector.
+    /// Closes the topmost thing that is open: a form, a panel, the selection or the projector.
     Back,
 }
 
 impl Shortcut {
-    /// True if it is done again and again while its key is held down. What would undo itself is
-    /// not, nor what nobody wants twice.
+    /// Whether the shortcut repeats while its key is held. Toggles and actions on the bank do not.
     fn may_repeat(self) -> bool {
         matches!(self, Self::Step | Self::StepBack | Self::PreviousMark | Self::NextMark)
     }
@@ -48,7 +47,7 @@ impl Shortcut {
 
 #[derive(Clone, Copy, Debug)]
 pub struct KeyBinding {
-    /// The keys, as the browser calls them. `1` stands for all digits from 1 on.
+    /// Values of `KeyboardEvent.key`. `1` stands for the digits 1 to 9.
     pub keys: &'static [&'static str],
     pub deed: Shortcut,
     pub about: &'static str,
@@ -58,7 +57,7 @@ pub struct KeyBinding {
 pub struct Group {
     pub name: &'static str,
     pub rows: &'static [KeyBinding],
-    /// True if they work only while the page is shown as a lecture.
+    /// Whether the group works only in projector mode.
     pub on_projector: bool,
 }
 
@@ -121,34 +120,34 @@ pub const GROUPS: [Group; 4] = [
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Focus {
-    /// Nothing that takes keys.
+    /// No element that handles keys.
     Nothing,
-    /// Something that can be pressed: the space bar is its own.
+    /// A button or similar control, which handles the space bar itself.
     Control,
-    /// A field, or something in a dialog: all keys are its own.
+    /// A text field or a dialog, which handles all keys itself.
     Field,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Press<'a> {
-    /// As the browser calls it.
+    /// The value of `KeyboardEvent.key`.
     pub key: &'a str,
     pub ctrl: bool,
     pub alt: bool,
-    /// With the Windows or the Command key.
+    /// The Windows or Command key.
     pub meta: bool,
-    /// True if it is held down, and repeats itself.
+    /// Whether this is an auto-repeat.
     pub held: bool,
 }
 
-/// What is to be done, with the server that it is done to if the key names one.
+/// Returns the shortcut for a key press, with the server if the key is a server's number.
 pub fn find(
     press: Press,
     focus: Focus,
     on_projector: bool,
 ) -> Option<(Shortcut, Option<ServerId>)> {
     let Press { key, ctrl, alt, meta, held } = press;
-    // The one key that works in a field, too.
+    // The only shortcut that also works in a text field.
     if (ctrl || meta) && !alt && key.eq_ignore_ascii_case("k") {
         return Some((Shortcut::Find, None));
     }
@@ -166,7 +165,7 @@ pub fn find(
     (!held || deed.may_repeat()).then_some((deed, server))
 }
 
-/// What is written on a key.
+/// Returns the label on a key's cap.
 pub fn label(key: &str) -> &str {
     match key {
         " " => "Space",
@@ -223,10 +222,10 @@ mod tests {
             // Where a German keyboard has the brackets.
             (alt_gr("["), Nothing, Some(Shortcut::StepBack)),
             (alt_gr("c"), Nothing, None),
-            // What would undo itself is not repeated.
+            // A toggle does not repeat.
             (held("]"), Nothing, Some(Shortcut::Step)),
             (held("c"), Nothing, None),
-            // What a clicker sends is for the projector.
+            // A presentation remote's keys work only on the projector.
             (plain("PageDown"), Nothing, None),
         ] {
             let found = find(press, focus, false).map(|(deed, _)| deed);

@@ -1,40 +1,40 @@
-//! What stands behind the `#` of the page's address.
+//! Parses and writes the URL fragment: the part of the page's address after `#`.
 //!
-//! Pairs of `key=value` with `&` between them, in any order. A key that is not known is passed
-//! over. So is a word without a value, such as the place of a section, except `learn`, `lab`, `own-raft`
-//! and `guest`, which stands for a run or a lesson that has no link.
+//! The fragment is a list of `key=value` pairs in any order, separated by `&`. Unknown keys are
+//! ignored. So are words without a value, such as section anchors, except `learn`, `lab`,
+//! `own-raft` (the log viewer) and `guest` (an imported run or a lesson that has no link).
 //!
 //! | key | value |
 //! |---|---|
 //! | `run` | a run to open: see [`crate::sim::run::link`] |
-//! | `lesson` | a lesson of the course to open, by its name |
+//! | `lesson` | the name of a lesson to open |
 //! | `lab` | the logs of an exercise, with `ask`, `leader` and `follower`: see [`crate::ui::features::lab::Lab`] |
-//! | `view` | `lecture` for a projector, `embed` for a frame in another page; otherwise the page |
-//! | `with` | what a frame shows with the picture: `nothing`, `clock` or `story`, which has both |
-//! | `theme` | `light` or `dark`; otherwise the reader's. `www/js/theme.js` reads it |
+//! | `view` | `lecture` for a projector, `embed` for an iframe; otherwise the full page |
+//! | `with` | parts of an embed besides the diagram: `nothing`, `clock` (timeline) or `story` (timeline and sidebar) |
+//! | `theme` | `light` or `dark`; otherwise the user's choice. `www/js/theme.js` reads it |
 
 use crate::sim::run::link;
 use crate::sim::run::link::parameter;
 use std::rc::Rc;
 
-/// How much of the page is shown, and how large.
+/// The display mode of the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Display {
-    /// All of it.
+    /// The full page.
     #[default]
     Page,
-    /// What a room full of people follows on a projector.
+    /// Large text and few controls, for a projector.
     Lecture,
-    /// What fits into a frame of another page. Nothing is kept.
+    /// A compact layout for an iframe. Nothing is saved.
     Embed,
 }
 
-/// What a frame in another page shows with the picture.
+/// The parts that an embed shows besides the diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Beside {
     Nothing,
     Clock,
-    /// The clock, and the story.
+    /// The timeline and the sidebar.
     #[default]
     Story,
 }
@@ -58,7 +58,7 @@ impl Beside {
 const VIEW: &str = "view";
 
 impl Display {
-    /// Its value in an address; nothing for the page itself.
+    /// Returns the value of `view` in an address, or `None` for the full page.
     pub fn word(self) -> Option<&'static str> {
         match self {
             Self::Page => None,
@@ -76,7 +76,7 @@ impl Display {
 
 const LESSON: &str = "lesson";
 
-/// What an address asks to open.
+/// The run (as a link code) or lesson (by name) that an address links to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wanted<'a> {
     Run(&'a str),
@@ -102,10 +102,10 @@ const LEARN: &str = "learn";
 const OWN_RAFT: &str = "own-raft";
 const GUEST: &str = "guest";
 
-/// What takes the bank's place on the page.
+/// A full-page tool that is shown instead of the bank.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tool {
-    /// With the fragment that describes its exercise.
+    /// The Log lab, with the fragment that describes its exercise.
     Lab(Rc<str>),
     OwnRaft,
 }
@@ -115,7 +115,7 @@ pub enum Tool {
 pub enum Destination {
     Bank,
     Learn,
-    /// A lesson or a run.
+    /// A lesson or an imported run.
     Guest,
     Tool(Tool),
 }
@@ -148,23 +148,23 @@ impl Destination {
     }
 }
 
-/// The pairs of an address that say what is shown, and not how.
+/// Returns the pairs of the fragment, except the display mode.
 fn pairs(address: &str) -> impl Iterator<Item = &str> {
     let (_, fragment) = address.split_once('#').unwrap_or_default();
     fragment.split('&').filter(|pair| !pair.is_empty() && pair.split('=').next() != Some(VIEW))
 }
 
-/// The address that shows the same in another way.
+/// Returns the same address with another display mode.
 pub fn with_display(address: &str, display: Display) -> String {
     join(address, pairs(address), display)
 }
 
-/// An address without what stands behind its `#`.
+/// Returns the address without its fragment.
 pub fn base(address: &str) -> &str {
     address.split('#').next().unwrap_or_default()
 }
 
-/// The address that shows this run or lesson, if any, in this way.
+/// Builds the address for a run or lesson, if any, in a display mode.
 pub fn write(address: &str, wanted: Option<Wanted>, display: Display) -> String {
     join(address, wanted.map(Wanted::pair).as_deref().into_iter(), display)
 }

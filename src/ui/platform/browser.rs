@@ -1,4 +1,4 @@
-//! Small things that only a browser can do: files, the clipboard, storage, the focus, the window.
+//! Thin wrappers around browser APIs: files, the clipboard, storage, focus and the window.
 
 mod history;
 
@@ -14,10 +14,10 @@ use web_sys::{
     Storage, Url, Window,
 };
 
-/// The event of the window by which `updates.js` says that there is a newer version of the page.
+/// The window event with which `updates.js` announces a newer version of the page.
 pub const NEW_VERSION: &str = "raftbank-new-version";
 
-/// The event of the window that asks `updates.js` to load it.
+/// The window event that asks `updates.js` to load the newer version.
 pub const LOAD_NEW_VERSION: &str = "raftbank-load-new-version";
 
 pub fn window() -> Window {
@@ -41,12 +41,12 @@ pub fn save_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
     Url::revoke_object_url(&address)
 }
 
-/// Lets somebody choose a file, and reads it.
+/// Opens a file picker for runs and scenarios, and reads the chosen file.
 pub fn choose_file(done: impl Fn(Vec<u8>) + 'static) {
     pick(".json,.txt,.raftbank,.link,.url", false, move |files| read(&files[0], done));
 }
 
-/// Lets somebody choose one or more files of any kind.
+/// Opens a file picker for one or more files of any type.
 pub fn pick_files(done: impl FnOnce(Vec<File>) + 'static) {
     pick("", true, done);
 }
@@ -67,13 +67,13 @@ fn pick(kinds: &str, takes_several: bool, done: impl FnOnce(Vec<File>) + 'static
     input.click();
 }
 
-/// The files of a list, if it has any.
+/// Collects a `FileList`, or returns `None` if it is empty.
 pub fn files(list: Option<web_sys::FileList>) -> Option<Vec<File>> {
     let list = list.filter(|list| list.length() > 0)?;
     (0..list.length()).map(|place| list.get(place)).collect()
 }
 
-/// Reads a file. Of one that is too large no more is read than it takes to see that.
+/// Reads a file, up to one byte past the size limit: enough to tell that it is too large.
 pub fn read(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
     let Ok(start) = file.slice_with_f64_and_f64(0.0, input::MAX_BYTES as f64 + 1.0) else { return };
     let bytes = start.array_buffer();
@@ -84,7 +84,7 @@ pub fn read(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
     });
 }
 
-/// Whether the browser offers this. Over plain HTTP it has no `clipboard`, `locks` or `storage`.
+/// Whether `navigator` has this API. Over plain HTTP it has no `clipboard`, `locks` or `storage`.
 pub fn navigator_has(name: &str) -> bool {
     js_sys::Reflect::get(&window().navigator(), &name.into()).is_ok_and(|it| it.is_object())
 }
@@ -93,7 +93,7 @@ pub fn random() -> u64 {
     getrandom::u64().expect("every browser with WebAssembly has crypto.getRandomValues")
 }
 
-/// Listens to an event of the window for as long as the page lives.
+/// Adds a window event listener that is never removed.
 pub fn listen_forever(event: &str, listener: impl Fn() + 'static) {
     let listener = Closure::<dyn Fn()>::new(listener).into_js_value();
     let _ = window().add_event_listener_with_callback(event, listener.unchecked_ref());
@@ -107,7 +107,7 @@ pub fn copy(text: String, done: impl FnOnce(bool) + 'static) {
     });
 }
 
-/// The older way to copy, which also works over plain HTTP.
+/// Copies with `execCommand`, which also works over plain HTTP.
 fn copy_by_selection(text: &str) -> Result<bool, JsValue> {
     let had_focus = focused();
     let field: web_sys::HtmlTextAreaElement = document().create_element("textarea")?.dyn_into()?;
@@ -121,7 +121,7 @@ fn copy_by_selection(text: &str) -> Result<bool, JsValue> {
     is_copied
 }
 
-/// Lets somebody send an address with another app. A browser that cannot do that does nothing.
+/// Shares an address through the Web Share API. Does nothing if the browser lacks it.
 pub fn send(title: &str, address: &str) {
     let data = js_sys::Object::new();
     let navigator = window().navigator();
@@ -134,7 +134,7 @@ pub fn send(title: &str, address: &str) {
     }
 }
 
-/// Milliseconds on the browser's clock, for pacing alone.
+/// Returns `performance.now()`. Only for pacing: it must never reach the simulation.
 pub fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
@@ -144,24 +144,23 @@ fn is_true(media_query: &str) -> bool {
     query.ok().flatten().is_some_and(|query| query.matches())
 }
 
-/// True if the visitor wants nothing on the page to move by itself.
 pub fn wants_rest() -> bool {
     is_true("(prefers-reduced-motion: reduce)")
 }
 
-/// How much room the picture has. Where the page is shown to a room, or in a frame, it has the
-/// fewer but larger words of a phone. The width is the one at which the stylesheets switch.
+/// Returns the size class to lay out for. A projector and an embed count as narrow, because they
+/// need a phone's fewer, larger labels. The breakpoint matches the stylesheets.
 pub fn form(display: Display) -> ScreenSize {
     let is_narrow = display != Display::Page || is_true("(max-width: 48rem)");
     if is_narrow { ScreenSize::Narrow } else { ScreenSize::Wide }
 }
 
-/// How many views of the workspace have room side by side.
+/// Returns the number of workspace views that fit side by side.
 pub fn room_for_views() -> usize {
     if is_true("(min-width: 100rem)") { 2 } else { 1 }
 }
 
-/// Sets an attribute of the document's root; an empty value removes it.
+/// Sets an attribute of the root element. An empty value removes it.
 pub fn set_root(name: &str, value: &str) {
     if let Some(root) = document().document_element() {
         let _ = match value {
@@ -171,7 +170,7 @@ pub fn set_root(name: &str, value: &str) {
     }
 }
 
-/// Sets a property of the stylesheet for the whole page.
+/// Sets a CSS property on the root element.
 pub fn set_root_property(name: &str, value: &str) {
     if let Some(root) = document().document_element() {
         let _ = root.unchecked_ref::<HtmlElement>().style().set_property(name, value);
@@ -185,19 +184,19 @@ fn storage() -> Option<Storage> {
     STORAGE.with(Clone::clone)
 }
 
-/// What the browser's storage holds under a key, whoever wrote it.
+/// Reads a key of `localStorage`.
 pub fn kept(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
-/// Keeps a text in the browser's storage, if it lets us.
+/// Writes a key of `localStorage`, unless that is read-only. Failures are ignored.
 pub fn keep(key: &str, text: &str) {
     if !is_there(":root[data-read-only]") {
         let _ = storage().map(|storage| storage.set_item(key, text));
     }
 }
 
-/// From now on neither [`keep`] nor the scripts in `www/js` write to the storage.
+/// Stops both [`storage_set`] and the scripts in `www/js` from writing to `localStorage`.
 pub fn make_storage_read_only() {
     set_root("data-read-only", "true");
 }
@@ -223,12 +222,12 @@ fn tab_storage() -> Option<Storage> {
     window().session_storage().ok()?
 }
 
-/// What this tab keeps under a key until it is closed.
+/// Reads a key of `sessionStorage`, which lasts until the tab is closed.
 pub fn kept_in_tab(key: &str) -> Option<String> {
     tab_storage()?.get_item(key).ok()?
 }
 
-/// Keeps a text for this tab; false if the browser does not let us.
+/// Writes a key of `sessionStorage`, and returns whether that worked.
 pub fn keep_in_tab(key: &str, text: &str) -> bool {
     tab_storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
 }
@@ -245,14 +244,14 @@ pub fn is_there(selector: &str) -> bool {
     find(selector).is_some()
 }
 
-/// Where an element is in the window: left, top, width, height.
+/// Returns the left, top, width and height of a visible element, relative to the viewport.
 pub fn place_of(selector: &str) -> Option<(f64, f64, f64, f64)> {
     let place = find(selector)?.get_bounding_client_rect();
     let is_seen = place.width() > 0.0 && place.height() > 0.0;
     is_seen.then(|| (place.left(), place.top(), place.width(), place.height()))
 }
 
-/// Brings an element into view, if it is not.
+/// Scrolls an element into view, if necessary.
 pub fn reveal(id: &str) {
     if let Some(element) = document().get_element_by_id(id) {
         let options = web_sys::ScrollIntoViewOptions::new();
@@ -262,11 +261,11 @@ pub fn reveal(id: &str) {
 }
 
 pub fn focused() -> Option<HtmlElement> {
-    // What is drawn can have the focus too, and is let go of in the same way.
+    // SVG elements can have the focus too, and also have `blur`.
     document().active_element().map(|element| element.unchecked_into())
 }
 
-/// Takes the focus away, and returns what had it.
+/// Removes the focus, and returns the element that had it.
 pub fn blur() -> Option<HtmlElement> {
     focused().filter(|element| element.blur().is_ok())
 }
@@ -279,7 +278,7 @@ pub fn focus_on_found(selector: &str) {
     find(selector).iter().for_each(focus_on);
 }
 
-/// Gives an element the focus and, if it is a field, selects its text.
+/// Focuses an element and, if it is an input, selects its text.
 pub fn select_field(selector: &str) {
     focus_on_found(selector);
     if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
@@ -287,7 +286,7 @@ pub fn select_field(selector: &str) {
     }
 }
 
-/// Gives a field the focus, with the caret after its text.
+/// Focuses an input, with the caret after its text.
 pub fn focus_at_end(selector: &str) {
     focus_on_found(selector);
     if let Some(field) = find(selector).and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
@@ -296,37 +295,37 @@ pub fn focus_at_end(selector: &str) {
     }
 }
 
-/// What a paste event carries.
+/// Returns the clipboard data of a paste event.
 pub fn pasted(event: &Event) -> Option<web_sys::DataTransfer> {
     js_sys::Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()
 }
 
-/// The text of a paste event, with the line breaks that a field would drop.
+/// Returns the text of a paste event, with the line breaks that an input would drop.
 pub fn pasted_text(event: &Event) -> Option<String> {
     pasted(event)?.get_data("text/plain").ok()
 }
 
 pub fn focus_on(element: &Element) {
-    // What is drawn can have the focus too, though it is no HTML.
+    // SVG elements are not `HtmlElement`s, but they also have `focus`.
     let _ = element.unchecked_ref::<HtmlElement>().focus();
 }
 
-/// The nearest element around what an event hit that a selector fits.
+/// Returns the event's target, or its nearest ancestor, that matches a selector.
 fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
-/// Its id.
+/// Returns the id of the element that [`closest`] finds.
 pub fn hit(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector).map(|element| element.id())
 }
 
-/// Its value.
+/// Returns the `value` attribute of the element that [`closest`] finds.
 pub fn hit_value(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector)?.get_attribute("value")
 }
 
-/// Sends the window an event without contents.
+/// Dispatches an event without a payload on the window.
 pub fn tell(name: &str) {
     if let Ok(event) = Event::new(name) {
         let _ = window().dispatch_event(&event);
@@ -337,7 +336,7 @@ pub fn set_title(title: &str) {
     document().set_title(title);
 }
 
-/// Prints the page, once what it is to print is drawn.
+/// Opens the print dialog after the pending render.
 pub fn print_soon() {
     let print = || {
         let _ = window().print();
@@ -350,8 +349,8 @@ pub fn fill_screen() {
     let _ = document().document_element().map(|root| root.request_fullscreen());
 }
 
-/// Tells of an element's size in CSS pixels, now and whenever it changes, for as long as the answer
-/// is kept.
+/// Calls `report` with an element's size in CSS pixels, now and on every change, until the result
+/// is dropped.
 pub fn on_resize(element: &Element, tell: impl Fn(f64, f64) + 'static) -> Resizing {
     let watched = element.clone();
     let changed = Closure::<dyn Fn()>::new(move || {
@@ -364,7 +363,7 @@ pub fn on_resize(element: &Element, tell: impl Fn(f64, f64) + 'static) -> Resizi
     Resizing { observer: observer.ok(), _changed: changed }
 }
 
-/// See [`on_resize`].
+/// A `ResizeObserver` that disconnects when it is dropped.
 pub struct Resizing {
     observer: Option<web_sys::ResizeObserver>,
     _changed: Closure<dyn Fn()>,

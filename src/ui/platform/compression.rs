@@ -1,4 +1,5 @@
-//! Compression by the browser, for links: see [`crate::sim::run::link`].
+//! Compresses and decompresses link codes with the browser's streams. [`crate::sim::run::link`]
+//! defines the format.
 
 use super::browser;
 use crate::sim::run::link::{LinkError, MAX_INFLATED, Packed, pack, unpack};
@@ -7,13 +8,13 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, ReadableStreamDefaultReader, ReadableWritablePair};
 
-/// A run's JSON or a scenario as a link's code.
+/// Compresses a run's JSON or a scenario into a link code.
 pub async fn write(text: &str) -> Result<String, String> {
     let deflated = through("CompressionStream", text.as_bytes()).await;
     deflated.map(|bytes| pack(&bytes)).map_err(|trouble| trouble.explain())
 }
 
-/// The text in a link's code.
+/// Returns the text that a link code holds.
 pub async fn read(code: &str) -> Result<String, String> {
     let bytes = match unpack(code).map_err(|error| error.to_string())? {
         Packed::Plain(text) => return Ok(text),
@@ -23,11 +24,11 @@ pub async fn read(code: &str) -> Result<String, String> {
     String::from_utf8(text).map_err(|_| LinkError::Damaged.to_string())
 }
 
-/// What keeps bytes from passing through the browser's streams.
+/// A failure to compress or decompress.
 enum Trouble {
-    /// It has no such stream.
+    /// The browser has no compression streams.
     Missing,
-    /// They are not what they should be.
+    /// The data is damaged or too large.
     Link(LinkError),
 }
 
@@ -48,7 +49,7 @@ impl From<JsValue> for Trouble {
     }
 }
 
-/// Sends bytes through a stream of this class, and stops where a run would be too large.
+/// Pipes bytes through a stream of this class. Fails once the output exceeds [`MAX_INFLATED`].
 async fn through(class: &str, bytes: &[u8]) -> Result<Vec<u8>, Trouble> {
     let pair = stream(class).map_err(|_| Trouble::Missing)?;
     let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)))?;
@@ -69,7 +70,7 @@ async fn through(class: &str, bytes: &[u8]) -> Result<Vec<u8>, Trouble> {
     }
 }
 
-/// Both classes have a readable and a writable end, which is all that a pipe asks for.
+/// Constructs a stream. Both classes have a readable and a writable end, as a pipe requires.
 fn stream(class: &str) -> Result<ReadableWritablePair, JsValue> {
     let class: Function = Reflect::get(&browser::window(), &class.into())?.dyn_into()?;
     let stream = Reflect::construct(&class, &Array::of1(&"deflate-raw".into()))?;

@@ -1,16 +1,14 @@
-//! The run so far, kept where a panic can still reach it, and what the page does then.
+//! Panic handling: a copy of the current run, and the banner that the panic hook shows.
 //!
-//! After a panic the runtime is not to be trusted: it was stopped in the middle of something, and
-//! none of its code is run again. The journal holds what the run follows from. From that the page
-//! offers, by buttons of its own, the run as a file, which shows the same bug when it is opened
-//! again, and the way back to before it: the page is loaded anew, and opens the run as it was a
-//! little earlier, as a guest, so that one can watch how it came to that. What the browser keeps of
-//! the visitor's own bank is touched by neither.
+//! A panic leaves the runtime in an unknown state, so none of its code runs again. The journal
+//! therefore holds the run's inputs separately. The banner uses them to offer two things: a file
+//! that reproduces the bug, and a reload that imports the run as it was shortly before the panic,
+//! so that the user can watch what led to it. Neither touches the user's saved bank.
 //!
 //! # Caveats
 //!
-//! - The way back replays the run, so a long one takes a while; the page stays alive meanwhile.
-//! - A panic before there was any run leaves only the way to load the page again.
+//! - Going back replays the run, so a long one takes a while. The page stays responsive meanwhile.
+//! - After a panic before the first run, only a plain reload is offered.
 
 use super::browser;
 use crate::base::Time;
@@ -27,23 +25,24 @@ thread_local! {
     static BROKEN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// How far beyond the last note a run is replayed to meet its bug again.
+/// The number of steps by which a saved run extends past the last record, so that it reaches the
+/// bug.
 const STEPS_BEYOND: u64 = 10_000;
 
-/// How many steps before the last note the way back leads, at least.
+/// The minimum number of steps by which going back rewinds from the last record.
 const STEPS_BEFORE: u64 = 32;
 
-/// Where the run is kept while the page is loaded again.
+/// The `sessionStorage` key that holds the run during the reload.
 const KEY: &str = "raftbank-before-the-bug";
 
-/// What a run follows from, as far as it has come.
+/// The inputs needed to replay the run up to its last recorded step.
 struct Journal {
     run: Run,
-    /// What was being done when it was last touched, if that is not part of the run yet.
+    /// The action that was being applied, if it is not part of `run` yet.
     attempt: Option<Stamped>,
-    /// A moment at least [`STEPS_BEFORE`] before the last note, or the beginning.
+    /// A moment at least [`STEPS_BEFORE`] steps before the last record, or the start of the run.
     earlier: Stamp,
-    /// The moment that takes its place next.
+    /// The next value of `earlier`.
     later: Stamp,
 }
 
@@ -56,7 +55,7 @@ pub fn begin(simulation: &Simulation) {
     JOURNAL.set(Some(Journal { run, attempt: None, earlier: beginning, later: beginning }));
 }
 
-/// Takes note of how far the run is, and of what was done since the last note.
+/// Records the run's current time and its new actions.
 pub fn note(simulation: &Simulation) {
     JOURNAL.with_borrow_mut(|journal| {
         let Some(Journal { run, attempt, earlier, later }) = journal else { return };
@@ -73,8 +72,7 @@ pub fn note(simulation: &Simulation) {
     });
 }
 
-/// Takes note of what is about to be done at the moment that is shown, so that a run which breaks
-/// of it shows that too.
+/// Records an action before it is applied, so that a panic in it can be reproduced.
 pub fn attempt(shown: &Simulation, action: &Action) {
     JOURNAL.with_borrow_mut(|journal| {
         if let Some(journal) = journal {
@@ -85,7 +83,7 @@ pub fn attempt(shown: &Simulation, action: &Action) {
 }
 
 impl Journal {
-    /// The run that meets the bug when it is replayed.
+    /// Returns the run that reproduces the bug.
     fn with_the_bug(&self) -> Run {
         let mut run = self.run.clone();
         run.actions.extend(self.attempt.clone());
@@ -94,7 +92,7 @@ impl Journal {
         run
     }
 
-    /// The run before the bug, to be looked at from a little earlier on.
+    /// Returns the run up to the bug, set to open a little before its end.
     fn before_the_bug(&self, what: &str) -> Run {
         let done = self
             .attempt
@@ -107,14 +105,14 @@ impl Journal {
     }
 }
 
-/// The run that the way back leads to, if somebody has just gone it.
+/// Takes the run that [`go_back`] stored before the reload, if any.
 pub fn take_kept() -> Option<String> {
     let text = browser::kept_in_tab(KEY)?;
     browser::forget_in_tab(KEY);
     Some(text)
 }
 
-/// From now on a panic shows itself on the page.
+/// Installs the panic hook that shows the banner.
 pub fn catch_panics() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
@@ -129,11 +127,11 @@ pub fn catch_panics() {
     });
 }
 
-/// Puts a banner above everything, without the components: they may be what broke.
+/// Shows the banner through plain DOM calls, because the panic may have come from a component.
 fn show(what: &str, place: &str) -> Result<(), JsValue> {
     let document = browser::window().document().ok_or("no document")?;
     let body = document.body().ok_or("no body")?;
-    // What no longer answers is not to be pressed.
+    // The app no longer responds, so disable its controls.
     if let Some(app) = document.get_element_by_id("app") {
         app.set_attribute("inert", "")?;
     }
@@ -168,8 +166,8 @@ fn show(what: &str, place: &str) -> Result<(), JsValue> {
     Ok(())
 }
 
-/// Keeps the run as it was before the bug, and loads the page again, which opens it. False if there is
-/// no room for it.
+/// Stores the run from before the bug and reloads the page, which opens it. Returns false if the
+/// run does not fit into the storage.
 fn go_back(what: &str) -> bool {
     let run = JOURNAL.with_borrow(|it| it.as_ref().map(|journal| journal.before_the_bug(what)));
     let is_kept = run.is_some_and(|run| browser::keep_in_tab(KEY, &run.to_json()));
@@ -191,7 +189,7 @@ fn button(parent: &Element, words: &str, press: impl Fn() + 'static) -> Result<E
     let button = add(parent, "button", words)?;
     let press = Closure::<dyn Fn()>::new(press);
     button.add_event_listener_with_callback("click", press.as_ref().unchecked_ref())?;
-    // The banner stays until the page goes.
+    // The banner stays for the life of the page.
     press.forget();
     Ok(button)
 }

@@ -1,10 +1,10 @@
-//! How much room a picture has.
+//! The two size classes that the page is laid out for.
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ScreenSize {
-    /// A desk or a projector.
+    /// A desktop or laptop screen.
     #[default]
     Wide,
-    /// A telephone held upright.
+    /// A phone in portrait orientation, and any display mode that needs large labels.
     Narrow,
 }

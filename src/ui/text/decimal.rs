@@ -1,10 +1,10 @@
-//! Numbers for pictures and styles, with a few digits behind the point.
+//! Fixed-point decimal numbers, for SVG coordinates, styles and form fields.
 //!
 //! Each frame writes thousands of coordinates, and integers format faster than floats.
 
 use std::fmt::{self, Display, Formatter, Write};
 
-/// A number in decimal parts, written as shortly as it can be: `12`, `-0.5`, `33.33`.
+/// A fixed-point number that is displayed without trailing zeros: `12`, `-0.5`, `33.33`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Decimal {
     parts: i64,
@@ -23,7 +23,7 @@ pub fn hundredths(value: f64) -> Decimal {
     Decimal::of(value * 100.0, 2)
 }
 
-/// A number in parts of which `parts` (a power of ten) make a whole, without needless digits.
+/// Formats `number / scale` without trailing zeros. `scale` is a power of ten.
 pub fn decimal(number: u64, parts: u64) -> String {
     if number.is_multiple_of(parts) {
         return (number / parts).to_string();
@@ -33,7 +33,8 @@ pub fn decimal(number: u64, parts: u64) -> String {
     text.trim_end_matches('0').to_owned()
 }
 
-/// Reads what [`decimal`] writes. `None` for rubbish, and for digits finer than the parts.
+/// Parses the output of [`decimal`]. Returns `None` for malformed text or too many decimal places,
+/// and saturates on overflow.
 pub fn in_parts(text: &str, parts: u64) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let all_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
@@ -53,7 +54,7 @@ impl Decimal {
         Self { parts: parts.round() as i64, digits }
     }
 
-    /// Adds it to a text.
+    /// Writes the number without allocating.
     pub fn put(self, text: &mut dyn Write) -> fmt::Result {
         let mut written = [0_u8; 24];
         let mut place = written.len();
@@ -61,7 +62,7 @@ impl Decimal {
         for left in (0..self.digits).rev() {
             let digit = (rest % 10) as u8;
             rest /= 10;
-            // Noughts at the end say nothing.
+            // Skip trailing zeros.
             if digit > 0 || place < written.len() {
                 place -= 1;
                 written[place] = b'0' + digit;

@@ -1,4 +1,4 @@
-//! What people type, parsed once at the edge, with messages that say what to do.
+//! Parsers for text fields. Their errors are sentences that the page shows as they are.
 
 use crate::bank::parse_amount;
 use crate::base::ClientId;
@@ -15,10 +15,10 @@ pub fn seed(text: &str) -> Result<u64, String> {
     }
 }
 
-/// Reads an amount of money.
+/// Parses an amount of money.
 ///
-/// An amount above the balance is accepted: what the account holds when the transfer takes its
-/// place in the chain is for the ledger to say. [`warning`] tells of it.
+/// An amount above the balance is accepted, because only the ledger knows the balance at the moment
+/// the transfer is applied. See [`warning`].
 pub fn amount(text: &str) -> Result<u64, String> {
     parse_amount(text).map_err(|error| sentence(&error.to_string()))
 }
@@ -27,7 +27,7 @@ pub fn action(text: &str) -> Result<Action, String> {
     parse_action(text).map_err(|error| sentence(&error.message))
 }
 
-/// What to say beside an amount that is above what the account seems to hold.
+/// Returns a warning if an amount exceeds the account's apparent balance.
 pub fn warning(who: ClientId, amount: u64, holds: u64) -> Option<String> {
     (amount > holds).then(|| format!("{who} has only {holds}, so this may be refused."))
 }

@@ -1,4 +1,4 @@
-//! A link's delays and loss, as people read and write them.
+//! Parses and formats the delay and loss rate of a network link.
 
 use crate::base::Span;
 use crate::base::random::Ppm;
@@ -6,7 +6,7 @@ use crate::channel::LinkSettings;
 use crate::ui::text::decimal::{decimal, in_parts};
 use crate::ui::text::words::sentence;
 
-/// Reads delays in milliseconds and a loss in percent; if they cannot be, what to change.
+/// Parses delays in milliseconds and a loss rate in percent. The error is a sentence for the user.
 pub fn read(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {
     let number = |what: &str, text: &str, parts: u64| {
         let whole = in_parts(text.trim(), parts);

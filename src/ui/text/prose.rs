@@ -1,25 +1,25 @@
-//! Plain words for the column: numbers, names, blocks.
+//! Phrases for the sidebar's sentences: spelled-out numbers, quorums, blocks and times.
 
 use crate::base::{Index, Membership, Time, majority};
 use crate::ui::text::time::clock;
 
-/// Keeps a number on the line of its word.
+/// A no-break space, which keeps a number on the same line as its noun.
 pub const NBSP: char = '\u{a0}';
 
-/// A small number as a word, a larger one in figures.
+/// Spells out numbers below ten (zero is "no"), and writes larger ones in digits.
 pub fn number(number: usize) -> String {
     const WORDS: [&str; 10] =
         ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
     WORDS.get(number).map_or_else(|| number.to_string(), |word| (*word).to_owned())
 }
 
-/// A count with its noun: `one payment`, `three payments`, `12 payments`.
+/// Writes a spelled-out count with its noun: `one payment`, `three payments`, `12 payments`.
 pub fn count(of: usize, noun: &str) -> String {
     let s = if of == 1 { "" } else { "s" };
     format!("{}{}{noun}{s}", number(of), if of > 9 { NBSP } else { ' ' })
 }
 
-/// What it takes to decide: `three`, or `two majorities` while the members change.
+/// Describes the quorum: `three`, or `two majorities` during joint consensus.
 pub fn needed(members: &Membership) -> String {
     match members.is_joint() {
         true => "two majorities".to_owned(),
@@ -27,22 +27,22 @@ pub fn needed(members: &Membership) -> String {
     }
 }
 
-/// `one more copy`, `three more copies`.
+/// Writes `one more copy` or `three more copies`.
 pub fn more_copies(missing: usize) -> String {
     format!("{} more {}", number(missing), by(missing, "copy", "copies"))
 }
 
-/// `three of five`.
+/// Writes `three of five`.
 pub fn share(some: usize, all: usize) -> String {
     format!("{} of {}", number(some), number(all))
 }
 
-/// `block 8`.
+/// Writes `block 8`.
 pub fn block(height: Index) -> String {
     format!("block{NBSP}{height}")
 }
 
-/// A moment, no longer than it must be: `1.9 s`, `2.418 s`.
+/// Formats a time without trailing zeros: `1.9 s`, `2.418 s`.
 pub fn moment(time: Time) -> String {
     let text = clock(time);
     let short = text.strip_suffix(" s").map(|it| it.trim_end_matches('0').trim_end_matches('.'));

@@ -1,8 +1,8 @@
-//! Moments and speeds in words. Whoever writes a time writes it like this.
+//! Formats virtual time. All parts of the page use these functions, so that times look alike.
 
 use crate::base::Time;
 
-/// A moment in the unit that suits it: `0.412 s`, `12.050 s`, `3:05.2 min`.
+/// Formats a time in a suitable unit: `0.412 s`, `12.050 s`, `3:05.2 min`.
 pub fn clock(now: Time) -> String {
     let ms = now.0 / 1000;
     match ms {
@@ -14,14 +14,14 @@ pub fn clock(now: Time) -> String {
     }
 }
 
-/// The same with its unit apart.
+/// Like [`format_time`], but returns the number and the unit separately.
 pub fn clock_and_unit(now: Time) -> (String, &'static str) {
     let words = clock(now);
     let unit = ["min", "h"].into_iter().find(|unit| words.ends_with(unit)).unwrap_or("s");
     (words.trim_end_matches(unit).trim_end().to_owned(), unit)
 }
 
-/// The same to the millisecond, however late: for events, of which a tenth of a second has many.
+/// Formats a time to the millisecond, however large it is. Events are too close together for less.
 pub fn exact(at: Time) -> String {
     let ms = at.0 / 1000;
     if ms < 60_000 {
@@ -30,7 +30,7 @@ pub fn exact(at: Time) -> String {
     format!("{}:{:02}.{:03} min", ms / 60_000, ms / 1000 % 60, ms % 1000)
 }
 
-/// The same without its unit, where seconds are meant: `2.418`.
+/// Like [`format_exact`], but omits the unit if it is seconds: `2.418`.
 pub fn bare(at: Time) -> String {
     exact(at).trim_end_matches(" s").to_owned()
 }

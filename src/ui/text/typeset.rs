@@ -1,8 +1,9 @@
-//! How sentences are set, whoever writes them.
+//! Typographic clean-up of the sentences that the page shows.
 
 const NBSP: char = '\u{a0}';
 
-/// Keeps a number on the line of its word, and writes apostrophes as printers do.
+/// Joins numbers to their nouns and units with no-break spaces, and curls apostrophes and backtick
+/// quotes.
 pub fn typeset(text: &str) -> String {
     let letters: Vec<char> = text.chars().collect();
     let is_digit = |place: Option<usize>| {

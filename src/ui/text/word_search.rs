@@ -1,8 +1,8 @@
-//! Text found by its words: in any order, in other forms, and by other names.
+//! Keyword search that tolerates word order, inflection and synonyms.
 
 use std::ops::Range;
 
-/// What people write, in its basic form, and what the page says instead.
+/// Pairs of a word that users type and a phrase that the page uses for it.
 const SYNONYMS: &str = "\
     kill crash, stop crash, reboot restart, recover restart, partition cut, isolate cut, \
     disconnect cut, cut partition, cut isolate, reconnect heal, repair heal, mend heal, \
@@ -13,12 +13,12 @@ const SYNONYMS: &str = "\
     duplicate doubled, tamper changed, timeout timer, retry again, resend again, reset again, \
     settings run";
 
-/// Words that say nothing beside others: `became leader` means the same as `leader`.
+/// Stop words, ignored beside other words: `became leader` searches for `leader`.
 const FILLERS: [&str; 9] = ["a", "an", "the", "is", "was", "has", "became", "become", "becomes"];
 
 pub struct Wanted(Vec<Word>);
 
-/// A word, with everything that would do in its place.
+/// One search term: the stem of a typed word, and its synonyms.
 pub struct Word(Vec<String>);
 
 impl Wanted {
@@ -60,7 +60,7 @@ impl Word {
     }
 }
 
-/// A word without its ending, if enough of it remains: `lead` for `leader` and `leads`.
+/// Strips a common suffix if at least four letters remain: `leader` and `leads` give `lead`.
 fn basic(word: &str) -> &str {
     let shorter = ["ing", "ed", "er", "es", "s"].iter().find_map(|ending| {
         let stem = word.strip_suffix(ending)?;
@@ -73,7 +73,7 @@ fn basic(word: &str) -> &str {
     }
 }
 
-/// Where a word of the text begins like this. A number must be the whole number.
+/// Finds a word in `text` that starts with `prefix`. A number must match in full.
 fn begins(text: &str, form: &str) -> Option<Range<usize>> {
     let is_number = form.ends_with(|last: char| last.is_ascii_digit());
     let places = text.match_indices(form).map(|(from, _)| from..from + form.len());

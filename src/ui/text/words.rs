@@ -1,11 +1,11 @@
-//! Small words: counts, lists, sentences.
+//! String helpers: counts, lists, capitals and escaping.
 
-/// A count with its noun: `1 block`, `2 blocks`.
+/// Writes a count with its noun: `1 block`, `2 blocks`.
 pub fn count(number: usize, noun: &str) -> String {
     if number == 1 { format!("1 {noun}") } else { format!("{number} {noun}s") }
 }
 
-/// Names as people list them: `S1`, `S1 and S2`, `S1, S2 and S3`.
+/// Joins names: `S1`, `S1 and S2`, `S1, S2 and S3`.
 pub fn list<T: ToString>(names: &[T]) -> String {
     let names: Vec<String> = names.iter().map(T::to_string).collect();
     match names.as_slice() {
@@ -15,25 +15,25 @@ pub fn list<T: ToString>(names: &[T]) -> String {
     }
 }
 
-/// A text at the beginning of a sentence.
+/// Makes the first letter upper-case.
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|letter| letter.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
 }
 
-/// The engine's messages as sentences of their own: with a capital, and a stop.
+/// Turns an error message into a sentence, with a capital and a full stop.
 pub fn sentence(message: &str) -> String {
     capital(message.trim_end_matches('.')) + "."
 }
 
-/// A text as it stands in HTML and XML, in quotation marks, too.
+/// Escapes text for HTML and XML, including attribute values.
 pub fn escaped(text: &str) -> String {
     let text = text.replace('&', "&amp;").replace('"', "&quot;");
     text.replace('<', "&lt;").replace('>', "&gt;")
 }
 
-/// A number with its thousands apart: `12,345`.
+/// Writes a number with thousands separators: `12,345`.
 pub fn thousands(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

@@ -1,16 +1,17 @@
-//! The one drawing of a log entry: its term in the box (`t3`), and its index above as a bare number.
+//! Draws a log entry the same way everywhere: its term in a box (`t3`), and its index above.
 //!
-//! Pictures get it as SVG text, and the rest of the page as HTML. kit.css styles both.
+//! Diagrams use the SVG version and the rest of the page uses the HTML one. They share their
+//! styles.
 
 use crate::ui::text::decimal::tenths;
 
-/// The class that gives a term its tint: six, round and round.
+/// Returns the CSS class for a term's colour. Six colours repeat.
 pub fn term_tint(term: u64) -> &'static str {
     ["t0", "t1", "t2", "t3", "t4", "t5"][(term % 6) as usize]
 }
 
-/// The text in an entry's box, around `x` on the baseline `y`. No entry has term 0: that is an unknown
-/// term, and has no text.
+/// Returns the SVG text of an entry's box, centred on `x` with baseline `y`. Term 0 means unknown,
+/// and has no text.
 pub fn term_text(term: u64, x: f64, y: f64, size: f64) -> String {
     match term {
         0 => String::new(),
@@ -18,7 +19,7 @@ pub fn term_text(term: u64, x: f64, y: f64, size: f64) -> String {
     }
 }
 
-/// The number above an entry, or above a column of aligned entries.
+/// Returns the SVG text for the index above an entry, or above a column of aligned entries.
 pub fn index_text(index: u64, x: f64, y: f64, size: f64, is_selected: bool) -> String {
     text(if is_selected { "entry-i on" } else { "entry-i" }, x, y, size, format_args!("{index}"))
 }
@@ -30,20 +31,20 @@ fn text(class: &str, x: f64, y: f64, size: f64, inside: std::fmt::Arguments) -> 
     )
 }
 
-/// How an entry's box looks.
+/// The commit state of an entry, which determines the style of its box.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntryState {
     /// Filled with its term's tint.
     Committed,
     /// Dashed.
     Uncommitted,
-    /// White with a solid edge: whether it is committed is not said.
+    /// White with a solid edge: the commit state is not known.
     Unknown,
     /// An empty outline.
     Missing,
 }
 
-/// An entry as HTML. Screen readers hear `index 7, term 3`.
+/// Renders an entry as HTML. Screen readers hear `index 7, term 3`.
 #[cfg(target_arch = "wasm32")]
 pub fn entry(index: u64, term: u64, state: EntryState) -> yew::Html {
     let class = match state {

@@ -1,9 +1,8 @@
-//! Places, boxes and outlines, in pixels of the picture's pane.
+//! Points, rectangles and convex polygons, in the diagram's pixel coordinates.
 
 use crate::base::shared_sort;
 use std::f64::consts::TAU;
 
-/// A place in the picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
     pub x: f64,
@@ -15,7 +14,7 @@ impl Point {
         Self { x, y }
     }
 
-    /// The place that lies `part` (0 to 1) of the way to `other`.
+    /// Interpolates linearly towards `other`; `part` goes from 0 to 1.
     pub fn towards(self, other: Self, part: f64) -> Self {
         Self::new(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
     }
@@ -24,7 +23,7 @@ impl Point {
         (self.x - other.x).hypot(self.y - other.y)
     }
 
-    /// The distance to the nearest place between two others, and that place.
+    /// Returns the distance to a line segment, and the nearest point on it.
     pub fn to_segment(self, one: Self, other: Self) -> (f64, Self) {
         let (x, y) = (other.x - one.x, other.y - one.y);
         let square = x * x + y * y;
@@ -38,7 +37,7 @@ impl Point {
     }
 }
 
-/// A box.
+/// An axis-aligned rectangle, given by its top left corner and its size.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
     pub x: f64,
@@ -52,7 +51,7 @@ impl Rect {
         Self { x, y, width, height }
     }
 
-    /// The box of this size around a place.
+    /// Creates a rectangle that is centred on a point.
     pub fn around(middle: Point, width: f64, height: f64) -> Self {
         Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
     }
@@ -69,7 +68,7 @@ impl Rect {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
-    /// True if less than `gap` lies between the two.
+    /// Whether the two rectangles are less than `gap` apart.
     pub fn is_near(&self, other: &Self, gap: f64) -> bool {
         self.x < other.right() + gap
             && other.x < self.right() + gap
@@ -77,14 +76,14 @@ impl Rect {
             && other.y < self.bottom() + gap
     }
 
-    /// How far a place lies outside; 0 within.
+    /// Returns the distance to a point, or 0 if the point is inside.
     pub fn distance(&self, at: Point) -> f64 {
         let x = (self.x - at.x).max(at.x - self.right()).max(0.0);
         let y = (self.y - at.y).max(at.y - self.bottom()).max(0.0);
         x.hypot(y)
     }
 
-    /// True if it lies within another one.
+    /// Whether this rectangle lies entirely inside `other`.
     pub fn is_within(&self, other: &Self) -> bool {
         self.x >= other.x
             && self.y >= other.y
@@ -93,7 +92,7 @@ impl Rect {
     }
 }
 
-/// The smallest convex outline around some places.
+/// Computes the convex hull (Andrew's monotone chain).
 pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
     if points.len() < 2 {
         return points;
@@ -116,23 +115,23 @@ pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
     outline
 }
 
-/// Twice the area of a triangle: positive if it turns one way, negative if it turns the other.
+/// Returns twice the signed area of a triangle. The sign gives its orientation.
 fn turn(a: Point, b: Point, c: Point) -> f64 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
-/// True if a place lies within a convex outline.
+/// Whether a point lies inside a convex polygon.
 pub fn is_inside(outline: &[Point], at: Point) -> bool {
     outline.len() > 2 && sides(outline).all(|(one, other)| turn(one, other, at) >= 0.0)
 }
 
-/// The sides of an outline, each from one corner to the next.
+/// Returns the edges of a polygon.
 pub fn sides(outline: &[Point]) -> impl Iterator<Item = (Point, Point)> + '_ {
     let next = outline.iter().cycle().skip(1);
     outline.iter().copied().zip(next.copied())
 }
 
-/// How far a place lies outside a convex outline; 0 within.
+/// Returns the distance from a point to a convex polygon, or 0 if the point is inside.
 pub fn distance(outline: &[Point], at: Point) -> f64 {
     if is_inside(outline, at) {
         return 0.0;
@@ -140,7 +139,7 @@ pub fn distance(outline: &[Point], at: Point) -> f64 {
     sides(outline).map(|(a, b)| at.to_segment(a, b).0).fold(f64::MAX, f64::min)
 }
 
-/// The nearest places of two convex outlines, or `None` if they overlap.
+/// Returns the closest pair of points on two convex polygons, or `None` if they overlap.
 pub fn between(one: &[Point], other: &[Point]) -> Option<(Point, Point)> {
     let overlap = one.iter().any(|at| is_inside(other, *at))
         || other.iter().any(|at| is_inside(one, *at))
@@ -166,7 +165,7 @@ fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
     turn(a, b, c) * turn(a, b, d) < 0.0 && turn(c, d, a) * turn(c, d, b) < 0.0
 }
 
-/// The unit vector at a part of a full turn.
+/// Returns the unit vector for an angle, given as a fraction of a full turn.
 pub fn direction(part: f64) -> Point {
     let (sine, cosine) = (TAU * part).sin_cos();
     Point::new(cosine, sine)

@@ -1,7 +1,7 @@
-//! The icons. Each is a drawing of its own, in the colours of tokens.css.
+//! Inline SVG icons, in the colours of tokens.css.
 
-/// An icon: how its drawing begins, and what is in it. It says nothing to a screen reader: words stand
-/// beside it, or its button has a name.
+/// An icon: its opening `<svg>` tag and its content. Screen readers skip icons, so each needs a
+/// label beside it or on its button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Icon(&'static str, &'static str);
 
@@ -10,7 +10,7 @@ const FILLED: &str = r#"<svg viewBox="0 0 18 18" aria-hidden="true">"#;
 const SIGN: &str = r#"<svg viewBox="0 0 16 16" aria-hidden="true">"#;
 const LINE: &str = r#"<svg viewBox="0 0 12 12" width="12" height="12" fill="none" stroke="currentColor" stroke-width="1.75" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">"#;
 
-// They read like the variants of an enum, of which each would have to be named twice.
+// Named like enum variants. A real enum would need each name twice.
 #[allow(non_upper_case_globals)]
 impl Icon {
     pub const Logo: Self = Self(

@@ -1,4 +1,4 @@
-//! What every feature is made of: words for moments, icons, buttons, choices.
+//! Building blocks that all features share: icons, buttons, log entries and geometry.
 
 pub mod entry;
 pub mod geometry;

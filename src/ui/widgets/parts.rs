@@ -1,9 +1,9 @@
-//! Small parts that look and work alike wherever they stand.
+//! Buttons and radio groups that all features share.
 
 use super::Icon;
 use yew::prelude::*;
 
-/// A button that is an icon; its name is for screen readers and the pointer.
+/// Renders a button that shows only an icon. `name` is its accessible name and tooltip.
 pub fn icon_button(
     class: &'static str,
     icon: Icon,
@@ -20,7 +20,7 @@ pub fn close_button(onclick: Callback<MouseEvent>) -> Html {
     icon_button("out", Icon::Close, "Close", onclick)
 }
 
-/// One of the things most worth doing now: what it does, what comes of it, and its key.
+/// Renders a suggested action as a list item, with its name, description and shortcut key.
 pub fn deed(
     icon: Icon,
     name: &str,
@@ -42,7 +42,7 @@ pub fn deed(
     }
 }
 
-/// A row of choices, of which one is chosen. Arrow keys go through them.
+/// Renders a radio group as a row of buttons. Arrow keys move the choice.
 pub fn choices<T: Copy + PartialEq + 'static>(
     name: &'static str,
     all: &[(T, &'static str)],

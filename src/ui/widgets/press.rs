@@ -1,24 +1,24 @@
-//! What a button does when it is pressed.
+//! Helpers that build Yew callbacks for clicks and input events.
 
 use yew::prelude::*;
 
-/// Sends a command at every press.
+/// Returns a callback that sends `command` on every click.
 pub fn press<C: Clone + 'static>(send: &Callback<C>, command: C) -> Callback<MouseEvent> {
     send.reform(move |_| command.clone())
 }
 
-/// Does something at every event, with what it has to hold for that.
+/// Returns a callback that owns `state` and passes it to `handle` with every event.
 pub fn on<T: 'static, E>(held: T, act: impl Fn(&T, E) + 'static) -> Callback<E> {
     Callback::from(move |event| act(&held, event))
 }
 
-/// What stands in the field that an event comes from.
+/// Returns the value of the form control that fired an event.
 pub fn value_of(event: &Event) -> String {
-    // Lists and larger fields have a value, too.
+    // `<select>` and `<textarea>` have the same `value` property.
     event.target_unchecked_into::<web_sys::HtmlInputElement>().value()
 }
 
-/// Sends several commands, one after the other.
+/// Returns a callback that sends several commands in order on every click.
 pub fn press_all<C: Clone + 'static>(send: &Callback<C>, commands: &[C]) -> Callback<MouseEvent> {
     let (send, commands) = (send.clone(), commands.to_vec());
     Callback::from(move |_| commands.iter().for_each(|command| send.emit(command.clone())))

@@ -1,11 +1,11 @@
-//! The room that an element has.
+//! A hook that observes an element's size.
 
 use crate::ui::platform::browser;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Tells of an element's size in CSS pixels, now and whenever it changes. The reference is to be given
-/// to the element.
+/// Calls `report` with an element's size in CSS pixels, now and on every change. Attach the
+/// returned `NodeRef` to the element.
 #[hook]
 pub fn use_size<F: Fn(f64, f64) + 'static>(tell: F) -> NodeRef {
     let place = use_node_ref();

@@ -1,4 +1,4 @@
-//! The palette: a field, and what is found, over the page.
+//! Renders the command palette as a modal dialog, and handles its keys.
 
 use super::{Found, Group, Search};
 use crate::sim::World;
@@ -13,10 +13,10 @@ use yew::prelude::*;
 
 const FIELD: &str = "find-anything";
 
-/// The palette, open or closed.
+/// A handle to the palette, open or closed.
 ///
-/// After a slow render Yew puts the next one off, and keys can come first. So they act on this
-/// state, which changes at once, and never on what was drawn last.
+/// After a slow render Yew defers the next one, and key events can arrive first. So keys act on
+/// this state, which changes at once, and never on the last rendered DOM.
 #[derive(Clone)]
 pub struct Palette {
     open: Rc<RefCell<Option<Open>>>,
@@ -26,7 +26,7 @@ pub struct Palette {
 
 struct Open {
     search: Search,
-    /// What had the focus before, and gets it back.
+    /// The element that had the focus before, and gets it back.
     opener: Option<HtmlElement>,
 }
 
@@ -52,7 +52,7 @@ impl Palette {
         self.redraw.force_update();
     }
 
-    /// Takes a key that was pressed anywhere while the palette is open.
+    /// Handles a key that was pressed anywhere while the palette is open.
     pub fn press(&self, event: &KeyboardEvent) {
         let is_chord = event.ctrl_key() || event.meta_key();
         let misses_field = !is_chord && browser::hit(event, ".palette input").is_none();
@@ -72,7 +72,8 @@ impl Palette {
         event.prevent_default();
     }
 
-    /// Always one node: if their number changed, Yew would rebuild the rest of the page.
+    /// Renders exactly one node: if the number of nodes changed, Yew would rebuild the rest of the
+    /// page.
     pub fn view(&self) -> Html {
         self.open.borrow().as_ref().map(|open| dialog(&open.search, self)).unwrap_or_default()
     }

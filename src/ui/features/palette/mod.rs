@@ -1,7 +1,7 @@
-//! Find anything, and do it: deeds, lessons and views, found by their words in any order.
+//! The command palette: searches actions, lessons and views by keywords in any order.
 //!
-//! Whoever types what the scenario language understands, such as `crash S1` or `S1 S2; S3`, finds
-//! that first. The paper's terms lead to their lessons and to the glossary.
+//! Text that parses as a scenario action, such as `crash S1` or `S1 S2; S3`, is offered first. The
+//! Raft paper's terms lead to their lessons and to the glossary.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -16,9 +16,10 @@ use crate::ui::text::word_search::{Wanted, Word};
 use crate::ui::widgets::Icon;
 use view_model::entries;
 
-/// The open palette: what was typed, what that finds, and which of it is chosen.
+/// The state of the open palette: the query, its results and the highlighted one.
 pub struct Search {
-    /// The world as it was when the palette was opened, so that the list holds still.
+    /// The world as it was when the palette opened, so that the list does not change under the
+    /// user.
     world: World,
     /// Whether there is a previous bank to restore.
     has_previous: bool,
@@ -33,20 +34,20 @@ impl Search {
         Self { world, has_previous, typed: String::new(), found, chosen: 0 }
     }
 
-    /// Replaces the text, and chooses the best match.
+    /// Replaces the query, and highlights the best match.
     pub fn set_text(&mut self, typed: String) {
         self.found = search(&entries(&self.world, self.has_previous, &typed), &typed);
         (self.typed, self.chosen) = (typed, 0);
     }
 
-    /// Moves the choice down the list, or up; it wraps around at the ends.
+    /// Moves the highlight down or up. It wraps around at the ends.
     pub fn move_by(&mut self, lines: isize) {
         let count = self.found.len().max(1) as isize;
         self.chosen = (self.chosen as isize + lines).rem_euclid(count) as usize;
     }
 }
 
-/// What entries are about, in the order in which they are listed.
+/// The sections of the result list, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
     Do,
@@ -73,10 +74,10 @@ pub struct Entry {
     pub icon: Icon,
     pub name: String,
     pub about: String,
-    /// Other words under which it is found.
+    /// Further search keywords.
     pub also: &'static str,
     pub key: Option<&'static str>,
-    /// True if it is about a term of the paper that was typed. Then it comes first, whatever its words.
+    /// Whether the entry is about a glossary term that was typed. Such entries rank first.
     pub is_on_term: bool,
     pub command: Command,
 }
@@ -84,13 +85,13 @@ pub struct Entry {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found {
     pub entry: Entry,
-    /// The name in parts, of which those that were searched for are marked.
+    /// The name in segments, each with whether it matches the query.
     pub name: Vec<(String, bool)>,
     pub about: Vec<(String, bool)>,
 }
 
-/// The entries in which every word of the text stands, in any order; those in whose names all of
-/// them stand come first. Without a text, all that fit.
+/// Returns the best entries of each group that contain every word of the query. Matches in the name
+/// rank first. An empty query matches everything.
 fn search(entries: &[Entry], text: &str) -> Vec<Found> {
     let wanted = Wanted::new(text);
     let mut found = Vec::new();
@@ -112,14 +113,14 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
     found
 }
 
-/// How good an answer something is that is described by a name, a sentence and other words; 0 is the
-/// best. Nothing if some word stands nowhere in them.
+/// Ranks an item by where the query's words occur in its name, description and keywords. 0 is best;
+/// `None` means that a word is missing.
 pub fn rank(described: [&str; 3], wanted: &Wanted) -> Option<usize> {
     let rank_of = |word| described.iter().position(|text| Word::find(word, text).is_some());
     wanted.words().iter().map(rank_of).sum()
 }
 
-/// The text in parts, with the words that were searched for marked.
+/// Splits a text into segments, each with whether it matches the query.
 fn marked(text: &str, wanted: &Wanted) -> Vec<(String, bool)> {
     let mut places: Vec<_> = wanted.words().iter().filter_map(|word| word.find(text)).collect();
     shared_sort::sort_by_key(&mut places, |place| place.start);

@@ -1,4 +1,4 @@
-//! What there is to find in a world.
+//! Lists the palette's entries for the current world: actions, lessons, glossary terms and views.
 
 use super::{Entry, Group};
 use crate::base::{Endpoint, ServerId, shared_sort};
@@ -15,7 +15,7 @@ use crate::ui::platform::address::Display;
 use crate::ui::text::input;
 use crate::ui::widgets::Icon;
 
-/// How many payments a second a load makes that was switched on here.
+/// The payments per second of a load that is started from the palette.
 const LOAD: u32 = 20;
 
 pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
@@ -57,7 +57,7 @@ fn act(icon: Icon, name: &str, about: &str, action: Action) -> Entry {
     entry(Group::Do, icon, name, about, Command::Act(action))
 }
 
-/// What the scenario language understands, and groups such as `S1 S2; S3`.
+/// Parses the query as a scenario action, or as a partition such as `S1 S2; S3`.
 fn spelled_out(world: &World, typed: &str) -> Option<Entry> {
     let servers = world.nodes().map(|(id, _)| id);
     let clients = world.clients().map(|client| client.id());
@@ -67,7 +67,7 @@ fn spelled_out(world: &World, typed: &str) -> Option<Entry> {
         let groups = typed.contains(';').then(|| Groups::parse(&text, servers, clients).ok())??;
         Some(Action::Partition { groups })
     })?;
-    // Whatever is typed is in its name, so that it is found.
+    // The query is the entry's name, so that it always matches.
     Some(act(Icon::Run, typed, "do just this", action))
 }
 
@@ -144,7 +144,8 @@ fn of_server(world: &World, server: ServerId, is_up: bool) -> Vec<Entry> {
     all
 }
 
-/// Links are many: they are listed once two servers were named.
+/// Lists the entries that cut a link, once the query names two servers. There are too many to list
+/// all.
 fn links(world: &World, typed: &str) -> Vec<Entry> {
     let words = typed.split_whitespace();
     let named: Vec<ServerId> =
@@ -161,7 +162,7 @@ fn links(world: &World, typed: &str) -> Vec<Entry> {
     [(one, other), (other, one)].map(cut).to_vec()
 }
 
-/// What a typed term of the paper means, and where its live value is.
+/// Lists the definitions of the glossary terms in the query, and a link to a term's live value.
 fn terms(world: &World, typed: &str) -> Vec<Entry> {
     let terms = glossary::look_up(typed);
     let show = |name: &str, about: &str, command| Entry {

@@ -1,4 +1,4 @@
-//! The panel in the column.
+//! Renders the Settings panels in the sidebar: the overview and the rule switches.
 
 mod fields;
 
@@ -33,7 +33,7 @@ pub struct Props {
     pub send: Callback<Command>,
 }
 
-/// One panel. Its key is the panel, so that another one begins with what is set.
+/// One Settings panel. It is keyed by `panel`, so switching panels resets the form.
 #[component]
 pub fn SettingsPanel(props: &Props) -> Html {
     let Props { panel, run, config, send } = props;
@@ -49,7 +49,7 @@ pub fn SettingsPanel(props: &Props) -> Html {
     }
 }
 
-/// The panel's head: what it is, the way back, the way out.
+/// Renders a sub-panel's header: a back button, its name and a close button.
 fn head(name: &'static str, send: &Callback<Command>) -> Html {
     let show = |panel: Option<Panel>| press(send, Command::Show(panel));
     html! {

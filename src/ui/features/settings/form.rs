@@ -1,4 +1,4 @@
-//! The settings as people edit them: texts in fields, each checked where it stands.
+//! The model of the settings form: the text of each field, parsed and validated into a [`Config`].
 
 pub use crate::ui::text::decimal::{decimal, in_parts};
 
@@ -29,8 +29,8 @@ pub enum Field {
 }
 
 impl Field {
-    /// Each field with its name in a complaint of [`Config::validate_new`], how many of its smallest
-    /// steps make the unit in which it is written, and its label.
+    /// Each field with its name in a [`ConfigError`], its scale (stored units per displayed unit),
+    /// and its label.
     const ALL: [(Self, &str, u64, &str); 17] = [
         (Self::DelayMin, "", 1000, "Shortest delay, ms"),
         (Self::DelayMax, "", 1000, "Longest delay, ms"),
@@ -51,14 +51,14 @@ impl Field {
         (Self::History, "history", 1, "Opening payments, one per line: from, to, amount"),
     ];
 
-    /// The network's fields, which act at once.
+    /// The network's fields, which apply at once.
     pub const NETWORK: [Self; 5] =
         [Self::DelayMin, Self::DelayMax, Self::Loss, Self::Duplication, Self::Corruption];
 
-    /// Who takes part, from the next start on.
+    /// The servers and clients, which apply from the next restart.
     pub const MEMBERS: [Self; 4] = [Self::Servers, Self::Spares, Self::Clients, Self::Opening];
 
-    /// Mining and timers, from the next start on.
+    /// Mining and timers, which apply from the next restart.
     pub const TIMING: [Self; 7] = [
         Self::ElectionMin,
         Self::ElectionMax,
@@ -77,7 +77,8 @@ impl Field {
         format!("setting-{}", self as usize)
     }
 
-    /// The number that it stands for; the payments before the first block are none.
+    /// Returns the setting that this field edits, or `None` for the opening payments, which are
+    /// text.
     fn number(self, config: &mut Config) -> Option<Number<'_>> {
         let network = &mut config.network;
         Some(match self {
@@ -102,7 +103,7 @@ impl Field {
     }
 }
 
-/// A number of the configuration, in its own type.
+/// A mutable reference to a numeric setting of any width.
 enum Number<'a> {
     Byte(&'a mut u8),
     Rate(&'a mut Ppm),
@@ -118,7 +119,7 @@ impl Number<'_> {
         }
     }
 
-    /// A value too large for the type becomes the largest, which is out of bounds, too.
+    /// Saturates: the type's maximum is out of bounds, too.
     fn set(self, value: u64) {
         match self {
             Self::Byte(number) => *number = value.try_into().unwrap_or(u8::MAX),
@@ -128,14 +129,14 @@ impl Number<'_> {
     }
 }
 
-/// The form: what is typed, right or wrong, and what no field shows.
+/// The typed text of each field, valid or not, and the settings that have no field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Form {
     texts: [String; Field::ALL.len()],
     base: Config,
 }
 
-/// What is wrong with a form: a message at each field that has something wrong.
+/// The validation messages, each with its field.
 pub type Errors = Vec<(Field, String)>;
 
 impl Form {

@@ -1,8 +1,8 @@
-//! This run: its seed, what happens in it by itself, its settings and its rules.
+//! The Settings panel: the seed, load, random faults, cluster settings and protocol rules.
 //!
-//! The network's settings act at once. Who takes part, mining and timers act from the next start on.
-//! A rule that is switched runs the bank once more from its beginning with what was done so far, so
-//! that one sees at once what becomes of this very run.
+//! Network settings apply at once. Members, mining and timers apply from the next restart.
+//! Switching a rule replays the run from its start with the same actions, so the user immediately
+//! sees the effect on this very run.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -11,7 +11,7 @@ pub mod form;
 use crate::base::{Rule, Rules, ServerId};
 use crate::sim::{Chaos, Config, LoadRate, World};
 
-/// The reminder that is shown for as long as the visitor's bank lives in memory.
+/// The reminder that is shown for as long as the user's bank lives in memory.
 pub const NOT_SAVED: &str = "This bank is not saved.";
 
 #[derive(Clone, Debug, PartialEq)]
@@ -19,7 +19,7 @@ pub struct ThisRun {
     pub seed: u64,
     pub load: LoadRate,
     pub chaos: Chaos,
-    /// How many servers and clients: `5 and 3`.
+    /// The numbers of servers and clients: `5 and 3`.
     pub members: String,
     /// The delays: `10–30 ms`.
     pub network: String,
@@ -27,11 +27,11 @@ pub struct ThisRun {
     pub rules: Rules,
     /// The servers that were told to lie.
     pub liars: Vec<ServerId>,
-    /// What was done last, if it can be undone.
+    /// A description of the last change, if it can be undone.
     pub undo: Option<&'static str>,
     /// Whether there is a previous bank to restore.
     pub has_previous: bool,
-    /// Whether this is the visitor's own bank, and the browser does not save it.
+    /// Whether this is the user's own bank, and the browser does not save it.
     pub is_unsaved: bool,
 }
 
@@ -54,7 +54,7 @@ impl ThisRun {
         }
     }
 
-    /// The rules, as the line that leads to them says.
+    /// Summarises the rules for the overview: `all 15 on`, `1 is off`.
     pub fn rules_in_words(&self) -> String {
         match self.rules.off().count() {
             0 => {

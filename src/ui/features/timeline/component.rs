@@ -1,4 +1,5 @@
-//! The clock as it is drawn: play, steps, time, film, speed, and the branches on its upper edge.
+//! Renders the timeline bar: play and step buttons, the time, the track, the speed and the branch
+//! tabs.
 
 mod track;
 
@@ -13,17 +14,18 @@ use crate::ui::widgets::{Icon, icon_button};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// How time passes.
+/// The playback state that the bar shows.
 #[derive(Clone, Copy)]
 pub struct Playback {
     pub playing: bool,
     /// An index into [`SPEEDS`]; `None` is automatic speed.
     pub speed: Option<usize>,
-    /// The speed that is reached, as a multiple of real time, if it is too low.
+    /// The achieved speed as a multiple of real time, if it is too low.
     pub reached: Option<f64>,
 }
 
-/// The Timeline region. `window` is the stretch that the workspace shows, unless that is the whole run.
+/// Renders the Timeline region. `window` is the time range that the workspace shows, unless that is
+/// the whole run.
 pub fn clock_bar(
     clock: &Clock,
     playback: Playback,
@@ -68,13 +70,13 @@ fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
         return Html::default();
     }
     let travel = |travel| press(send, Command::Travel(travel));
-    // The one to compare with: the bank that the browser keeps, or else the newest other.
+    // Compare with the live branch, or else with the newest other one.
     let other = tabs.iter().find(|tab| tab.is_live && !tab.is_shown);
     let other = other.or(tabs.iter().rev().find(|tab| !tab.is_shown)).map(|tab| tab.id);
     let shown = tabs.iter().find(|tab| tab.is_shown);
     let branch =
         |tab: &Tab| view_tab(&tab.name, tab.is_shown, !tab.is_live, travel(Travel::View(tab.id)));
-    // A run that has branches shows them in the place of its own tab.
+    // A run that has branches shows their tabs instead of its own.
     let run = |run: &RunTab| match run.is_shown && !tabs.is_empty() {
         true => tabs.iter().map(branch).collect(),
         false => {
@@ -111,7 +113,7 @@ fn view_tab(name: &str, is_shown: bool, is_fork: bool, onclick: Callback<MouseEv
     }
 }
 
-/// The speeds. The last choice lets time hurry while nothing happens.
+/// Renders the speed selector. Its last option is automatic speed.
 fn speed_choice(speed: Option<usize>, send: &Callback<Command>) -> Html {
     let hurries = speed.is_none();
     let chosen = speed.unwrap_or(SPEEDS.len());
@@ -122,7 +124,7 @@ fn speed_choice(speed: Option<usize>, send: &Callback<Command>) -> Html {
             _ => Command::SlowDown(true),
         }
     });
-    // The browser leaves a list at what somebody chose in it, whichever option is marked later.
+    // Set `selectedIndex`: once the user has chosen an option, the browser ignores `selected`.
     html! {
         <select class="speed" aria-label="Speed" ~selectedIndex={chosen as u32} {onchange}>
             { for speeds(chosen) }

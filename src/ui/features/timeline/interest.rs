@@ -1,29 +1,28 @@
-//! Speed that follows interest: slow while something crosses, quick while all is idle.
+//! Automatic speed: slow while something happens, fast while the cluster is idle.
 //!
-//! It is an option. The speed that somebody chose is the slow one; while nothing but heartbeats is
-//! under way, time gathers speed, up to [`QUICKER`] times as much and never beyond real time. It
-//! slows down at once, since what begins may last for a few milliseconds, and speeds up gently.
+//! The chosen speed is the slow one. While only heartbeats are in flight, playback accelerates to
+//! at most [`SPEED_UP_MAX`] times that, and never beyond real time. It speeds up gradually but
+//! slows down at once, because an activity may last only a few milliseconds.
 
 use crate::server::PacketKind;
 use crate::sim::World;
 
-/// How much quicker idle time may pass.
 pub const QUICKER: f64 = 10.0;
 
-/// Real time, in virtual microseconds for each real millisecond: idle time is no quicker.
+/// Real-time speed, in virtual microseconds per real millisecond.
 const REAL: f64 = 1000.0;
 
-/// How long, in real milliseconds, it takes to double what time has gathered.
+/// The time constant of the exponential speed-up, in real milliseconds.
 const GATHERS_MS: f64 = 250.0;
 
-/// What is worth a closer look. Where there are several, the first.
+/// An activity that is worth watching slowly. If there are several, the first variant wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Interest {
     Vote,
     Mining,
-    /// A block is on its way to followers, or their word that they have it.
+    /// A block or its acknowledgement is in flight.
     Block,
-    /// A client's request or its answer is on its way.
+    /// A client's request or its reply is in flight.
     Client,
 }
 
@@ -31,7 +30,7 @@ impl Interest {
     pub fn of(world: &World) -> Option<Self> {
         let mines = world.nodes().filter_map(|(_, node)| node.server()?.mining()).next();
         let mines = mines.map(|_| Self::Mining);
-        // Followers answer heartbeats too: their answers count while something is to be committed.
+        // Heartbeats are acknowledged too, so replies count only while a block is uncommitted.
         let spreads = world.leaders().any(|it| it.raft().commit() < it.raft().last_index());
         let kinds = world.in_flight().map(|(_, flight)| flight.packet.kind());
         kinds.filter_map(|kind| Self::of_kind(kind, spreads)).chain(mines).min()
@@ -67,7 +66,7 @@ impl Interest {
     }
 }
 
-/// How much quicker than chosen time passes at the moment.
+/// The factor by which playback currently exceeds the chosen speed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pace(f64);
 
@@ -82,8 +81,8 @@ impl Pace {
         self.0
     }
 
-    /// The pace after so many real milliseconds at a speed that was chosen, in virtual
-    /// microseconds for each of them.
+    /// Returns the speed-up after `ms` of real time. `chosen` is in virtual microseconds per real
+    /// millisecond.
     pub fn after(self, ms: f64, chosen: f64, interest: Option<Interest>) -> Self {
         match interest {
             Some(_) => Self::default(),
@@ -95,7 +94,7 @@ impl Pace {
     }
 }
 
-/// The speed at which time passes, and why: `1/50 · votes`, `1/5 · idle`.
+/// Describes the current speed and its reason: `1/50 · votes`, `1/5 · idle`.
 pub fn words(chosen: f64, pace: Pace, interest: Option<Interest>) -> String {
     let why = interest.map_or("idle", Interest::words);
     let speed = chosen * pace.0;
@@ -135,7 +134,7 @@ mod tests {
         assert_eq!(words(500.0, Pace(2.0), None), "1× · idle");
     }
 
-    /// What is of interest, as time goes by: an election, its opening block, rest, a transfer.
+    /// The run has an election, its opening block, an idle period and a transfer.
     #[test]
     fn what_crosses_is_of_interest_and_heartbeats_are_not() {
         let mut simulation = fresh(3);

@@ -2,10 +2,10 @@
 
 use crate::base::Span;
 
-/// How much real time one measurement covers, in milliseconds.
+/// The real time that one measurement covers.
 const WINDOW_MS: f64 = 1_000.0;
 
-/// Below this share of the chosen speed, the clock says so.
+/// Below this fraction of the chosen speed, the timeline shows a warning.
 const TOLERANCE: f64 = 0.8;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -35,7 +35,7 @@ impl LagMeter {
         }
     }
 
-    /// The speed as a multiple of real time, if it is too low.
+    /// Returns the achieved speed as a multiple of real time, if it is too low.
     pub fn shortfall(&self) -> Option<f64> {
         self.reached.filter(|reached| *reached < TOLERANCE * self.chosen).map(|it| it / 1_000.0)
     }

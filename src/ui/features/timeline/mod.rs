@@ -1,8 +1,8 @@
-//! The clock: the moment that is shown, the speed, the film of the run, and its branches.
+//! The timeline bar: the current time, playback controls, the track, and the branch tabs.
 //!
-//! The film's chapters are the leaders' reigns. Below them ticks are committed blocks, and dashes
-//! are cuts in the network. Signs stand where a server crashed, where a promise was broken, and
-//! where a branch left another.
+//! The track gives an overview of the run. Its bars are the periods of each leader. Below them,
+//! ticks are committed blocks and dashes are partitions. Markers show crashes, violated invariants
+//! and the points where branches fork.
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -25,7 +25,7 @@ use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::link::ms;
 use std::rc::Rc;
 
-/// The speeds on offer, as (words, virtual microseconds for each real millisecond).
+/// The available speeds, as (label, virtual microseconds per real millisecond).
 pub const SPEEDS: [(&str, u64); 12] = [
     ("1/1000", 1),
     ("1/500", 2),
@@ -41,11 +41,11 @@ pub const SPEEDS: [(&str, u64); 12] = [
     ("100×", 100_000),
 ];
 
-/// The place of the default speed, 1/50, among [`SPEEDS`].
+/// The index in [`SPEEDS`] of the default speed, 1/50.
 pub const SPEED_DEFAULT: usize = 4;
 
-/// The place among [`SPEEDS`] of the speed that comes closest to this many virtual microseconds
-/// for each real millisecond.
+/// Returns the index in [`SPEEDS`] that is closest to a speed in virtual microseconds per real
+/// millisecond.
 pub fn nearest_speed(speed: u64) -> usize {
     let ratio = |one: u64| (one.max(1) as f64 / speed.max(1) as f64).ln().abs();
     let places = 0..SPEEDS.len();
@@ -59,11 +59,11 @@ pub struct Clock {
     pub now: String,
     /// `s`, `min` or `h`.
     pub unit: &'static str,
-    /// True if that is not the end of the branch.
+    /// Whether that moment is before the end of the branch.
     pub is_past: bool,
     pub film: Film,
     pub branches: Rc<Vec<Tab>>,
-    /// The visitor's own run and a search's results, once there are any.
+    /// The user's own run and a search's results, once there are any.
     pub runs: Vec<RunTab>,
     pub is_pair: bool,
 }
@@ -83,7 +83,7 @@ pub struct Tab {
     pub is_live: bool,
 }
 
-/// The run at a glance. Places are parts of the film's width, from 0 to 1.
+/// The overview of a run. Positions are fractions of the track's width, from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Film {
     pub reigns: Vec<LeaderSpan>,
@@ -95,40 +95,40 @@ pub struct Film {
     pub pins: Vec<(f64, usize)>,
     pub head: f64,
     pub end: f64,
-    /// The times at the film's left and right edges.
+    /// The times at the track's left and right edges.
     pub begin: Time,
     pub scale: Time,
-    /// The moment in words, for who cannot see the film.
+    /// The current time, described for screen readers.
     pub says: String,
 }
 
-/// A part of a reign. Where several servers led at once, each has a row of its own.
+/// A segment of a server's time as leader. Simultaneous leaders get a row each.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LeaderSpan {
     pub from: f64,
     pub until: f64,
     pub term: u64,
-    /// `S2 leads`, on each part with nobody beside it.
+    /// The label, such as `S2 leads`. Only a segment that has the full height gets one.
     pub name: Option<String>,
     pub row: usize,
     pub rows: usize,
 }
 
 impl LeaderSpan {
-    /// A reign before it has a row.
+    /// Creates a full-height span, before rows are assigned.
     pub fn whole(from: f64, until: f64, term: u64, name: String) -> Self {
         Self { from, until, term, name: Some(name), row: 0, rows: 1 }
     }
 }
 
-/// Words on a film, which are left out where they have no room.
+/// Text on the track. It is omitted where it does not fit.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Label {
     Time {
         at: f64,
         text: String,
     },
-    /// In a stretch without a leader.
+    /// The label of a period without a leader.
     Outage {
         from: f64,
         until: f64,
@@ -140,18 +140,18 @@ pub enum Label {
 pub enum Sign {
     Crash,
     BrokenPromise,
-    /// This branch left another here, or another left it.
+    /// This branch forked from another here, or another forked from it.
     Fork,
 }
 
 impl Film {
-    /// The time at a place of the film; nothing if that is the end of the run or later.
+    /// Returns the time at a position, or `None` at or past the end of the run.
     pub fn time_at(&self, place: f64) -> Option<Time> {
         let after = self.scale.since(self.begin).0 as f64 * place.max(0.0);
         (place < self.end).then(|| self.begin + Span(after as u64))
     }
 
-    /// Where a stretch of time stands on the film, as far as it has room there.
+    /// Returns the positions of a time range's ends, clamped to the track.
     pub fn stretch(&self, window: &Window) -> (f64, f64) {
         (self.place(window.from), self.place(window.to))
     }
@@ -161,7 +161,7 @@ impl Film {
         (at.since(self.begin).0 as f64 / whole).min(1.0)
     }
 
-    /// The pins on a film of this width, in pixels. Those that would overlap become one, such as `2–4`.
+    /// Lays out the pins for a width in pixels. Overlapping pins are merged, such as `2–4`.
     pub fn pin_labels(&self, width: f64) -> Vec<Pin> {
         let mut pins: Vec<Pin> = Vec::new();
         for (place, number) in &self.pins {
@@ -177,10 +177,10 @@ impl Film {
     }
 }
 
-/// The numbers of one or more actions on the film.
+/// A badge on the track, with the numbers of one or more actions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pin {
-    /// Its middle.
+    /// The centre, in pixels.
     pub x: f64,
     first: usize,
     last: usize,
@@ -197,13 +197,13 @@ impl Pin {
     }
 }
 
-/// What a branch is called, by what began it: `S2 crashes at 1.2 s`.
+/// Names a branch after the action that created it: `S2 crashes at 1.2 s`.
 pub fn branch_name(action: &Action, at: Time) -> String {
     let tenths = at.0 / 100_000;
     format!("{} at {}.{} s", deed_name(action), tenths / 10, tenths % 10)
 }
 
-/// What somebody did, as a sentence without its stop.
+/// Describes an action as a short sentence without a full stop.
 pub fn deed_name(action: &Action) -> String {
     match action.kind() {
         ActionKind::Crash { server } => format!("{server} crashes"),

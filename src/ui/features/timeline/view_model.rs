@@ -1,4 +1,4 @@
-//! The clock from the branches of a run.
+//! Builds the timeline's view model from the branches of a run.
 
 use super::{Clock, Film, LeaderSpan, Sign, Tab};
 use crate::base::{Time, shared_sort};
@@ -6,18 +6,19 @@ use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
 use crate::ui::text::time::{clock, clock_and_unit};
 use std::rc::Rc;
 
-/// How much of the film is free at its right end while the run goes on.
+/// The margin at the track's right end while the present is shown, as a fraction of the run.
 const AHEAD: f64 = 0.07;
 
 const NEAR: f64 = 0.004;
 
 impl Clock {
-    /// Whether the branches have tabs. Two that are compared are named above their pictures instead.
+    /// Whether the branches have tabs. Two compared branches are named above their diagrams
+    /// instead.
     pub fn has_tabs(&self) -> bool {
         !(self.is_pair || self.branches.is_empty() && self.runs.is_empty())
     }
 
-    /// Time in the branch that is looked at. On the way to a moment it shows that already.
+    /// Builds the timeline of the viewed branch. During a seek it already shows the target time.
     pub fn of(branches: &Branches, goes_to: Option<Time>) -> Self {
         let (viewed, shown) = (branches.viewed(), branches.shown());
         let end = viewed.history().tip().world().now();
@@ -96,15 +97,15 @@ impl Film {
     }
 }
 
-/// Where the branch left another, or another left it.
+/// Returns the times at which the viewed branch forked from its parent, or a child forked from it.
 fn forks<'a>(branches: &'a Branches, viewed: &'a Branch) -> impl Iterator<Item = Time> + 'a {
     let children = branches.iter().filter_map(|branch| branch.fork());
     let children = children.filter(|fork| fork.parent == viewed.id()).map(|fork| fork.at);
     children.chain(viewed.fork().map(|fork| fork.at))
 }
 
-/// The reigns of the branches that are shown, in the order in which they began. What two have in
-/// common is there once, as long as in the one where it lasted longer.
+/// Returns the leader periods of the viewed and the compared branch, sorted by start. A period that
+/// both have appears once, with the later end.
 fn all_reigns(branches: &Branches) -> Vec<history::LeaderSpan> {
     let mut all: Vec<history::LeaderSpan> =
         branches.viewed().history().reigns().iter().copied().collect();
@@ -125,14 +126,14 @@ fn all_reigns(branches: &Branches) -> Vec<history::LeaderSpan> {
     all
 }
 
-/// Reigns beside each other: where several overlap, each gets a row of its own. They come in the order in
-/// which they began, and are cut into parts wherever one begins or ends.
+/// Splits leader spans wherever one starts or ends, and gives overlapping segments a row each. The
+/// input must be sorted by start.
 pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
     let mut edges: Vec<f64> = all.iter().flat_map(|reign| [reign.from, reign.until]).collect();
     shared_sort::sort_by(&mut edges, f64::total_cmp);
     edges.dedup();
     let mut parts: Vec<LeaderSpan> = Vec::new();
-    // Those that begin later cannot rule yet, and those that ended do no more.
+    // A sweep: `active` holds the spans that cover the current interval.
     let (mut rule, mut next): (Vec<usize>, usize) = (Vec::new(), 0);
     for edge in edges.windows(2) {
         let (from, until) = (edge[0], edge[1]);
@@ -151,7 +152,7 @@ pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
             match before.filter(|_| *began < from) {
                 Some(before) => before.until = until,
                 None => {
-                    // Where several share the height, there is no room for a name.
+                    // A shared row has no room for a name.
                     let name = name.clone().filter(|_| rows == 1);
                     parts.push(LeaderSpan { from, until, term: *term, name, row, rows });
                 }

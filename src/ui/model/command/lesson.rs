@@ -1,15 +1,15 @@
-//! What the reader of a lesson or a challenge can ask for.
+//! Commands for moving through a lesson or a challenge.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonCommand {
-    /// On: the step, the rest of it, or the next one.
+    /// Plays the current step, skips to its end, or moves to the next one.
     Next,
-    /// Back to the beginning of this step, or of the one before.
+    /// Returns to the start of this step, or of the previous one.
     Back,
     Answer(usize),
-    /// The same bank, to do with it whatever one likes.
+    /// Leaves the lesson and keeps its bank for free play.
     Free,
-    /// Another attempt at the challenge.
+    /// Restarts the challenge.
     Again,
     Hint,
     Solve,

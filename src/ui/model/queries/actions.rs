@@ -1,4 +1,4 @@
-//! The deeds that stand on the page and on keys, as they are possible now.
+//! The default actions behind buttons and shortcuts, worked out for the current world.
 
 use super::{leader_id, most_advanced};
 use crate::bank::Operation;
@@ -6,11 +6,11 @@ use crate::base::{ClientId, Endpoint, ServerId};
 use crate::channel::Groups;
 use crate::sim::{Action, World};
 
-/// How much is paid where nobody says how much.
+/// The amount of the default payment.
 const AMOUNT: u64 = 10;
 
-/// The first client who can afford it pays the next one, with the payment's name: `Pay Bob 10`.
-/// Nothing while nobody can.
+/// Returns the default payment and its label (`Pay Bob 10`): the first client who can afford it
+/// pays the next client. Returns `None` if nobody can.
 pub fn pay(world: &World) -> Option<(String, Action)> {
     let clients: Vec<ClientId> = world.clients().map(|client| client.id()).collect();
     let ledger = most_advanced(world).map(|server| server.committed_ledger());
@@ -31,8 +31,8 @@ pub fn is_cut(world: &World) -> bool {
     world.channel().groups().is_some() || world.channel().cuts().next().is_some()
 }
 
-/// The network in two: the leader with too few others, and the majority. Nothing while it is cut
-/// already, and where there are too few servers.
+/// Splits the servers into a minority with the leader, and the rest. Returns `None` if the network
+/// already has a partition or a cut link, or if there is only one server.
 pub fn cut_in_two(world: &World) -> Option<Groups> {
     let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
     if is_cut(world) || servers.len() < 2 {
@@ -41,7 +41,7 @@ pub fn cut_in_two(world: &World) -> Option<Groups> {
     let few = ((servers.len() - 1) / 2).max(1);
     let leader = leader_id(world).unwrap_or(servers[0]);
     let place = servers.iter().position(|id| *id == leader).unwrap_or_default();
-    // The leader's neighbours in the ring go with it, so that both groups stand together.
+    // The leader's neighbours in the ring join it, so that each group is contiguous in the diagram.
     let first = (place + servers.len() - (few - 1)) % servers.len();
     let is_with_leader = |at: usize| (at + servers.len() - first) % servers.len() < few;
     let group = |with_leader: bool| {

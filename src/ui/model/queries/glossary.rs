@@ -1,16 +1,17 @@
-//! The Raft paper's terms beside ours: for Help, the palette, the search in Learn, and docs/glossary.md.
+//! The glossary: the Raft paper's terms and Raftbank's own. It feeds Help, the command palette, the
+//! search in Learn, and docs/glossary.md.
 
 use crate::scenario::library::{self, Entry};
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Term {
     pub paper: &'static str,
-    /// What the page calls it, if that differs.
+    /// Raftbank's name for it, if that differs.
     pub ours: &'static str,
     pub meaning: &'static str,
-    /// Other names under which it is found, separated by commas.
+    /// Further search words, separated by commas.
     aliases: &'static str,
-    /// The lessons that show it, the best first, separated by blanks.
+    /// The lessons that show it, best first, separated by spaces.
     lessons: &'static str,
 }
 
@@ -24,11 +25,11 @@ const fn term(
     Term { paper, ours, meaning, aliases, lessons }
 }
 
-/// The words by which searches find the Log lab.
+/// Search keywords for the Log lab.
 pub const LAB_KEYWORDS: &str =
     "log lab exam exercise quiz figure 7 figure 8 electable safe entries";
 
-/// The place in [`SECTIONS`] of the terms that the inspector shows for a server.
+/// The index in [`SECTIONS`] of the terms that the inspector shows for a server.
 const STATE: usize = 1;
 
 #[rustfmt::skip]
@@ -117,7 +118,7 @@ pub const SECTIONS: [(&str, &[Term]); 5] = [
     ]),
 ];
 
-/// How many letters it takes to find a term by its beginning.
+/// The minimum length of a query for matching by prefix.
 const PREFIX_MIN: usize = 5;
 
 impl Term {
@@ -134,8 +135,8 @@ impl Term {
     }
 }
 
-/// The terms that a search names, in any case and with or without blanks. If it names none, those that
-/// begin like it.
+/// Returns the terms that a query names, ignoring case and spaces. If it names none, returns those
+/// that start with it.
 pub fn look_up(typed: &str) -> Vec<&'static Term> {
     let typed = normalize(typed);
     let find = |fits: &dyn Fn(&str) -> bool| -> Vec<&'static Term> {
@@ -147,19 +148,19 @@ pub fn look_up(typed: &str) -> Vec<&'static Term> {
             .strip_prefix(name)
             .is_some_and(|rest| ["", "s", "rpc", "rpcs", "property"].contains(&rest))
     });
-    // `leader` is a word of its own, and no beginning of `leaderId`.
+    // `leader` is a word of its own, so it must not match `leaderId`.
     if !named.is_empty() || typed.len() < PREFIX_MIN || "leader".starts_with(&typed) {
         return named;
     }
     find(&|name| name.starts_with(&typed))
 }
 
-/// The lessons on the terms that a search names, the best first.
+/// Returns the lessons on the terms that a query names, best first.
 pub fn lessons_on(typed: &str) -> Vec<&'static Entry> {
     look_up(typed).into_iter().flat_map(Term::lessons).collect()
 }
 
-/// Only the letters and digits, in lower case. `Fig. 8` is `figure8`.
+/// Keeps only letters and digits, in lower case. `Fig. 8` becomes `figure8`.
 fn normalize(text: &str) -> String {
     let text: String =
         text.chars().filter(|it| it.is_alphanumeric()).map(|it| it.to_ascii_lowercase()).collect();

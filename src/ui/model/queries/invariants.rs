@@ -1,4 +1,4 @@
-//! The promises in a sentence each.
+//! A one-sentence description of each invariant.
 
 use crate::check::Property;
 

@@ -1,7 +1,7 @@
-//! Cutting a server off, and rejoining it.
+//! Isolating a server, and reconnecting it.
 //!
-//! [`ClusterView::is_cut_off`](crate::view::ClusterView::is_cut_off) decides which of the two is offered,
-//! by a button, a key or the palette.
+//! [`ClusterView::is_cut_off`](crate::view::ClusterView::is_cut_off) decides which of the two a
+//! button, a shortcut or the palette offers.
 
 use crate::base::{Endpoint, ServerId, Set};
 use crate::channel::Groups;
@@ -11,8 +11,8 @@ pub fn is_cut_off(world: &World, id: ServerId) -> bool {
     world.view().is_cut_off(id)
 }
 
-/// The actions that let a server talk to the others again. Other servers that are cut off stay so, unless
-/// there is nobody else to join.
+/// Returns the actions that reconnect a server. Other isolated servers stay isolated, unless there
+/// is no other server to join.
 pub fn rejoin(world: &World, id: ServerId) -> Vec<Action> {
     let peers = peers(world, id);
     let own = Endpoint::Server(id);
@@ -25,8 +25,8 @@ fn others(world: &World, id: ServerId) -> impl Iterator<Item = ServerId> {
     world.nodes().map(|(other, _)| other).filter(move |other| *other != id)
 }
 
-/// The servers that `id` rejoins: those whose links are not all cut. If every link is cut, only the
-/// actions so far tell who was cut off and who was left alone.
+/// Returns the servers to reconnect `id` to: those that still have a working link. If every link is
+/// cut, only the action history shows which servers were isolated on purpose.
 fn peers(world: &World, id: ServerId) -> Vec<Endpoint> {
     let is_cut = |from, to| world.channel().is_cut(Endpoint::Server(from), Endpoint::Server(to));
     let has_link =
@@ -41,7 +41,7 @@ fn peers(world: &World, id: ServerId) -> Vec<Endpoint> {
     peers.into_iter().map(Endpoint::Server).collect()
 }
 
-/// True if a server was isolated, and none of its links was mended since.
+/// Whether a server was isolated, and none of its links has been restored since.
 fn was_isolated(world: &World, id: ServerId) -> bool {
     let own = Endpoint::Server(id);
     let last = world.actions().iter().rev().find_map(|stamped| match stamped.action.kind() {
@@ -53,20 +53,20 @@ fn was_isolated(world: &World, id: ServerId) -> bool {
     last == Some(true)
 }
 
-/// Moves a server that a partition keeps from all its peers into the group that has most of them.
+/// If a partition separates a server from all its peers, moves it into the group with most of them.
 fn regroup(world: &World, own: Endpoint, peers: &[Endpoint]) -> Option<Action> {
     let partition = world.channel().groups()?;
     if peers.iter().any(|peer| partition.connect(own, *peer)) {
         return None;
     }
     let mut groups: Vec<Set<Endpoint>> = partition.iter().cloned().collect();
-    // A server that the partition does not name stands alone.
+    // A server that the partition does not name is a group of its own.
     let servers = world.nodes().map(|(id, _)| Endpoint::Server(id));
     groups.extend(servers.filter(|it| partition.group_of(*it).is_none()).map(|it| Set::from([it])));
     let mut moved = groups.swap_remove(groups.iter().position(|group| group.contains(&own))?);
     let count = |group: &Set<Endpoint>| peers.iter().filter(|peer| group.contains(peer)).count();
     let joined = groups.iter_mut().rev().max_by_key(|group| count(group))?;
-    // Its clients come along; other servers of its group are cut off, and stay behind.
+    // Its clients move with it. Other servers of its group stay behind, still cut off.
     let is_left = |member: &Endpoint| matches!(member, Endpoint::Server(_)) && *member != own;
     joined.extend(moved.iter().copied().filter(|member| !is_left(member)));
     moved.retain(is_left);
@@ -84,7 +84,8 @@ mod tests {
 
     #[test]
     fn rejoining_one_server_leaves_the_others_cut_off() {
-        // Servers, faults, who rejoins one after the other, and who is cut off then.
+        // Cluster size, faults, the servers that rejoin in order, and those still cut off
+        // afterwards.
         let cases: [(u8, &str, &[u8], &[u8]); 12] = [
             (5, "isolate S4", &[], &[4]),
             (5, "isolate S4, isolate S5", &[4], &[5]),

@@ -1,4 +1,4 @@
-//! Proved lies: who lied, and who believes what since.
+//! Queries about lying (Byzantine) servers and the signed messages that convict them.
 
 use crate::audit::Lie;
 use crate::base::{ServerId, Set};
@@ -12,18 +12,19 @@ fn proved(simulation: &Simulation) -> impl Iterator<Item = &Lie> {
     trial.into_iter().flat_map(Accountability::lies).map(|(_, lie)| lie)
 }
 
-/// Without a rule an honest server may contradict itself: then only who was told to lie is accused.
+/// Whether to call a convicted server a liar. With a rule switched off, an honest server may
+/// contradict itself, so then only servers that were told to lie are accused.
 pub fn is_accused(world: &World, convicted: ServerId) -> bool {
     let lies = world.node(convicted).is_some_and(|node| !node.tricks().is_empty());
     lies || world.config().rules.all_on()
 }
 
-/// Those who have contradicted themselves.
+/// Returns the servers that have provably contradicted themselves.
 pub fn liars(simulation: &Simulation) -> Set<ServerId> {
     proved(simulation).map(|lie| lie.liar).collect()
 }
 
-/// The blocks that a liar has signed although they contradict each other, while servers have both.
+/// Returns the conflicting blocks that a liar has signed, as long as both are held by some server.
 pub fn disputed(simulation: &Simulation) -> Vec<&Block> {
     let find = |text: &Text| match text {
         Text::Block(id) => find(simulation.world(), id),
@@ -34,13 +35,13 @@ pub fn disputed(simulation: &Simulation) -> Vec<&Block> {
     pairs.flatten().collect()
 }
 
-/// A block, if any server has it.
+/// Finds a block in any running server's log.
 pub fn find<'a>(world: &'a World, id: &BlockId) -> Option<&'a Block> {
     let servers = world.nodes().filter_map(|(_, node)| node.server());
     servers.filter_map(|server| server.block_at(id.height)).find(|block| block.hash() == id.hash)
 }
 
-/// What a block does: `Alice pays Bob 4`, `nobody pays`.
+/// Summarises a block's payments: `Alice pays Bob 4`, `nobody pays`.
 pub fn payments(block: &Block) -> String {
     match &block.body().transactions[..] {
         [] => "nobody pays".to_owned(),

@@ -24,7 +24,8 @@ impl<'a> Logs<'a> {
         Self { all, reference: leader(world), world, observed: None }
     }
 
-    /// The same, with the commits that no server may know of now.
+    /// Like [`Self::of`], but also knows the commits that the checker saw and all servers have
+    /// forgotten.
     pub fn with_commits(simulation: &'a Simulation) -> Self {
         Self { observed: Some(simulation.checkers().committed()), ..Self::of(simulation.world()) }
     }
@@ -38,7 +39,7 @@ impl<'a> Logs<'a> {
         log.at(height, &self.world.setup().genesis, like)
     }
 
-    /// The leader's block at a height, or else the committed one.
+    /// Returns the leader's block at an index, or else the committed one.
     pub fn agreed(&self, height: Index) -> Option<Block> {
         let known = self.reference.and_then(|leader| leader.block_at(height));
         let mut witnesses = self.all.iter().filter(|log| height <= log.commit());

@@ -4,15 +4,15 @@ use super::leader;
 use crate::base::{Membership, ServerId, Set};
 use crate::sim::{Action, World};
 
-/// Takes a server out of the bank, if it is in it and others remain.
+/// Returns the action that removes a server from the cluster, if it is a member and others remain.
 pub fn take_out(world: &World, id: ServerId) -> Option<Action> {
     let members = leader(world)?.raft().membership();
     let membership = with(members, id, false, false).filter(|_| members.contains(id))?;
     Some(Action::Members { membership }).filter(|action| world.check(action).is_ok())
 }
 
-/// The members with this server as a voter, as a learner, or not at all; nothing if nobody would
-/// vote then.
+/// Returns the membership with this server as a voter, as a learner, or removed. Returns `None` if
+/// no voter would remain.
 pub fn with(members: &Membership, id: ServerId, votes: bool, learns: bool) -> Option<Membership> {
     let with = |of: &Set<ServerId>, is_in: bool| {
         let others = of.iter().copied().filter(|other| *other != id);

@@ -1,4 +1,4 @@
-//! What people call a message.
+//! User-facing names for network messages, and for the reasons why they are dropped.
 
 use crate::bank::{Operation, Request};
 use crate::base::{Index, Span};
@@ -8,7 +8,7 @@ use crate::raft::{AppendOutcome, Message};
 use crate::server::Packet;
 use crate::sim::World;
 
-/// A message in a word or two: `heartbeat`, `block 8`.
+/// Names a message in a few words: `heartbeat`, `block 8`.
 pub fn name(packet: &Packet) -> String {
     let message = match packet {
         Packet::Raft(message, _) => message,
@@ -43,7 +43,7 @@ pub fn name(packet: &Packet) -> String {
     }
 }
 
-/// The same within a sentence: `a heartbeat`, `block 8`.
+/// Adds an indefinite article to a name that needs one: `a heartbeat`, but `block 8`.
 pub fn with_article(name: &str) -> String {
     match name.chars().next() {
         Some('b') if name.starts_with("block") => name.to_owned(),
@@ -60,7 +60,7 @@ pub fn request_name(request: &Request) -> &'static str {
     }
 }
 
-/// `block 8`, `blocks 8 to 10`.
+/// Names a range of blocks: `block 8`, `blocks 8 to 10`.
 pub fn blocks(entries: &[Block]) -> String {
     match entries {
         [] => "no blocks".to_owned(),
@@ -69,7 +69,7 @@ pub fn blocks(entries: &[Block]) -> String {
     }
 }
 
-/// Why a message to somebody was lost, as the end of a sentence.
+/// Explains why a message to `to` was dropped, as the end of a sentence.
 pub fn lost(to: impl std::fmt::Display, reason: DropReason) -> String {
     match reason {
         DropReason::Cut => "the link is cut".to_owned(),
@@ -82,7 +82,7 @@ pub fn lost(to: impl std::fmt::Display, reason: DropReason) -> String {
     }
 }
 
-/// By how much a press holds a message back: long enough to be seen.
+/// Returns the time by which a click delays a message: long enough to be seen.
 pub fn hold_back(world: &World) -> Span {
     world.channel().settings().delay_max.max(Span::ms(100))
 }

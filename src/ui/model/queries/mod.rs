@@ -1,5 +1,5 @@
-//! What many features ask of a world. Questions about Raft forward to its
-//! [`ClusterView`](crate::view::ClusterView).
+//! Read-only queries about a simulated world that several features need. Those about Raft forward
+//! to [`ClusterView`](crate::view::ClusterView).
 
 pub mod actions;
 mod condition;
@@ -29,12 +29,11 @@ pub fn leader(world: &World) -> Option<&Server> {
     world.server(world.view().leader()?.id)
 }
 
-/// The same, by name.
 pub fn leader_id(world: &World) -> Option<ServerId> {
     leader(world).map(Server::id)
 }
 
-/// The server that is up and has applied the most.
+/// Returns the running server that has applied the most blocks.
 pub fn most_advanced(world: &World) -> Option<&Server> {
     let servers = world.nodes().filter_map(|(_, node)| node.server());
     servers.max_by_key(|server| (server.applied(), server.raft().term()))
@@ -50,21 +49,21 @@ pub fn voters_up(world: &World) -> Vec<&Server> {
     servers.filter(|server| members.is_voter(server.id())).collect()
 }
 
-/// The voters that hold a block.
+/// Counts the voters that hold a block.
 pub fn block_copies(simulation: &Simulation, block: &Block) -> Tally {
     let height = block.height();
     let view = simulation.view(|_| height.0..=height.0);
     view.copies(height, block.into()).expect("a world knows its members")
 }
 
-/// The same for a caller that has only the world.
+/// Lists the voters that hold a block, for a caller that has only the world.
 pub fn copies(world: &World, block: &Block) -> Vec<ServerId> {
     let height = block.height();
     let copies = with_logs(world, None, |_| height.0..=height.0).copies(height, block.into());
     copies.into_iter().flat_map(|copies| copies.counted).collect()
 }
 
-/// The size of the smallest quorum.
+/// Returns the size of the smallest quorum.
 pub fn votes_needed(world: &World) -> usize {
     Tally::of(&members(world), |_| false).missing()
 }
@@ -73,10 +72,10 @@ pub fn voters_reached(world: &World, id: ServerId) -> usize {
     world.view().reach(id).map_or(0, |reach| reach.counted.len())
 }
 
-/// What a client will hold once the newest blocks are final. A payment of its own that only another
-/// log has, such as that of a leader who was cut off, still waits to be made.
+/// Predicts a client's balance once the newest blocks are committed. Its unanswered payments that
+/// are only in another log, such as a partitioned leader's, are subtracted too.
 pub fn balance_to_come(world: &World, id: ClientId) -> Option<u64> {
-    // Without a leader, the most up-to-date log is the likeliest to be the next one's.
+    // Without a leader, the server with the most up-to-date log is the likeliest next one.
     let servers = world.nodes().filter_map(|(_, node)| node.server());
     let last = |server: &&Server| (server.tip().term(), server.tip().height());
     let ahead = leader(world).or_else(|| servers.max_by_key(last))?;
@@ -93,7 +92,7 @@ pub fn balance_to_come(world: &World, id: ClientId) -> Option<u64> {
     Some(balance.checked_sub(amounts.sum()).unwrap_or(balance))
 }
 
-/// True if a server has a request in a block that it does not know to be committed.
+/// Whether any server has the request in a block that it does not know to be committed.
 fn is_in_a_block(world: &World, id: RequestId) -> bool {
     let mut servers = world.nodes().filter_map(|(_, node)| node.server());
     servers.any(|server| {

@@ -1,14 +1,14 @@
-//! Which servers the page offers to repair, and what it says of a repair.
+//! Decides which servers the page offers to repair, and describes a repair's progress.
 
 use crate::base::ServerId;
 use crate::sim::view::status;
 use crate::sim::{RepairStage, World};
 use crate::view::Status;
 
-/// The name of the action, wherever it is offered.
+/// The label of the repair action.
 pub const REPAIR: &str = "Repair from the others";
 
-/// True if only a repair brings a server back, and nobody has asked for one yet.
+/// Whether a server needs a repair to work again, and none has been requested yet.
 pub fn needs_repair(world: &World, id: ServerId) -> bool {
     let is_damaged = world.node(id).is_some_and(|node| match node.server() {
         Some(server) => server.has_foreign_chain(),
@@ -17,7 +17,7 @@ pub fn needs_repair(world: &World, id: ServerId) -> bool {
     is_damaged && world.can_repair(id)
 }
 
-/// What a repair is doing.
+/// Describes the current stage of a repair.
 pub fn repair_sentence(server: ServerId, stage: RepairStage) -> String {
     match stage {
         RepairStage::Leaving => {

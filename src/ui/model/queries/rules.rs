@@ -1,24 +1,25 @@
-//! The rules in plain words: what each orders a server to do, and what may happen without it.
+//! User-facing text for the protocol rules that can be switched off: what each requires, and what
+//! can go wrong without it.
 
 use crate::base::Rule;
 use crate::scenario::library::{self, Entry};
 
-/// The rule as an order to a server.
+/// Returns the rule as an instruction to a server.
 pub fn label(rule: Rule) -> &'static str {
     words(rule)[0]
 }
 
-/// What may happen without the rule, in a few words.
+/// Returns a short form of [`consequence`].
 pub fn risk(rule: Rule) -> &'static str {
     words(rule)[1]
 }
 
-/// What may happen without the rule, and what comes of it.
+/// Describes what can go wrong without the rule.
 pub fn without(rule: Rule) -> &'static str {
     words(rule)[2]
 }
 
-/// The scenario in which that does happen, if the library has one.
+/// Returns the lesson that shows that failure, if the library has one.
 pub fn see_it_break(rule: Rule) -> Option<&'static Entry> {
     library::find(&rule.name().replace('-', "_"))
 }

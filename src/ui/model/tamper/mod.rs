@@ -1,9 +1,10 @@
-//! Tampering: somebody changes an amount in a block on a server's disk, sees what no longer fits,
-//! and may do the work again to hide it.
+//! Tampering: the user edits an amount in a block on a server's disk, sees which checks fail, and
+//! may mine the chain again to hide the edit.
 //!
-//! Nothing is written before somebody says so, and what was written can be taken back. The words are
-//! in [`inspect`](crate::ui::features::inspector), the edited chain is in [`Chain`](crate::ui::features::workspace::chain), and
-//! `runtime::tamper` carries it out.
+//! Nothing is written until the user asks, and a write can be undone. The
+//! [`inspector`](crate::ui::features::inspector) describes the edit, the
+//! [`chain`](crate::ui::features::workspace::chain) view draws it, and the runtime's `tamper`
+//! module executes the commands.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -17,58 +18,57 @@ use crate::sim::{Action, World};
 use crate::ui::model::queries::logs::{Log, Logs};
 use crate::ui::text::input;
 
-/// The most attempts that doing the work again may take on average. More, and the page would work
-/// for minutes.
+/// The limit on the expected number of hashes for mining again. More would take minutes.
 const ATTEMPTS_MAX: u64 = 1 << 24;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TamperCommand {
-    /// Takes up the block of a server.
+    /// Starts editing a server's block.
     Begin(ServerId, Index),
-    /// Gives a payment of the block another amount, as it was typed.
+    /// Sets the amount, as typed, of the block's payment at this index.
     Amount(usize, String),
-    /// Does the work of the block, and of all after it, again.
+    /// Mines the edited block and all later ones again.
     Mine,
-    /// Writes the changed blocks to the disk. A server that is up crashes first.
+    /// Writes the changed blocks to the disk. A running server is crashed first.
     Write,
-    /// Forgets the change, and takes back what was written.
+    /// Discards the edit, and restores the disk if it was written.
     Undo,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tampering {
     pub server: ServerId,
-    /// The block as it was.
+    /// The block before the edit.
     pub original: Block,
-    /// The block before it, and the accounts after that one.
+    /// Its parent block, and the ledger after that parent.
     pub before: (Block, Ledger),
-    /// The amount of each payment, as it was typed.
+    /// The amount of each payment, as typed.
     pub amounts: Vec<String>,
-    /// The blocks whose work was done again, from the changed one on.
+    /// The blocks that were mined again, starting with the edited one.
     pub mined: Vec<Block>,
-    /// How many blocks are mined again, while that goes on.
+    /// The total number of blocks to mine, while mining is in progress.
     pub mining: Option<usize>,
-    /// What takes back what was written. Empty until then.
+    /// The actions that restore the disk. Empty until the edit is written.
     pub restore: Vec<Action>,
 }
 
-/// How a block on the changed disk stands.
+/// The status of a block in the edited chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Link {
-    /// It follows the one before it.
+    /// Its parent hash matches.
     Fits,
-    /// It was changed, and its work is gone.
+    /// It was edited, so its hash no longer meets the difficulty.
     Changed,
-    /// Its work was done again.
     MinedAgain,
-    /// It names a parent that is there no longer.
+    /// Its parent hash matches no block any more.
     ParentGone,
-    /// It follows a block that has lost its parent: the one at this height.
+    /// It descends from the block at this index, which has lost its parent.
     After(u64),
 }
 
 impl Tampering {
-    /// Takes up a block, if it holds a payment and its server keeps the block before it.
+    /// Starts editing a block. Returns `None` unless it has a payment and the server still has its
+    /// parent.
     pub fn begin(world: &World, server: ServerId, height: Index) -> Option<Self> {
         let logs = Logs::of(world);
         let log = logs.get(server)?;
@@ -89,14 +89,14 @@ impl Tampering {
         !self.restore.is_empty()
     }
 
-    /// The payments as they were, each with its new amount or with what is wrong with it.
+    /// Returns the original payments, each with its new amount or the error in the typed text.
     pub fn payments(&self) -> impl Iterator<Item = (&Transaction, Result<u64, String>)> {
         let amounts = self.amounts.iter().map(|typed| input::amount(typed));
         self.original.body().transactions.iter().zip(amounts)
     }
 
-    /// The block with its new amounts and nothing else changed. Nothing while it is as it was, or
-    /// while an amount cannot be read.
+    /// Returns the block with its new amounts and nothing else changed. Returns `None` if no amount
+    /// has changed or one is invalid.
     pub fn edited(&self) -> Option<Block> {
         let mut block = self.original.clone();
         for (place, (payment, amount)) in self.payments().enumerate() {
@@ -108,12 +108,12 @@ impl Tampering {
         (block.body() != self.original.body()).then_some(block)
     }
 
-    /// The changed blocks as they stand on the disk, or would.
+    /// Returns the blocks that a write puts on the disk.
     pub fn changed(&self) -> Vec<Block> {
         if self.mined.is_empty() { self.edited().into_iter().collect() } else { self.mined.clone() }
     }
 
-    /// The blocks from the changed one on, with how each stands.
+    /// Returns the blocks from the edited one to the tip, each with its status.
     pub fn links(&self, logs: &Logs) -> Vec<(Block, Link)> {
         let changed = self.changed();
         let Some(log) = logs.get(self.server).filter(|_| !changed.is_empty()) else {
@@ -140,12 +140,12 @@ impl Tampering {
         links
     }
 
-    /// How many attempts it takes on average to do the work of so many blocks again.
+    /// Returns the expected number of hashes needed to mine this many blocks.
     pub fn attempts(&self, blocks: usize) -> u64 {
         (blocks as u64).saturating_mul(1 << self.original.header().difficulty)
     }
 
-    /// The blocks to be mined again, if that is not too much work.
+    /// Returns the blocks to mine again, unless that would exceed [`ATTEMPTS_MAX`].
     pub fn to_mine(&self, logs: &Logs) -> Option<Vec<Block>> {
         let mut blocks: Vec<Block> = vec![self.edited()?];
         let log = logs.get(self.server)?;
@@ -154,7 +154,7 @@ impl Tampering {
         (self.attempts(blocks.len()) <= ATTEMPTS_MAX).then_some(blocks)
     }
 
-    /// What writes the changed blocks to the disk, and what takes that back.
+    /// Returns the actions that write the changed blocks to the disk, and those that undo them.
     pub fn writes(&self, world: &World) -> (Vec<Action>, Vec<Action>) {
         let (server, disk) = (self.server, world.node(self.server).map(|node| node.disk()));
         let write = |block: &Block| {
@@ -168,7 +168,7 @@ impl Tampering {
     }
 }
 
-/// The block at a height, and the accounts after it: executed from where the log begins.
+/// Returns the block at an index and the ledger after it, by executing the log from its start.
 fn beginning(world: &World, logs: &Logs, log: &Log, height: Index) -> Option<(Block, Ledger)> {
     let (mut block, mut ledger) = log.beginning(world);
     for at in log.base.0 + 1..=height.0 {
@@ -178,7 +178,7 @@ fn beginning(world: &World, logs: &Logs, log: &Log, height: Index) -> Option<(Bl
     Some((block, ledger))
 }
 
-/// Executes what a block holds. What cannot stand there changes nothing.
+/// Executes a block's transactions. Invalid ones are skipped.
 pub fn execute(ledger: &mut Ledger, block: &Block) {
     for transaction in &block.body().transactions {
         let _ = ledger.execute(transaction, block.height());

@@ -1,4 +1,4 @@
-//! An edit of a stored block: what it breaks, and what the servers make of it.
+//! Tests of tampering: what the inspector says about an edited block, and how servers react to it.
 
 use super::Tampering;
 use crate::base::{Index, ServerId};
@@ -12,7 +12,7 @@ use crate::ui::model::selection::{Selection, ViewState, Watch};
 use expect_test::expect;
 use std::rc::Rc;
 
-/// A bank with three payments, and a follower's block with the first of them.
+/// Builds a bank with three payments, and starts editing a follower's block with the first of them.
 fn begun() -> (Bank, Tampering) {
     let mut bank = bank();
     pass(&mut bank, 2_000);
@@ -38,7 +38,7 @@ fn mined(bank: &Bank, edit: Tampering) -> Tampering {
     Tampering { mined: forgery.blocks().to_vec(), ..edit }
 }
 
-/// Writes it to the disk of its server, which is down then.
+/// Crashes the edit's server, and writes the edit to its disk.
 fn written(bank: &mut Bank, edit: &Tampering) -> Tampering {
     act(bank, &format!("crash {}", edit.server));
     let (write, restore) = edit.writes(bank.shown().world());
@@ -46,7 +46,7 @@ fn written(bank: &mut Bank, edit: &Tampering) -> Tampering {
     Tampering { restore, ..edit.clone() }
 }
 
-/// What the inspector says.
+/// Renders the inspector's content as text.
 fn told(bank: &Bank, edit: &Tampering) -> String {
     let selection = Some(Selection::Block(edit.server, edit.height()));
     let look = ViewState { selection, ..ViewState::default() };

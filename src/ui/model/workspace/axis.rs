@@ -1,50 +1,49 @@
-//! Time as the width of a picture: which stretch of it is shown, its ticks, zoom and pan.
+//! The time axis of the workspace views: the visible range, ticks, zoom and pan.
 //!
-//! All views along time share one [`View`], so that what is shown in one is shown in the other. It
-//! follows the moment that the page shows until somebody pans or zooms at a place. A view that stays
-//! where it is lets go once somebody goes to a moment of the past outside of it: what was jumped to
-//! is always in sight.
+//! All views with a time axis share one [`View`], so they show the same range. It follows the
+//! current moment until the user pans or zooms at a point. A fixed view starts following again when
+//! the user seeks to a past moment outside it, so the target of a seek is always visible.
 
 use crate::bank::RequestId;
 use crate::base::{Span, Time};
 use crate::sim::Simulation;
 use crate::sim::history::Branches;
 
-/// The shortest stretch that can be shown.
+/// The shortest range that can be shown, in microseconds.
 const SPAN_SHORTEST: f64 = 1_000.0;
 
-/// The part of the width that is free to the right of the moment that a view follows.
+/// The fraction of the width that is left free to the right of the current moment.
 const AHEAD: f64 = 0.04;
 
-/// The same while that moment lies in the past: what came of it is known.
+/// Like [`AHEAD`], for a moment in the past. It is larger, because later events are known.
 const AHEAD_PAST: f64 = 0.3;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Horizon {
-    /// Where what is remembered begins.
+    /// The oldest time that is still in the trace.
     pub begin: Time,
     pub end: Time,
     pub moment: Time,
     pub past: bool,
 }
 
-/// Which stretch of time somebody wants to see.
+/// The time range that the user has chosen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
-    /// As much as suits the view, up to the moment that the page shows.
+    /// The view's default length, up to the current moment.
     #[default]
     Usual,
-    /// So much, up to the moment that the page shows.
+    /// This length, up to the current moment.
     Latest(Span),
     Whole,
-    /// This stretch. It was chosen while the page showed the moment `at`.
+    /// A fixed range, chosen while the current moment was `at`.
     Fixed {
         window: Window,
         at: Time,
     },
 }
 
-/// The stretch of time that a picture shows, and how to get to another one.
+/// A [`View`] resolved to a time range, with the operations that pan and zoom it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Axis {
     pub view: View,
@@ -58,7 +57,7 @@ pub enum AxisCommand {
     Press(Target),
 }
 
-/// What can be pressed.
+/// A clickable item in a view with a time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// An event of the run, or a line of a log.
@@ -68,7 +67,7 @@ pub enum Target {
 }
 
 impl View {
-    /// As much as before, up to the moment that the page shows.
+    /// Returns a view of the same length that follows the current moment.
     pub fn following(self) -> Self {
         match self {
             Self::Fixed { window, .. } => Self::Latest(window.span()),
@@ -78,8 +77,8 @@ impl View {
 }
 
 impl Axis {
-    /// The stretch that somebody wants to see. A view shows its `usual` one, or all that there is,
-    /// until somebody asks for another.
+    /// Resolves a view. [`View::Usual`] shows the length `usual`, or the whole run if that is
+    /// `None`.
     pub fn new(view: View, horizon: Horizon, usual: Option<Span>) -> Self {
         let window = match (view, usual) {
             (View::Fixed { window, at }, _)
@@ -98,7 +97,7 @@ impl Axis {
         self.window == whole(&self.horizon)
     }
 
-    /// Shows `factor` times as much. A view that follows the page's moment goes on doing so.
+    /// Scales the range by `factor`. A view that follows the current moment keeps following it.
     pub fn zoomed(&self, factor: f64) -> View {
         match self.view {
             View::Fixed { .. } => self.moved(factor, 0.5, 0.5),
@@ -106,19 +105,20 @@ impl Axis {
         }
     }
 
-    /// So much up to the page's moment, or all that there is.
+    /// Returns a view of this length up to the current moment, or the whole run if that is shorter.
     fn following(&self, span: f64) -> View {
         let most = whole(&self.horizon).span().0 as f64;
         if span >= most { View::Whole } else { View::Latest(length(span)) }
     }
 
-    /// Shows `factor` times as much, so that what is at one part of the width comes to another.
+    /// Scales the range by `factor`, and moves the time at the fraction `from` of the width to the
+    /// fraction `to`.
     pub fn moved(&self, factor: f64, from: f64, to: f64) -> View {
         let all = whole(&self.horizon);
         let now = self.window.span().0 as f64;
         let span = (now * factor).clamp(SPAN_SHORTEST, all.span().0.max(1) as f64);
         let left = self.window.from.0 as f64 + now * from - span * to;
-        // An end of what there is is the end of the way.
+        // Panning stops at both ends of the run.
         let last = (all.to.0 as f64 - span).max(all.from.0 as f64);
         let left = left.clamp(all.from.0 as f64, last);
         if left == last && !self.horizon.past {
@@ -132,7 +132,7 @@ impl Axis {
         self.moved(1.0, part, 0.0)
     }
 
-    /// Shows all that there is, or as much as usual again.
+    /// Toggles between the whole run and the default length.
     pub fn toggled(&self) -> View {
         if self.view == View::Whole { View::Usual } else { View::Whole }
     }
@@ -142,7 +142,7 @@ fn length(span: f64) -> Span {
     Span(span.max(SPAN_SHORTEST).round() as u64)
 }
 
-/// A stretch with the page's moment near its right end, and little beyond the end of what there is.
+/// Returns a range with the current moment near its right edge, and little room past the run's end.
 fn latest(horizon: &Horizon, span: Span) -> Window {
     let after = |time: Time, part: f64| time.0 + (span.0 as f64 * part) as u64;
     let to = match horizon.past {
@@ -153,7 +153,7 @@ fn latest(horizon: &Horizon, span: Span) -> Window {
     Window { from, to: from + span }
 }
 
-/// All that there is, with a little room after it.
+/// Returns the range of the whole run, with a small margin after it.
 fn whole(horizon: &Horizon) -> Window {
     let end = horizon.end.max(horizon.moment);
     let span = end.since(horizon.begin).0 as f64 / (1.0 - AHEAD);
@@ -163,7 +163,7 @@ fn whole(horizon: &Horizon) -> Window {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
     pub from: Time,
-    /// Comes after `from`.
+    /// Later than `from`.
     pub to: Time,
 }
 
@@ -176,7 +176,7 @@ impl Window {
         (self.from..=self.to).contains(&time)
     }
 
-    /// True if something that lasted from one time to another can be seen in it.
+    /// Whether the window overlaps the interval from `from` to `to`.
     pub fn sees(&self, from: Time, to: Time) -> bool {
         from <= self.to && to >= self.from
     }
@@ -185,12 +185,12 @@ impl Window {
         Time((self.from.0 as f64 + self.span().0 as f64 * part).max(0.0).round() as u64)
     }
 
-    /// Where a time lies: 0 at the left edge, 1 at the right one, and beyond.
+    /// Maps a time to a fraction of the width: 0 at the left edge and 1 at the right. Not clamped.
     pub fn place(&self, time: Time) -> f64 {
         (time.0 as f64 - self.from.0 as f64) / self.span().0.max(1) as f64
     }
 
-    /// Its ticks, at most so many, at round times.
+    /// Returns at most `most` ticks at round times, with their labels.
     pub fn ticks(&self, most: u32) -> Vec<(Time, String)> {
         let step = round_step(self.span(), most).0;
         let first = self.from.0.div_ceil(step) * step;
@@ -198,27 +198,27 @@ impl Window {
         times.map(|at| (Time(at), words(at, step))).collect()
     }
 
-    /// In words, for who does not see it: `1.2 s to 2.2 s`.
+    /// Describes the range for screen readers: `1.2 s to 2.2 s`.
     pub fn words(&self) -> String {
         use crate::ui::text::time::clock;
         format!("{} to {}", clock(self.from), clock(self.to))
     }
 }
 
-/// The shortest round distance of which fewer than so many lie in a stretch of time.
+/// Returns the smallest round step that fits into `whole` fewer than `most` times.
 pub fn round_step(whole: Span, most: u32) -> Span {
     let least = whole.0 / u64::from(most.max(1)) + 1;
     let mut steps = STEPS_US.into_iter().chain(STEPS_S.map(|step| step * 1_000_000));
     Span(steps.find(|step| *step >= least).unwrap_or(least))
 }
 
-/// The distances between two ticks: people count time in these.
+/// The round distances between ticks, in microseconds and in seconds.
 const STEPS_US: [u64; 14] =
     [20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000];
 const STEPS_S: [u64; 17] =
     [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14_400, 28_800, 86_400];
 
-/// A time with as many digits as the distance between two ticks needs.
+/// Formats a tick's time with as many digits as the step needs.
 fn words(at: u64, step: u64) -> String {
     let (seconds, rest) = (at / 1_000_000, at % 1_000_000);
     let minutes = |seconds: u64| match seconds / 3600 {
@@ -236,8 +236,9 @@ fn words(at: u64, step: u64) -> String {
     }
 }
 
-/// Whose events are shown: those up to the branch's end, so that one also sees what came of a moment
-/// of the past. If the branch has forgotten that moment, those that led to it.
+/// Returns the simulation whose trace the views show. That is the branch's tip, so that the events
+/// after a past moment are visible too. If the tip's trace has dropped that moment, it is the
+/// simulation at the moment itself.
 pub fn source(branches: &Branches) -> &Simulation {
     let viewed = branches.viewed();
     let (tip, shown) = (viewed.history().tip(), viewed.shown());
@@ -246,7 +247,7 @@ pub fn source(branches: &Branches) -> &Simulation {
 }
 
 impl Horizon {
-    /// What the trace of the viewed branch still has.
+    /// Returns the range that the viewed branch's trace still covers.
     pub fn of(branches: &Branches) -> Self {
         let source = source(branches);
         let oldest = source.trace().iter().next().map(|event| event.at);
@@ -254,7 +255,7 @@ impl Horizon {
         Self { begin: begin.min(branches.shown().world().now()), ..Self::of_run(branches) }
     }
 
-    /// The whole run of the viewed branch.
+    /// Returns the range of the viewed branch's whole run.
     pub fn of_run(branches: &Branches) -> Self {
         Self {
             end: source(branches).world().now(),

@@ -1,33 +1,34 @@
-//! What the user has chosen to see within a view.
+//! The search and filter state of individual workspace views.
 
 use crate::bank::RequestId;
 
-/// What somebody looked for, and what came of it.
+/// The state of the block search in the Chain view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Search {
     pub(crate) text: String,
-    /// The place of the shown block among those that were found.
+    /// The index of the selected block among the matches.
     pub(crate) place: usize,
-    /// `2 of 5`, or that nothing was found.
+    /// The result to show: `2 of 5`, or that there is no match.
     pub answer: String,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FollowState {
-    /// The request that was selected last; `None` follows the one that waits longest, else the newest.
+    /// The request that was selected last. `None` follows the longest-waiting one, or else the
+    /// newest.
     pub request: Option<RequestId>,
-    /// True if only the time is shown in which copies of its block were made.
+    /// Whether the view is zoomed to the replication of the request's block.
     pub is_zoomed: bool,
 }
 
-/// What somebody wants to see of the log.
+/// The filter of the event log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Query {
-    /// The words that must stand in a line, see [`Wanted`](crate::ui::text::word_search::Wanted).
+    /// The words that a line must contain: see [`word_search`](crate::ui::text::word_search).
     pub text: String,
-    /// True if every event is shown, not only what matters to somebody who watches.
+    /// Whether routine events are shown too.
     pub everything: bool,
-    /// How many pages are shown, the newest at the end.
+    /// The number of pages shown, counted back from the newest event.
     pub pages: usize,
 }
 
@@ -74,7 +75,7 @@ impl MessageKind {
         ["Payments", "Blocks", "Votes", "Heartbeats"][self as usize]
     }
 
-    /// What one of them is, and what an answer to it.
+    /// Returns the names of one such message and of its reply.
     pub(crate) fn each(self) -> [&'static str; 2] {
         match self {
             Self::Payment => ["request", "answer"],

@@ -1,4 +1,5 @@
-//! Which heights Ledger and Chain show. A narrow pane shows fewer blocks, not smaller ones.
+//! The range of block indexes that the Ledger and Chain views show. A narrow pane shows fewer
+//! blocks, not smaller ones.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BlocksPane {
@@ -15,28 +16,28 @@ impl Default for BlocksPane {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Position {
-    /// At the newest blocks, but so that the selected one stays in sight.
+    /// The newest blocks, scrolled back as far as needed to keep the selected one visible.
     #[default]
     NearSelected,
-    /// At the newest blocks, whatever is selected.
+    /// The newest blocks, regardless of the selection.
     Newest,
-    /// At the blocks up to this height.
+    /// The blocks up to this index.
     UpTo(u64),
 }
 
-/// A stretch of heights, and the chain that it is a part of.
+/// The visible range of block indexes, and the bounds of the whole chain.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Heights {
     pub first: u64,
     /// Below `first` if there is no block yet.
     pub last: u64,
-    /// The lowest height that can be shown.
+    /// The lowest index that can be shown.
     pub lowest: u64,
     pub newest: u64,
 }
 
 impl Position {
-    /// So many heights of a chain from `lowest` to `newest`.
+    /// Resolves this position to `count` indexes of a chain, which is given as `(lowest, newest)`.
     pub fn heights(self, chain: (u64, u64), count: u64, selected: Option<u64>) -> Heights {
         let (lowest, newest) = chain;
         let full = (lowest + count).saturating_sub(1).min(newest);
@@ -63,7 +64,7 @@ impl Heights {
         self.last == self.newest
     }
 
-    /// Where to look once a block at this height is selected: what is in sight stays where it is.
+    /// Returns the position to use once this block is selected. A visible block does not move.
     pub fn position_for(&self, height: u64) -> Position {
         match self.contains(height) && !self.is_at_newest() {
             true => Position::UpTo(self.last),
@@ -71,7 +72,7 @@ impl Heights {
         }
     }
 
-    /// The stretches before and after this one, if there are any.
+    /// Returns the positions of the previous and the next page, where they exist.
     pub fn neighbours(&self) -> [Option<Position>; 2] {
         let last = 2 * self.last + 1 - self.first;
         let later = if last < self.newest { Position::UpTo(last) } else { Position::Newest };
@@ -80,12 +81,12 @@ impl Heights {
     }
 }
 
-/// The id of a block's element, in a row of a view.
+/// Returns the DOM id of a block in a row of a view.
 pub fn block_id(view: &str, row: usize, height: u64) -> String {
     format!("{view}-{row}-{height}")
 }
 
-/// The row and the height in such an id.
+/// Parses a [`block_id`] into its row and block index.
 pub fn block_at(id: &str) -> Option<(usize, u64)> {
     let (row, height) = id.split_once('-')?.1.split_once('-')?;
     Some((row.parse().ok()?, height.parse().ok()?))

@@ -1,5 +1,5 @@
-//! The state of the workspace and the commands that change it. Any feature may use these; `dock` draws
-//! the views.
+//! The state of the workspace, the tabbed area of detailed views, and the commands that change it.
+//! Any feature may use these; `features::workspace` draws the views.
 
 pub mod axis;
 mod filters;
@@ -28,7 +28,7 @@ pub enum Tab {
 }
 
 impl Tab {
-    /// Each view with its label, its name in the document, and what it is good for.
+    /// Each view with its label, its DOM name and a short description.
     pub const ENTRIES: [(Self, &str, &str, &str); 9] = [
         (Self::Ledger, "Ledger", "ledger", "every server's log, side by side"),
         (Self::Chain, "Chain", "chain", "the agreed blocks, their forks and hashes"),
@@ -49,17 +49,17 @@ impl Tab {
         Self::ENTRIES[self as usize].2
     }
 
-    /// True if it shows a stretch of time, which can be panned.
+    /// Whether the view has a time axis, which can be panned.
     pub fn is_along_time(self) -> bool {
         matches!(self, Self::SpaceTime | Self::History | Self::Charts)
     }
 }
 
-/// The views that are open: one or two, the one that was opened last at the end.
+/// The one or two open views, with the most recently opened last.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Open {
     tabs: Vec<Tab>,
-    /// How many have room side by side.
+    /// The number of views that fit side by side.
     pub room: usize,
 }
 
@@ -70,7 +70,7 @@ impl Default for Open {
 }
 
 impl Open {
-    /// The views with these names, as [`names`](Self::names) tells them.
+    /// Parses the output of [`names`](Self::names).
     pub fn named(names: &str) -> Self {
         let mut open = Self { tabs: Vec::new(), ..Self::default() };
         for name in names.split(' ') {
@@ -79,19 +79,19 @@ impl Open {
         if open.tabs.is_empty() { Self::default() } else { open }
     }
 
-    /// Their names, as the browser keeps them.
+    /// Returns the names of the open views, as they are stored in the browser.
     pub fn names(&self) -> String {
         self.tabs.iter().map(|tab| tab.name()).collect::<Vec<_>>().join(" ")
     }
 
-    /// The views that have room, in the order of their tabs, which is where they stand.
+    /// Returns the open views that fit on the screen, in tab order.
     pub fn shown(&self) -> Vec<Tab> {
         let mut shown = self.tabs[self.tabs.len().saturating_sub(self.room)..].to_vec();
         shared_sort::sort_by_key(&mut shown, |tab| *tab as usize);
         shown
     }
 
-    /// Opens a view. A third one takes the place of the older.
+    /// Opens a view. A third view replaces the older of the two.
     pub fn show(&mut self, tab: Tab) {
         self.tabs.retain(|open| *open != tab);
         self.tabs.push(tab);
@@ -110,7 +110,7 @@ impl Open {
     }
 }
 
-/// What somebody looks at in the workspace.
+/// The open views, and the scroll position and filters of each view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Watch {
     pub open: Open,
@@ -118,7 +118,7 @@ pub struct Watch {
     pub chain: BlocksPane,
     pub search: Search,
     pub follow: FollowState,
-    /// The stretch of time that the views along time show.
+    /// The time range that all views with a time axis share.
     pub axis: axis::View,
     /// The kinds of messages that Space-time hides.
     pub hidden_messages: [bool; MessageKind::ALL.len()],
@@ -126,33 +126,33 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// The same place to look from, at another run.
+    /// Keeps the layout and the log query, and resets the rest, for when another run is shown.
     pub fn anew(self) -> Self {
         let query = Query { pages: 1, ..self.query };
-        // A view is measured only when its size changes.
+        // Keep the size, because a view is measured only when its size changes.
         let rewound = |pane: BlocksPane| BlocksPane { size: pane.size, ..BlocksPane::default() };
         let (ledger, chain) = (rewound(self.ledger), rewound(self.chain));
         Self { open: self.open, ledger, chain, query, ..Self::default() }
     }
 }
 
-/// What is asked of the workspace.
+/// A command for the workspace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ask {
     Open(Tab),
     Toggle(Tab),
     Show(Tab, Position),
-    /// The pane of Ledger or Chain has this size now, in CSS pixels.
+    /// Reports the new size of the Ledger or Chain pane, in CSS pixels.
     Resize(Tab, (u32, u32)),
-    /// Selects the newest block of the chain that fits a text; asked again, the one before.
+    /// Selects the newest block that matches a text. Repeating it selects the next older match.
     Find(String),
-    /// Follows another request, or in another way.
+    /// Changes the request or the zoom of the Follow view.
     Follow(FollowState),
-    /// Goes to the moment of an event, and stays where it is asked for.
+    /// Seeks to an event, without scrolling to the diagram.
     Jump(u64),
-    /// Shows another stretch of time, or selects something on it.
+    /// Pans or zooms the time axis, or selects something on it.
     Axis(axis::AxisCommand),
-    /// Hides a kind of messages in Space-time, or shows it again.
+    /// Hides or shows a kind of message in Space-time.
     ToggleMessages(MessageKind),
     Query(QueryEdit),
 }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 
-/// The number of writes in a row that are made at once.
+/// The number of consecutive writes that are not delayed.
 const BURST: f64 = 20.0;
 
 /// The time between further writes. That makes at most 80 in 30 seconds, and leaves room for new
@@ -27,7 +27,7 @@ thread_local! {
     static WRITER: RefCell<Writer> = RefCell::new(Writer::start());
 }
 
-/// The page's address, with what mail did to its fragment undone.
+/// Returns the page's address, with any damage by mail clients to its fragment repaired.
 pub fn address() -> String {
     let delayed = WRITER.with_borrow(|writer| writer.current().map(|it| it.to.address.clone()));
     let address = delayed.unwrap_or_else(|| Entry::current().address);
@@ -37,7 +37,7 @@ pub fn address() -> String {
     }
 }
 
-/// Shows another address for the page, without opening it.
+/// Replaces the address of the current entry, without navigating.
 pub fn set_address(address: &str) {
     let to = Entry { id: current_id(), address: address.to_owned() };
     WRITER.with_borrow_mut(|writer| writer.request(to, false));
@@ -50,7 +50,7 @@ pub fn visit(address: &str, replaces: bool) {
     WRITER.with_borrow_mut(|writer| writer.request(to, !replaces));
 }
 
-/// True if the page has shown this entry of the history before, unlike a link that was just opened.
+/// Whether the page has shown this history entry before, unlike a link that was just opened.
 pub fn was_visited() -> bool {
     // Earlier releases marked an entry with `true`.
     current_id().is_some() || state().is_truthy()
@@ -73,8 +73,8 @@ fn state() -> JsValue {
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 struct Entry {
-    /// A random number in the entry's state, which tells it from others with the same address. Only
-    /// a visited entry has one.
+    /// A random number in the entry's state, which distinguishes entries with the same address.
+    /// Only a visited entry has one.
     id: Option<u32>,
     address: String,
 }
@@ -145,7 +145,7 @@ impl Writer {
         if waits { self.delay(write) } else { self.send(write) }
     }
 
-    /// Makes the delayed write now, if it belongs to the current entry.
+    /// Sends the delayed write now, if it belongs to the current entry.
     fn flush(&mut self) {
         let Some(write) = self.current().cloned() else { return };
         // Neither of these could be repeated safely.
@@ -155,7 +155,7 @@ impl Writer {
         self.send(write);
     }
 
-    /// Makes a write, or delays it if the browser refuses.
+    /// Sends a write, or delays it if the browser refuses.
     fn send(&mut self, write: Write) {
         match write.send() {
             Ok(()) => {
@@ -181,7 +181,7 @@ impl Writer {
     /// Starts the timer for a delayed write of the current entry.
     fn schedule(&mut self) {
         if self.current().is_none() {
-            // Added on a later return, an entry would cut off those that Forward leads to.
+            // Pushing the entry when the user comes back here would discard the forward history.
             if self.delayed.as_ref().is_some_and(|write| write.adds_entry) {
                 self.forget();
             }

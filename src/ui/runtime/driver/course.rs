@@ -1,5 +1,5 @@
-//! Lessons of the course. The engine knows only their names; `lessons.js` fetches the texts once
-//! somebody wants one.
+//! Opens the lessons of the course. The WASM module holds only their names; `lessons.js` fetches
+//! the texts on demand.
 
 use super::lesson_loader::Start;
 use super::{Inner, Runtime};
@@ -13,12 +13,12 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 #[wasm_bindgen]
 extern "C" {
-    /// The text of a lesson; nothing if there is none of this name.
+    /// Resolves to a lesson's text, or to no string if there is no such lesson.
     #[wasm_bindgen(js_name = raftbankLesson)]
     fn text_of(name: &str) -> Promise;
 }
 
-/// Fetches the texts before the first is wanted. Whoever then wants one hears if that failed.
+/// Fetches the lesson texts ahead of time. A failure is reported only when a lesson is opened.
 pub fn expect_lessons() {
     spawn_local(async {
         let _ = JsFuture::from(text_of(library::TOUR)).await;
@@ -44,7 +44,7 @@ pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start, ticke
         }
         let original = course_text.as_deref().and_then(|text| Scenario::parse(text).ok());
         let Some(difference) = original.and_then(|it| scenario.difference_from(&it)) else {
-            // The course's own text is used, or its absence is reported.
+            // Use the course's own text, or report that it is missing.
             runtime.with(|inner| inner.receive_lesson(entry.name, course_text, start));
             return;
         };
@@ -73,7 +73,7 @@ impl Inner {
         match text {
             Some(text) => self.open_scenario(&text, library::find(name).map(Source::Course), start),
             None => {
-                // The column tells of it.
+                // Close the panel, so that the banner is visible.
                 self.screen.watch.look.panel = None;
                 let lesson = library::find(name);
                 self.session.scene.lasting.push(Banner::NoLesson { lesson });

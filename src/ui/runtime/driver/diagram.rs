@@ -1,4 +1,4 @@
-//! The picture: painted with every frame, and what is asked of it.
+//! Paints the cluster diagram in each frame, and handles clicks and drags in it.
 
 use super::Inner;
 use crate::ui::features::diagram::Emphasis;
@@ -7,7 +7,7 @@ use crate::ui::model::selection::ViewState;
 use crate::ui::platform::address::Display;
 
 impl Inner {
-    /// Paints the picture as it is now, and the other branch's if two are shown.
+    /// Repaints the diagram, and the compared branch's diagram if there is one.
     pub(super) fn paint(&mut self) {
         let look = &self.picture_look();
         let (screen, branches) = (&mut self.screen, &self.session.scene.branches);
@@ -21,7 +21,7 @@ impl Inner {
         self.paint_motion();
     }
 
-    /// Moves the messages and timers, and leaves the servers as they were painted last.
+    /// Repaints only messages and timers, not the servers.
     pub(super) fn paint_motion(&mut self) {
         let look = &self.picture_look();
         let (screen, branches) = (&mut self.screen, &self.session.scene.branches);
@@ -39,13 +39,13 @@ impl Inner {
         look
     }
 
-    /// The key of the picture, and the form of a client who pays.
+    /// Builds the view model of the diagram's legend and payment form.
     pub(super) fn controls(&mut self) -> Controls {
         let world = self.session.scene.branches.shown().world();
         self.screen.picture.controls(world, self.session.scene.playing)
     }
 
-    /// Does what is asked of the picture. False if nothing but the picture changes.
+    /// Handles a gesture in the diagram. Returns false if only the diagram needs repainting.
     pub(super) fn ask_stage(&mut self, ask: Ask) -> bool {
         if let Ask::Press { at, reach } = ask {
             let hit = self.screen.picture.hit(at, reach);

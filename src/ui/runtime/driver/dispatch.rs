@@ -1,4 +1,4 @@
-//! Commands, carried out.
+//! Dispatches each [`Command`] to its handler, and applies the user's actions to the simulation.
 
 use super::{Inner, Runtime, course, open_run, storage};
 use crate::base::{ServerId, Time};
@@ -18,7 +18,7 @@ use crate::ui::platform::{browser, crash_journal};
 use crate::ui::runtime::session::{Session, Undo};
 use crate::ui::text::words::sentence;
 
-/// How many things that leave no event are passed over at most for one step to look at.
+/// The limit on simulation steps without an event that one Step command skips.
 const QUIET_STEPS_MAX: u32 = 100_000;
 
 const FORBIDDEN: &str = "That is switched off in this challenge.";
@@ -30,14 +30,14 @@ impl Inner {
         {
             return self.paint();
         }
-        // On a phone a notice itself changes the room that the picture has.
+        // On a phone, showing a notice resizes the diagram, so a resize must not clear it.
         if !matches!(command, Command::Pane(_) | Command::Resized | Command::Dock(Ask::Resize(..)))
         {
             self.screen.notice = None;
         }
         self.prepare_for(&command);
         match command {
-            // It was carried out above.
+            // Handled above.
             Command::Stage(_) => {}
             Command::Act(action) => self.act(action),
             Command::Press(deed, server) => {
@@ -54,7 +54,7 @@ impl Inner {
                 let _ = self.go_on();
                 self.play(false);
                 let seen = self.simulation().trace().last_id();
-                // A wake-up that leaves no event is nothing to look at.
+                // Skip wake-ups that produce no event.
                 let goes_on = |it: &Self| it.simulation().trace().last_id() == seen;
                 let mut patience = QUIET_STEPS_MAX;
                 while patience > 0 && self.step_by(Time(u64::MAX)) && goes_on(self) {
@@ -79,7 +79,7 @@ impl Inner {
             Command::Rejoin(server) => self.rejoin(server),
             Command::Select(selection) => self.select(selection),
             Command::Show(panel) => {
-                // Somebody shares the moment at which he asks for it.
+                // Pause, so that the link opens at the moment the user sees.
                 if panel == Some(Panel::Share) {
                     self.play(false);
                 }
@@ -110,7 +110,7 @@ impl Inner {
             }
             Command::Pane(pane) => self.screen.watch.look.pane = pane,
             Command::Blocks(height) => self.screen.watch.blocks_to = height,
-            // Whoever pans asks often, and changes nothing but the open views.
+            // Panning sends many commands, and affects only the open views.
             Command::Dock(ask @ Ask::Axis(AxisCommand::Show(_))) => {
                 self.ask_dock(ask);
                 return self.pan();
@@ -150,7 +150,8 @@ impl Inner {
             Command::LoadNewVersion => browser::tell(browser::LOAD_NEW_VERSION),
             Command::Dismiss(place) => {
                 let is_refusal = self.session.dismiss(place).is_some_and(|it| it.is_refusal());
-                // Until then it may be tried again, with a newer version of the page.
+                // Until its error is dismissed, the link stays in the address, so a newer page can
+                // retry it.
                 if is_refusal && self.session.scene.guest.is_none() {
                     self.forget_link();
                 }
@@ -175,7 +176,7 @@ impl Inner {
         course::expect_lessons();
     }
 
-    /// Selects something everywhere on the page. What the column showed makes room for it.
+    /// Sets the page-wide selection, and closes whatever would hide the inspector.
     pub(super) fn select(&mut self, selection: Option<Selection>) {
         if let Some(Selection::Block(_, height)) = selection {
             self.keep_in_sight(height);
@@ -189,7 +190,7 @@ impl Inner {
         match selection {
             Some(Selection::Server(_)) => self.screen.watch.blocks_to = None,
             Some(Selection::Request(id)) => self.screen.watch.dock.follow.request = Some(id),
-            // Its first payment.
+            // Follow the block's first payment.
             Some(Selection::Block(server, height)) => {
                 let server = self.simulation().world().server(server);
                 let block = server.and_then(|server| server.block_at(height));
@@ -232,7 +233,8 @@ impl Inner {
         }
         match &done {
             Ok(Some(branch)) => self.begin_branch(*branch, &name),
-            // What is done elsewhere, in the past or in another branch, leaves the story alone.
+            // Only an action at the script's own position ends it, not one in the past or another
+            // branch.
             Ok(None) if in_script => self.take_over(),
             Ok(None) | Err(_) => {}
         }
@@ -280,7 +282,7 @@ impl Inner {
         }
     }
 
-    /// Goes to the moment of an event, and shows it on the stage and in the log.
+    /// Seeks to an event, and highlights it in the diagram and the event log.
     pub(super) fn look_at_event(&mut self, event: u64) {
         self.screen.watch.jumped = Some(event);
         self.start_seek(Moment::Event(EventId(event)));

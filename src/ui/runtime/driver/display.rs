@@ -1,5 +1,4 @@
-//! How much of the page is shown, what its address says of that, what the window is called, and what the
-//! column is told to speak of.
+//! The display mode (page, projector or embed), the window title, and the sidebar's narration.
 
 use super::{Inner, Runtime};
 use crate::base::Rules;
@@ -11,7 +10,7 @@ use crate::ui::platform::{address, browser};
 use std::rc::Rc;
 
 impl Inner {
-    /// Shows the page in another way, and says so in its address.
+    /// Switches the display mode, and records it in the address.
     pub(super) fn show_as(&mut self, display: Display) {
         self.screen.display = display;
         let look = &mut self.screen.watch.look;
@@ -20,7 +19,7 @@ impl Inner {
         browser::set_address(&address::with_display(&browser::address(), display));
     }
 
-    /// Lets the stylesheet know how the page is shown.
+    /// Sets the root element's class for the display mode.
     pub(super) fn set_display_class(&mut self) {
         self.screen.watch.form = browser::form(self.screen.display);
         let class = match self.screen.display {
@@ -33,7 +32,7 @@ impl Inner {
     pub(super) fn address_changed(&mut self, runtime: &Runtime) {
         let display = Display::of(&browser::address());
         if (display == Display::Embed) != (self.screen.display == Display::Embed) {
-            // What is kept, and what is not, is decided when the page is opened.
+            // Access to the storage depends on the mode, and is decided when the page loads.
             return browser::reload();
         }
         self.screen.display = display;
@@ -47,7 +46,7 @@ impl Inner {
         }
     }
 
-    /// Names the window after what is shown, with the rules that it goes without.
+    /// Sets the window title from the run's name and the rules that are switched off.
     pub(super) fn name_window(&mut self, rules_off: usize) {
         let name = self.session.scene.guest.as_ref().and_then(|guest| guest.name.as_deref());
         let title = match self.navigation.tool {
@@ -61,7 +60,7 @@ impl Inner {
         }
     }
 
-    /// Takes the run or the lesson out of the address, so that a reload does not open it again.
+    /// Removes the run or the lesson from the address, so that a reload does not open it again.
     pub(super) fn forget_link(&self) {
         let address = browser::address();
         if Wanted::of(&address).is_some() {

@@ -1,4 +1,4 @@
-//! What leaves the page as a file. Runs have a part of their own: see `share`.
+//! File downloads: logs, disks, receipts and images. `share` exports whole runs.
 
 use super::{Inner, Runtime};
 use crate::base::ServerId;
@@ -17,7 +17,7 @@ use crate::ui::text::time::clock;
 use std::fmt::Write as _;
 use wasm_bindgen_futures::spawn_local;
 
-/// The size of a space-time diagram that is saved, in pixels. With many lanes it gets higher.
+/// The size of a downloaded space-time diagram, in pixels. With many lanes it grows taller.
 const DIAGRAM: Room = Room { width: 1280.0, height: 480.0 };
 
 impl Inner {
@@ -56,7 +56,7 @@ impl Inner {
         self.save_or_tell(browser::download(&name, &text).is_ok());
     }
 
-    /// The picture that was chosen in Share. Its title names the moment and the run.
+    /// Renders the image that is set up in Share as SVG. Its title names the time and the seed.
     fn drawing(&self) -> Option<String> {
         let options = &self.sharing.as_ref()?.options;
         let (world, voice) = (self.simulation().world(), &self.screen.shown.as_ref()?.voice);
@@ -105,8 +105,8 @@ impl Inner {
         }
     }
 
-    /// What a key of a server holds: at the end of the live branch in the storage, which somebody
-    /// may have changed, and at any other moment on the disk as it was.
+    /// Reads a server's storage key. At the end of the live branch it comes from the browser's
+    /// storage, which the user may have edited; at any other moment, from the simulated disk.
     pub(super) fn kept(&self, key: &str) -> Option<String> {
         if self.session.scene.branches.is_live_now() {
             let text = self.session.scene.mirror.storage().read(key).ok().flatten();
@@ -118,7 +118,7 @@ impl Inner {
         node.disk().image().get(key).map(|text| text.to_string())
     }
 
-    /// A server's disk as a file.
+    /// Serialises a server's disk for download.
     fn persisted(&self, id: ServerId) -> String {
         let (prefix, world) = (server_prefix(id), self.simulation().world());
         let keys: Vec<String> = if self.session.scene.branches.is_live_now() {

@@ -1,9 +1,9 @@
-//! What the page does once another tab has taken its bank over.
+//! Handles another tab taking over the saved bank.
 
 use super::{Inner, Runtime, storage};
 use crate::ui::platform::browser;
 
-/// Set for this tab while it reloads to catch up.
+/// The `sessionStorage` key that is set while this tab reloads after a takeover.
 const RELOADED: &str = "raftbank-reloaded";
 
 /// Notices a takeover as soon as it happens, even while the bank is paused.
@@ -12,7 +12,7 @@ pub fn watch(runtime: &Runtime) {
     browser::listen_forever("storage", move || {
         watching.with(Inner::check_storage);
     });
-    // Whoever comes back to a cached page wants the bank as it is now.
+    // A page restored from the back/forward cache may be stale, and must load the bank again.
     browser::listen_forever("pageshow", || {
         if storage::is_superseded() {
             browser::keep_in_tab(RELOADED, "");
@@ -31,7 +31,7 @@ pub fn watch(runtime: &Runtime) {
 }
 
 impl Inner {
-    /// Notices that another tab has taken the bank over, or that somebody has deleted it.
+    /// Checks whether another tab has taken the bank over, or the user has deleted it.
     pub(super) fn check_storage(&mut self) {
         let is_superseded = storage::is_superseded() && self.session.supersede();
         if is_superseded || self.session.notice_deletion() {

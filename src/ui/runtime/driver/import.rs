@@ -1,4 +1,4 @@
-//! Files and links that come into the page, each handed to what opens its kind.
+//! Imports files and links: detects whether each is a run, a lesson or a receipt, and opens it.
 
 use super::lesson_loader::Start;
 use super::open_run::{Keep, complain, open_run};
@@ -16,7 +16,7 @@ use crate::ui::text::words::sentence;
 use std::error::Error;
 use wasm_bindgen_futures::spawn_local;
 
-/// Why a file is not opened that is nothing of Raftbank's.
+/// The error for a file in none of Raftbank's formats.
 const FOREIGN_FILE: &str = "It is neither a run nor a lesson nor a receipt. If it is the log of your own \
     Raft, choose “Your own Raft” in the menu and drop it there.";
 
@@ -64,7 +64,7 @@ async fn open_link(
 }
 
 impl Inner {
-    /// Opens the link in the page's address. If it is broken, the bank that is shown goes on.
+    /// Opens the link in the page's address. If it is invalid, the current bank keeps running.
     pub(super) fn open_address(&mut self, runtime: &Runtime) {
         let address = browser::address();
         if let Some(link) = Link::find(&address) {

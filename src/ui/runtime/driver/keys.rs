@@ -1,4 +1,4 @@
-//! What a key asks for, as things are now.
+//! Translates keyboard shortcuts into commands, depending on the current state.
 
 use super::Inner;
 use crate::base::ServerId;
@@ -14,7 +14,7 @@ use crate::ui::platform::address::Display;
 use crate::why::{self, Question};
 
 impl Inner {
-    /// The command that a key stands for; nothing if there is nothing to do.
+    /// Returns the command for a shortcut, or `None` if it has no effect now.
     pub(super) fn meaning(&self, deed: Shortcut, server: Option<ServerId>) -> Option<Command> {
         let world = self.simulation().world();
         Some(match deed {
@@ -60,17 +60,18 @@ impl Inner {
             Shortcut::Beat => Command::Beat,
             Shortcut::BeatBack if self.is_read() => Command::Story(LessonCommand::Back),
             Shortcut::BeatBack => Command::Travel(Travel::PreviousMark),
-            // The page does that.
+            // The app opens the palette itself.
             Shortcut::Find => return None,
         })
     }
 
-    /// What the story's own "Why?" asks.
+    /// Returns the question behind the sidebar's "Why?" button.
     fn said_question(&self) -> Option<Question> {
         self.screen.shown.as_ref()?.voice.why.clone()
     }
 
-    /// What is worth asking: about what is selected, a payment that is stuck, or what is said.
+    /// Picks the question for the Why shortcut: about the selection, a stuck payment, or the
+    /// sidebar's subject.
     fn question(&self) -> Question {
         let (world, trace) = (self.simulation().world(), self.simulation().trace());
         match self.screen.watch.look.selection {
@@ -88,7 +89,7 @@ impl Inner {
         self.session.scene.script.reader.as_ref().is_some_and(|reader| !reader.is_away())
     }
 
-    /// The server that is selected, or else the leader, or else one that is down.
+    /// Returns the selected server, or else the leader, or else a server that is down.
     fn at_hand(&self) -> Option<ServerId> {
         if let Some(Selection::Server(server)) = self.screen.watch.look.selection {
             return Some(server);

@@ -1,4 +1,4 @@
-//! The reader's wishes, carried out: on, back, an answer, an attempt at a challenge.
+//! Executes lesson commands (next, back, answer, retry a challenge), and saves course progress.
 
 use super::Inner;
 use super::lesson_loader::AT_ONCE_MS;
@@ -14,8 +14,8 @@ use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
 use std::rc::Rc;
 
-/// Where the browser keeps how far somebody is in the course. No key of the bank's: those begin with
-/// another prefix, see [`crate::disk::layout`].
+/// The `localStorage` key of the course progress. It is outside the bank's prefix: see
+/// [`crate::disk::layout`].
 const PROGRESS: &str = "raftbank-lessons";
 
 pub(super) fn kept_progress() -> Progress {
@@ -23,7 +23,7 @@ pub(super) fn kept_progress() -> Progress {
 }
 
 impl Inner {
-    /// The step at which a lesson of the course was left.
+    /// Returns the step at which the user left a lesson of the course.
     pub(super) fn left_at(&self, lesson: &str) -> usize {
         let lesson = library::find(lesson);
         let begun = lesson.and_then(|lesson| self.stories.progress.of(lesson));
@@ -34,7 +34,7 @@ impl Inner {
         self.return_to_story();
         self.tell_reader_of_branch();
         self.stay_here();
-        // Until a step that was gone back to is there, he reads where he was.
+        // Going back needs a replay. Until that finishes, the old reader state stays in place.
         let before = self.session.scene.script.reader.clone();
         let Some(reader) = &mut self.session.scene.script.reader else { return };
         let simulation = self.session.scene.branches.shown();
@@ -62,7 +62,7 @@ impl Inner {
         }
     }
 
-    /// Looks at the lesson again, if somebody looks at its past or at another branch.
+    /// Returns to the end of the lesson's branch, if the past or another branch is shown.
     fn return_to_story(&mut self) {
         if let Some(branch) = self.session.scene.script.branch.filter(|_| !self.is_in_script())
             && self.session.scene.branches.view(branch).is_ok()
@@ -99,11 +99,11 @@ impl Inner {
         }
     }
 
-    /// Goes on to where the reader stops, as fast as the engine can.
+    /// Runs to the lesson's next stop as fast as possible, for at most `work_ms`.
     pub(super) fn rush(&mut self, work_ms: f64) {
         while let Some(stop) = self.session.scene.script.rushes_to.take() {
             if !self.run_until(stop, work_ms) {
-                // There may be another stop by now.
+                // Keep a newer stop, if one was set meanwhile.
                 self.session.scene.script.rushes_to.get_or_insert(stop);
                 break;
             }
@@ -113,9 +113,9 @@ impl Inner {
         }
     }
 
-    /// Shows a lesson's world, as it was at a moment, and lets the reader read on from there.
+    /// Shows a lesson's run, replayed up to `moment`, and continues the lesson from there.
     pub(super) fn read_from(&mut self, history: History, reader: Reader, moment: Moment) {
-        // A speed that was chosen for something else is none for a lesson.
+        // A speed that the user chose outside a lesson does not carry over into it.
         let own_speed =
             self.session.scene.script.own_speed && self.session.scene.script.reader.is_some();
         let title = reader.prepared().title().to_owned();
@@ -139,7 +139,7 @@ impl Inner {
         self.note_progress();
     }
 
-    /// Lets the reader act, if he has come to a challenge.
+    /// Starts the user's attempt, if the lesson has reached a challenge.
     fn begin_attempt(&mut self) {
         let is_due = |trial: &Trial| trial.attempt().is_none() && !trial.shows_solution;
         if let Some(reader) = &mut self.session.scene.script.reader
@@ -150,9 +150,10 @@ impl Inner {
         }
     }
 
-    /// A stop of the reader. Time stands still, unless what follows only prepares the next step.
+    /// Handles reaching the end of a lesson step. Pauses, unless what follows only sets up the next
+    /// step.
     pub(super) fn arrive(&mut self) {
-        // Scripts that let time pass wait for no reader.
+        // `run_for` does not pause between steps.
         let is_hurried = self.stories.hurried > 0;
         let Some(reader) = &mut self.session.scene.script.reader else { return };
         let before = reader.clone();
@@ -161,7 +162,7 @@ impl Inner {
             course => course,
         };
         match course {
-            // Until the next run is there, the reader stays at the end of this one.
+            // The reader stays at the end of this run until the next one has loaded.
             Course::From(moment) => {
                 let next = std::mem::replace(reader, before);
                 self.session.scene.script.holds = true;
@@ -179,7 +180,8 @@ impl Inner {
         self.note_progress();
     }
 
-    /// Shows the challenge what has happened. What decides it stops time, so that it is seen.
+    /// Grades the challenge against the current state. Pauses once it is decided, so the user sees
+    /// why.
     pub(super) fn grade(&mut self) {
         if self.is_in_script()
             && let Some(reader) = &mut self.session.scene.script.reader
@@ -193,7 +195,7 @@ impl Inner {
         }
     }
 
-    /// Whether all of this may be done now. Only a challenge forbids something.
+    /// Whether all these actions are allowed now. Only a challenge forbids any.
     pub(super) fn allows(&self, actions: &[Action]) -> bool {
         let reader = self.session.scene.script.reader.as_ref().filter(|_| self.is_in_script());
         reader.and_then(Reader::trial).is_none_or(|trial| trial.allows_all(actions))
@@ -204,7 +206,7 @@ impl Inner {
         self.stories.text.clone().filter(|_| reader.is_some_and(|reader| !reader.is_away()))
     }
 
-    /// Somebody wants time to pass: where the lesson stands still, that means to go on with it.
+    /// Resumes a lesson that is waiting at the end of a step. Called before time advances.
     pub(super) fn go_on(&mut self) -> Course {
         if !self.is_in_script() {
             return Course::Stay;
@@ -227,8 +229,8 @@ impl Inner {
         }
     }
 
-    /// Keeps how far the lesson is read. A frame of another page keeps nothing, and somebody else's
-    /// solution is no progress.
+    /// Saves the user's progress in the lesson, except in an embed or while reviewing someone
+    /// else's solution.
     fn note_progress(&mut self) {
         let reader = self.session.scene.script.reader.as_ref();
         let Some(reader) = reader.filter(|reader| reader.grade().is_none()) else { return };

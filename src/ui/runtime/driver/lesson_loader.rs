@@ -1,10 +1,9 @@
-//! Stories on their way.
+//! Loads lessons incrementally, one slice per frame.
 //!
-//! A scenario is played out of sight before it is shown, and to read on from another step its run is
-//! repeated up to there. Either may take long, so it happens in portions, one a frame, as a seek
-//! does. What is quick is done within the turn in which it was asked for. Meanwhile the page shows
-//! what it showed; nothing changes before the story is there, and nothing at all if it cannot be
-//! played, or if nobody waits for it any more.
+//! A scenario is first played off screen, and jumping to another step replays its run up to that
+//! step. Either can be slow, so both work in slices, as a seek does; a quick load finishes within
+//! the command that started it. The page keeps showing the current run until loading succeeds, so a
+//! failed or cancelled load changes nothing.
 
 use super::Inner;
 use crate::scenario::{
@@ -18,47 +17,45 @@ use crate::ui::features::sidebar::start::step_index;
 use crate::ui::platform::browser;
 use std::rc::Rc;
 
-/// How many steps a scenario may take to be played out of sight: some seconds' work.
+/// The step limit for playing a scenario off screen: a few seconds of work.
 const STEPS_MAX: u64 = 2_000_000;
 
-/// How many steps are made between two looks at the clock.
 const STEPS_A_LOOK: u64 = 128;
 
-/// For so long, in milliseconds, somebody who asked for a story hardly notices that nothing happens.
+/// The time for which a load may block before the user notices.
 pub(super) const AT_ONCE_MS: f64 = 50.0;
 
-/// For so long, in milliseconds, a lesson's next run loads behind the last sentence.
+/// The time for which a lesson's next run loads without showing progress.
 const NEXT_RUN_MS: f64 = 400.0;
 
-/// Where a lesson is opened.
+/// The position at which a lesson opens.
 pub(super) enum Start {
     /// At the step with this index, or else at the end.
     At(usize),
     /// At the step that a link names, if there is such a step.
     Linked(String),
-    /// At the end of somebody's solution, once that is graded.
+    /// At the end of a submitted solution, once that is graded.
     Solution(Submission),
 }
 
 pub(super) enum Loading {
-    /// It is played for the first time. With the text, for what may be wrong with it.
+    /// Playing the scenario off screen. `text` is kept for error messages.
     Telling { preparation: Box<Preparation>, text: Rc<str>, source: Source, start: Start },
-    /// A solution of its challenge is graded.
+    /// Grading a solution of the scenario's challenge.
     Grading { grading: Box<Grading>, text: Rc<str>, reader: Box<Reader>, submission: Submission },
-    /// Its run is repeated up to where the reader goes on.
-    /// Its progress is shown from `shown_from_ms` on.
+    /// Replaying the run up to the moment `to`. Progress is shown from `shown_from_ms` on.
     Return { replay: Box<HistoryReplay>, reader: Box<Reader>, to: Moment, shown_from_ms: f64 },
 }
 
 impl Inner {
-    /// Begins a scenario at a step; one that cannot be played changes nothing.
+    /// Starts loading a scenario at a step. An invalid scenario changes nothing.
     pub(super) fn begin_scenario(&mut self, text: &str, step: usize) {
         self.open_scenario(text, None, Start::At(step));
     }
 
-    /// Like [`Self::begin_scenario`]. Without a `source`, it is a text like any other.
+    /// Like [`Self::begin_scenario`]. Without a `source`, the scenario is not part of the course.
     pub(super) fn open_scenario(&mut self, text: &str, source: Option<Source>, start: Start) {
-        // A run that was on its way is overtaken.
+        // Cancel any earlier load.
         self.abandon();
         self.stories.begun_in = None;
         match Scenario::parse(text) {
@@ -69,7 +66,7 @@ impl Inner {
                 self.stories.on_its_way = Some(story);
                 self.stories.problem = None;
                 self.go_on_telling(AT_ONCE_MS);
-                // The course makes room for it, and for how far it is if it takes long.
+                // Close Learn, so that the lesson or its loading progress is visible.
                 if self.stories.problem.is_none() {
                     self.stories.begun_in = self.screen.watch.look.panel.take();
                 }
@@ -80,20 +77,21 @@ impl Inner {
 
     fn cannot_tell(&mut self, text: &str, error: &ScenarioError) {
         self.stories.problem = Some(Rc::new(Problem::new(text, error)));
-        // Whoever wrote it is shown where it goes wrong.
+        // Reopen the editor, which shows the error's position.
         if let Some(panel) = self.stories.begun_in.take() {
             self.screen.watch.look.panel = Some(panel);
         }
         self.refuse(&format!("The scenario cannot be played: {error}"));
     }
 
-    /// Goes back to a moment of a story, to read on from there.
+    /// Replays a lesson up to a moment, and continues from there.
     pub(super) fn return_to(&mut self, reader: Reader, to: Moment) {
         self.begin_replay(reader, to, 0.0);
         self.go_on_telling(AT_ONCE_MS);
     }
 
-    /// Loads a lesson's next run with the coming frames: the scene cannot change while it steps.
+    /// Loads a lesson's next run in the coming frames: the open run cannot be replaced while it
+    /// steps.
     pub(super) fn load_next_run(&mut self, reader: Reader, to: Moment) {
         self.begin_replay(reader, to, browser::clock_ms() + NEXT_RUN_MS);
     }
@@ -109,7 +107,7 @@ impl Inner {
         }
     }
 
-    /// Whoever reads on where he is goes back no more.
+    /// Cancels a replay to another step, because the user has continued from the current one.
     pub(super) fn stay_here(&mut self) {
         self.stories.on_its_way.take_if(|story| matches!(story, Loading::Return { .. }));
     }
@@ -124,7 +122,7 @@ impl Inner {
         }
     }
 
-    /// A portion. What is left is on its way again.
+    /// Does one slice of work, and stores the remainder in `lessons.loading`.
     fn tell_on(&mut self, story: Loading) {
         match story {
             Loading::Telling { mut preparation, text, source, start } => {
@@ -163,7 +161,7 @@ impl Inner {
             }
         }
         if self.stories.on_its_way.is_none() {
-            // It is shown with this frame.
+            // Show the result in this frame.
             self.screen.turn.all_at_once();
         }
     }
@@ -206,7 +204,7 @@ impl Inner {
         self.session.scene.lasting.push(Banner::NotOpened { why });
     }
 
-    /// What is on its way, and how far it is.
+    /// Describes the load in progress, with a percentage.
     pub(super) fn how_far(&self) -> Option<String> {
         let (what, part) = match &self.stories.on_its_way {
             None => ("Replaying the run before it is shown", self.opening.progress?),

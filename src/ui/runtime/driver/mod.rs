@@ -1,20 +1,19 @@
-//! The one owner of the world: it carries out commands, and lets time pass.
+//! Runs a [`Session`] in the browser: executes commands, and advances virtual time.
 //!
-//! While time passes, every animation frame lets the world go on by the real time since the frame
-//! before, times the speed, within a budget of work. A frame that came late, because the tab was
-//! in the background or the engine had much to do, counts as a short one: the world falls behind
-//! the clock on the wall, and never leaps. While time is stopped there are no frames at all.
+//! During playback, each animation frame advances the simulation by the elapsed real time
+//! multiplied by the speed, within a work budget. A late frame, from a background tab or a busy
+//! engine, counts as a short one, so the simulation falls behind real time and never jumps. While
+//! nothing moves, no frames are requested.
 //!
-//! What moves is painted with every frame. The rest of the page is made anew some ten times a second,
-//! a part in each of a few frames (`show`, [`turn`](crate::ui::model::render_schedule)).
+//! Moving shapes are painted in every frame. The rest of the page is refreshed about ten times a
+//! second, one part per frame (`render`, [`render_schedule`](crate::ui::model::render_schedule)).
 //!
-//! Between the engine and the browser's storage stands a [`Mirror`](crate::sim::Mirror): what a server's
-//! sync makes durable is written to the storage before the world hears of it. It follows the live
-//! branch alone.
+//! A [`Mirror`](crate::sim::Mirror) copies the live branch's disks to the browser's storage. Data
+//! is written there before the simulated server sees its sync complete.
 //!
-//! To look at the past, a seek executes the run again from a checkpoint, in portions, one a frame
-//! (`travel`). So is a scenario played before it is shown (`telling`). Time that passes in the past
-//! repeats what happened then, and at the end of the branch it goes on as ever.
+//! A seek into the past replays the run from a checkpoint, one slice per frame (`time_travel`).
+//! Lessons are loaded the same way (`lesson_loader`). Playback in the past repeats the recorded
+//! actions, and continues normally from the end of the branch.
 
 mod course;
 mod diagram;
@@ -63,16 +62,15 @@ use screen::Screen;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The most engine work in a frame, in milliseconds.
+/// The engine's time budget per frame.
 const WORK_MS: f64 = 8.0;
 
-/// The most real time that a frame counts for, in milliseconds.
+/// The cap on the real time that one frame counts for.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// How many steps the engine makes between two looks at the clock.
 const STEPS_A_LOOK: u32 = 16;
 
-/// The owner, as components and frames hold it.
+/// A shared handle to the [`Driver`], held by components and browser callbacks.
 #[derive(Clone)]
 pub struct Runtime(Rc<RefCell<Inner>>);
 
@@ -80,41 +78,41 @@ pub(in crate::ui) struct Inner {
     session: Session,
     screen: Screen,
     navigation: navigation::Navigation,
-    /// The next frame, if one is asked for, and when the last one came, in the browser's milliseconds.
+    /// The requested animation frame, if any, and the time of the last one in milliseconds.
     frame: Option<AnimationFrame>,
     last_frame: Option<f64>,
     stories: Stories,
     opening: open_run::Opening,
     sharing: Option<share::Sharing>,
     search: Option<search::Session>,
-    /// Counts the links that were made.
+    /// A counter that identifies each share link being built.
     tickets: u64,
 }
 
-/// Stories that are on their way, and what the editor needs to know.
+/// The state of lesson loading, course progress and the scenario editor.
 #[derive(Default)]
 struct Stories {
     on_its_way: Option<lesson_loader::Loading>,
-    /// For how many scripts time passes: they wait for no reader.
+    /// The number of `run_for` calls in progress. While there are any, lessons do not pause between
+    /// steps.
     hurried: u32,
-    /// What is wrong with the scenario that was to be played last.
+    /// The error in the last scenario that failed to load.
     problem: Option<Rc<Problem>>,
     text: Option<Rc<str>>,
-    /// How far somebody is in the course.
     progress: Progress,
-    /// What the column showed when the scenario on its way was begun: the editor, for instance.
+    /// The panel that was open when loading started, such as the editor. It reopens on an error.
     begun_in: Option<Panel>,
     run_text: Option<Rc<str>>,
 }
 
 impl Runtime {
-    /// Opens the bank that is kept, or a new one, and tells `show` of every new state.
+    /// Opens the saved bank, or a new one. Calls `render` with every new state of the page.
     pub fn open(show: impl Fn(Rc<Shown>) + 'static) -> Self {
         let display = Display::of(&browser::address());
         let (access, banner) = storage::open(display);
         let mut session = Session::open(access, switch::new_identity());
         session.scene.lasting.extend(banner);
-        // A frame in another page does not move before somebody asks.
+        // An embed starts paused.
         session.scene.playing = display != Display::Embed;
         crash_journal::begin(session.scene.branches.shown());
         let mut watch = Watch { form: browser::form(display), ..Watch::default() };
@@ -140,7 +138,7 @@ impl Runtime {
         });
         let own = runtime.clone();
         storage::listen(move |event| {
-            // Whatever is done with the runtime looks for a deleted bank first.
+            // `with` itself checks for a deleted bank, so that event needs no handling here.
             own.with(|inner| {
                 if event == storage::Event::JournalFailed {
                     inner.report_journal_failure();
@@ -152,7 +150,7 @@ impl Runtime {
         runtime
     }
 
-    /// The world that is looked at, as it is now.
+    /// Returns a copy of the world that is shown.
     pub fn world(&self) -> Option<World> {
         self.with(|inner| inner.simulation().world().clone())
     }
@@ -166,7 +164,7 @@ impl Runtime {
         self.with(|inner| inner.carry_out(command, self));
     }
 
-    /// Ends: no frame comes any more, and nothing is shown.
+    /// Shuts down: cancels all work and stops rendering.
     pub fn close(&self) {
         self.with(|inner| {
             inner.session.scene.playing = false;
@@ -182,8 +180,8 @@ impl Runtime {
         });
     }
 
-    /// Does something with the world, unless it is broken. What changes by it is shown with the next
-    /// frames.
+    /// Runs `operation` on the driver, and requests a frame if one is needed. Returns `None` after
+    /// a panic, or if the driver is already borrowed.
     pub(in crate::ui) fn with<T>(&self, what: impl FnOnce(&mut Inner) -> T) -> Option<T> {
         let mut inner = self.0.try_borrow_mut().ok()?;
         if crash_journal::is_broken() {
@@ -196,7 +194,7 @@ impl Runtime {
         Some(done)
     }
 
-    /// Asks the browser for the next frame, if anything moves and none is asked for yet.
+    /// Requests an animation frame, if one is needed and none is pending.
     fn ask_for_frame(&self, inner: &mut Inner) {
         if inner.frame.is_none() && inner.moves() {
             let runtime = self.clone();
@@ -213,12 +211,11 @@ impl Runtime {
 }
 
 impl Inner {
-    /// What is looked at: the end of a branch, or a moment of its past.
+    /// Returns the simulation that is shown: the end of a branch, or a moment in its past.
     pub fn simulation(&self) -> &Simulation {
         self.session.scene.branches.shown()
     }
 
-    /// The run and what came of it.
     pub fn branches(&self) -> &Branches {
         &self.session.scene.branches
     }
@@ -228,7 +225,7 @@ impl Inner {
         self.session.is_saved()
     }
 
-    /// The branch that is looked at, up to its end.
+    /// Returns the simulation at the end of the viewed branch.
     pub fn tip(&self) -> &Simulation {
         self.session.scene.branches.viewed().history().tip()
     }
@@ -241,7 +238,7 @@ impl Inner {
         time_passes || is_at_work || screen.owes_paint || screen.turn.is_due()
     }
 
-    /// A frame: some virtual time passes, and what moved is painted.
+    /// Handles one animation frame: advances pending work and virtual time, then renders.
     fn pass_frame(&mut self, at: f64) {
         self.frame = None;
         self.screen.owes_paint = false;
@@ -267,13 +264,14 @@ impl Inner {
         }
         self.go_on_forging();
         if played && !self.session.scene.playing {
-            // A story or a task has just stopped time: no later frame would say so.
+            // A lesson or a challenge has just paused playback, and no later frame would show that.
             self.screen.turn.all_at_once();
         }
         self.show_frame(at);
     }
 
-    /// Lets the world go on to a time, unless the work takes too long; true if it got there.
+    /// Advances the simulation towards `target` for at most `work_ms`. Returns whether it got
+    /// there.
     fn run_until(&mut self, target: Time, work_ms: f64) -> bool {
         let end = browser::clock_ms() + work_ms;
         loop {
@@ -291,7 +289,7 @@ impl Inner {
         }
     }
 
-    /// Takes note of what is to be said aloud of the events since the last look.
+    /// Updates the screen-reader announcement from the events since the last call.
     fn listen(&mut self) {
         if let Some(news) = announce::since(self.simulation(), self.screen.heard) {
             self.screen.said = news.into();

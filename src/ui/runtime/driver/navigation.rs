@@ -1,4 +1,5 @@
-//! Learn and the tools, which cover the bank, and the browser's side of Back and Forward.
+//! Navigation between the bank, Learn and the full-page tools, and the browser's side of Back and
+//! Forward.
 
 use super::{Inner, Runtime};
 use crate::base::ServerId;
@@ -16,18 +17,17 @@ use std::rc::Rc;
 
 #[derive(Default)]
 pub(super) struct Navigation {
-    /// What stands in the bank's place.
+    /// The tool that is shown instead of the bank.
     pub(super) tool: Option<Tool>,
-    /// Whether time passed when it opened.
+    /// Whether the simulation was playing when the tool opened.
     was_playing: bool,
-    /// The exercise with which the lab was left.
+    /// The Log lab's last exercise.
     exercise: Option<Rc<str>>,
-    /// True if the menu was opened over Learn.
     is_menu_over_learn: bool,
 }
 
 impl Inner {
-    /// Opens a tool, or goes back to the bank. Time stands still in between.
+    /// Opens a tool, or returns to the bank. The simulation is paused while a tool is open.
     pub(super) fn show_tool(&mut self, tool: Option<Tool>) {
         if let Some(Tool::Lab(exercise)) = &tool {
             self.navigation.exercise = Some(exercise.clone());
@@ -66,7 +66,7 @@ impl Inner {
         self.show_tool(Some(Tool::Lab(exercise.unwrap_or_else(|| address::LAB.into()))));
     }
 
-    /// Whatever is asked of the bank brings it back.
+    /// Closes the open tool if a command concerns the bank.
     pub(super) fn prepare_for(&mut self, command: &Command) {
         if matches!(command, Command::Lesson(_) | Command::Scenario(_) | Command::Import(_)) {
             self.session.expect_new_guest();
@@ -112,7 +112,7 @@ impl Inner {
         self.play(true);
     }
 
-    /// Shows the place in the address, after somebody went back or forward.
+    /// Shows the place that the address names, after Back or Forward.
     pub(super) fn follow_address(&mut self, runtime: &Runtime) {
         let address = browser::address();
         self.abandon();
@@ -122,7 +122,7 @@ impl Inner {
         self.take_route(route, runtime);
     }
 
-    /// Shows the place in the address with which the page was loaded.
+    /// Shows the place that the address names when the page loads.
     pub(super) fn start_at_address(&mut self, runtime: &Runtime) {
         let route = self.session.start_at(&browser::address());
         self.take_route(route, runtime);
@@ -144,7 +144,7 @@ impl Inner {
         }
     }
 
-    /// Gives a new place its entry in the history.
+    /// Adds a history entry if the place that is shown has changed.
     pub(super) fn record_place(&mut self) {
         if self.stories.on_its_way.is_some() {
             return;

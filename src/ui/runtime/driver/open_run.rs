@@ -1,8 +1,8 @@
-//! Runs that arrive from elsewhere: by a link, from a file, from a script.
+//! Opens runs from links, files and scripts.
 //!
-//! Nothing changes before a run has been replayed to its end. If its seal does not hold, or it
-//! cannot be repeated exactly, it is still shown as well as it can be, and the page says so. A
-//! second run that arrives meanwhile takes the first one's place.
+//! A run is replayed to its end before anything on the page changes. If its seal (the replay
+//! checksum) does not match, or it cannot be replayed exactly, the closest replay is shown with a
+//! warning. Opening another run meanwhile cancels the first.
 
 use super::{Inner, Runtime, reload};
 use crate::base::verdict::Verdict;
@@ -21,31 +21,30 @@ use crate::ui::text::words::sentence;
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen_futures::spawn_local;
 
-/// How many steps of a replay are made between two looks at the clock.
 const STEPS_A_LOOK: u64 = 500;
 
-/// The engine work between two turns of the browser, in milliseconds.
+/// The engine's time budget between two yields to the browser.
 const SLICE_MS: f64 = 12.0;
 
-/// Where the world of a run that is opened is kept.
+/// The relation of a newly opened run to the current one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keep {
-    /// In the place of the bank before it. Such a run must be repeated exactly.
+    /// It replaces the current run, and must replay exactly.
     InItsPlace,
-    /// In memory, while the visitor's own bank waits.
+    /// It is shown from memory, while the user's own bank is suspended.
     AsGuest(Origin),
-    /// In the place of the same run with other rules. What was done in it is done again at the same
-    /// times, as far as it is possible.
+    /// It is the current run with other rules, and replaces it. Its actions are applied at the same
+    /// times, where they are still possible.
     WithOtherRules,
 }
 
 #[derive(Debug, Default)]
 pub(super) struct Opening {
-    /// How much of the one under way has been replayed.
+    /// The fraction of the run that has been replayed.
     pub(super) progress: Option<f64>,
 }
 
-/// Why a replay did not come to its end.
+/// A reason why a replay did not finish.
 pub(super) enum Ended {
     Overtaken,
     Wrong(RunError),
@@ -60,17 +59,18 @@ impl From<RunError> for Ended {
 /// A run that has been replayed, ready to be shown.
 struct Arrived {
     history: History,
-    /// What is to be done again while somebody watches.
+    /// The actions after the moment at which the run opens, to be applied during playback.
     to_come: Vec<Stamped>,
     name: Option<String>,
     look: InitialView,
-    /// Why it is not what it was where it was made.
+    /// The reason why the replay differs from the original run.
     warning: Option<String>,
-    /// That an older engine wrote it, if there is nothing to warn of.
+    /// A note that an older engine recorded the run, if there is no warning.
     note: Option<String>,
 }
 
-/// Opens what the page was loaded for: a run from before a bug, or the one in its address.
+/// Opens the run that the page was loaded for: one saved after a panic, the one in the address, or
+/// the one shown before a reload.
 pub fn open_what_is_asked_for(runtime: &Runtime) {
     let address = browser::address();
     let is_reload = browser::was_visited() && reload::has_left();
@@ -78,7 +78,7 @@ pub fn open_what_is_asked_for(runtime: &Runtime) {
     match crash_journal::take_kept() {
         Some(run) => open_run(runtime, &run, Keep::AsGuest(Origin::Bug), |_| {}),
         None => match (Wanted::of(&address), Destination::of(&address)) {
-            // A reload goes on with the step that was read.
+            // A reload resumes the lesson at the same step.
             (Some(Wanted::Lesson(_)), _) if is_reload && !has_solution => {
                 reload::take_up(runtime);
             }
@@ -91,8 +91,8 @@ pub fn open_what_is_asked_for(runtime: &Runtime) {
     }
 }
 
-/// Replays a run in portions, then shows it, paused. It begins once whoever asks has let go of the
-/// world, so that a command may ask too.
+/// Replays a run in slices, then shows it paused. The work starts in a separate task, so a command
+/// handler may call this while it borrows the driver.
 pub fn open_run(
     runtime: &Runtime,
     text: &str,
@@ -130,7 +130,7 @@ pub fn open(
     });
 }
 
-/// Replays a run to its end, and again to the moment at which it wants to be shown.
+/// Replays a run to its end, and then again to the moment at which it opens.
 async fn arrive(
     runtime: &Runtime,
     run: Run,
@@ -160,7 +160,7 @@ async fn arrive(
     let (mut end, mut to_come) = (replayed.into_simulation(), Vec::new());
     if let Some(from) = look.from.filter(|_| as_it_was) {
         let (before, rest) = end.to_run().split_at(from);
-        // A moment that contradicts the run is no moment of it: then the end is shown.
+        // If the opening moment does not fit the run, show the end.
         match finish(before.replay()?, noted).await {
             Ok(begun) => (end, to_come) = (begun.into_simulation(), rest),
             Err(Ended::Wrong(_)) => {}
@@ -170,14 +170,14 @@ async fn arrive(
     Ok(Arrived { history: remember(&end, noted).await?, to_come, name, look, warning, note })
 }
 
-/// Lets a run that has come to its end happen once more, with its history.
+/// Replays a finished run once more, to record the history that time travel needs.
 async fn remember(end: &Simulation, noted: impl Fn(f64) -> bool) -> Result<History, Ended> {
     let mut replay = History::replay(end.to_run())?;
     in_portions(|| Ok((!replay.advance(STEPS_A_LOOK)?).then_some(1.0)), noted).await?;
     Ok(replay.into_history())
 }
 
-/// Replays a run to its end, as long as somebody waits for it.
+/// Replays a run to its end, unless it is cancelled.
 pub(super) async fn finish(
     mut replay: Replay,
     noted: impl Fn(f64) -> bool,
@@ -187,8 +187,9 @@ pub(super) async fn finish(
     Ok(replay)
 }
 
-/// Works in portions, between which the browser has its turn. `advance` does some of the work and says how
-/// much is done, or nothing at the end; `noted` is told of that, and says whether somebody waits.
+/// Works in slices, and yields to the browser between them. `advance` does some work and returns
+/// the fraction done, or `None` at the end. `report` receives that fraction, and returns false to
+/// cancel.
 pub(super) async fn in_portions(
     mut advance: impl FnMut() -> Result<Option<f64>, RunError>,
     noted: impl Fn(f64) -> bool,
@@ -217,7 +218,7 @@ impl Inner {
         self.session.begin_load()
     }
 
-    /// Takes note of how far a replay is; false if nobody waits for it any more.
+    /// Shows a replay's progress. Returns false if the replay was cancelled.
     fn note_opening(&mut self, ticket: LoadTicket, progress: f64) -> bool {
         if !self.session.is_wanted(ticket) {
             return false;
@@ -275,7 +276,7 @@ impl Inner {
         self.refresh();
     }
 
-    /// What a run that leaves the page asks to look at: what is looked at now.
+    /// Returns the current selection, speed and caption, as the initial view of an exported run.
     pub(super) fn look(&self) -> InitialView {
         let chosen = match self.screen.watch.look.selection {
             Some(Selection::Server(server)) => Some(server),
@@ -286,7 +287,7 @@ impl Inner {
         InitialView { from: None, chosen, speed: Some(SPEEDS[self.session.scene.speed].1), caption }
     }
 
-    /// The run as it leaves the page.
+    /// Returns the current run as it is exported, without a seal.
     pub(super) fn to_share(&self) -> Run {
         let name = self.session.scene.guest.as_ref().and_then(|guest| guest.name.as_ref());
         Run { name: name.map(ToString::to_string), look: self.look(), ..self.tip().to_run() }
@@ -296,7 +297,7 @@ impl Inner {
 pub(super) fn complain(runtime: &Runtime, why: String) {
     runtime.with(|inner| {
         inner.screen.teller.receipt = None;
-        // What was tried before matters no longer; it may have been the same link.
+        // Replace the previous error, which may be about the same link.
         inner.session.scene.lasting.pop_if(|banner| matches!(banner, Banner::NotOpened { .. }));
         inner.session.scene.lasting.push(Banner::NotOpened { why });
         inner.refresh();

@@ -1,4 +1,4 @@
-//! Speed that follows interest.
+//! Playback speed: advancing time in a frame, automatic speed, and playing to the next event.
 
 use super::{Inner, WORK_MS};
 use crate::base::Time;
@@ -9,24 +9,24 @@ use crate::ui::model::command::LessonCommand;
 use crate::ui::platform::crash_journal;
 use std::rc::Rc;
 
-/// How many steps are made at the most to be at the end of a beat at once.
+/// The step limit for skipping straight to the next timeline event.
 const BEAT_STEPS_MAX: u32 = 5_000;
 
-/// How many steps a frame makes at the most while it looks out for something of interest. Idle
-/// time passes no quicker than real time, so that there are some tens.
+/// The step limit per frame while watching for activity at automatic speed. Idle time never runs
+/// faster than real time, so a frame needs only a few dozen steps.
 const STEPS_MAX: u32 = 1_000;
 
-/// The most engine work in a frame above real-time speed, in milliseconds. No message can be followed
-/// there, so 30 frames a second are enough.
+/// The engine's time budget per frame above real-time speed. Nobody can follow a message at that
+/// speed, so 30 frames a second are enough.
 const FAST_FORWARD_WORK_MS: f64 = 26.0;
 
 impl Inner {
-    /// The speed that somebody chose, in virtual microseconds for each real millisecond.
+    /// Returns the chosen speed, in virtual microseconds per real millisecond.
     pub(super) fn chosen_speed(&self) -> f64 {
         SPEEDS[self.session.scene.speed].1 as f64
     }
 
-    /// How much quicker time passes after so many real milliseconds.
+    /// Updates the automatic speed-up after `ms` of real time, and returns its factor.
     pub(super) fn gather_pace(&mut self, ms: f64) -> f64 {
         let Some(pace) = self.session.scene.slows else { return 1.0 };
         let interest = Interest::of(self.simulation().world());
@@ -35,7 +35,7 @@ impl Inner {
         pace.factor()
     }
 
-    /// Lets the world go on to a time, or to the scene's pause if that comes first.
+    /// Advances to `target`, or to the run's scheduled pause if that comes first.
     pub(super) fn play_to(&mut self, target: Time) {
         let (now, branches) = (self.simulation().world().now(), &self.session.scene.branches);
         let is_live = branches.viewed().id() == branches.live().id();
@@ -49,8 +49,8 @@ impl Inner {
         }
     }
 
-    /// Lets the world go on to a time. While time passes quicker than was chosen, it stops where
-    /// something of interest begins: the next frame shows that at the chosen speed.
+    /// Advances to `target`. While sped up, it stops as soon as activity begins, so that the next
+    /// frame shows it at the chosen speed.
     fn run_to(&mut self, target: Time) {
         let hurries = self.session.scene.slows.is_some_and(|pace| pace.factor() > 1.0);
         for _ in 0..STEPS_MAX {
@@ -65,7 +65,8 @@ impl Inner {
         self.run_until(target, if is_fast_forward { FAST_FORWARD_WORK_MS } else { WORK_MS });
     }
 
-    /// Lets time pass until something worth a mark has happened. In a story, that is its next step.
+    /// Plays up to the next timeline event, or skips there if already doing so. In a lesson, it
+    /// moves to the next step.
     pub(super) fn beat(&mut self) {
         let reader = self.session.scene.script.reader.as_ref().filter(|_| self.is_in_script());
         if reader.is_some_and(|reader| reader.step().is_some() && !reader.is_away()) {
@@ -86,7 +87,7 @@ impl Inner {
         crash_journal::note(self.tip());
     }
 
-    /// Stops time once the beat is over.
+    /// Pauses if [`Self::play_to_next_event`] has reached its event, and returns whether it has.
     pub(super) fn ends_beat(&mut self) -> bool {
         let Some(begun) = self.session.scene.beat_from else { return false };
         let turn = self.simulation().world().turn();
@@ -98,14 +99,14 @@ impl Inner {
         is_over
     }
 
-    /// Ends a frame before its time.
+    /// Ends this frame's playback at the current time.
     fn rest_here(&mut self) {
         self.session.scene.remainder = 0.0;
         let now = self.simulation().world().now();
         self.run_until(now, WORK_MS);
     }
 
-    /// The speed and its reason, if it follows interest.
+    /// Describes the current speed and its reason, if automatic speed is on.
     pub(super) fn pace_in_words(&self) -> Option<Rc<str>> {
         let pace = self.session.scene.slows?;
         let interest = Interest::of(self.simulation().world());

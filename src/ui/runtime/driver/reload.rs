@@ -1,28 +1,26 @@
-//! What a reload brings back besides the bank: the run of somebody else's that was on the screen,
-//! or the lesson, at the step at which it was left.
+//! Restores the imported run or the lesson step that was on screen before a reload.
 //!
-//! It is kept for the tab alone, and only while that is being loaded again.
+//! The state is in `sessionStorage`, and only for the duration of the reload.
 
 use super::{Inner, Runtime, open_run};
 use crate::ui::features::sidebar::imported_run::Origin;
 use crate::ui::platform::browser;
 use serde::{Deserialize, Serialize};
 
-/// Where the tab keeps it. No key of the bank's.
 const KEY: &str = "raftbank-on-screen";
 
 #[derive(Serialize, Deserialize)]
 enum Left {
-    /// A run, as a file holds it.
+    /// A run, as JSON.
     Run(String),
-    /// The same, if it started from the lab's logs.
+    /// A run that was started from the Log lab, as JSON.
     LabRun(String),
-    /// A scenario's text, and the step that was read.
+    /// A scenario's text, and the current step.
     Story(String, usize),
 }
 
 impl Inner {
-    /// Takes note of what is on the screen, unless that is the visitor's own bank.
+    /// Stores the run that is on screen, unless it is the user's own bank.
     pub(super) fn leave(&self) {
         let story = self.session.scene.script.reader.as_ref().zip(self.stories.text.as_ref());
         let left = match (story, &self.session.scene.guest) {
@@ -43,7 +41,7 @@ pub fn has_left() -> bool {
     browser::kept_in_tab(KEY).is_some()
 }
 
-/// Opens what was on the screen before the tab was loaded again.
+/// Opens the run that was on screen before the reload.
 pub fn take_up(runtime: &Runtime) {
     let left = browser::kept_in_tab(KEY);
     browser::forget_in_tab(KEY);

@@ -1,4 +1,4 @@
-//! Passing virtual time on request, for scripts and tests.
+//! Advances or rewinds virtual time on request, for `window.raftbank.run` and `seek`.
 
 use super::{Inner, Runtime};
 use crate::base::{Span, Time};
@@ -6,15 +6,15 @@ use crate::sim::history::Moment;
 use crate::ui::platform::browser;
 use gloo_timers::future::TimeoutFuture;
 
-/// The engine work between two turns of the browser, in milliseconds.
+/// The engine's time budget between two yields to the browser.
 const SLICE_MS: f64 = 12.0;
 
-/// How often, in milliseconds, the page is shown meanwhile. To show it takes longer than a slice, and
-/// whoever lets time pass so wants to be at its end.
+/// The interval between refreshes of the page. A refresh takes longer than a slice, and the caller
+/// wants to reach the end quickly.
 const GLANCE_MS: f64 = 250.0;
 
 impl Runtime {
-    /// Waits until a seek that is under way is there. The time that is shown then.
+    /// Waits for a seek in progress to finish, and returns the time that is shown then.
     async fn arrive(&self) -> Option<Time> {
         while self.with(|inner| inner.go_on_seeking(SLICE_MS)) == Some(false) {
             TimeoutFuture::new(0).await;
@@ -22,7 +22,7 @@ impl Runtime {
         self.with(|inner| inner.simulation().world().now())
     }
 
-    /// Looks at a moment of the past, and resolves when it is shown.
+    /// Seeks to a past moment, and resolves when it is shown.
     pub async fn seek_to(&self, time: Time) {
         self.with(|inner| inner.start_seek(Moment::Time(time)));
         self.arrive().await;
@@ -33,7 +33,7 @@ impl Runtime {
         let_the_browser_draw().await;
     }
 
-    /// Lets so much virtual time pass, as fast as the machine can, and pauses nothing else.
+    /// Advances virtual time by `span` as fast as possible. Playback is not paused.
     pub async fn run_for(&self, span: Span) {
         let Some(target) = self.arrive().await.map(|now| now + span) else { return };
         self.with(|inner| {
@@ -57,8 +57,8 @@ impl Runtime {
     }
 }
 
-/// Leaves the browser a turn. Whoever asks again and again without one keeps the page from being
-/// drawn: where that takes long, Yew puts the rest of it off to a turn of its own.
+/// Yields to the browser. Yew defers the rest of a slow render to a later task, so a script that
+/// calls in a loop without yielding would keep the page from being drawn.
 async fn let_the_browser_draw() {
     TimeoutFuture::new(0).await;
 }

@@ -1,4 +1,4 @@
-//! What is shown, and what somebody looks at.
+//! The driver's presentation state: everything about the page that is not part of the session.
 
 use super::Shown;
 use crate::trace::EventId;
@@ -13,25 +13,24 @@ use std::rc::Rc;
 pub(super) struct Screen {
     pub(super) display: Display,
     pub(super) watch: Watch,
-    /// When the page was made anew, and what of it comes next.
     pub(super) turn: Turn,
     pub(super) picture: LivePicture,
-    /// The other branch's, while two are shown.
+    /// The diagram of the compared branch.
     pub(super) other_picture: LivePicture,
-    /// What is said aloud, and the last event that was listened to for it.
+    /// The text for screen readers, and the last event that was considered for it.
     pub(super) said: Rc<str>,
     pub(super) heard: EventId,
-    /// A short answer to the last command, if it needs one.
+    /// A short response to the last command, such as an error.
     pub(super) notice: Option<Rc<str>>,
     pub(super) teller: Narrator,
     pub(super) step_view: StepView,
-    /// What the stylesheet was told is being read: a step, a challenge, or nothing.
+    /// The root's `data-story` attribute: `step`, `challenge` or empty.
     pub(super) story: &'static str,
     pub(super) prints: bool,
     pub(super) title: String,
     pub(super) show: Box<dyn Fn(Rc<Shown>)>,
     pub(super) shown: Option<Rc<Shown>>,
-    /// True if what is shown was drawn anew: what moves must be painted once that is there.
+    /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
     pub(super) owes_paint: bool,
 }
 
@@ -57,7 +56,7 @@ impl Screen {
         }
     }
 
-    /// Another run is looked at: what was selected in the one before is not there.
+    /// Clears the state that refers to the previous run.
     pub(super) fn look_anew(&mut self) {
         self.watch = std::mem::take(&mut self.watch).anew();
         self.teller = Narrator::default();

@@ -1,10 +1,9 @@
-//! Scenarios, watched live.
+//! Plays a scenario's actions while the user watches.
 //!
-//! A scenario is first played out of sight, at full speed (`telling`). That gives its run: what was
-//! done, and when, and where the steps of its story lie. Then the page begins the same run as a
-//! guest, and does the same things at the same moments while the visitor watches, at any speed.
-//! Where a step ends time stands still until he goes on (`story`). Whoever does something in between
-//! takes over: from then on it is another run, and the rest of the script is dropped.
+//! `lesson_loader` first plays the scenario off screen, which yields its timed actions and the
+//! boundaries of its steps. The page then starts the same run as an imported run, and applies the
+//! same actions at the same moments, at any speed. Playback waits at the end of each step
+//! (`lesson`). If the user acts in between, the run diverges and the rest of the script is dropped.
 
 use super::Inner;
 use crate::base::Time;
@@ -17,8 +16,8 @@ impl Inner {
         self.screen.notice = Some(sentence(why).into());
     }
 
-    /// Lets the next thing happen if it is due by `limit`: the script's, or the world's own. In the
-    /// past it is what happened then.
+    /// Runs the next scripted action or simulation step, if it is due by `limit`. In the past, that
+    /// repeats the recorded run. Returns whether stepping can continue.
     pub(super) fn step_by(&mut self, limit: Time) -> bool {
         if !self.is_in_script() {
             return self.session.scene.branches.step_by(limit, &mut self.session.scene.mirror);
@@ -56,7 +55,7 @@ impl Inner {
         stepped
     }
 
-    /// Lets the clock go on, when nothing more is due, unless the story stands still.
+    /// Moves the clock forward when nothing more is due, unless a lesson is waiting.
     pub(super) fn rest_until(&mut self, time: Time) {
         if !self.is_in_script() || !self.session.scene.script.holds {
             self.session.scene.branches.set_clock(time);
@@ -64,25 +63,25 @@ impl Inner {
         }
     }
 
-    /// True if what is looked at is where the script goes on.
+    /// Whether the end of the script's branch is shown.
     pub(super) fn is_in_script(&self) -> bool {
         let viewed = self.session.scene.branches.viewed();
         !viewed.looks_back() && self.session.scene.script.branch == Some(viewed.id())
     }
 
-    /// Where the story stops, if that is now.
+    /// Returns the lesson's next stop, if the simulation has reached it.
     fn stop_here(&self) -> Option<Moment> {
         let stop = self.session.scene.script.reader.as_ref().and_then(Reader::stop);
         stop.filter(|stop| self.is_at(*stop))
     }
 
-    /// True if all has happened that had happened by then.
+    /// Whether all steps and actions up to `moment` have run.
     fn is_at(&self, moment: Moment) -> bool {
         let world = self.simulation().world();
         world.steps() >= moment.steps && world.actions().len() >= moment.actions
     }
 
-    /// Drops what is left of the script, because somebody did something else.
+    /// Drops the rest of the script, because the user has acted.
     pub(super) fn take_over(&mut self) {
         self.session.scene.script.steps.clear();
         self.session.scene.script.holds = false;

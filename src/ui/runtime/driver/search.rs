@@ -1,4 +1,4 @@
-//! Runs a search for a failure, and opens its result beside the visitor's own bank.
+//! Runs *Find a failure* in a worker, and opens its result as an imported run.
 
 use super::open_run::{Ended, in_portions};
 use super::search_worker::Worker;
@@ -18,16 +18,16 @@ use crate::ui::runtime::session::Undo;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
-/// First seeds are below this, so that people can type them.
+/// The exclusive limit of a search's first seed, which keeps seeds short enough to type.
 const FIRST_SEED_END: u64 = 1_000_000_000;
 
-/// About how long it takes to watch a result, in real milliseconds.
+/// The approximate real time that playing a result should take.
 const WATCH_MS: u64 = 20_000;
 
 pub(super) struct Session {
     search: Search,
     worker: Option<Worker>,
-    /// The browser's clock when it began. It also tells one search from the next.
+    /// The start time on the browser's clock. It also identifies the search.
     started_ms: f64,
     /// The tab of the result that was opened last.
     tab: SearchTab,
@@ -52,7 +52,7 @@ impl Inner {
     }
 
     fn start_search(&mut self, runtime: &Runtime) {
-        // A result's own settings are those that the search has made cheaper.
+        // A result has settings that the search simplified, so a repeat uses the original ones.
         let is_repeated = self.shown_replay().is_some();
         let config = match self.search.take().filter(|_| is_repeated) {
             Some(before) => {
@@ -76,7 +76,7 @@ impl Inner {
         self.search = Some(Session { search, worker, started_ms, tab: SearchTab::Failure });
     }
 
-    /// Closes whatever would hide the search in the column.
+    /// Closes whatever would hide the search in the sidebar.
     fn make_room_for_search(&mut self) {
         if self.screen.display == Display::Lecture {
             self.show_as(Display::Page);
@@ -131,7 +131,7 @@ impl Inner {
         }
     }
 
-    /// Shows the visitor's own run, or a replay as it was made, paused at its end.
+    /// Shows the user's own run, or an unmodified result, paused at its end.
     fn open_search_tab(&mut self, tab: SearchTab) {
         if tab == SearchTab::Own {
             self.go_home();
@@ -158,7 +158,7 @@ impl Inner {
         (self.screen.heard, self.screen.said) = (self.simulation().trace().last_id(), says);
     }
 
-    /// Another run is shown: a search without a result was about the one before.
+    /// Cancels a search that has no result yet, because another run is shown.
     pub(super) fn cancel_search(&mut self) {
         self.search.take_if(|session| session.search.failure.is_none());
     }
@@ -167,14 +167,14 @@ impl Inner {
         self.session.scene.guest.as_ref().is_some_and(|guest| guest.origin == Origin::Search)
     }
 
-    /// The replay that is shown, unless somebody has made another run of it.
+    /// Returns the result that is shown, unless the user has since changed its run.
     fn shown_replay(&self) -> Option<&Replayed> {
         let session = self.search.as_ref().filter(|_| self.shows_search_result())?;
         let replayed = session.search.failure.as_ref()?.get(session.tab)?;
         replayed.describes(self.tip().world()).then_some(replayed)
     }
 
-    /// What the column shows of a search, if anything.
+    /// Returns the sidebar's view of the search, if any.
     pub(super) fn search_view(&self) -> Option<Rc<View>> {
         match &self.search.as_ref()?.search {
             search @ Search { failure: None, .. } => Some(Rc::new(search.view())),
@@ -182,7 +182,7 @@ impl Inner {
         }
     }
 
-    /// Adds the tabs of a result to the clock, and the numbers of its actions to the film.
+    /// Adds a result's tabs and numbered actions to the timeline.
     pub(super) fn with_search(&self, mut clock: Clock) -> Clock {
         let Some(Session { search: Search { failure: Some(failure), .. }, tab, .. }) = &self.search
         else {
@@ -202,7 +202,7 @@ impl Inner {
     }
 }
 
-/// A failure as it was found, and with all rules on.
+/// The run that failed, and its retry with all rules on.
 type Replays = Result<(History, Option<Retry>), Ended>;
 
 /// Replays one turn at a time, since a signed turn may take a millisecond.

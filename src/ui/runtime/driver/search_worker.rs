@@ -6,7 +6,7 @@ use crate::ui::features::search::{Message, Status, work};
 use js_sys::{Date, Function};
 use wasm_bindgen::prelude::*;
 
-/// The least time between two reports of progress.
+/// The minimum time between two progress reports.
 const PROGRESS_INTERVAL_MS: f64 = 100.0;
 
 #[wasm_bindgen]
@@ -30,7 +30,7 @@ pub(super) struct Worker {
 }
 
 impl Worker {
-    /// Nothing if the browser refuses to start one.
+    /// Starts a worker, or returns `None` if the browser refuses.
     pub(super) fn start(request: &str, receive: impl Fn(Message) + 'static) -> Option<Self> {
         let listener = Closure::<dyn Fn(JsValue)>::new(move |data: JsValue| {
             let message = data.as_string().and_then(|text| Message::parse(&text));
@@ -47,7 +47,7 @@ impl Drop for Worker {
     }
 }
 
-/// The worker's entry.
+/// The worker's entry point.
 #[wasm_bindgen(js_name = searchForFailure)]
 pub fn search_for_failure(request: &str) {
     std::panic::set_hook(Box::new(|info| post(&Message::Status(Status::Bug(info.to_string())))));

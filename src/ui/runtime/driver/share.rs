@@ -1,7 +1,7 @@
-//! What leaves the page as a run: a link, a frame for another page, a file.
+//! Exports the run as a link, an embed or a file.
 //!
-//! A run is sealed before it leaves, by a replay in portions. The link follows the clock: when
-//! somebody goes to another moment, or does something, it is made anew.
+//! Before export, the run is replayed in slices to compute its seal (the replay checksum). The link
+//! is rebuilt whenever the user acts or seeks to another moment.
 
 use super::open_run::{Ended, finish};
 use super::{Inner, Runtime};
@@ -20,19 +20,19 @@ use crate::ui::platform::{browser, compression, crash_journal};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
-/// What is shared, while Share is open.
+/// The state of the Share panel while it is open.
 #[derive(Debug)]
 pub(super) struct Sharing {
     pub(super) options: ShareOptions,
     link: Link,
     is_copied: bool,
-    /// The moment that the link opens at; nothing while time passes.
+    /// The run and moment that the link is for. `None` during playback.
     source: Option<Source>,
     run: Run,
     /// The end of the branch that the run was taken from, and whether it is still being sealed.
     taken_at: Option<End>,
     is_sealing: bool,
-    /// Tells the link that is being made from those before it.
+    /// Identifies the link being built, so that outdated results are ignored.
     ticket: u64,
 }
 
@@ -51,8 +51,8 @@ struct Source {
 }
 
 impl Inner {
-    /// Opens what is shared with the panel, makes the link anew if it shows another moment than the
-    /// clock, and ends with the panel. True if something is to be shown.
+    /// Keeps the sharing state in step with the panel, and rebuilds the link if the shown moment
+    /// has changed. Returns whether the page needs a refresh.
     pub(super) fn let_link_follow(&mut self, runtime: &Runtime) -> bool {
         if self.screen.watch.look.panel != Some(Panel::Share) {
             return self.sharing.take().is_some();
@@ -69,7 +69,7 @@ impl Inner {
         match source {
             None => sharing.link = Link::Waiting,
             Some(source) if sharing.taken_at != Some(source.end) => self.seal(source.end, runtime),
-            // The link is made once that is done.
+            // The link is built once sealing has finished.
             Some(_) if sharing.is_sealing => {}
             Some(_) => self.make_link(runtime),
         }
@@ -117,7 +117,7 @@ impl Inner {
         self.session.scene.script.reader.as_ref().filter(|it| !it.is_away()).map(LessonShare::of)
     }
 
-    /// Takes other choices, and makes the link anew if they are in it.
+    /// Changes an option, and rebuilds the link if it depends on that option.
     pub(super) fn edit_share(&mut self, edit: ShareEdit, runtime: &Runtime) {
         let Some(sharing) = &mut self.sharing else { return };
         sharing.is_copied = false;
@@ -131,7 +131,7 @@ impl Inner {
         }
     }
 
-    /// Begins another link: whatever was on its way is overtaken.
+    /// Issues the ticket for a new link, which cancels the one being built.
     fn next_link(&mut self) -> Option<(u64, &mut Sharing)> {
         self.tickets += 1;
         let sharing = self.sharing.as_mut()?;
@@ -162,7 +162,7 @@ impl Inner {
         });
     }
 
-    /// Takes note of how far that is; false if nobody waits for it any more.
+    /// Shows the progress of sealing. Returns false if it was cancelled.
     fn note_seal(&mut self, ticket: u64, part: f64) -> bool {
         let Some(sharing) = self.with_link(ticket) else { return false };
         if sharing.source.is_some() {
@@ -172,7 +172,7 @@ impl Inner {
         true
     }
 
-    /// Compresses the run with the choices that are in it.
+    /// Applies the options to the run, and compresses it into a link.
     fn make_link(&mut self, runtime: &Runtime) {
         let Some((ticket, sharing)) = self.next_link() else { return };
         let run = sharing.to_send();
@@ -197,7 +197,7 @@ impl Inner {
         });
     }
 
-    /// Copies what the form offers: the link, the code of the frame, or the picture.
+    /// Copies the result in the chosen format: the link, the embed code or the image.
     pub(super) fn copy_shared(&mut self, runtime: &Runtime) {
         let Some(sharing) = &self.sharing else { return };
         let (runtime, ticket) = (runtime.clone(), sharing.ticket);
@@ -232,7 +232,7 @@ impl Inner {
         }
     }
 
-    /// Seals the run and saves it as a file: with the choices in Share, or as it is.
+    /// Seals the run and downloads it, with the Share options if that panel is open.
     pub(super) fn export(&mut self, runtime: &Runtime) {
         if let Some(sharing) = self.sharing.as_ref().filter(|it| !it.is_sealing) {
             let run = sharing.to_send();
@@ -242,7 +242,7 @@ impl Inner {
         self.screen.notice = Some("Sealing the run before it is saved…".into());
         let runtime = runtime.clone();
         spawn_local(async move {
-            // The panic hook saves without a seal; here the engine is well.
+            // Stop after a panic: the panic banner offers the run without a seal.
             let Some(run) = seal(run, |_| !crash_journal::is_broken()).await else { return };
             runtime.with(|inner| {
                 inner.screen.notice = None;
@@ -264,7 +264,7 @@ impl Sharing {
     }
 }
 
-/// The link of a lesson: its name in the course, or else its text, with all that it asks.
+/// Builds a lesson's link from its name in the course, or else its text, plus the step or solution.
 async fn lesson_address(
     lesson: &LessonShare,
     text: &str,
@@ -286,8 +286,8 @@ fn page_with(wanted: Wanted) -> String {
     address::write(&browser::address(), Some(wanted), Display::Page)
 }
 
-/// Replays a run and seals it, as long as somebody waits. A run that this engine cannot repeat stays
-/// without a seal.
+/// Replays a run to seal it, or returns `None` if cancelled. A run that this engine cannot replay
+/// is returned without a seal.
 async fn seal(run: Run, noted: impl Fn(f64) -> bool) -> Option<Run> {
     let Ok(replay) = run.clone().replay_sealing() else { return Some(run) };
     match finish(replay, noted).await {

@@ -1,7 +1,8 @@
-//! What is shown, and which of it a frame makes anew.
+//! Builds the page's view models, and passes them to the root component.
 //!
-//! A part that waits for its frame, see [`Turn`](crate::ui::model::render_schedule), is shared with what was
-//! shown before, and costs its components one comparison.
+//! During playback each frame refreshes one part: see
+//! [`render_schedule`](crate::ui::model::render_schedule). The other parts are shared with the
+//! previous [`PageModel`], so their components only compare props.
 
 use super::Inner;
 use crate::base::Time;
@@ -23,62 +24,59 @@ use crate::ui::platform::address::{Display, Tool};
 use crate::ui::platform::screen_size::ScreenSize;
 use std::rc::Rc;
 
-/// What the page's root draws.
+/// All view models of the page: the input of the root component.
 #[derive(Clone)]
 pub struct Shown {
-    /// What is selected, or what was asked.
+    /// Details of the selection, or the answer to a "Why?".
     pub inspector: Option<Rc<Inspector>>,
     /// The open views of the workspace.
     pub views: Vec<ViewModel>,
-    /// The key of the picture, and the form of a client who pays.
+    /// The diagram's legend and payment form.
     pub controls: Rc<Controls>,
     pub clock: Rc<Clock>,
-    /// The other branch that is shown, and in what it differs.
+    /// The compared branch, and its differences.
     pub contrast: Option<Rc<Contrast>>,
-    /// What somebody looks at.
     pub watch: Watch,
-    /// True while time passes.
     pub playing: bool,
-    /// The speed's place among those on offer.
+    /// The index of the chosen speed.
     pub speed: usize,
-    /// The speed at which time passes, and why, if it follows interest.
+    /// The current speed and its reason, if automatic speed is on.
     pub pace: Option<Rc<str>>,
-    /// The speed that is reached, as a multiple of real time, if it is less than was chosen.
+    /// The achieved speed as a multiple of real time, if it is below the chosen one.
     pub reached: Option<f64>,
     pub run: Rc<ThisRun>,
     /// The settings for the next reset.
     pub config: Rc<Config>,
-    /// What the column says.
+    /// The sidebar's narration.
     pub voice: Rc<Voice>,
-    /// A search for a failure, while the column shows it.
+    /// A search for a failure, while the sidebar shows it.
     pub search: Option<Rc<search::View>>,
     /// The moment that is shown.
     pub time: Time,
-    /// What is said aloud.
+    /// The text for screen readers.
     pub said: Rc<str>,
-    /// The course, while it is open.
+    /// The list of lessons, while it is open.
     pub learn: Option<Rc<Learn>>,
-    /// A short answer to the last command, if it needs one.
+    /// A short response to the last command, such as an error.
     pub notice: Option<Rc<str>>,
-    /// What Share shows, while it is open.
+    /// The Share panel, while it is open.
     pub share: Option<Rc<Share>>,
-    /// What is printed, while it is.
+    /// The printout, during printing.
     pub paper: Option<Rc<Paper>>,
-    /// What stands in the bank's place.
+    /// The tool that is shown instead of the bank.
     pub tool: Option<Tool>,
-    /// How much of the page is shown.
     pub display: Display,
 }
 
 impl Shown {
-    /// True if the whole page is shown on a phone.
+    /// Whether this is the full page on a narrow screen.
     pub fn is_phone(&self) -> bool {
         self.watch.form == ScreenSize::Narrow && self.display == Display::Page
     }
 }
 
 impl Inner {
-    /// Paints, and makes anew what is due.
+    /// Paints the diagram, and refreshes the part of the page that is due.
     pub(super) fn show_frame(&mut self, at: f64) {
         match self.screen.turn.take(at, self.session.scene.playing) {
             Work::Rest => self.paint(),
@@ -95,7 +93,7 @@ impl Inner {
         }
     }
 
-    /// Makes the whole page anew.
+    /// Rebuilds all view models.
     pub(super) fn refresh(&mut self) {
         self.screen.turn.all_is_made();
         self.follow_step_view();
@@ -105,7 +103,7 @@ impl Inner {
         self.put(shown);
     }
 
-    /// Makes anew what stands about the picture.
+    /// Rebuilds everything except the inspector and the workspace views.
     fn refresh_head(&mut self) {
         let Some(shown) = self.screen.shown.clone() else { return self.refresh() };
         if self.follow_step_view() {
@@ -116,7 +114,7 @@ impl Inner {
         self.put(shown);
     }
 
-    /// Makes a part anew that had to wait.
+    /// Rebuilds the inspector or one workspace view.
     fn refresh_part(&mut self, part: Part) {
         let Some(shown) = self.screen.shown.clone() else { return self.refresh() };
         let mut shown = (*shown).clone();
@@ -135,7 +133,7 @@ impl Inner {
     fn inspector(&self) -> Option<Rc<Inspector>> {
         let watch = &self.screen.watch;
         match (&watch.why, watch.look.selection) {
-            // A first visit comes here before the inspector is loaded.
+            // Return early: on a first visit this runs before the inspector's code is loaded.
             (None, None) => return None,
             (None, Some(Selection::Moment(time))) => {
                 return Some(Rc::new(Inspector::of_moment(&self.session.scene.branches, time)));
@@ -155,7 +153,7 @@ impl Inner {
         })
     }
 
-    /// The open views, as they are now.
+    /// Builds the view models of the open workspace views.
     fn views(&self) -> Vec<ViewModel> {
         let watch = &self.screen.watch;
         let open = if watch.look.workspace { watch.dock.open.shown() } else { Vec::new() };
@@ -169,9 +167,10 @@ impl Inner {
         self.listen();
     }
 
-    /// What is shown, with everything new that is in no part of its own.
+    /// Builds the page around the given inspector and workspace views.
     fn with_head(&mut self, inspector: Option<Rc<Inspector>>, views: Vec<ViewModel>) -> Shown {
-        // The picture lights what is spoken of, and the key tells of what is in the picture.
+        // Order matters: the narration sets the diagram's highlights, and the legend depends on the
+        // diagram.
         let voice = self.voice();
         self.name_window(voice.rules_off);
         self.paint();
@@ -180,7 +179,7 @@ impl Inner {
             let look = &self.screen.watch.look;
             let reader =
                 self.session.scene.script.reader.as_ref().filter(|reader| !reader.is_away());
-            // Unless Share says otherwise, answers are for those who have read to the end.
+            // Unless Share says otherwise, answers are printed only once the lesson is finished.
             let options = self.sharing.as_ref().map(|sharing| &sharing.options);
             let chosen =
                 options.filter(|it| it.form == share::Form::Paper).map(|it| it.has_answers);
@@ -227,7 +226,7 @@ impl Inner {
         }
     }
 
-    /// Shows the open views along time anew, and everything else as it was.
+    /// Rebuilds only the open views that have a time axis.
     pub(super) fn pan(&mut self) {
         let Some(shown) = self.screen.shown.clone() else { return };
         let mut shown = (*shown).clone();
@@ -240,7 +239,7 @@ impl Inner {
         self.put(shown);
     }
 
-    /// Shows how far what is opened, sealed or searched is, and everything else as it was.
+    /// Rebuilds only the parts that show the progress of loading, sealing or searching.
     pub(super) fn show_how_far(&mut self) {
         if let Some(shown) = self.screen.shown.clone() {
             let voice = self.voice();

@@ -1,4 +1,5 @@
-//! Commands that change which run is shown or saved. The session decides; the screen follows here.
+//! Commands that change which run is shown or saved. The session makes the change, and this module
+//! updates the screen.
 
 use super::{Inner, WORK_MS};
 use crate::base::{Identity, Time};
@@ -8,13 +9,13 @@ use crate::ui::features::sidebar::imported_run::ImportedRun;
 use crate::ui::platform::{browser, crash_journal};
 use crate::ui::runtime::session::{Session, SessionError, Undo};
 
-/// Draws the identity of a new bank.
+/// Generates a random identity for a new bank.
 pub(super) fn new_identity() -> Identity {
     Identity(browser::random())
 }
 
 impl Inner {
-    /// Changes the session. If it shows another scene afterwards, resets the screen for that.
+    /// Changes the session, and resets the screen if another run is shown afterwards.
     pub(super) fn switch<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
         let result = change(&mut self.session);
         if self.session.take_switch() {
@@ -50,7 +51,7 @@ impl Inner {
         self.play_from_start(restored);
     }
 
-    /// Plays a bank that has just started, or says why it has not.
+    /// Plays a bank that has just started, or shows the error.
     fn play_from_start(&mut self, started: Result<(), impl ToString>) {
         if started.is_ok() {
             self.skip_quiet();
@@ -69,7 +70,7 @@ impl Inner {
         self.settle(undone);
     }
 
-    /// Saves or deletes a bank, and says so if that fails.
+    /// Saves or deletes a bank, and shows the error if that fails.
     pub(super) fn change_storage(&mut self, change: fn(&mut Session) -> Result<(), SessionError>) {
         let changed = change(&mut self.session);
         self.settle(changed);
@@ -86,7 +87,7 @@ impl Inner {
         self.refresh();
     }
 
-    /// Skips the quiet time before the first election, in which only timers run down.
+    /// Skips the idle time before the first election timeout.
     pub(super) fn skip_quiet(&mut self) {
         let world = self.simulation().world();
         let servers = world.nodes().filter_map(|(_, node)| node.server());

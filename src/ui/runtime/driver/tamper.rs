@@ -1,4 +1,4 @@
-//! Tampering, carried out: the work is done again in slices, and the blocks are written to a disk.
+//! Executes tampering commands: mines edited blocks in slices, and writes them to a server's disk.
 
 use super::Inner;
 use crate::chain::forge::Forgery;
@@ -8,10 +8,9 @@ use crate::ui::model::tamper::{TamperCommand, Tampering};
 use crate::ui::platform::browser;
 use std::rc::Rc;
 
-/// How long a frame may mine, in milliseconds.
+/// The time budget for mining per frame.
 const SLICE_MS: f64 = 5.0;
 
-/// How many attempts are made between two looks at the clock.
 const ATTEMPTS_A_LOOK: u64 = 2_000;
 
 impl Inner {
@@ -51,7 +50,7 @@ impl Inner {
         edit.mining = self.session.scene.forgery.as_ref().map(Forgery::total);
     }
 
-    /// Mines on, for as long as a frame has time.
+    /// Continues mining for one frame's budget.
     pub(super) fn go_on_forging(&mut self) {
         let (Some(forgery), Some(edit)) =
             (&mut self.session.scene.forgery, &mut self.screen.watch.tampering)
@@ -79,7 +78,8 @@ impl Inner {
         edit.restore = restore;
     }
 
-    /// Changes a disk. Its server crashes first if it is up, or it would write on.
+    /// Applies actions to a server's disk. A running server is crashed first, or it would keep
+    /// writing.
     fn act_on_disk(&mut self, edit: &Tampering, actions: Vec<Action>) {
         let server = edit.server;
         let is_up = self.simulation().world().server(server).is_some();

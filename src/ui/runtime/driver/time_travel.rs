@@ -1,7 +1,7 @@
-//! Looking at the past, at branches, and at another branch beside the one that is looked at.
+//! Seeking into the past, switching branches, and comparing two branches side by side.
 //!
-//! A seek that is near is there within the turn in which it was asked for; one that is not goes on
-//! with the frames. Another seek takes its place. Meanwhile the page shows what it showed.
+//! A short seek finishes within the command that started it; a long one continues over the next
+//! frames, while the page keeps showing the old moment. A new seek replaces one in progress.
 
 use super::{Inner, WORK_MS};
 use crate::base::Time;
@@ -10,7 +10,6 @@ use crate::ui::model::command::Travel;
 use crate::ui::platform::{browser, crash_journal};
 use crate::ui::runtime::session::{Seeking, Undo};
 
-/// How many turns are made again between two looks at the clock.
 const TURNS_A_LOOK: u64 = 128;
 
 impl Inner {
@@ -78,7 +77,7 @@ impl Inner {
         }
     }
 
-    /// Sets out for a moment of the branch that is looked at, and stops time.
+    /// Pauses, and starts seeking to a moment of the viewed branch.
     pub(super) fn start_seek(&mut self, to: Moment) {
         self.play(false);
         let viewed = self.session.scene.branches.viewed();
@@ -86,7 +85,7 @@ impl Inner {
         self.go_on_seeking(WORK_MS);
     }
 
-    /// Goes on with what is being sought; true if nothing is any more.
+    /// Continues a seek for at most `work_ms`. Returns whether no seek is left.
     pub(super) fn go_on_seeking(&mut self, work_ms: f64) -> bool {
         let end = browser::clock_ms() + work_ms;
         while let Some(seeking) = &mut self.session.scene.seeking {
@@ -111,7 +110,7 @@ impl Inner {
             self.come_to_rest();
             self.let_other_follow();
         }
-        // It is shown with this frame.
+        // Show the result in this frame.
         self.screen.turn.all_at_once();
     }
 
@@ -125,13 +124,13 @@ impl Inner {
         self.let_other_follow();
     }
 
-    /// What happened before the moment that is shown now is not news.
+    /// Resets playback after a jump, so that earlier events are not announced.
     fn come_to_rest(&mut self) {
         self.screen.heard = self.simulation().trace().last_id();
         self.session.scene.remainder = 0.0;
     }
 
-    /// Another branch is looked at than before.
+    /// Updates the driver after the viewed branch has changed.
     pub(super) fn look_at_another(&mut self) {
         self.session.scene.seeking = None;
         crash_journal::begin(self.tip());
@@ -139,16 +138,17 @@ impl Inner {
         self.let_other_follow();
     }
 
-    /// What was just done in the past has begun a branch, which is called after it.
+    /// Names and announces the branch that an action in the past has just created.
     pub(super) fn begin_branch(&mut self, id: BranchId, name: &str) {
         crash_journal::begin(self.tip());
-        // Where that is taken already, it keeps its number.
+        // The branch keeps its number if the name is taken.
         let _ = self.session.scene.branches.rename(id, name);
         self.screen.said = format!("{} begins", self.session.scene.branches.viewed().name()).into();
     }
 
-    /// Brings the other branch to the time of the one that is looked at, or to its end where that
-    /// is earlier: to look changes no run. Whoever is on the way to another moment is followed there.
+    /// Seeks the compared branch to the viewed branch's time, or to its own end if that is earlier:
+    /// viewing must not extend a run. A seek of the viewed branch calls this again when it
+    /// finishes.
     pub(super) fn let_other_follow(&mut self) {
         let viewed = self.session.scene.branches.viewed().id();
         if self.session.scene.seeking.as_ref().is_some_and(|seeking| seeking.branch == viewed) {
@@ -164,13 +164,13 @@ impl Inner {
         }
     }
 
-    /// Lets the other branch follow as time passes, until this moment of the browser's clock; true
-    /// once both stand at one time. At its end it goes on.
+    /// Advances the compared branch during playback, also past its end, until the browser's clock
+    /// reaches `end`. Returns whether both branches are at the same time.
     pub(super) fn follow(&mut self, end: f64) -> bool {
         let Some(other) = self.session.scene.branches.compared() else { return true };
         let goes_on = !other.looks_back();
         if goes_on {
-            // If it is this one that breaks, the journal must have its run.
+            // If the compared branch panics, the crash journal must hold its run.
             crash_journal::begin(other.history().tip());
         }
         let mut turns = 0_u64;
@@ -188,7 +188,7 @@ impl Inner {
         is_there
     }
 
-    /// The time to which somebody is on the way.
+    /// Returns the target time of a seek in progress on the viewed branch.
     pub(super) fn goes_to(&self) -> Option<Time> {
         let seeking = self.session.scene.seeking.as_ref()?;
         match seeking.seek.to() {

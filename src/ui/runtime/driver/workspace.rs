@@ -1,4 +1,4 @@
-//! What is asked of the tabs, carried out.
+//! Executes workspace commands, and opens the views that lessons ask for.
 
 use super::Inner;
 use crate::base::Index;
@@ -15,7 +15,7 @@ use crate::ui::platform::address::Display;
 use crate::ui::platform::browser;
 use crate::ui::platform::screen_size::ScreenSize;
 
-/// Where the browser keeps which views are open.
+/// The `localStorage` key of the open views.
 const KEY: &str = "raftbank-views";
 
 pub(super) fn kept_views() -> Open {
@@ -56,7 +56,8 @@ impl Inner {
         }
     }
 
-    /// Opens or closes the view that a lesson's step asks for; true if the workspace may have changed.
+    /// Opens or closes the view that a lesson's step asks for. Returns whether the workspace may
+    /// have changed.
     pub(super) fn follow_step_view(&mut self) -> bool {
         let screen = &mut self.screen;
         let reader = self.session.scene.script.reader.as_ref().filter(|reader| !reader.is_away());
@@ -72,7 +73,7 @@ impl Inner {
         // A projector has no workspace.
         let reader = reader.filter(|_| screen.display != Display::Lecture);
         let step = reader.and_then(|reader| Some((reader.place(), reader.view()?)));
-        // The picture has room for only a few entries of the lab's logs.
+        // Open the Ledger for the lab's logs, because the diagram fits only a few entries.
         let is_from_lab =
             self.session.scene.guest.as_ref().is_some_and(|it| it.origin == Origin::Lab);
         let has_room = screen.watch.form == ScreenSize::Wide;
@@ -97,8 +98,7 @@ impl Inner {
         }
     }
 
-    /// Lets Ledger and Chain show a block that is about to be selected. If they do already, they
-    /// stay where they are.
+    /// Scrolls Ledger and Chain to a block that is about to be selected, unless it is visible.
     pub(super) fn keep_in_sight(&mut self, height: Index) {
         for view in self.screen.shown.iter().flat_map(|shown| &shown.views) {
             let dock = &mut self.screen.watch.dock;

@@ -10,7 +10,8 @@ use crate::sim::{
 };
 use crate::ui::features::sidebar::banner::Banner;
 
-/// The seed of a first visit. Everybody's first election is the same, so that it can be talked about.
+/// The seed of a first visit. It gives every user the same first election, which docs and teachers
+/// can refer to.
 const FIRST_SEED: u64 = 42;
 
 /// A reason why stored keys do not open as a bank.
@@ -31,14 +32,14 @@ impl From<OpenError> for Banner {
     }
 }
 
-/// A stored bank that runs again, so far in memory.
+/// A stored bank that has been restarted, in memory so far.
 pub(super) struct Opened {
     pub scene: OpenRun,
     /// The clients' sessions that could not be read.
     pub lost: Vec<LostSession>,
 }
 
-/// Starts a bank with keys of its own, on the current engine.
+/// Starts a bank with its own signing keys, on the current engine revision.
 pub(super) fn create(
     mut config: Config,
     seed: u64,
@@ -106,8 +107,8 @@ pub(super) fn image(world: &World) -> Image {
     image
 }
 
-/// Updates the stored settings and clients' sessions. Servers' disks are left to the mirror, because
-/// somebody may have edited them.
+/// Updates the stored settings and clients' sessions. Servers' disks are left to the mirror,
+/// because the user may have edited them.
 pub(super) fn write_records(disk: &mut dyn Disk, world: &World) -> Result<(), DiskError> {
     let clients = world.disks().clients.into_iter();
     let clients = clients.map(|(id, record)| (Key::Requests(id).to_string(), record.to_string()));

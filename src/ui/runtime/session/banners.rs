@@ -5,7 +5,7 @@ use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::model::queries::Condition;
 
 impl Session {
-    /// Lists the banners for the scene that is shown.
+    /// Lists the banners for the run that is shown.
     pub fn banners(&self) -> Vec<Banner> {
         let mut banners = Vec::from_iter(self.save_warning());
         // That banner says that the bank is saved.

@@ -1,15 +1,17 @@
-//! The runs of one tab: which is shown, which is saved, and the ways from one to another.
+//! The runs of one tab: which is shown, which is saved, and the transitions between them.
 //!
-//! A [`Session`] knows no browser. The runtime gives it a disk, addresses and random identities, and
-//! draws the result. It shows one [`OpenRun`] at a time. While that is a guest (a lesson, or a run from a
-//! link or a file), the visitor's own bank waits.
+//! A [`Session`] does not depend on a browser. The driver gives it a disk, addresses and random
+//! identities, and draws the result. It shows one [`OpenRun`] at a time. While that is an imported
+//! run (a lesson, or a run from a link or a file), the user's own bank is suspended.
 //!
 //! # Invariants
 //!
-//! - The saved bank is replaced only by a bank that is stored in full, and then becomes the previous
-//!   bank. Only [`Session::save_over_current`] and [`Session::replace_unreadable`] delete it.
-//! - A bank that cannot be stored runs in memory, and [`Session::banners`] warns for as long as it does.
-//! - "Saved" and "kept" are derived from the state of the storage each time they are said.
+//! - The saved bank is replaced only by a bank that is stored in full, and then becomes the
+//!   previous bank. Only [`Session::save_over_current`] and [`Session::replace_unreadable`] delete
+//!   it.
+//! - A bank that cannot be stored runs in memory, and [`Session::banners`] warns for as long as it
+//!   does.
+//! - Messages that call a bank "saved" or "kept" are derived from the storage's state each time.
 //!
 //! `slots` has the protocol that makes a replacement crash-safe, and `saver` tracks its results.
 
@@ -41,29 +43,29 @@ use navigation::Navigation;
 use saver::Saver;
 use slots::Plan;
 
-/// The state of a tab. See the module.
+/// The state of one tab.
 pub struct Session {
-    /// The scene that is shown.
+    /// The run that is shown.
     pub scene: OpenRun,
     /// The last change that can be undone.
     pub undo: Option<Undo>,
-    /// The visitor's own bank, while a guest is shown.
+    /// The user's own bank, while an imported run is shown.
     own: Option<Box<OpenRun>>,
     saver: Saver,
     navigation: Navigation,
     has_switched: bool,
 }
 
-/// The use that a tab may make of the browser's storage.
+/// A tab's access to the browser's storage.
 pub enum Access {
     Write(Storage),
     /// Another tab has the bank, so this one shows a copy.
     Read(Storage),
-    /// With the reason to show, if there is one.
+    /// No access, with the reason to show, if any.
     None(Option<Banner>),
 }
 
-/// A reason why a request to the session was not carried out.
+/// A reason why the session refused a request.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SessionError {
@@ -91,7 +93,7 @@ impl Session {
         Self { scene, undo: None, own: None, saver, navigation, has_switched: false }
     }
 
-    /// Returns whether the browser saves the live branch of the scene that is shown.
+    /// Returns whether the browser saves the live branch of the run that is shown.
     pub fn is_saved(&self) -> bool {
         self.own.is_none() && self.saver.is_saved()
     }
@@ -106,18 +108,18 @@ impl Session {
         self.own.is_none() && self.saver.is_superseded()
     }
 
-    /// Returns whether another scene has been shown since the last call.
+    /// Returns whether the shown run has been switched since the last call.
     pub fn take_switch(&mut self) -> bool {
         std::mem::take(&mut self.has_switched)
     }
 
-    /// Replaces the run that is shown with a new bank that has the scene's settings.
+    /// Replaces the shown run with a new bank that has the same settings.
     pub fn start_again(&mut self, seed: u64, identity: Identity) -> Result<(), WorldError> {
         self.replace(bank::create(self.scene.config.clone(), seed, identity)?);
         Ok(())
     }
 
-    /// Replaces the run that is shown. A guest's replacement is a guest, too.
+    /// Replaces the shown run. The replacement of an imported run also counts as imported.
     pub fn replace(&mut self, history: History) {
         let mut scene = OpenRun { guest: self.scene.guest.clone(), ..OpenRun::new(history) };
         if self.own.is_none() {
@@ -145,7 +147,7 @@ impl Session {
     pub fn restore_previous(&mut self) -> Result<(), SessionError> {
         let slot = self.saver.restorable().ok_or(SessionError::NoPrevious)?;
         let opened = self.saver.read(slot)?;
-        // Undoing that would save the stand-in over the bank that cannot be read.
+        // An undo would save the temporary bank over the unreadable one.
         let can_undo = !self.saver.is_unreadable();
         self.leave_guest();
         let scene = self.saver.resume(opened, slot);
@@ -188,7 +190,7 @@ impl Session {
         if self.is_saved() {
             self.saver.save_branch(&bank::image(branch.history().tip().world()))?;
         }
-        // A mirror copies key by key, which is not crash-safe, so it gets a disk that nobody reads.
+        // A mirror copies key by key, which is not crash-safe, so it gets a throwaway disk.
         self.scene.branches.make_live(id, &mut Mirror::new(MemoryDisk::new()))?;
         if !self.is_saved() {
             self.scene.move_to_memory();
@@ -196,10 +198,10 @@ impl Session {
         Ok(())
     }
 
-    /// Shows a guest, while the own bank waits.
+    /// Shows an imported run, and suspends the own bank.
     pub fn show_guest(&mut self, history: History, guest: ImportedRun) {
         let mut scene = OpenRun { speed: self.scene.speed, ..OpenRun::new(history) };
-        // Banners about the own bank wait with it.
+        // Banners about the own bank stay with it.
         scene
             .lasting
             .extend(self.scene.lasting.iter().find(|it| **it == Banner::NewVersion).cloned());
@@ -212,14 +214,14 @@ impl Session {
         self.note_arrival();
     }
 
-    /// Returns from a guest to the own bank.
+    /// Returns from an imported run to the own bank.
     pub fn leave_guest(&mut self) {
         if let Some(own) = self.own.take() {
             self.undo = Some(Undo::Left(self.switch_to(*own)));
         }
     }
 
-    /// Makes the guest the visitor's own bank.
+    /// Makes the imported run the user's own bank.
     pub fn adopt_guest(&mut self) {
         let (Some(mut own), Some(guest)) = (self.own.take(), self.scene.guest.take()) else {
             return;
@@ -242,8 +244,8 @@ impl Session {
         true
     }
 
-    /// Looks whether somebody has deleted a stored bank, and returns true if so. The runtime calls this
-    /// before anything else that it does.
+    /// Checks whether a stored bank has been deleted, and returns true if so. The driver calls this
+    /// before every other operation.
     pub fn notice_deletion(&mut self) -> bool {
         let is_deleted = self.saver.notice_deletion();
         if is_deleted && !self.saver.is_saved() {
@@ -256,7 +258,7 @@ impl Session {
         self.own.as_deref_mut().unwrap_or(&mut self.scene)
     }
 
-    /// Shows a new scene that replaces the current one, and returns that.
+    /// Shows a successor of the current run, with its speed and banners, and returns the old run.
     fn succeed(&mut self, mut scene: OpenRun) -> Box<OpenRun> {
         scene.speed = self.scene.speed;
         scene.inherit_banners(&self.scene);
@@ -264,7 +266,7 @@ impl Session {
         self.switch_to(scene)
     }
 
-    /// Shows another scene, and returns the one before. Changes made there cannot be undone here.
+    /// Shows another run, and returns the previous one. Clears the undo state.
     fn switch_to(&mut self, scene: OpenRun) -> Box<OpenRun> {
         (self.undo, self.has_switched) = (None, true);
         let mut before = std::mem::replace(&mut self.scene, scene);

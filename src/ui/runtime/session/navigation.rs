@@ -1,6 +1,6 @@
 //! Back and Forward: one history entry for the bank, Learn, each lesson or run, and each tool.
 //!
-//! Commands know nothing of the history. After each change the runtime reports the [`Place`] that is
+//! Commands know nothing of the history. After each change the driver reports the [`Place`] that is
 //! shown, and a new place gets a new entry. Back and Forward change the address, and the session
 //! follows it.
 
@@ -12,9 +12,9 @@ use std::rc::Rc;
 pub(super) struct Navigation {
     /// The place that the current entry stands for.
     place: Place,
-    /// The entry of the latest guest, without its display mode.
+    /// The address of the latest imported run, without its display mode.
     guest_address: String,
-    /// The entry whose guest is loading. That guest needs no new one.
+    /// The address whose run is loading. That run needs no new entry.
     loading_address: Option<String>,
     /// The only load that may still show its result.
     load: LoadTicket,
@@ -31,20 +31,20 @@ pub enum Place {
     Tool(Tool),
 }
 
-/// The name of one attempt to load a lesson or a run.
+/// The identifier of one attempt to load a lesson or a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LoadTicket(u64);
 
-/// The work that is left to the runtime after the address has changed.
+/// The work that is left to the driver after the address has changed.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Route {
-    /// None: the session shows the right scene.
+    /// Nothing: the session already shows the right run.
     Scene,
     Learn,
     Tool(Tool),
     /// Load the lesson or the run in the address.
     Load,
-    /// Remove the guest from the address. It had no link, and is gone.
+    /// Remove the imported run from the address. It had no link, and is gone.
     Expired,
 }
 
@@ -68,19 +68,20 @@ impl Session {
         ticket == self.navigation.load
     }
 
-    /// Records that the next guest was requested by a command, so that it gets an entry of its own.
+    /// Records that a command requested the next imported run, so that it gets an entry of its own.
     pub fn expect_new_guest(&mut self) {
         self.navigation.loading_address = None;
     }
 
-    /// Records that a guest has arrived. If an entry named it, Back and Forward can resume it there.
+    /// Records that an imported run is shown. If an entry named it, Back and Forward can resume it
+    /// there.
     pub(super) fn note_arrival(&mut self) {
         if let Some(address) = &self.navigation.loading_address {
             self.navigation.guest_address.clone_from(address);
         }
     }
 
-    /// Records the address with which the page was loaded. The runtime loads its guest, if any.
+    /// Records the address with which the page was loaded. The driver loads the run in it, if any.
     pub fn start_at(&mut self, address: &str) -> Route {
         let destination = Destination::of(address);
         self.navigation.loading_address =
@@ -92,8 +93,8 @@ impl Session {
         })
     }
 
-    /// Follows Back, Forward or a new address, and cancels whatever is loading. `was_visited` tells
-    /// an entry that the page has shown before from a link that was just opened.
+    /// Follows Back, Forward or a new address, and cancels whatever is loading. `was_visited`
+    /// distinguishes an entry that the page has shown before from a link that was just opened.
     pub fn follow_address(&mut self, address: &str, was_visited: bool) -> Route {
         self.begin_load();
         let is_known = was_visited && self.navigation.guest_address == plain(address);
@@ -115,7 +116,7 @@ impl Session {
         self.take_route(route)
     }
 
-    /// Shows the latest guest again, and returns false if it is gone.
+    /// Shows the latest imported run again, and returns false if it is gone.
     fn resume_guest(&mut self) -> bool {
         self.own.is_some() || (matches!(self.undo, Some(Undo::Left(_))) && self.undo().is_ok())
     }
@@ -129,7 +130,7 @@ impl Session {
         route
     }
 
-    /// Returns the place of the scene, which is shown unless Learn or a tool covers it.
+    /// Returns the place of the open run, which is shown unless Learn or a tool covers it.
     pub fn scene_place(&self) -> Place {
         self.scene.guest.as_ref().map_or(Place::Bank, |guest| Place::Guest(guest.name.clone()))
     }
@@ -141,7 +142,7 @@ impl Session {
         address: impl FnOnce() -> String,
         display: Display,
     ) -> Option<Visit> {
-        // A frame leaves the history of the page around it alone.
+        // An embed must not change the history of the page around it.
         if place == self.navigation.place || display == Display::Embed {
             return None;
         }

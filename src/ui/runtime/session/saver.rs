@@ -1,4 +1,4 @@
-//! Tracks which banks the browser's storage holds, and why the visitor's own is not saved.
+//! Tracks which banks the browser's storage holds, and why the user's own bank is not saved.
 
 use super::bank::{self, OpenError, Opened};
 use super::scene::OpenRun;
@@ -10,18 +10,18 @@ use crate::disk::{Disk, DiskError, Image, MemoryDisk, format};
 use crate::sim::Mirror;
 use crate::ui::features::sidebar::banner::Banner;
 
-/// The name of a stored bank. It follows the bank from one slot to the other.
+/// The identifier of a stored bank. It stays the same when the bank moves to another slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct StoredId(u64);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Status {
     Saved,
-    /// With the reason to show. A frame in another page needs none.
+    /// With the reason to show. An embed needs none.
     Unsaved(Option<Banner>),
 }
 
-/// The only code that connects a scene to the browser's storage.
+/// The only code that connects a run to the browser's storage.
 pub(super) struct Saver {
     /// The browser's storage, as long as this tab may write to it.
     storage: Option<Storage>,
@@ -99,18 +99,19 @@ impl Saver {
         scene
     }
 
-    /// Makes `scene` the saved bank. If that fails, it lives in memory and [`Self::warning`] says why.
+    /// Makes `run` the saved bank. If that fails, it lives in memory and [`Self::warning`] says
+    /// why.
     pub fn save(&mut self, scene: &mut OpenRun, plan: Plan) {
         if self.store(scene, plan) {
             self.attach(scene);
         }
     }
 
-    /// Puts a scene's bank into the current slot, and returns whether that worked.
+    /// Puts a run's bank into the current slot, and returns whether that worked.
     fn store(&mut self, scene: &mut OpenRun, plan: Plan) -> bool {
         scene.move_to_memory();
         self.is_warning_dismissed = false;
-        // An unsaved scene goes on without its stored copy, so they are equal no longer.
+        // An unsaved run diverges from its stored copy.
         let stored = scene.stored.take();
         let Some(mut storage) = self.storage.clone() else { return false };
         let image = bank::image(scene.live_world());
@@ -131,7 +132,7 @@ impl Saver {
         result.map_err(|error| self.report(&error, &image)).is_ok()
     }
 
-    /// Lets a scene write to the current slot, which holds its bank.
+    /// Lets a run write to the current slot, which holds its bank.
     fn attach(&mut self, scene: &mut OpenRun) {
         let Some(mut storage) = self.storage.clone() else { return };
         // The bank opens without this update. If the storage is full, its servers will report that.
@@ -178,7 +179,7 @@ impl Saver {
         self.warn(reason);
     }
 
-    /// Looks whether somebody has deleted a stored bank, and returns true if so.
+    /// Checks whether a stored bank has been deleted, and returns true if so.
     pub fn notice_deletion(&mut self) -> bool {
         let Some(mut storage) = self.storage.clone() else { return false };
         let is_gone = |id: Option<_>, slot| id.is_some() && !slots::has_bank(&storage, slot);
@@ -205,7 +206,7 @@ impl Saver {
         self.previous_units = slots::units(storage, Slot::Previous).unwrap_or(0);
     }
 
-    /// Returns the slot of the bank that the visitor had before the one that is shown.
+    /// Returns the slot of the bank that the user had before the one that is shown.
     pub fn restorable(&self) -> Option<Slot> {
         match self.status {
             // The shown bank never took the saved one's place.
@@ -241,7 +242,7 @@ impl Saver {
         self.status == Status::Unsaved(Some(Banner::Superseded))
     }
 
-    /// Returns whether the storage holds the bank of a scene that was replaced.
+    /// Returns whether the storage holds the bank of a run that was replaced.
     pub fn keeps(&self, scene: &OpenRun) -> bool {
         scene.stored.is_some() && [self.current, self.previous].contains(&scene.stored)
     }

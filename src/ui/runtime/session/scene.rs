@@ -15,7 +15,7 @@ use crate::ui::features::timeline::interest::Pace;
 use crate::ui::features::timeline::lag::LagMeter;
 use std::collections::VecDeque;
 
-/// The visitor's own bank, or a guest: a lesson, or a run from a link or a file.
+/// A run that is open in the tab: the user's own bank, a lesson, or a run from a link or a file.
 pub struct OpenRun {
     pub branches: Branches,
     /// Copies the live branch's disks to the browser's storage if this bank is saved, else to memory.
@@ -24,21 +24,21 @@ pub struct OpenRun {
     pub(super) stored: Option<StoredId>,
     /// The settings for the next reset.
     pub config: Config,
-    /// The description of this run, unless it is the visitor's own bank.
+    /// The description of an imported run. `None` for the user's own bank.
     pub guest: Option<ImportedRun>,
     pub script: Script,
-    /// Blocks that somebody mines again to put them on a disk.
+    /// Tampered blocks that are being mined again.
     pub forgery: Option<Forgery>,
     pub seeking: Option<Seeking>,
     pub playing: bool,
     pub speed: usize,
-    /// The turn from which time passes until a notable event.
+    /// The turn after which the next timeline event pauses playback.
     pub beat_from: Option<u64>,
     /// The time at which playback pauses: the end of a search's result.
     pub pauses_at: Option<Time>,
-    /// The speed-up through quiet stretches, if that is switched on.
+    /// The speed-up through idle periods, if automatic speed is on.
     pub slows: Option<Pace>,
-    /// Virtual time that passed in fractions of a microsecond.
+    /// The fraction of a virtual microsecond that is carried over to the next frame.
     pub remainder: f64,
     pub lag: LagMeter,
     /// Banners that stay until they are dismissed.
@@ -46,7 +46,7 @@ pub struct OpenRun {
 }
 
 impl OpenRun {
-    /// Creates a paused scene that lives in memory.
+    /// Creates a paused run that lives in memory.
     pub(super) fn new(history: History) -> Self {
         let world = history.tip().world();
         Self {
@@ -85,11 +85,11 @@ impl OpenRun {
 pub struct Script {
     pub reader: Option<Reader>,
     pub steps: VecDeque<Stamped>,
-    /// True while time stands still until the reader goes on.
+    /// Whether the lesson is waiting for the user to continue.
     pub holds: bool,
     /// The time to which the engine runs as fast as it can.
     pub rushes_to: Option<Time>,
-    /// True once the visitor has chosen a speed.
+    /// Whether the user has chosen a speed.
     pub own_speed: bool,
     /// The branch in which the script plays.
     pub branch: Option<BranchId>,

@@ -26,7 +26,7 @@ pub const STEP_KEY: &str = "raftbank/replacing";
 /// The room that [`STEP_KEY`] takes with its one digit.
 const STEP_UNITS: usize = STEP_KEY.len() + 1;
 
-/// A place for one bank.
+/// A key prefix that holds one bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slot {
     /// The bank that a reload opens, under the keys of [`crate::disk::layout`].
@@ -267,7 +267,7 @@ fn room_to_move(bank: &Image) -> usize {
     largest.unwrap_or(0) + bank.len() * (Slot::Previous.prefix().len() - PREFIX.len())
 }
 
-/// Fails unless so many units are free. Browsers only tell by refusing a write.
+/// Fails unless `units` are free. Browsers reveal that only by refusing a write.
 fn probe(disk: &mut dyn Disk, units: usize) -> Result<(), DiskError> {
     if units == 0 {
         return Ok(());

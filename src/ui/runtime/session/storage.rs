@@ -5,7 +5,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// A disk that the session and a scene's mirror both write to. Clones share it.
+/// A disk that the session and a run's mirror both write to. Clones share it.
 #[derive(Clone)]
 pub struct Storage {
     disk: Rc<RefCell<dyn Disk>>,

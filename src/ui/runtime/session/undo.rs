@@ -1,4 +1,4 @@
-//! One level of undo.
+//! One level of undo for changes to the session, such as replacing the bank or deleting a branch.
 
 use super::slots::Plan;
 use super::{OpenRun, Session, SessionError};
@@ -13,9 +13,9 @@ pub enum Undo {
     Replaced(Box<OpenRun>),
     /// The previous bank replaced this one.
     Restored(Box<OpenRun>),
-    /// This guest was left.
+    /// This imported run was closed.
     Left(Box<OpenRun>),
-    /// A guest became the visitor's own bank, in place of this one.
+    /// An imported run became the user's own bank, in place of this one.
     Adopted(Box<OpenRun>, ImportedRun),
     /// Another branch became live in place of this one.
     MadeLive(BranchId),
@@ -82,7 +82,7 @@ impl Session {
         Ok(())
     }
 
-    /// Goes on from the moment before a repair. Everything since stays in the repaired branch.
+    /// Continues from the moment before a repair. Everything since stays in the repaired branch.
     fn undo_repair(&mut self, repaired: BranchId, before: Simulation) -> Result<(), SessionError> {
         let branches = &mut self.scene.branches;
         branches.view(repaired)?;

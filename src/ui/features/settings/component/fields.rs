@@ -1,4 +1,4 @@
-//! Settings in fields, each checked where it stands.
+//! Renders the settings forms, with each error beside its field.
 
 use super::head;
 use crate::sim::Config;
@@ -103,7 +103,6 @@ fn history(form: &Form, error: Option<&String>, edit: &Edit) -> Html {
 
 fn typed(field: Field, edit: &Edit) -> Callback<InputEvent> {
     edit.reform(move |event: InputEvent| {
-        // A text area has a value, too.
         (field, value_of(&event))
     })
 }

@@ -1,4 +1,5 @@
-//! The film: drawn in the pixels that it has, below a slider that nobody sees but everybody can use.
+//! The timeline's track: an SVG drawn at its real pixel width, below an invisible slider that makes
+//! it usable with a pointer, a keyboard or a screen reader.
 
 use crate::ui::features::timeline::{Film, Label, LeaderSpan, Pin, Seek, Sign};
 use crate::ui::model::queries::term_tint;
@@ -12,20 +13,20 @@ use yew::prelude::*;
 
 const PLACES: f64 = 100_000.0;
 
-/// Where the reigns begin from the top, and how high they are.
+/// The top and the height of the leader bars, in pixels.
 const TOP: f64 = 8.0;
 const HEIGHT: f64 = 22.0;
 
-/// How wide a letter of a reign's name is at most.
+/// The maximum width of a character in a label.
 const LETTER: f64 = 7.5;
 
-/// A narrower film has no room for times.
+/// A narrower track has no room for time labels.
 const TIMES_WIDTH_MIN: f64 = 400.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub film: Film,
-    /// The stretch that the workspace shows, if that is not the whole run.
+    /// The time range that the workspace shows, unless that is the whole run.
     #[prop_or_default]
     pub window: Option<Window>,
     #[prop_or_default]
@@ -48,7 +49,7 @@ pub fn FilmView(props: &Props) -> Html {
             film.time_at(place / PLACES).map_or(Seek::End, Seek::To)
         })
     };
-    // From event to event, and from mark to mark: a hundred-thousandth of a run is nothing to look at.
+    // Keys move by events, because one slider step (1/100,000 of the run) would show no change.
     let onkeydown = {
         let send = send.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -156,7 +157,7 @@ fn view_sign(sign: Sign, at: f64) -> Html {
     html! { <path {class} {d} /> }
 }
 
-/// Stretches as lines at one height, drawn in one go; each stops short of what follows it.
+/// Builds one SVG path of horizontal lines at height `y`. Each ends `short` pixels early.
 fn lines(parts: &[(f64, f64)], at: &dyn Fn(f64) -> f64, y: f64, short: f64) -> String {
     let mut d = String::new();
     for (from, until) in parts {

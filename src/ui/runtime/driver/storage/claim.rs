@@ -1,9 +1,9 @@
-//! Which tab keeps the bank.
+//! Decides which tab owns the saved bank.
 //!
-//! All tabs of a site share one localStorage, and two banks that write to it would destroy each
-//! other. So one tab at a time claims the bank, with the browser's lock of that name: `lock.js`
-//! asks for it while the engine is still on its way. Another tab shows a copy, in memory. Where
-//! there is no lock, the newest tab takes the bank over: see `fence`.
+//! All tabs of a site share one `localStorage`, and two writers would corrupt each other's bank. So
+//! one tab at a time holds a Web Lock, which `lock.js` requests while the WASM module is still
+//! downloading. Other tabs show a copy in memory. Without Web Locks, the newest tab takes the bank
+//! over: see `fence`.
 
 use crate::ui::platform::browser;
 use js_sys::{Promise, Reflect};
@@ -11,14 +11,14 @@ use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// Where `lock.js` leaves its promise to tell whether another tab has the bank.
+/// The global in which `lock.js` leaves a promise of whether another tab owns the bank.
 const TOLD: &str = "raftbankIsElsewhere";
 
 thread_local! {
     static ELSEWHERE: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Waits until it is known which tab keeps the bank. Where nothing tells, this one does.
+/// Waits until the owner of the bank is known. Without an answer from `lock.js`, it is this tab.
 pub async fn settle() {
     let told = Reflect::get(&browser::window(), &JsValue::from_str(TOLD));
     let Ok(told) = told.and_then(|told| told.dyn_into::<Promise>()) else { return };

@@ -1,17 +1,18 @@
-//! Only one tab ever writes.
+//! A fencing token, which ensures that only one tab writes to the storage.
 //!
-//! The browser's lock (`claim`) is not enough: plain HTTP has none, and WebKit takes it away from a page
-//! in the back/forward cache. So the writer puts a random token into `localStorage`, and checks it before
-//! every write to the bank or to its journal. A tab that finds another token never writes again.
+//! The browser's lock (`claim`) is not enough: plain HTTP has none, and WebKit takes it away from a
+//! page in the back/forward cache. So the writer puts a random token into `localStorage`, and
+//! checks it before every write to the bank or to its journal. A tab that finds another token never
+//! writes again.
 //!
 //! Tabs in different processes see each other's writes late, though in order. So a new writer reads
-//! nothing until the previous one has confirmed that it stopped, which a page does when it notices the
-//! new token or is left.
+//! nothing until the previous one has confirmed that it stopped, which a page does when it notices
+//! the new token or is left.
 //!
 //! # Caveats
 //!
-//! - A crashed or frozen tab confirms nothing, so the wait ends after [`HANDOVER_TIMEOUT_MS`]. A tab that
-//!   hangs for longer than that in the middle of a frame may finish that frame's writes.
+//! - A crashed or frozen tab confirms nothing, so the wait ends after [`HANDOVER_TIMEOUT_MS`]. A
+//!   tab that hangs for longer than that in the middle of a frame may finish that frame's writes.
 //! - Releases before 0.2.0 do not check the token.
 
 use crate::ui::platform::browser;

@@ -1,7 +1,8 @@
-//! The journal of `localStorage`, written while the page runs: see [`disk::journal`](crate::disk::journal).
+//! Copies the bank's `localStorage` writes to a journal in IndexedDB, which survives a browser
+//! crash: see [`disk::journal`](crate::disk::journal).
 //!
-//! Nothing waits for it. What changed gathers for a moment, after the frame that changed it, and goes
-//! out as one batch; while that is under way the next one gathers.
+//! Nothing waits for the journal. Changed keys are collected for a moment and written as one batch,
+//! while the next batch is being collected.
 
 use super::fence::is_writer;
 use crate::disk::journal::{
@@ -20,10 +21,11 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 const GATHER_MS: u32 = 50;
 
-/// How often it is looked whether somebody has deleted everything, in milliseconds.
+/// The interval between checks for a deleted bank.
 const GLANCE_MS: u32 = 1000;
 
-/// Where `localStorage` says how far it has come. It is none of the bank's keys.
+/// The `localStorage` key that records its position in the journal. It is outside the bank's
+/// prefix.
 const MARK: &str = "raftbank-journal";
 
 #[wasm_bindgen]
@@ -58,16 +60,16 @@ type Listener = Box<dyn Fn(Event)>;
 
 struct Writer {
     gathering: Gathering,
-    /// When the bank's first batch was written, in milliseconds.
+    /// The time of the bank's first batch, in Unix milliseconds.
     since: f64,
-    /// True while a batch gathers or is under way.
+    /// Whether a batch is being collected or written.
     is_busy: bool,
-    /// True once there was a bank to write.
+    /// Whether a bank has been seen in the storage.
     has_bank: bool,
 }
 
-/// Opens the journal, and brings `localStorage` to where it is if the browser had not written all of
-/// it. Returns what is to be said about that; an error if the bank must stay as it is.
+/// Opens the journal, and restores any writes that `localStorage` has lost. Returns an optional
+/// banner, or an error if the bank must not be changed.
 pub async fn open() -> Result<Option<Banner>, Banner> {
     let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) else { return Ok(None) };
     let (newest, since, at) = match JsFuture::from(opened).await {
@@ -100,19 +102,19 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
     Ok(said)
 }
 
-/// Hears from now on if somebody deletes the bank, or if the journal fails.
+/// Sets the listener for a deleted bank and for journal failures.
 pub fn listen(listener: impl Fn(Event) + 'static) {
     LISTENER.set(Some(Box::new(listener)));
 }
 
-/// Takes note that a key is about to change, which is so long with its value.
+/// Records that a key is about to change. `units` is the length of the key and its value.
 pub fn note(key: &str, units: usize) {
     let begins = with(|writer| {
         if writer.gathering.is_empty() {
             set_mark(writer.gathering.newest(), None);
         }
         if key == STEP_KEY {
-            // Somebody may have deleted keys unnoticed, so a replacement starts from a full copy.
+            // The user may have deleted keys unnoticed, so a replacement starts from a full copy.
             writer.gathering.begin_anew();
         }
         writer.gathering.note(key, units);
@@ -143,7 +145,7 @@ async fn write_batches() {
             Err(_) => {
                 has_failed = true;
                 with(|writer| writer.gathering.begin_anew());
-                // The browser may have closed it, to make room.
+                // The browser may have closed the database to free space.
                 if let Some(opened) = STORE.with(|store| store.as_ref().map(Store::open)) {
                     let _ = JsFuture::from(opened).await;
                 }
@@ -152,7 +154,7 @@ async fn write_batches() {
     }
 }
 
-/// Begins to write what has gathered, unless somebody has deleted the bank.
+/// Starts writing the collected batch, unless the bank has been deleted.
 fn write_next() -> Option<Promise> {
     if notice_deletion() {
         return None;
@@ -166,11 +168,11 @@ fn write_next() -> Option<Promise> {
     STORE.with(|store| store.as_ref().map(|store| store.write(number as f64, since, keys)))
 }
 
-/// The page goes away: nothing can be waited for any more.
+/// Writes the last batch without delay, because the page is being unloaded.
 fn write_at_once() {
     let owes = with(|writer| {
         if writer.is_busy {
-            // If the batch under way does not arrive, this one makes up for it.
+            // The batch in flight may be lost, so write a full copy.
             writer.gathering.begin_anew();
         }
         !writer.gathering.is_empty()
@@ -182,10 +184,10 @@ fn write_at_once() {
     }
 }
 
-/// Looks now and then whether the bank is still there, since nobody tells when it is deleted.
+/// Polls for a deleted bank, because the browser fires no event for that.
 async fn watch() {
     while let Some(is_busy) = with(|writer| writer.is_busy) {
-        // A batch that is written looks by itself.
+        // Writing a batch includes this check.
         if !is_busy {
             notice_deletion();
         }
@@ -193,7 +195,7 @@ async fn watch() {
     }
 }
 
-/// True if somebody has deleted the bank. Then the journal forgets it too, and the page hears of it.
+/// Whether the bank has been deleted. If so, resets the journal and notifies the listener.
 fn notice_deletion() -> bool {
     let deleted = with(|writer| {
         let is_deleted = writer.has_bank && !is_there();
@@ -222,9 +224,9 @@ fn notify(event: Event) {
     LISTENER.with_borrow(|listener| listener.as_ref().map(|listener| listener(event)));
 }
 
-/// Puts into `localStorage` what the journal has beyond a batch.
+/// Applies the journal's batches after batch number `after` to `localStorage`.
 async fn catch_up(after: u64) -> Result<Option<Banner>, Banner> {
-    // Whoever opens a blocked storage next tells of that.
+    // A blocked storage is reported when the session opens it.
     let Ok(mut disk) = LocalStorageDisk::open() else { return Ok(None) };
     let batches = match read(after).await {
         Ok(batches) => batches,
@@ -238,11 +240,11 @@ async fn catch_up(after: u64) -> Result<Option<Banner>, Banner> {
         .map_err(|error| Banner::NotRestored { why: error.to_string() })
 }
 
-/// Names the keys that somebody removed since the page was closed.
+/// Returns a banner that lists the keys removed since the page was closed, if any.
 async fn name_missing() -> Option<Banner> {
     let batches = read(0).await.ok()?;
     let keys = missing(batches, &LocalStorageDisk::open().ok()?).ok()?;
-    // Of a client's session that is gone the bank tells by itself.
+    // The bank itself reports a missing client session.
     let keys = keys.iter().filter(|key| !matches!(key.parse(), Ok(Key::Requests(_))));
     let keys: Vec<String> = keys.map(ToString::to_string).collect();
     (!keys.is_empty()).then_some(Banner::Removed { keys })
@@ -257,7 +259,7 @@ async fn read(after: u64) -> Result<Vec<Batch>, JsValue> {
     Ok(Array::from(&records).iter().map(|record| batch(&Array::from(&record))).collect())
 }
 
-/// A batch as `raftbankJournal` keeps it.
+/// Decodes a batch from a `raftbankJournal` record.
 fn batch(record: &Array) -> Batch {
     let pairs = (1..record.length()).step_by(2).filter_map(|at| {
         let key = record.get(at).as_string()?;

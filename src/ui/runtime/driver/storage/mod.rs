@@ -1,8 +1,8 @@
 //! The browser's `localStorage`, as a disk for the session.
 //!
-//! [`prepare`] is done before the page is drawn: it finds out whether another tab keeps the bank
-//! (`claim`), shuts out earlier writers (`fence`), and puts back what a browser that ended suddenly had
-//! not written (`journal`). From then on the session writes without knowing of these.
+//! [`prepare`] runs before the page is drawn. It finds out whether another tab owns the bank
+//! (`claim`), shuts out earlier writers (`fence`), and recovers writes that were lost in a browser
+//! crash (`journal`). The session then writes without knowing about any of these.
 
 mod claim;
 mod fence;
@@ -22,11 +22,12 @@ use std::cell::RefCell;
 use std::sync::{Arc, Once};
 
 thread_local! {
-    /// What is to be said since the storage was prepared; an error if it must stay as it is.
+    /// The result of [`prepare`]: an optional banner, or an error if the storage must not be
+    /// changed.
     static PREPARED: RefCell<Result<Option<Banner>, Banner>> = const { RefCell::new(Ok(None)) };
 }
 
-/// Finds out who keeps the bank, and sees to it that all of it is there. A frame in another page keeps
+/// Determines which tab owns the bank and, if this one does, recovers lost writes. An embed stores
 /// nothing.
 pub async fn prepare() {
     claim::settle().await;
@@ -34,7 +35,7 @@ pub async fn prepare() {
         fence::acquire().await;
         PREPARED.set(journal::open().await);
     }
-    // The journal may just have brought the version back.
+    // Recovery may just have restored the format version.
     if is_newer() {
         browser::make_storage_read_only();
         PREPARED.set(Err(Banner::NewerFormat));

@@ -1,4 +1,4 @@
-//! A stand-in for the browser's storage, and the banks that tests put there.
+//! A fake of the browser's storage, and helpers that put banks into it.
 
 use crate::base::{Identity, Span};
 use crate::disk::layout::Key;

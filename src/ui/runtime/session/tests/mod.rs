@@ -1,4 +1,4 @@
-//! Tests of the session, on a storage that fills up and can be seen after every write.
+//! Tests of the session, on a fake storage that can fill up and is snapshotted after every write.
 
 mod browser;
 mod navigation;

@@ -1,4 +1,4 @@
-//! Back and Forward.
+//! Tests of the session's handling of Back and Forward.
 
 use super::browser::{Bank, Site, show_guest};
 use crate::ui::platform::address::Display;

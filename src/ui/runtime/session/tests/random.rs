@@ -1,6 +1,6 @@
-//! Seeded random use of the page, with crashes and a storage that fills up at any write.
+//! A randomized test of the session, with crashes and a storage that fills up at any write.
 //!
-//! The checks rest on what the page says and on the contents of the storage: every bank that is
+//! The checks compare the page's messages with the contents of the storage: every bank that is
 //! called saved or kept opens again, and no bank is lost unless the user asked for that.
 
 use super::browser::{Bank, QUOTA, Site, banks, pay, show_guest};

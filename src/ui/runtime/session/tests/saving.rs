@@ -1,4 +1,4 @@
-//! Directed cases of saving, replacing and restoring.
+//! Tests of saving, replacing and restoring banks, one case each.
 
 use super::browser::{Bank, QUOTA, Site, banks, pay, show_guest};
 use crate::base::Identity;
