@@ -10,9 +10,9 @@ mod api_bef1916;
 #[allow(deprecated, reason = "it was written for the names of that release")]
 #[path = "../released/fa2ac1b/api.rs"]
 mod api_fa2ac1b;
+mod command_line;
 #[path = "../released/fa2ac1b/ui_paths.rs"]
 mod ui_paths_fa2ac1b;
-mod command_line;
 
 use raftbank::base::verdict::Verdict;
 use raftbank::base::{Revision, Span, Time};

@@ -2,7 +2,7 @@
 
 use crate::ui::features::diagram::component::key;
 use crate::ui::model::command::Command;
-use crate::ui::model::queries::glossary::{SECTIONS, Term};
+use crate::ui::model::queries::glossary::{KEYWORDS, KEYWORDS_TITLE, SECTIONS, Term};
 use crate::ui::model::selection::Panel;
 use crate::ui::model::shortcuts::{GROUPS, KeyBinding, label};
 use crate::ui::platform::browser;
@@ -42,9 +42,9 @@ pub fn keys(send: &Callback<Command>) -> Html {
     };
     html! {
         <>
-            { head("Keys", "These keys work everywhere, except while you type.", send) }
+            { head("Keyboard shortcuts", "These keys work everywhere, except while you type.", send) }
             <ul class="switches also">
-                <li><button role="switch" aria-checked={are_on.to_string()} onclick={switch}><span>{ "Use the keys" }</span><i></i></button></li>
+                <li><button role="switch" aria-checked={are_on.to_string()} onclick={switch}><span>{ "Use keyboard shortcuts" }</span><i></i></button></li>
             </ul>
             { for GROUPS.iter().map(|group| html! {
                 <section class="keys"><h2>{ group.name }</h2><dl>{ for group.rows.iter().map(row) }</dl></section>
@@ -56,7 +56,7 @@ pub fn keys(send: &Callback<Command>) -> Html {
 pub fn signs(send: &Callback<Command>) -> Html {
     html! {
         <>
-            { head("Help", "Press anything in the picture, and this column explains it.", send) }
+            { head("Help", "Select anything in the diagram, and this sidebar explains it.", send) }
             <p class="note">{ "A disc is a server. The black hexagon is the leader. The boxes beside a server are its newest blocks." }</p>
             { key::all() }
             <p class="note">{ "Your bank is saved in this browser. If the browser crashes, the payments of its last instant can be lost." }</p>
@@ -66,20 +66,24 @@ pub fn signs(send: &Callback<Command>) -> Html {
 }
 
 pub fn glossary(send: &Callback<Command>) -> Html {
-    let row = |term: &Term| {
-        html! {
-            <div>
-                <dt>{ term.paper }if !term.ours.is_empty() { <span>{ format!(" · here: {}", typeset(term.ours)) }</span> }</dt>
-                <dd>{ typeset(term.meaning) }</dd>
-            </div>
-        }
-    };
+    let row = |term: &Term| definition(term.paper, term.ours, term.meaning);
     html! {
         <>
             { head("Glossary", "The Raft paper’s terms, and what this bank calls them.", send) }
             { for SECTIONS.iter().map(|(title, terms)| html! {
                 <><h2>{ typeset(title) }</h2><dl class="glossary">{ for terms.iter().map(row) }</dl></>
             }) }
+            <h2>{ KEYWORDS_TITLE }</h2>
+            <dl class="glossary">{ for KEYWORDS.iter().map(|(word, meaning)| definition(word, "", meaning)) }</dl>
         </>
+    }
+}
+
+fn definition(term: &'static str, ours: &str, meaning: &str) -> Html {
+    html! {
+        <div>
+            <dt>{ term }if !ours.is_empty() { <span>{ format!(" · here: {}", typeset(ours)) }</span> }</dt>
+            <dd>{ typeset(meaning) }</dd>
+        </div>
     }
 }

@@ -23,14 +23,14 @@ fn all() -> [Line; 10] {
     [
         ("Workspace", "every log and message", None, Some(Command::Work(true))),
         ("Share", "link, file, picture", None, show(Panel::Share)),
-        ("This run", "seed, load, rules", None, show(Panel::ThisRun)),
-        ("Find anything", "and do it", Some("/"), None),
+        ("Settings", "seed, load, rules", None, show(Panel::ThisRun)),
+        ("Search commands", "actions, lessons, views", Some("/"), None),
         ("Log lab", "exam questions on logs", None, Some(Command::Lab(None))),
-        ("Your own Raft", "read its log", None, Some(Command::OwnRaft)),
+        ("Log viewer", "logs of your own Raft", None, Some(Command::OwnRaft)),
         ("Projector", "for a room full of people", None, Some(project)),
         ("Print", "this lesson or moment", None, Some(Command::Print(true))),
-        ("Keys", "", Some("?"), show(Panel::Keys)),
-        ("Help", "what the signs mean", None, show(Panel::Help)),
+        ("Keyboard shortcuts", "", Some("?"), show(Panel::Keys)),
+        ("Help", "what the symbols mean", None, show(Panel::Help)),
     ]
 }
 
@@ -47,7 +47,8 @@ pub fn menu(choose: &Callback<Option<Command>>) -> Html {
 /// Renders the menu for a phone's sidebar, without the items that need a desktop.
 pub fn sheet(choose: &Callback<Option<Command>>) -> Html {
     let lines = all();
-    let lines = lines.iter().filter(|it| !["Projector", "Print", "Keys"].contains(&it.0));
+    let lines =
+        lines.iter().filter(|it| !["Projector", "Print", "Keyboard shortcuts"].contains(&it.0));
     html! {
         <div class="more">
             <ul>{ for lines.map(|it| line(it, choose)) }</ul>

@@ -119,7 +119,7 @@ pub fn catch_panics() {
         std::panic::set_hook(Box::new(|info: &PanicHookInfo| {
             if !BROKEN.replace(true) {
                 web_sys::console::error_1(&info.to_string().into());
-                let what = info.payload_as_str().unwrap_or("it did not say why");
+                let what = info.payload_as_str().unwrap_or("no message");
                 let place = info.location().map(|it| format!("{}:{}", it.file(), it.line()));
                 let _ = show(what, &place.unwrap_or_default());
             }
@@ -141,14 +141,14 @@ fn show(what: &str, place: &str) -> Result<(), JsValue> {
     let text = add(&banner, "p", "")?;
     add(&text, "strong", "The engine stopped on a bug.")?;
     add(&text, "code", &format!("{what} ({place})"))?;
-    add(&text, "span", "What this browser keeps of your bank is as it was.")?;
+    add(&text, "span", "Your saved bank is unchanged.")?;
     body.prepend_with_node_1(&banner)?;
     if JOURNAL.with_borrow(Option::is_some) {
         let (what, says) = (what.to_owned(), text.clone());
         let back = button(&banner, "Go back to before it", move || {
             if !go_back(&what) {
                 says.set_text_content(Some(
-                    "The run is too long to be kept meanwhile: save it, load the page again, and \
+                    "The run is too long to keep during a reload: save it, load the page again, and \
                      import it.",
                 ));
             }

@@ -11,7 +11,8 @@ const SYNONYMS: &str = "\
     candidate asks for votes, mine mining, mined mining, mining mined, append added, \
     store added, copy added, persist saved, sync saved, drop lost, lose lost, \
     duplicate doubled, tamper changed, timeout timer, retry again, resend again, reset again, \
-    settings run";
+    promise invariant, promises invariant, mend restore, film timeline, judge check, \
+    doubled duplicated, candidate election, timer timeout, timeout times out";
 
 /// Stop words, ignored beside other words: `became leader` searches for `leader`.
 const FILLERS: [&str; 9] = ["a", "an", "the", "is", "was", "has", "became", "become", "becomes"];

@@ -114,18 +114,18 @@ fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Ht
     html! {
         <>
             <div class="veil" onclick={on(palette.clone(), |palette, _: MouseEvent| palette.close())}></div>
-            <div class="palette" role="dialog" aria-modal="true" aria-label="Find anything">
+            <div class="palette" role="dialog" aria-modal="true" aria-label="Search commands">
                 <label class="find">
                     { Icon::Search.view() }
                     <input id={FIELD} value={typed.clone()} {oninput} role="combobox" aria-expanded="true" aria-controls="found"
-                        aria-label="Find anything" aria-activedescendant={format!("found-{chosen}")} autocomplete="off" spellcheck="false"
+                        aria-label="Search commands" aria-activedescendant={format!("found-{chosen}")} autocomplete="off" spellcheck="false"
                         placeholder="Crash S2, split brain, ledger …" />
                     <kbd aria-hidden="true">{ "Esc" }</kbd>
                 </label>
                 <div id="found" role="listbox" aria-label="Found">
                     { for groups.map(|group| list(group, found, *chosen, &carry_out)) }
                     if found.is_empty() {
-                        <p class="nothing">{ "Nothing matches. Try fewer words." }</p>
+                        <p class="nothing">{ "No results. Try fewer words." }</p>
                     }
                 </div>
             </div>

@@ -20,16 +20,20 @@ fn names(typed: &str) -> Vec<String> {
 #[test]
 fn words_are_found_in_any_order_and_by_other_names() {
     for (typed, first) in [
-        ("network cut", "Cut the network"),
-        ("partition network", "Cut the network"),
+        ("network cut", "Partition the network"),
+        ("partition network", "Partition the network"),
         ("kill s1", "Crash S1"),
         ("reset", "Start again"),
+        ("this run", "Settings"),
+        ("your own raft", "Log viewer"),
+        ("promises", "Safety"),
         ("space-time", "Space-time"),
         ("cut s2 s1", "Cut the link from S2 to S1"),
     ] {
         let found = names(typed);
         assert!(found.first().is_some_and(|name| name.starts_with(first)), "{typed}: {found:?}");
     }
+    assert!(names("let lead").iter().any(|name| name.starts_with("Transfer leadership to S")));
     for (typed, title) in [("split brain", "two leaders"), ("double spend", "paid twice")] {
         assert!(names(typed).iter().any(|name| name.to_lowercase().contains(title)), "{typed}");
     }
@@ -57,7 +61,7 @@ fn everything_offered_is_possible() {
 fn what_was_typed_is_marked() {
     let found = search(&entries(&world(), false, "cut"), "cut");
     let first = &found[0];
-    assert_eq!(first.name, [("Cut".to_owned(), true), (" the network".to_owned(), false)]);
+    assert_eq!(first.name, [("Partition".to_owned(), true), (" the network".to_owned(), false)]);
 }
 
 #[test]

@@ -68,7 +68,7 @@ fn spelled_out(world: &World, typed: &str) -> Option<Entry> {
         Some(Action::Partition { groups })
     })?;
     // The query is the entry's name, so that it always matches.
-    Some(act(Icon::Run, typed, "do just this", action))
+    Some(act(Icon::Run, typed, "run this action", action))
 }
 
 fn common(world: &World) -> Vec<Entry> {
@@ -79,8 +79,8 @@ fn common(world: &World) -> Vec<Entry> {
     }
     if let Some(groups) = actions::cut_in_two(world) {
         let about = groups.to_string().replace('-', " ").replace(';', " and ");
-        let cut = act(Icon::Cut, "Cut the network", &about, Action::Partition { groups });
-        all.push(Entry { key: Some("X"), also: "split brain partition", ..cut });
+        let cut = act(Icon::Cut, "Partition the network", &about, Action::Partition { groups });
+        all.push(Entry { key: Some("X"), also: "split brain cut", ..cut });
     }
     if actions::is_cut(world) {
         let heal = act(Icon::Heal, "Heal the network", "all links work again", Action::Heal);
@@ -130,7 +130,8 @@ fn of_server(world: &World, server: ServerId, is_up: bool) -> Vec<Entry> {
     }
     if !is_leader && leader.is_some() {
         let action = Action::TransferLeadership { to: server };
-        add(Icon::Lead, format!("Let {server} lead"), "the leader hands over", action);
+        let name = format!("Transfer leadership to {server}");
+        all.push(Entry { also: "let", ..act(Icon::Lead, &name, "the leader hands over", action) });
     }
     if is_cut_off {
         all.push(entry(
@@ -196,7 +197,7 @@ fn views() -> Vec<Entry> {
         show(label, about, "", open)
     });
     let others = [
-        show("This run", "seed, load, rules", "", panel(Panel::ThisRun)),
+        show("Settings", "seed, load, rules", "this run", panel(Panel::ThisRun)),
         show("Rules", "switch one off and see what breaks", "", panel(Panel::Rules)),
         show("Glossary", "our words and the Raft paper’s", "terms help", panel(Panel::Glossary)),
         show(
@@ -208,9 +209,9 @@ fn views() -> Vec<Entry> {
         show("Share", "a link, a file, a picture", "", panel(Panel::Share)),
         show("Save the space-time diagram", "as it is now", "svg download picture", diagram),
         show(
-            "Your own Raft",
-            "paste its log, see what it broke",
-            "log foreign etcd 6.5840 debug",
+            "Log viewer",
+            "check the logs of your own Raft",
+            "paste foreign etcd 6.5840 debug",
             Command::OwnRaft,
         ),
         show("Projector", "large, for a room full of people", "", wall),

@@ -54,7 +54,7 @@ fn head(name: &'static str, send: &Callback<Command>) -> Html {
     let show = |panel: Option<Panel>| press(send, Command::Show(panel));
     html! {
         <p class="who">
-            <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "This run" }</button>
+            <button class="up" onclick={show(Some(Panel::ThisRun))}>{ Icon::Back.view() }{ "Settings" }</button>
             <b>{ name }</b>
             { close_button(show(None)) }
         </p>
@@ -91,7 +91,7 @@ fn overview(
     };
     html! {
         <>
-            <p class="who"><b>{ "This run" }</b>{ close_button(show(None)) }</p>
+            <p class="who"><b>{ "Settings" }</b>{ close_button(show(None)) }</p>
             <h1 class="say">{ run.undo.unwrap_or("Start it again, or let it run by itself.") }</h1>
             <div class="deeds">
                 if run.undo.is_some() {
@@ -120,7 +120,7 @@ fn overview(
                     </span>
                 </div>
             </form>
-            <div class="set"><h3>{ "Payments a second" }</h3>{ choices("Payments a second", &RATES, rate.map_or(u32::MAX, |(rate, _)| *rate), &set_rate) }</div>
+            <div class="set"><h3>{ "Payments per second" }</h3>{ choices("Payments per second", &RATES, rate.map_or(u32::MAX, |(rate, _)| *rate), &set_rate) }</div>
             <div class="set"><h3>{ "Random faults" }</h3>{ choices("Random faults", &FAULTS, run.chaos, &set_faults) }</div>
             <ul class="entries">
                 { line(Panel::Members, "Servers and clients", run.members.clone()) }
@@ -137,7 +137,7 @@ fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
     let says = match off.as_slice() {
         [] => "Switch a rule off, and see what it is for.".to_owned(),
         [one] => format!("One rule is off. {}", risk(*one)),
-        several => format!("{} rules are off. Any promise may break now.", several.len()),
+        several => format!("{} rules are off. Any invariant may be violated now.", several.len()),
     };
     html! {
         <>

@@ -60,8 +60,8 @@ impl Interest {
         match self {
             Self::Vote => "votes",
             Self::Mining => "mining",
-            Self::Block => "a block spreads",
-            Self::Client => "a client asks",
+            Self::Block => "replication",
+            Self::Client => "client request",
         }
     }
 }

@@ -209,10 +209,10 @@ pub fn deed_name(action: &Action) -> String {
         ActionKind::Crash { server } => format!("{server} crashes"),
         ActionKind::Restart { server } => format!("{server} restarts"),
         ActionKind::Isolate { server } => format!("{server} is cut off"),
-        ActionKind::Partition { .. } => "The network is cut".to_owned(),
+        ActionKind::Partition { .. } => "The network is partitioned".to_owned(),
         ActionKind::Heal | ActionKind::Unite => "The network heals".to_owned(),
         ActionKind::Cut { from, to } => format!("{from} to {to} is cut"),
-        ActionKind::Mend { from, to } => format!("{from} to {to} is mended"),
+        ActionKind::Mend { from, to } => format!("{from} to {to} is restored"),
         ActionKind::Submit { client, operation: Operation::Transfer { .. }, .. } => {
             format!("{client} pays")
         }
@@ -232,7 +232,7 @@ pub fn deed_name(action: &Action) -> String {
         ActionKind::Drop { .. } => "A message is lost".to_owned(),
         ActionKind::Delay { .. } => "A message is late".to_owned(),
         ActionKind::Duplicate { .. } => "A message comes twice".to_owned(),
-        ActionKind::Nudge { server } => format!("{server} asks for votes"),
+        ActionKind::Nudge { server } => format!("{server} times out"),
         ActionKind::Repair { server } | ActionKind::RepairStep { server, .. } => {
             format!("{server} is repaired")
         }

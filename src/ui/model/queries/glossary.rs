@@ -36,14 +36,14 @@ const STATE: usize = 1;
 pub const SECTIONS: [(&str, &[Term]); 5] = [
     ("Our words", &[
         term("log entry", "block", "entry, entries", "a_payments_journey",
-            "One place in the log. Here it holds payments, and is mined."),
+            "One item of the log. Here it holds payments, and is mined."),
         term("log", "chain", "replicated log", "a_payments_journey repairing_a_chain",
             "The entries in their order. Every server has its own."),
-        term("index", "height, block number", "log index, height", "repairing_a_chain",
-            "An entry's place in the log, from 1 on. It stands above the box."),
+        term("index", "block 7", "log index, height, block number", "repairing_a_chain",
+            "An entry's position in the log, starting at 1. It is shown above the box."),
         term("term", "t3 in a box", "", "terms",
             "A numbered period with at most one leader. An entry keeps the term in which it was made."),
-        term("committed", "final", "commit, commitment, final", "when_is_a_payment_final old_blocks_do_not_count",
+        term("committed", "", "commit, commitment, final", "when_is_a_payment_final old_blocks_do_not_count",
             "A leader copied it, or a later entry, to a majority during that entry's own term."),
         term("command", "payment", "", "a_payments_journey",
             "What a client asks the state machine to do."),
@@ -51,12 +51,12 @@ pub const SECTIONS: [(&str, &[Term]); 5] = [
             "What every server computes by applying the committed entries in order."),
         term("quorum", "majority", "majority", "why_more_than_half",
             "More than half of the voters. Any two majorities share a server."),
-        term("heartbeat", "“I still lead”", "", "nobody_is_in_charge",
-            "An AppendEntries without entries. It restarts the followers' timers."),
-        term("election timeout", "timer", "", "why_the_timers_are_random",
-            "How long a server waits for a leader before it asks for votes."),
-        term("candidate", "asks for votes", "", "nobody_is_in_charge",
-            "A server that has begun a new term and wants to lead it."),
+        term("heartbeat", "", "", "nobody_is_in_charge",
+            "An AppendEntries without entries. It resets the followers' election timeouts."),
+        term("election timeout", "", "", "why_the_timers_are_random",
+            "How long a server waits for a leader before it starts an election."),
+        term("candidate", "", "", "nobody_is_in_charge",
+            "A server that has started an election for a new term."),
         term("configuration", "members", "membership, membership change, configuration change", "changing_the_members joint_consensus",
             "The servers that belong to the cluster."),
         term("no-op entry", "opening block", "no-op", "opening_block",
@@ -77,9 +77,9 @@ pub const SECTIONS: [(&str, &[Term]); 5] = [
             "For each follower, how far the leader knows that their logs agree."),
     ]),
     ("Messages (Figures 2 and 13)", &[
-        term("RequestVote", "“Vote for me”", "candidateId, lastLogIndex, lastLogTerm, voteGranted", "who_may_lead nobody_is_in_charge",
+        term("RequestVote", "vote request", "candidateId, lastLogIndex, lastLogTerm, voteGranted", "who_may_lead nobody_is_in_charge",
             "Carries term, candidateId, lastLogIndex and lastLogTerm. The result has term and voteGranted."),
-        term("AppendEntries", "a block on its way", "leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit, success, consistency check", "repairing_a_chain a_payments_journey",
+        term("AppendEntries", "block, heartbeat", "leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit, success, consistency check", "repairing_a_chain a_payments_journey",
             "Carries term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit. The result has term and success."),
         term("InstallSnapshot", "snapshot", "lastIncludedIndex, lastIncludedTerm, offset, data, done, Figure 13, log compaction", "snapshots a_follower_catches_up",
             "Replaces entries that the leader no longer has. Carries term, leaderId, lastIncludedIndex, lastIncludedTerm, offset, data and done."),
@@ -111,12 +111,30 @@ pub const SECTIONS: [(&str, &[Term]); 5] = [
             "A server asks whether it could win before it raises its term (dissertation §9.6)."),
         term("CheckQuorum", "", "", "check_quorum",
             "A leader without a majority steps down, and voters stay with a working leader (dissertation §6.2, §4.2.3)."),
-        term("TimeoutNow", "handing over", "leadership transfer", "restart_them_all",
+        term("TimeoutNow", "leadership transfer", "leadership transfer", "restart_them_all",
             "A leader tells its successor to start an election at once (dissertation §3.10)."),
         term("ReadIndex", "balance check", "read confirmation", "reading_is_harder_than_it_looks",
             "A leader confirms with a majority that it still leads before a read is answered (dissertation §6.4)."),
     ]),
 ];
+
+/// Words of scenario files, command-line flags and JSON that differ from the page's, with their meanings.
+/// They keep their spelling so that existing files and scripts still work. Searches do not look here.
+pub const KEYWORDS: [(&str, &str); 10] = [
+    ("height", "A block's index."),
+    ("seal", "A run's replay checksum. It shows whether a replay matches the original run."),
+    ("promise", "An invariant: a safety property that is checked, such as Election Safety."),
+    ("holds, broken", "The verdicts of a check: no violation was found, or one was."),
+    ("cut", "Blocks one direction of the link between two endpoints."),
+    ("mend", "Restores a link that was cut."),
+    ("unite", "Ends a partition, and leaves cut links as they are."),
+    ("heal", "Ends a partition, and restores all cut links."),
+    ("nudge", "Makes a server's election timeout expire now."),
+    ("clock, story", "In an embed's address, the timeline and the sidebar."),
+];
+
+/// The heading of [`KEYWORDS`].
+pub const KEYWORDS_TITLE: &str = "In scenarios, flags, JSON and addresses";
 
 /// The minimum length of a query for matching by prefix.
 const PREFIX_MIN: usize = 5;
@@ -176,12 +194,19 @@ mod tests {
 
     #[test]
     fn the_manual_has_the_same_glossary() {
-        let mut text = "# Glossary\n\nThe terms of the [Raft paper](https://raft.github.io/raft.pdf), and what Raftbank calls them. The page has\nthe same list under Help, and its search finds every term.\n".to_owned();
+        let mut text = "# Glossary\n\nThe terms of the [Raft paper](https://raft.github.io/raft.pdf), and what Raftbank calls them. The page has\nthe same list under Help, and its search finds the paper's terms.\n".to_owned();
         for (title, terms) in SECTIONS {
             text += &format!("\n## {title}\n\n| term | in Raftbank | meaning |\n|---|---|---|\n");
             for Term { paper, ours, meaning, .. } in terms {
                 text += &format!("| {paper} | {ours} | {meaning} |\n");
             }
+        }
+        text += &format!("\n## {KEYWORDS_TITLE}\n\n");
+        text +=
+            "These words keep their spelling, so that existing files and scripts still work.\n\n";
+        text += "| word | meaning |\n|---|---|\n";
+        for (words, meaning) in KEYWORDS {
+            text += &format!("| `{}` | {meaning} |\n", words.replace(", ", "`, `"));
         }
         expect_test::expect_file!["../../../../docs/glossary.md"].assert_eq(&text);
     }

@@ -9,14 +9,14 @@ pub fn sentence(promise: Property) -> &'static str {
             "While it leads, a server only adds blocks to its chain and never changes or removes one."
         }
         Property::LogMatching => {
-            "If two chains have a block with the same number and term, they are the same up to that block."
+            "If two chains have a block with the same index and term, they are the same up to that block."
         }
-        Property::LeaderCompleteness => "Every new leader has every final block.",
+        Property::LeaderCompleteness => "Every new leader has every committed block.",
         Property::StateMachineSafety => {
-            "Two servers never have different final blocks with the same number."
+            "Two servers never have different committed blocks at the same index."
         }
         Property::ValidChain => {
-            "Every block fits its parent, has its work and the right balances, and changes members only on request."
+            "Every block links to its parent, meets the difficulty, has the right balances, and changes members only on request."
         }
         Property::Conservation => "All accounts together always hold the same amount.",
         Property::NoOverdraft => {
@@ -26,23 +26,25 @@ pub fn sentence(promise: Property) -> &'static str {
         Property::AcknowledgedStays => {
             "What the bank has told a client about a payment never changes."
         }
-        Property::ReplicaAgreement => "Servers with the same final blocks show the same balances.",
+        Property::ReplicaAgreement => {
+            "Servers with the same committed blocks show the same balances."
+        }
         Property::Linearizability => {
             "Clients can’t tell the servers from a single one that’s always up to date."
         }
         Property::OneVote => "A server votes at most once a term, even if it crashes in between.",
         Property::NothingGoesBack => {
-            "A running server never goes back to an older term or takes back a final block."
+            "A running server never goes back to an older term or takes back a committed block."
         }
         Property::OrderedHeights => {
-            "A server moves money only for blocks that it has and that are final."
+            "A server moves money only for blocks that it has and that are committed."
         }
         Property::TrueSnapshot => "A snapshot shows the same balances as the blocks it replaces.",
         Property::NoPhantoms => {
-            "The bank answers a payment only after the answer is in a final block."
+            "The bank answers a payment only after the answer is in a committed block."
         }
         Property::Durability => {
-            "A final block is on the disks of a majority, and no repair erases its last copy."
+            "A committed block is on the disks of a majority, and no repair erases its last copy."
         }
         Property::SoundDisk => "A server can always start again from what is on its disk.",
     }

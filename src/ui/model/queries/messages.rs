@@ -28,16 +28,16 @@ pub fn name(packet: &Packet) -> String {
         Message::AppendEntries(append) => blocks(&append.entries),
         Message::AppendEntriesReply(reply) => match reply.outcome {
             AppendOutcome::Accepted { match_index } if match_index > Index::ZERO => {
-                format!("receipt for block {match_index}")
+                format!("acknowledgement of block {match_index}")
             }
             AppendOutcome::Rejected { prev_index, .. } => {
-                format!("“block {prev_index} doesn’t fit”")
+                format!("rejection at block {prev_index}")
             }
-            _ => "answer".to_owned(),
+            _ => "acknowledgement".to_owned(),
         },
         Message::InstallSnapshot(_) => "snapshot".to_owned(),
-        Message::InstallSnapshotReply(_) => "receipt for a snapshot".to_owned(),
-        Message::TimeoutNow(_) => "“take over now”".to_owned(),
+        Message::InstallSnapshotReply(_) => "snapshot acknowledgement".to_owned(),
+        Message::TimeoutNow(_) => "leadership transfer".to_owned(),
         Message::ReadIndex(_) => "balance request".to_owned(),
         Message::ReadIndexReply(_) => "answer".to_owned(),
     }
@@ -74,7 +74,7 @@ pub fn lost(to: impl std::fmt::Display, reason: DropReason) -> String {
     match reason {
         DropReason::Cut => "the link is cut".to_owned(),
         DropReason::Partition => "they are in different groups".to_owned(),
-        DropReason::Loss => "bad luck".to_owned(),
+        DropReason::Loss => "random loss".to_owned(),
         DropReason::TargetDown => format!("{to} is down"),
         DropReason::Backlog => format!("{to} is paused, and its inbox is full"),
         DropReason::Corrupted => "it arrived damaged".to_owned(),

@@ -30,7 +30,7 @@ pub fn repair_sentence(server: ServerId, stage: RepairStage) -> String {
         }
         RepairStage::Promoting => format!("{server} has caught up, and gets its vote back."),
         _ => format!(
-            "{server} waits for its repair. That takes a leader and a majority of sound servers."
+            "{server} waits for its repair. That takes a leader and a majority of healthy servers."
         ),
     }
 }

@@ -28,16 +28,16 @@ fn words(rule: Rule) -> [&'static str; 3] {
     match rule {
         Rule::ElectionRestriction => [
             "Vote only for a chain at least as up to date as yours.",
-            "A leader may lack a final block.",
-            "A leader can lack a final block and erase it for everybody.",
+            "A leader may lack a committed block.",
+            "A leader can lack a committed block and erase it for everybody.",
         ],
         Rule::CommitCurrentTerm => [
             "Count copies only for blocks of your own term.",
-            "A final payment can be replaced.",
-            "A payment that was called final can still be replaced.",
+            "A committed payment can be replaced.",
+            "A payment that was reported as committed can still be replaced.",
         ],
         Rule::AppendConsistency => [
-            "Take a block only if the one before it matches.",
+            "Accept a block only if the one before it matches.",
             "Chains can drift apart.",
             "A server ends up with a chain that nobody else has.",
         ],
@@ -47,12 +47,12 @@ fn words(rule: Rule) -> [&'static str; 3] {
             "A server that crashes can vote twice, and one term gets two leaders.",
         ],
         Rule::PersistentLog => [
-            "Save a block before you say you have it.",
+            "Save a block before you acknowledge it.",
             "A power cut can erase a payment.",
-            "A power cut can erase a payment that the bank has confirmed.",
+            "A power cut can erase a payment that the bank reported as committed.",
         ],
         Rule::StepDown => [
-            "Follow as soon as you hear of a higher term.",
+            "Step down as soon as you see a higher term.",
             "An old leader can go on leading.",
             "An old leader keeps leading beside the new one.",
         ],
@@ -62,9 +62,9 @@ fn words(rule: Rule) -> [&'static str; 3] {
             "A candidate votes a second time in its term, so one term can get two leaders.",
         ],
         Rule::ReadConfirmation => [
-            "Ask a majority if you still lead before you tell a balance.",
+            "Ask a majority if you still lead before you report a balance.",
             "A balance can be out of date.",
-            "An old leader tells balances that are out of date.",
+            "An old leader reports balances that are out of date.",
         ],
         Rule::ExactlyOnce => [
             "Pay each request once, however often it arrives.",
@@ -77,7 +77,7 @@ fn words(rule: Rule) -> [&'static str; 3] {
             "A payment that was refused can still go through later.",
         ],
         Rule::Verification => [
-            "Check every block before you take it (an extension).",
+            "Check every block before you accept it (an extension).",
             "A block that was changed can get in.",
             "A block that was changed on its way gets into the chain.",
         ],
@@ -93,7 +93,7 @@ fn words(rule: Rule) -> [&'static str; 3] {
         ],
         Rule::CheckQuorum => [
             "Stop leading when no majority answers (an extension).",
-            "A leader that hears nobody leads on.",
+            "An isolated leader keeps leading.",
             "Everybody waits for a leader that can’t hear them.",
         ],
         Rule::OpeningBlock => [

@@ -79,9 +79,9 @@ impl MessageKind {
     pub(crate) fn each(self) -> [&'static str; 2] {
         match self {
             Self::Payment => ["request", "answer"],
-            Self::Block => ["block", "answer to a block"],
-            Self::Vote => ["request for a vote", "answer to a candidate"],
-            Self::Heartbeat => ["heartbeat", "answer to a heartbeat"],
+            Self::Block => ["block", "block acknowledgement"],
+            Self::Vote => ["vote request", "vote reply"],
+            Self::Heartbeat => ["heartbeat", "heartbeat acknowledgement"],
         }
     }
 }

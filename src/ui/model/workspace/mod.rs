@@ -32,13 +32,13 @@ impl Tab {
     pub const ENTRIES: [(Self, &str, &str, &str); 9] = [
         (Self::Ledger, "Ledger", "ledger", "every server's log, side by side"),
         (Self::Chain, "Chain", "chain", "the agreed blocks, their forks and hashes"),
-        (Self::Follow, "Follow", "follow", "one payment's way, step by step"),
-        (Self::SpaceTime, "Space-time", "spacetime", "every message on a scale of time"),
+        (Self::Follow, "Follow", "follow", "one payment's path, step by step"),
+        (Self::SpaceTime, "Space-time", "spacetime", "every message on a time axis"),
         (Self::History, "History", "history", "what clients asked and were told"),
         (Self::Charts, "Charts", "charts", "latency, throughput, messages"),
         (Self::Links, "Links", "links", "cut, slow or lossy, one by one"),
-        (Self::Log, "Log", "log", "what happened, a line an event"),
-        (Self::Safety, "Safety", "safety", "the promises, and whether they hold"),
+        (Self::Log, "Log", "log", "what happened, one line per event"),
+        (Self::Safety, "Safety", "safety", "the invariants, and whether they hold"),
     ];
 
     pub fn all() -> impl Iterator<Item = Self> {

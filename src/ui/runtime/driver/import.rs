@@ -18,7 +18,7 @@ use wasm_bindgen_futures::spawn_local;
 
 /// The error for a file in none of Raftbank's formats.
 const FOREIGN_FILE: &str = "It is neither a run nor a lesson nor a receipt. If it is the log of your own \
-    Raft, choose “Your own Raft” in the menu and drop it there.";
+    Raft, choose “Log viewer” in the menu and drop it there.";
 
 impl Runtime {
     pub fn open_file(&self, bytes: &[u8]) {

@@ -216,7 +216,7 @@ impl Inner {
                 return None;
             }
             Some(Loading::Return { replay, .. }) => {
-                ("Replaying the story up to this step", replay.progress())
+                ("Replaying the lesson up to this step", replay.progress())
             }
         };
         Some(format!("{what}: {}\u{a0}%.", (part * 100.0) as u32))

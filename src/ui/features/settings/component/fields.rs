@@ -102,7 +102,5 @@ fn history(form: &Form, error: Option<&String>, edit: &Edit) -> Html {
 }
 
 fn typed(field: Field, edit: &Edit) -> Callback<InputEvent> {
-    edit.reform(move |event: InputEvent| {
-        (field, value_of(&event))
-    })
+    edit.reform(move |event: InputEvent| (field, value_of(&event)))
 }
