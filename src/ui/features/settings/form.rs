@@ -2,10 +2,13 @@
 
 pub use crate::ui::text::decimal::{decimal, in_parts};
 
-use crate::base::random::Ppm;
-use crate::channel::{self, DELAY_LONGEST, DELAY_SHORTEST};
-use crate::sim::Config;
-use crate::ui::text::words;
+use crate::base::random::{Ppm, percent};
+use crate::base::{MAX_CLIENTS, MAX_SERVERS};
+use crate::chain::MAX_DIFFICULTY;
+use crate::channel::{DELAY_LONGEST, DELAY_SHORTEST, RATE_HIGHEST};
+use crate::sim::{Config, ConfigError};
+use raftbank_text::sentence;
+use std::ops::RangeInclusive;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
@@ -33,7 +36,7 @@ impl Field {
     /// and its label.
     const ALL: [(Self, &str, u64, &str); 17] = [
         (Self::DelayMin, "", 1000, "Shortest delay, ms"),
-        (Self::DelayMax, "", 1000, "Longest delay, ms"),
+        (Self::DelayMax, "network", 1000, "Longest delay, ms"),
         (Self::Loss, "", 10_000, "Lost, %"),
         (Self::Duplication, "", 10_000, "Duplicated, %"),
         (Self::Corruption, "", 10_000, "Damaged, %"),
@@ -77,6 +80,53 @@ impl Field {
         format!("setting-{}", self as usize)
     }
 
+    fn scale(self) -> u64 {
+        Self::ALL[self as usize].2
+    }
+
+    /// Returns the field at which to show an error of the engine, if the form has one.
+    fn of_error(error: &ConfigError) -> Option<Self> {
+        let name = match error.field {
+            "opening_exceptions" => "opening_balance",
+            name => name,
+        };
+        Self::ALL.into_iter().find(|(_, its_name, ..)| *its_name == name).map(|(field, ..)| field)
+    }
+
+    /// Checks a value, in stored units, against this field's own bounds.
+    ///
+    /// The engine reports its bounds only as text, so they are repeated here. A test compares the two.
+    fn check_bounds(self, value: u64, servers: u8) -> Result<(), FieldError> {
+        let delay = |name| match (DELAY_SHORTEST.0..=DELAY_LONGEST.0).contains(&value) {
+            true => Ok(()),
+            false => Err(FieldError::Delay(name)),
+        };
+        let rate =
+            |name| if value <= RATE_HIGHEST.into() { Ok(()) } else { Err(FieldError::Rate(name)) };
+        let (bounds, unit) = match self {
+            Self::DelayMin => return delay("least"),
+            Self::DelayMax => return delay("most"),
+            Self::Loss => return rate("loss"),
+            Self::Duplication => return rate("duplication"),
+            Self::Corruption => return rate("corruption"),
+            Self::History => return Ok(()),
+            Self::Servers => (1..=MAX_SERVERS.into(), ""),
+            Self::Spares => (0..=servers.saturating_sub(1).into(), ""),
+            Self::Clients => (1..=MAX_CLIENTS.into(), ""),
+            Self::Difficulty => (0..=MAX_DIFFICULTY.into(), " bits"),
+            Self::Capacity => (1..=32, " transactions"),
+            Self::Compact => (2..=100_000, " blocks"),
+            Self::HashRate => (100..=10_000_000, " a second"),
+            Self::ElectionMin | Self::ElectionMax => (10..=600_000, " ms"),
+            Self::Heartbeat => (1..=60_000, " ms"),
+            Self::Opening => (0..=1_000_000_000_000, ""),
+        };
+        match bounds.contains(&(value / self.scale())) {
+            true => Ok(()),
+            false => Err(FieldError::OutOfBounds { bounds, unit }),
+        }
+    }
+
     /// Returns the setting that this field edits, or `None` for the opening payments, which are
     /// text.
     fn number(self, config: &mut Config) -> Option<Number<'_>> {
@@ -101,6 +151,23 @@ impl Field {
             Self::History => return None,
         })
     }
+}
+
+/// A reason why one field is invalid by itself.
+///
+/// The messages omit the typed value. It is shown right above them, and may have saturated in parsing.
+#[derive(Debug, thiserror::Error)]
+enum FieldError {
+    #[error("write a whole number in plain digits")]
+    NotAnInteger,
+    #[error("write a number in plain digits")]
+    NotANumber,
+    #[error("write a whole number from {} to {}{unit}", .bounds.start(), .bounds.end())]
+    OutOfBounds { bounds: RangeInclusive<u64>, unit: &'static str },
+    #[error("the {0} delay must be {DELAY_SHORTEST} to {DELAY_LONGEST}")]
+    Delay(&'static str),
+    #[error("the {} must be 0% to {}", .0, percent(RATE_HIGHEST))]
+    Rate(&'static str),
 }
 
 /// A mutable reference to a numeric setting of any width.
@@ -157,63 +224,36 @@ impl Form {
         self.texts[field as usize] = text;
     }
 
+    /// Parses and validates all fields. Settings are compared with each other only once each is valid
+    /// by itself.
     pub fn check(&self) -> Result<Config, Errors> {
         let (mut config, mut errors) = (self.base.clone(), Errors::new());
         config.history = self.text(Field::History).to_owned();
-        for (field, _, parts, _) in Field::ALL {
-            let Some(number) = field.number(&mut config) else { continue };
-            match in_parts(self.text(field).trim(), parts) {
-                Some(value) => number.set(value),
-                None => {
-                    let kind = if parts == 1 { "whole number" } else { "number" };
-                    errors.push((field, format!("Write a {kind} in plain digits.")));
-                }
+        for (field, ..) in Field::ALL {
+            if let Err(error) = self.parse_into(field, &mut config) {
+                errors.push((field, sentence(&error.to_string())));
             }
         }
         if errors.is_empty() {
-            check_network(&mut config, &mut errors);
+            // All that can still be wrong with the network is the order of its delays.
             for error in config.validate_new() {
-                let name = error.field.replace("opening_exceptions", "opening_balance");
-                // The network's complaints are made above, each at its own field.
-                let field = Field::ALL.into_iter().find(|(_, its, ..)| *its == name);
-                errors.extend(field.map(|(field, ..)| (field, sentence(&error.why))));
+                errors.extend(Field::of_error(&error).map(|field| (field, sentence(&error.why))));
             }
         }
         if errors.is_empty() { Ok(config) } else { Err(errors) }
     }
-}
 
-/// Tries each of the network's settings among others that are right, so that a complaint is known
-/// to be about that one.
-fn check_network(config: &mut Config, errors: &mut Errors) {
-    let network = config.network;
-    for field in Field::NETWORK {
-        let value = field.number(config).map_or(0, |number| number.get());
-        config.network = channel::Settings {
-            delay_min: DELAY_SHORTEST,
-            delay_max: DELAY_LONGEST,
-            loss: 0,
-            duplication: 0,
-            corruption: 0,
+    fn parse_into(&self, field: Field, config: &mut Config) -> Result<(), FieldError> {
+        // `Field::ALL` has the servers before the spares, whose bounds depend on them.
+        let servers = config.servers;
+        let Some(number) = field.number(config) else { return Ok(()) };
+        let Some(value) = in_parts(self.text(field).trim(), field.scale()) else {
+            let is_integer = field.scale() == 1;
+            return Err(if is_integer { FieldError::NotAnInteger } else { FieldError::NotANumber });
         };
-        field.number(config).into_iter().for_each(|number| number.set(value));
-        if let Err(why) = config.network.validate() {
-            errors.push((field, sentence(&why)));
-        }
-        config.network = network;
+        number.set(value);
+        field.check_bounds(value, servers)
     }
-    if errors.is_empty()
-        && let Err(why) = network.validate()
-    {
-        errors.push((Field::DelayMax, sentence(&why)));
-    }
-}
-
-/// A complaint as a sentence of its own, without the number that was typed, which stands above it.
-fn sentence(why: &str) -> String {
-    let why = why.split_once(", not ").map_or(why, |(before, _)| before);
-    let why = why.split_once("; it is ").map_or(why, |(before, _)| before);
-    words::sentence(why)
 }
 
 #[cfg(test)]
@@ -248,9 +288,43 @@ mod tests {
     }
 
     #[test]
+    fn the_bounds_of_each_field_are_those_of_the_engine() {
+        // The widest relations, so that only the field's own bounds can refuse a value.
+        let mut wide = Config { election_timeout_max: Span(600_000_999), ..Config::default() };
+        (wide.heartbeat_interval, wide.network.delay_min) = (Span::ms(1), DELAY_SHORTEST);
+        for field in [&Field::NETWORK[..], &Field::MEMBERS, &Field::TIMING].concat() {
+            let is_valid_in_engine = |value| {
+                let mut config = wide.clone();
+                field.number(&mut config).expect("the field is numeric").set(value);
+                match field {
+                    Field::DelayMin => config.network.delay_max = DELAY_LONGEST,
+                    Field::ElectionMax => config.election_timeout_min = Span::ms(10),
+                    Field::Heartbeat => config.election_timeout_min = Span::secs(600),
+                    _ => {}
+                }
+                config.validate().is_empty()
+            };
+            let is_valid = |value| field.check_bounds(value, wide.servers).is_ok();
+            let valid = field.number(&mut Config::default()).expect("the field is numeric").get();
+            for limit in [0, u64::MAX] {
+                // Bisects for the last valid value on the way to the limit.
+                let (mut inside, mut outside) = (valid, limit);
+                while inside.abs_diff(outside) > 1 {
+                    let middle = inside.midpoint(outside);
+                    *(if is_valid(middle) { &mut inside } else { &mut outside }) = middle;
+                }
+                for value in [inside, outside] {
+                    assert_eq!(is_valid(value), is_valid_in_engine(value), "{field:?} {value}");
+                }
+            }
+        }
+    }
+
+    #[test]
     fn messages_say_the_bounds() {
         for (field, text, message) in [
             (Field::Servers, "10", "Write a whole number from 1 to 9."),
+            (Field::Servers, "300", "Write a whole number from 1 to 9."),
             (Field::Difficulty, "25", "Write a whole number from 0 to 24 bits."),
             (Field::Loss, "91", "The loss must be 0% to 90%."),
             (Field::DelayMin, "0", "The least delay must be 100us to 60s."),
