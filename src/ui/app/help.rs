@@ -15,21 +15,21 @@ use yew::prelude::*;
 /// prefix: see [`crate::disk::layout`].
 const KEY: &str = "raftbank-keys";
 
-pub fn keys_are_on() -> bool {
+pub fn shortcuts_enabled() -> bool {
     browser::kept(KEY).as_deref() != Some("off")
 }
 
-fn head(name: &str, says: &str, send: &Callback<Command>) -> Html {
+fn head(name: &str, summary: &str, send: &Callback<Command>) -> Html {
     html! {
         <>
             <p class="who"><b>{ name.to_owned() }</b>{ close_button(press(send, Command::Show(None))) }</p>
-            <h1 class="say">{ says.to_owned() }</h1>
+            <h1 class="say">{ summary.to_owned() }</h1>
         </>
     }
 }
 
-pub fn keys(send: &Callback<Command>) -> Html {
-    let are_on = keys_are_on();
+pub fn shortcuts(send: &Callback<Command>) -> Html {
+    let are_on = shortcuts_enabled();
     let switch = send.reform(move |_: MouseEvent| {
         browser::keep(KEY, if are_on { "off" } else { "on" });
         Command::Show(Some(Panel::Keys))
@@ -53,7 +53,7 @@ pub fn keys(send: &Callback<Command>) -> Html {
     }
 }
 
-pub fn signs(send: &Callback<Command>) -> Html {
+pub fn legend(send: &Callback<Command>) -> Html {
     html! {
         <>
             { head("Help", "Select anything in the diagram, and this sidebar explains it.", send) }

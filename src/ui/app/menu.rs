@@ -3,7 +3,7 @@
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::Display;
-use crate::ui::platform::browser::{self, set_root};
+use crate::ui::platform::browser::{self, set_root_attribute};
 use crate::ui::widgets::choices;
 use yew::prelude::*;
 
@@ -15,9 +15,9 @@ const THEMES: [(&str, &str); 3] = [("", "System"), ("light", "Light"), ("dark", 
 
 /// A menu item: its name, description, shortcut key and command. No command means "open the
 /// palette".
-type Line = (&'static str, &'static str, Option<&'static str>, Option<Command>);
+type Item = (&'static str, &'static str, Option<&'static str>, Option<Command>);
 
-fn all() -> [Line; 10] {
+fn all_items() -> [Item; 10] {
     let show = |panel| Some(Command::Show(Some(panel)));
     let project = Command::Display(Display::Lecture);
     [
@@ -37,8 +37,8 @@ fn all() -> [Line; 10] {
 pub fn menu(choose: &Callback<Option<Command>>) -> Html {
     html! {
         <div id="menu" class="menu" role="menu" aria-label="More">
-            <ul role="none">{ for all()[2..3].iter().map(|it| line(it, choose)) }</ul>
-            <ul role="none">{ for all()[3..].iter().map(|it| line(it, choose)) }</ul>
+            <ul role="none">{ for all_items()[2..3].iter().map(|it| item(it, choose)) }</ul>
+            <ul role="none">{ for all_items()[3..].iter().map(|it| item(it, choose)) }</ul>
             <ThemeChoice />
         </div>
     }
@@ -46,18 +46,18 @@ pub fn menu(choose: &Callback<Option<Command>>) -> Html {
 
 /// Renders the menu for a phone's sidebar, without the items that need a desktop.
 pub fn sheet(choose: &Callback<Option<Command>>) -> Html {
-    let lines = all();
-    let lines =
-        lines.iter().filter(|it| !["Projector", "Print", "Keyboard shortcuts"].contains(&it.0));
+    let items = all_items();
+    let items =
+        items.iter().filter(|it| !["Projector", "Print", "Keyboard shortcuts"].contains(&it.0));
     html! {
         <div class="more">
-            <ul>{ for lines.map(|it| line(it, choose)) }</ul>
+            <ul>{ for items.map(|it| item(it, choose)) }</ul>
             <ThemeChoice />
         </div>
     }
 }
 
-fn line((name, about, key, command): &Line, choose: &Callback<Option<Command>>) -> Html {
+fn item((name, about, key, command): &Item, choose: &Callback<Option<Command>>) -> Html {
     let command = command.clone();
     html! {
         <li key={*name} role="none">
@@ -77,13 +77,13 @@ fn line((name, about, key, command): &Line, choose: &Callback<Option<Command>>) 
 #[component]
 fn ThemeChoice() -> Html {
     let theme = use_state(|| {
-        let kept = browser::kept(KEY).unwrap_or_default();
-        THEMES.iter().map(|(name, _)| *name).find(|name| *name == kept).unwrap_or_default()
+        let saved = browser::kept(KEY).unwrap_or_default();
+        THEMES.iter().map(|(name, _)| *name).find(|name| *name == saved).unwrap_or_default()
     });
     let choose = {
         let theme = theme.clone();
         Callback::from(move |name: &'static str| {
-            set_root("data-theme", name);
+            set_root_attribute("data-theme", name);
             browser::keep(KEY, name);
             theme.set(name);
         })

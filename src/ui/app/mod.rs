@@ -3,16 +3,16 @@
 //!
 //! The layout itself never scrolls; its panes do. Each region is a component of its own feature.
 
+mod events;
 mod help;
-mod keys;
 mod menu;
 mod print;
 mod projector;
 mod script_api;
 mod sidebar;
-mod top;
+mod top_bar;
 
-use crate::ui::features::branches::component as pair;
+use crate::ui::features::branches::component as branches;
 use crate::ui::features::diagram::component::DiagramPane;
 use crate::ui::features::inspector::facts_card;
 use crate::ui::features::lab::component::LabPage;
@@ -20,21 +20,21 @@ use crate::ui::features::learn::component::LearnPage;
 use crate::ui::features::log_viewer::component::OwnRaft;
 use crate::ui::features::palette::component::use_palette;
 use crate::ui::features::share::component as share;
-use crate::ui::features::timeline::component::{Playback, clock_bar};
+use crate::ui::features::timeline::component::{Playback, timeline_bar};
 use crate::ui::features::workspace::ViewModel;
 use crate::ui::features::workspace::component::dock;
 use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::{Display, Tool};
 use crate::ui::platform::{browser, crash_journal};
-use crate::ui::runtime::driver::{Runtime, Shown};
+use crate::ui::runtime::driver::{PageModel, Runtime};
 use crate::ui::widgets::press::{on, press};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[component]
 pub fn App() -> Html {
-    let shown = use_state(|| None::<Rc<Shown>>);
+    let shown = use_state(|| None::<Rc<PageModel>>);
     let runtime = use_mut_ref(|| None::<Runtime>);
     let send = use_callback((), {
         let runtime = runtime.clone();
@@ -56,17 +56,18 @@ pub fn App() -> Html {
         let (shown, palette, find) = (shown.setter(), palette.clone(), find.clone());
         move |()| {
             crash_journal::catch_panics();
-            let opened = Runtime::open(move |now| shown.set(Some(now)));
+            let opened = Runtime::open(move |page| shown.set(Some(page)));
             let expose = script_api::expose(&opened);
-            let resized = keys::watch("resize", Command::Resized, &opened);
-            let newer = keys::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
-            let moved = keys::watch("hashchange", Command::AddressChanged, &opened);
-            let left = keys::watch("pagehide", Command::Leave, &opened);
-            let pressed = (keys::watch_keys(&opened, palette, find), keys::let_go_after_clicks());
-            let dropped = keys::watch_drops(&opened);
-            let prints = [("beforeprint", true), ("afterprint", false)];
-            let printed =
-                prints.map(|(event, prints)| keys::watch(event, Command::Print(prints), &opened));
+            let resized = events::watch("resize", Command::Resized, &opened);
+            let newer = events::watch(browser::NEW_VERSION, Command::OfferNewVersion, &opened);
+            let moved = events::watch("hashchange", Command::AddressChanged, &opened);
+            let left = events::watch("pagehide", Command::Leave, &opened);
+            let pressed = (events::watch_keys(&opened, palette, find), events::blur_after_clicks());
+            let dropped = events::watch_drops(&opened);
+            let print_events = [("beforeprint", true), ("afterprint", false)];
+            let printed = print_events.map(|(event, is_printing)| {
+                events::watch(event, Command::Print(is_printing), &opened)
+            });
             *runtime.borrow_mut() = Some(opened);
             move || {
                 drop((expose, resized, newer, moved, left, pressed, dropped, printed));
@@ -76,12 +77,12 @@ pub fn App() -> Html {
             }
         }
     });
-    let Some(now) = &*shown else { return Html::default() };
-    let look = now.watch.look;
-    let is_in_lab = matches!(now.tool, Some(Tool::Lab(_)));
-    let menu_is_open = look.panel == Some(Panel::Menu);
-    let menu_is_in_column =
-        now.is_phone() && now.tool != Some(Tool::OwnRaft) && now.learn.is_none();
+    let Some(page) = &*shown else { return Html::default() };
+    let view_state = page.state.look;
+    let is_in_lab = matches!(page.tool, Some(Tool::Lab(_)));
+    let menu_is_open = view_state.panel == Some(Panel::Menu);
+    let menu_is_in_sidebar =
+        page.is_phone() && page.tool != Some(Tool::LogViewer) && page.learn.is_none();
     let close_menu = press(&send, Command::Show(None));
     let choose = {
         let (send, find) = (send.clone(), find.clone());
@@ -89,7 +90,7 @@ pub fn App() -> Html {
             send.emit(Command::Show(None));
             let Some(command) = command else { return find.emit(()) };
             if command == Command::Display(Display::Lecture) {
-                browser::fill_screen();
+                browser::request_fullscreen();
             }
             if command == Command::Print(true) {
                 browser::print_soon();
@@ -98,67 +99,67 @@ pub fn App() -> Html {
         })
     };
     let top = html! {
-        if now.display == Display::Page {
-            { top::bar(now, menu_is_open, &send) }
+        if page.display == Display::Page {
+            { top_bar::view(page, menu_is_open, &send) }
         }
     };
     // With `:has()` instead of these classes, the browser would search the whole page in every
     // frame.
     let class = classes!(
         "app",
-        look.workspace.then_some("work"),
-        now.clock.has_tabs().then_some("branched"),
-        now.clock.is_pair.then_some("two"),
-        now.clock.is_past.then_some("looks-back")
+        view_state.workspace.then_some("work"),
+        page.timeline.has_tabs().then_some("branched"),
+        page.timeline.is_pair.then_some("two"),
+        page.timeline.is_past.then_some("looks-back")
     );
     let bank = || {
-        let says = now.inspector.as_ref().map_or(&now.voice.says, |it| &it.say);
-        let window = now.views.iter().find_map(ViewModel::window);
+        let headline = page.inspector.as_ref().map_or(&page.narration.says, |it| &it.say);
+        let window = page.views.iter().find_map(ViewModel::window);
         let playback = Playback {
-            playing: now.playing,
-            reached: now.reached,
-            speed: now.pace.is_none().then_some(now.speed),
+            playing: page.playing,
+            reached: page.reached,
+            speed: page.auto_speed.is_none().then_some(page.speed),
         };
         html! {
             <main key="bank" {class}>
                 { top.clone() }
-                if let Some(contrast) = &now.contrast {
-                    { pair::pictures(picture(now, &send), contrast, &send) }
+                if let Some(comparison) = &page.comparison {
+                    { branches::pictures(cluster_region(page, &send), comparison, &send) }
                 } else {
-                    { picture(now, &send) }
+                    { cluster_region(page, &send) }
                 }
-                { sidebar::view(now, &send, &choose) }
-                if look.workspace {
-                    { dock(&now.watch, &now.views, says, &send) }
+                { sidebar::view(page, &send, &choose) }
+                if view_state.workspace {
+                    { dock(&page.state, &page.views, headline, &send) }
                 }
-                { clock_bar(&now.clock, playback, window, &send) }
+                { timeline_bar(&page.timeline, playback, window, &send) }
             </main>
         }
     };
     html! {
         <>
             <a class="skip" href="#cluster" onclick={skip}>{ "Skip to the cluster" }</a>
-            if let Some(Tool::Lab(fragment)) = &now.tool {
-                <LabPage fragment={fragment.clone()} top={top.clone()} is_sharing={look.panel == Some(Panel::Share)}
-                    column={(menu_is_open && menu_is_in_column).then(|| menu::sheet(&choose))} send={&send} />
-            } else if now.tool == Some(Tool::OwnRaft) {
+            if let Some(Tool::Lab(fragment)) = &page.tool {
+                <LabPage fragment={fragment.clone()} top={top.clone()} is_sharing={view_state.panel == Some(Panel::Share)}
+                    column={(menu_is_open && menu_is_in_sidebar).then(|| menu::sheet(&choose))} send={&send} />
+            } else if page.tool == Some(Tool::LogViewer) {
                 <main class="app own-raft">{ top.clone() }<OwnRaft send={&send} /></main>
-            } else if now.display == Display::Lecture {
-                { projector::view(now, &send) }
-            } else if let Some(learn) = &now.learn {
+            } else if page.display == Display::Lecture {
+                { projector::view(page, &send) }
+            } else if let Some(learn) = &page.learn {
                 <main key="learn" class="page">{ top.clone() }<LearnPage learn={learn.clone()} send={&send} /></main>
             } else {
                 { bank() }
             }
-            if let Some(paper) = now.paper.as_ref().filter(|_| !is_in_lab) {
+            if let Some(paper) = page.printout.as_ref().filter(|_| !is_in_lab) {
                 { print::view(paper) }
             }
-            if menu_is_open && !menu_is_in_column && !palette.is_open() {
+            if menu_is_open && !menu_is_in_sidebar && !palette.is_open() {
                 <div class="shade" onclick={close_menu}></div>
                 { menu::menu(&choose) }
             }
             { palette.view() }
-            <div class="sr" role="status" aria-live="polite" aria-label="Announcements">{ &*now.said }</div>
+            <div class="sr" role="status" aria-live="polite" aria-label="Announcements">{ &*page.announcement }</div>
         </>
     }
 }
@@ -173,15 +174,15 @@ fn skip(event: MouseEvent) {
 }
 
 /// Renders the Cluster region.
-fn picture(now: &Shown, send: &Callback<Command>) -> Html {
+fn cluster_region(page: &PageModel, send: &Callback<Command>) -> Html {
     html! {
         <section id="cluster" class="stage" aria-label="Cluster">
-            <DiagramPane controls={now.controls.clone()} {send} />
-            if let Some(inspector) = now.inspector.as_ref().filter(|_| now.voice.comes_first) {
+            <DiagramPane controls={page.controls.clone()} {send} />
+            if let Some(inspector) = page.inspector.as_ref().filter(|_| page.narration.comes_first) {
                 { facts_card(inspector, send) }
             }
-            if let Some(shared) = &now.share {
-                { share::preview(shared, &now.clock.film, send) }
+            if let Some(shared) = &page.share {
+                { share::preview(shared, &page.timeline.film, send) }
             }
         </section>
     }

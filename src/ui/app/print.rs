@@ -9,25 +9,25 @@ pub fn view(paper: &Paper) -> Html {
         <article class="paper">
             <p>{ "Raftbank" }<span>{ &paper.about }</span></p>
             <h1>{ &paper.says }</h1>
-            { for paper.scenes.iter().map(scene) }
+            { for paper.scenes.iter().map(section) }
             if !paper.led_here.is_empty() {
                 <h2>{ "What led to it" }</h2>
-                <dl>{ for paper.led_here.iter().map(|(when, what)| html! { <div><dt>{ when }</dt><dd>{ what }</dd></div> }) }</dl>
+                <dl>{ for paper.led_here.iter().map(|(time, event)| html! { <div><dt>{ time }</dt><dd>{ event }</dd></div> }) }</dl>
             }
         </article>
     }
 }
 
-fn scene(scene: &PrintContext) -> Html {
-    let picture = Html::from_html_unchecked(scene.picture.to_string().into());
+fn section(context: &PrintContext) -> Html {
+    let picture = Html::from_html_unchecked(context.picture.to_string().into());
     html! {
         <section>
             <div class="figure print">{ picture }</div>
-            if !scene.says.is_empty() {
+            if !context.says.is_empty() {
                 <div>
-                    <p class="step">{ &scene.step }</p>
-                    <h2>{ prose::plain(&scene.says) }</h2>
-                    { for scene.asks.iter().map(quiz) }
+                    <p class="step">{ &context.step }</p>
+                    <h2>{ prose::plain(&context.says) }</h2>
+                    { for context.asks.iter().map(quiz) }
                 </div>
             }
         </section>

@@ -1,31 +1,32 @@
 //! The projector layout: one sentence, a lesson's question, the diagram and the timeline. It is
 //! controlled with the keyboard or a presentation remote.
 
-use super::picture;
+use super::cluster_region;
 use crate::scenario::prose;
 use crate::ui::features::sidebar::{Bet, BetState};
 use crate::ui::features::timeline::component::FilmView;
 use crate::ui::model::command::Command;
-use crate::ui::runtime::driver::Shown;
+use crate::ui::runtime::driver::PageModel;
 use crate::ui::widgets::Icon;
 use yew::prelude::*;
 
-pub fn view(now: &Shown, send: &Callback<Command>) -> Html {
-    let quiz = now.voice.ask.as_ref();
-    let is_open = quiz.is_some_and(|(_, bets)| bets.iter().all(|bet| bet.state != BetState::Right));
+pub fn view(page: &PageModel, send: &Callback<Command>) -> Html {
+    let quiz = page.narration.ask.as_ref();
+    let is_open = quiz
+        .is_some_and(|(_, answers)| answers.iter().all(|answer| answer.state != BetState::Right));
     html! {
         <main class={classes!("hall", quiz.map(|_| "asks"))}>
             <section aria-label="Story" aria-live="polite">
-                <h1 class="say">{ prose::plain(&now.voice.says) }</h1>
-                if let Some((question, bets)) = quiz {
+                <h1 class="say">{ prose::plain(&page.narration.says) }</h1>
+                if let Some((question, answers)) = quiz {
                     // A caption may already end with the question.
-                    <p class={if now.voice.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
-                    <ol class="options" aria-labelledby="question">{ for bets.iter().zip('A'..).map(|it| option(it, is_open)) }</ol>
+                    <p class={if page.narration.says.ends_with(question) { "sr" } else { "question" }} id="question">{ question }</p>
+                    <ol class="options" aria-labelledby="question">{ for answers.iter().zip('A'..).map(|it| option(it, is_open)) }</ol>
                 }
             </section>
-            { picture(now, send) }
+            { cluster_region(page, send) }
             <footer>
-                <section aria-label="Timeline" inert=true><FilmView film={now.clock.film.clone()} send={send.reform(Command::from)} /></section>
+                <section aria-label="Timeline" inert=true><FilmView film={page.timeline.film.clone()} send={send.reform(Command::from)} /></section>
                 <p class="hint">
                     <span><kbd>{ "→" }</kbd>{ if is_open { "answer" } else { "next" } }</span>
                     <span><kbd>{ "←" }</kbd>{ "back" }</span>
@@ -37,12 +38,12 @@ pub fn view(now: &Shown, send: &Callback<Command>) -> Html {
 }
 
 /// Renders an answer, with a letter for a show of hands.
-fn option((bet, letter): (&Bet, char), is_open: bool) -> Html {
-    let is_right = bet.state == BetState::Right;
+fn option((answer, letter): (&Bet, char), is_open: bool) -> Html {
+    let is_right = answer.state == BetState::Right;
     html! {
         <li class={classes!(is_right.then_some("right"), (!is_right && !is_open).then_some("ruled-out"))}>
             <b>{ letter }</b>
-            <span>{ &bet.words }</span>
+            <span>{ &answer.words }</span>
             if is_right {
                 <i role="img" aria-label="right">{ Icon::Tick.view() }</i>
             }

@@ -15,7 +15,7 @@ use crate::scenario::parse_action;
 use crate::sim::{Action, Simulation};
 use crate::ui::model::script_state::state;
 use crate::ui::platform::browser;
-use crate::ui::runtime::driver::{Inner, Keep, Runtime, open_run};
+use crate::ui::runtime::driver::{Driver, OpenMode, Runtime, open_run};
 use crate::why::{self, Question};
 use js_sys::{Object, Promise, Reflect};
 use serde::Serialize;
@@ -52,10 +52,10 @@ impl Drop for Exposed {
 pub fn expose(runtime: &Runtime) -> Exposed {
     let object = Object::new();
     let mut functions = Vec::new();
-    for (name, does) in FUNCTIONS {
-        let own = runtime.clone();
+    for (name, call) in FUNCTIONS {
+        let handle = runtime.clone();
         let function = Closure::<dyn Fn(JsValue) -> Result<JsValue, JsValue>>::new(
-            move |argument: JsValue| does(&own, &argument),
+            move |argument: JsValue| call(&handle, &argument),
         );
         let function = function.into_js_value();
         let _ = Reflect::set(&object, &name.into(), &function);
@@ -73,8 +73,8 @@ fn error(message: &str) -> JsValue {
     js_sys::Error::new(message).into()
 }
 
-fn plain(value: &impl Serialize) -> Result<JsValue, JsValue> {
-    value.serialize(&Serializer::json_compatible()).map_err(|wrong| error(&wrong.to_string()))
+fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
+    value.serialize(&Serializer::json_compatible()).map_err(|cause| error(&cause.to_string()))
 }
 
 /// Converts a non-negative number of milliseconds to virtual microseconds.
@@ -86,19 +86,19 @@ fn microseconds(ms: &JsValue) -> Result<u64, JsValue> {
 
 impl Runtime {
     fn state(&self) -> Result<JsValue, JsValue> {
-        plain(&self.with(|inner| state(inner.branches(), inner.is_saved())).ok_or_else(stopped)?)
+        to_js(&self.with(|driver| state(driver.branches(), driver.is_saved())).ok_or_else(stopped)?)
     }
 
     fn act(&self, action: &JsValue) -> Result<JsValue, JsValue> {
         let action: Action = match action.as_string() {
-            Some(text) => parse_action(&text).map_err(|wrong| error(&wrong.to_string()))?,
+            Some(text) => parse_action(&text).map_err(|cause| error(&cause.to_string()))?,
             None => {
                 let text = String::from(js_sys::JSON::stringify(action)?);
-                serde_json::from_str(&text).map_err(|wrong| error(&wrong.to_string()))?
+                serde_json::from_str(&text).map_err(|cause| error(&cause.to_string()))?
             }
         };
-        let acted = self.with(|inner| inner.act_for_script(action)).ok_or_else(stopped)?;
-        acted.map(|()| JsValue::UNDEFINED).map_err(|wrong| error(&wrong))
+        let acted = self.with(|driver| driver.act_for_script(action)).ok_or_else(stopped)?;
+        acted.map(|()| JsValue::UNDEFINED).map_err(|cause| error(&cause.message()))
     }
 
     fn run_ms(&self, ms: &JsValue) -> Result<JsValue, JsValue> {
@@ -120,25 +120,25 @@ impl Runtime {
     }
 
     fn export(&self) -> Result<JsValue, JsValue> {
-        let text = self.with(|inner| inner.tip().to_run().to_json()).ok_or_else(stopped)?;
+        let text = self.with(|driver| driver.tip().to_run().to_json()).ok_or_else(stopped)?;
         js_sys::JSON::parse(&text)
     }
 
     fn why(&self, question: &JsValue) -> Result<JsValue, JsValue> {
         let text = question.as_string().unwrap_or_default();
-        let question: Question = text.parse().map_err(|wrong: String| error(&wrong))?;
+        let question: Question = text.parse().map_err(|cause: String| error(&cause))?;
         let ask = |simulation: &Simulation| {
             why::answer(simulation.world(), simulation.trace(), &question)
         };
-        let answer = self.with(|inner| ask(inner.simulation())).ok_or_else(stopped)?;
-        plain(&answer)
+        let answer = self.with(|driver| ask(driver.simulation())).ok_or_else(stopped)?;
+        to_js(&answer)
     }
 
     /// Panics as a bug would, so that panic handling can be tested.
     fn panic(&self, why: &JsValue) -> Result<JsValue, JsValue> {
         let why = why.as_string().unwrap_or_default();
-        let stops = |_: &mut Inner| -> Result<JsValue, JsValue> { panic!("{why}") };
-        self.with(stops).ok_or_else(stopped)?
+        let panics = |_: &mut Driver| -> Result<JsValue, JsValue> { panic!("{why}") };
+        self.with(panics).ok_or_else(stopped)?
     }
 
     fn load(&self, run: &JsValue) -> Result<JsValue, JsValue> {
@@ -148,10 +148,10 @@ impl Runtime {
         };
         let runtime = self.clone();
         let promise = Promise::new(&mut |resolve, reject| {
-            open_run(&runtime, &text, Keep::InItsPlace, move |result| {
+            open_run(&runtime, &text, OpenMode::Replace, move |result| {
                 let _ = match result {
                     Ok(()) => resolve.call0(&JsValue::UNDEFINED),
-                    Err(why) => reject.call1(&JsValue::UNDEFINED, &error(&why)),
+                    Err(why) => reject.call1(&JsValue::UNDEFINED, &error(&why.to_string())),
                 };
             });
         });

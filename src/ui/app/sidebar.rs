@@ -4,7 +4,7 @@
 
 use super::help;
 use super::menu;
-use crate::ui::features::branches::component as pair;
+use crate::ui::features::branches::component as branches;
 use crate::ui::features::inspector::{InspectorView, in_lesson};
 use crate::ui::features::search;
 use crate::ui::features::settings::component::SettingsPanel;
@@ -15,16 +15,20 @@ use crate::ui::model::command::Command;
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::Display;
 use crate::ui::platform::{address, browser};
-use crate::ui::runtime::driver::Shown;
+use crate::ui::runtime::driver::PageModel;
 use crate::ui::widgets::press::on;
 use yew::prelude::*;
 
-pub fn view(now: &Shown, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
-    let class = classes!("story", panel(now).map(|_| "inspect"));
+pub fn view(
+    page: &PageModel,
+    send: &Callback<Command>,
+    choose: &Callback<Option<Command>>,
+) -> Html {
+    let class = classes!("story", panel(page).map(|_| "inspect"));
     html! {
         <section {class} aria-label="Story">
-            { voice(now, send, choose) }
-            if let Some(notice) = &now.notice {
+            { content(page, send, choose) }
+            if let Some(notice) = &page.notice {
                 <p class="notice" role="alert">{ &**notice }</p>
             }
         </section>
@@ -33,59 +37,59 @@ pub fn view(now: &Shown, send: &Callback<Command>, choose: &Callback<Option<Comm
 
 /// Returns the panel to show in the sidebar. The menu is one only on a phone; elsewhere it is an
 /// overlay.
-fn panel(now: &Shown) -> Option<Panel> {
-    now.watch.look.panel.filter(|panel| *panel != Panel::Menu || now.is_phone())
+fn panel(page: &PageModel) -> Option<Panel> {
+    page.state.look.panel.filter(|panel| *panel != Panel::Menu || page.is_phone())
 }
 
-fn voice(now: &Shown, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
-    if let Some(contrast) = &now.contrast {
-        return pair::differences(contrast, send);
+fn content(page: &PageModel, send: &Callback<Command>, choose: &Callback<Option<Command>>) -> Html {
+    if let Some(comparison) = &page.comparison {
+        return branches::differences(comparison, send);
     }
-    match panel(now) {
+    match panel(page) {
         Some(Panel::Menu) => menu::sheet(choose),
-        Some(Panel::Share) => match &now.share {
+        Some(Panel::Share) => match &page.share {
             Some(shared) => share::panel(shared, send),
             None => Html::default(),
         },
-        Some(Panel::Keys) => help::keys(send),
-        Some(Panel::Help) => help::signs(send),
+        Some(Panel::Keys) => help::shortcuts(send),
+        Some(Panel::Help) => help::legend(send),
         Some(Panel::Glossary) => help::glossary(send),
         Some(panel) => html! {
-            <SettingsPanel key={panel as usize} {panel} run={now.run.clone()} config={now.config.clone()} {send} />
+            <SettingsPanel key={panel as usize} {panel} run={page.settings.clone()} config={page.config.clone()} {send} />
         },
-        None => story(now, send),
+        None => narration(page, send),
     }
 }
 
-fn story(now: &Shown, send: &Callback<Command>) -> Html {
-    if let Some(inspector) = now.inspector.as_ref().filter(|_| !now.voice.comes_first) {
+fn narration(page: &PageModel, send: &Callback<Command>) -> Html {
+    if let Some(inspector) = page.inspector.as_ref().filter(|_| !page.narration.comes_first) {
         return html! {
             <>
-                if now.voice.acts_in_picture() {
-                    <p class="aim"><b>{ "Your goal: " }</b>{ &now.voice.says }</p>
+                if page.narration.acts_in_picture() {
+                    <p class="aim"><b>{ "Your goal: " }</b>{ &page.narration.says }</p>
                 }
                 <InspectorView key={inspector.name.clone()} inspector={inspector.clone()} {send} />
             </>
         };
     }
-    if let Some(inspector) = now.inspector.as_ref().filter(|it| it.needs_column()) {
+    if let Some(inspector) = page.inspector.as_ref().filter(|it| it.needs_column()) {
         return html! {
             <>
-                if !now.voice.is_lesson() {
-                    <p class="aim"><b>{ &now.voice.who }{ ": " }</b>{ &now.voice.says }</p>
+                if !page.narration.is_lesson() {
+                    <p class="aim"><b>{ &page.narration.who }{ ": " }</b>{ &page.narration.says }</p>
                 }
                 { in_lesson(inspector, send) }
-                { ways_on(&now.voice.foot, send) }
+                { lesson_buttons(&page.narration.foot, send) }
             </>
         };
     }
-    if let Some(view) = &now.search {
-        return search::component::column(view, now.time, send);
+    if let Some(view) = &page.search {
+        return search::component::column(view, page.time, send);
     }
     html! {
         <>
-            <Speaker voice={now.voice.clone()} {send} />
-            if now.display == Display::Embed && now.voice.foot.steps.is_none() {
+            <Speaker voice={page.narration.clone()} {send} />
+            if page.display == Display::Embed && page.narration.foot.steps.is_none() {
                 <a class="button" target="_blank" rel="noopener" href={whole_page()}>{ "Open in Raftbank" }</a>
             }
         </>
@@ -94,7 +98,7 @@ fn story(now: &Shown, send: &Callback<Command>) -> Html {
 
 /// Renders a lesson's Back and Next below a message. They deselect the message, which would hide
 /// the next step.
-fn ways_on(foot: &Foot, send: &Callback<Command>) -> Html {
+fn lesson_buttons(foot: &Foot, send: &Callback<Command>) -> Html {
     let deselecting = on(send.clone(), |send, command| {
         send.emit(Command::Select(None));
         send.emit(command);

@@ -1,3 +1,3 @@
 //! The items of `ui::address` in release 0.1.1.
 
-pub use crate::ui::platform::address::{Display, Wanted, base};
+pub use crate::ui::platform::address::{Beside, Display, Wanted, base, write};

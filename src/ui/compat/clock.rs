@@ -1,14 +1,19 @@
 //! The items of `ui::clock` in release 0.1.1.
 
 pub use crate::ui::features::timeline::{
-    Clock, SPEED_DEFAULT, SPEEDS, branch_name, deed_name, gaps, in_rows, nearest_speed,
+    Film, LeaderSpan as Reign, SPEED_DEFAULT, SPEEDS, Seek, Sign, Tab, TimelineBar as Clock,
+    branch_name, deed_name, gaps, in_rows, nearest_speed,
 };
 
 #[cfg(target_arch = "wasm32")]
 pub mod component {
-    pub use crate::ui::features::timeline::component::{FilmView, clock_bar, speeds};
+    pub use crate::ui::features::timeline::component::{
+        FilmView, speeds, timeline_bar as clock_bar,
+    };
 }
 
 pub mod interest {
-    pub use crate::ui::features::timeline::interest::{Interest, Pace, QUICKER, words};
+    pub use crate::ui::features::timeline::auto_speed::{
+        Activity as Interest, SPEED_UP_MAX as QUICKER, SpeedUp as Pace, speed_label as words,
+    };
 }

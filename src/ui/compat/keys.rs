@@ -1,3 +1,5 @@
 //! The items of `ui::keys` in release 0.1.1.
 
-pub use crate::ui::model::shortcuts::{Focus, Shortcut as Deed, label};
+pub use crate::ui::model::shortcuts::{
+    Focus, GROUPS, Group, KeyBinding as Shortcut, Press, Shortcut as Deed, find, label,
+};

@@ -5,7 +5,7 @@ pub use crate::ui::widgets::Icon;
 pub use crate::ui::widgets::{choices, close_button, deed, icon_button};
 
 pub mod decimal {
-    pub use crate::ui::text::decimal::Decimal;
+    pub use crate::ui::text::decimal::{Decimal, hundredths, tenths, whole};
 }
 
 pub mod find {
@@ -17,16 +17,16 @@ pub mod form {
 }
 
 pub mod input {
-    pub use crate::ui::text::input::{amount, seed};
+    pub use crate::ui::text::input::{action, amount, seed, warning};
 }
 
 pub mod link {
-    pub use crate::ui::text::link::{loss, read};
+    pub use crate::ui::text::link::{loss, ms, read};
 }
 
 #[cfg(target_arch = "wasm32")]
 pub mod press {
-    pub use crate::ui::widgets::press::press;
+    pub use crate::ui::widgets::press::{on, press, press_all, value_of};
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -35,9 +35,9 @@ pub mod size {
 }
 
 pub mod words {
-    pub use crate::ui::text::words::{capital, count, sentence, thousands};
+    pub use crate::ui::text::words::{capital, count, escaped, list, sentence, thousands};
 }
 
 pub mod time {
-    pub use crate::ui::text::time::{bare, clock, clock_and_unit, exact};
+    pub use crate::ui::text::time::{bare, clock, exact, format_time_and_unit as clock_and_unit};
 }

@@ -1,3 +1,38 @@
 //! The items of `ui::look` in release 0.1.1.
 
-pub use crate::ui::model::selection::{Selection, ViewState as Look};
+pub use crate::ui::model::selection::{Pane, Panel, Selection, ViewState as Look, Watch};
+
+use crate::ui::model::selection::Watch as PageState;
+use crate::ui::model::workspace::Watch as DockState;
+
+impl Pane {
+    #[deprecated(note = "renamed to `for_projector`")]
+    #[doc(hidden)]
+    pub fn on_a_wall(self) -> Self {
+        self.for_projector()
+    }
+}
+
+impl Look {
+    #[deprecated(note = "renamed to `for_new_run`")]
+    #[doc(hidden)]
+    pub fn anew(self) -> Self {
+        self.for_new_run()
+    }
+}
+
+impl PageState {
+    #[deprecated(note = "renamed to `for_new_run`")]
+    #[doc(hidden)]
+    pub fn anew(self) -> Self {
+        self.for_new_run()
+    }
+}
+
+impl DockState {
+    #[deprecated(note = "renamed to `for_new_run`")]
+    #[doc(hidden)]
+    pub fn anew(self) -> Self {
+        self.for_new_run()
+    }
+}

@@ -1,20 +1,20 @@
 //! The items of `ui::reading` in release 0.1.1.
 
 pub use crate::ui::model::queries::{
-    Condition, balance_to_come, can_talk, leader, members, term_and_commit, voters_reached,
-    voters_up, votes_needed,
+    Condition, balance_to_come, can_talk, client_ids, copies, groups, leader, leader_id, members,
+    most_advanced, term_and_commit, term_tint, voters_reached, voters_up, votes_needed,
 };
 
 pub mod deeds {
-    pub use crate::ui::model::queries::actions::{is_cut, pay};
+    pub use crate::ui::model::queries::actions::{cut_in_two, is_cut, pay};
 }
 
 pub mod lies {
-    pub use crate::ui::model::queries::lies::{find, is_accused, liars, payments};
+    pub use crate::ui::model::queries::lies::{disputed, find, is_accused, liars, payments};
 }
 
 pub mod logs {
-    pub use crate::ui::model::queries::logs::{Log, Logs};
+    pub use crate::ui::model::queries::logs::{Held, Log, Logs};
 }
 
 pub mod messages {
@@ -28,7 +28,7 @@ pub mod promises {
 }
 
 pub mod rules {
-    pub use crate::ui::model::queries::rules::label;
+    pub use crate::ui::model::queries::rules::{consequence as without, label, risk, see_it_break};
 }
 
 pub mod words {

@@ -23,6 +23,7 @@ use std::rc::Rc;
 /// The label of [`Command::RestorePrevious`].
 pub const RESTORE: &str = "Restore the previous bank";
 
+/// A request from a component, a shortcut or a browser event to the runtime.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// Applies an action to the simulation, as scripts can.
@@ -70,11 +71,14 @@ pub enum Command {
     Lab(Option<Rc<str>>),
     /// Starts a cluster from these logs. The given server times out first.
     PlayLogs(Box<Logs>, Option<ServerId>),
+    /// Opens or closes the workspace.
     Work(bool),
+    /// Reports the diagram's new size.
     Pane(Pane),
     /// Shows blocks up to this index in the inspector. `None` follows the tip.
     Blocks(Option<u64>),
     Tamper(TamperCommand),
+    /// Changes the state of the workspace.
     Dock(workspace::Ask),
     /// Handles a click or a drag in the diagram.
     Stage(StageCommand),
@@ -94,6 +98,7 @@ pub enum Command {
     Import(String),
     /// Closes the result of a receipt check.
     CloseReceipt,
+    /// Opens or closes the list of lessons.
     Learn,
     /// Starts a lesson of the course by name, or resumes it where it was left.
     Lesson(&'static str),
@@ -176,6 +181,7 @@ pub enum Travel {
 
 /// A pointer or keyboard gesture in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
+// RENAME: DiagramCommand
 pub enum StageCommand {
     /// A click outside all servers and clients. `reach` is the hit tolerance.
     Press { at: Point, reach: f64 },
@@ -191,6 +197,7 @@ pub enum StageCommand {
     Part { server: ServerId },
 }
 
+/// A request from the timeline's track. The log viewer handles these itself, without a [`Command`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Seek {
     To(Time),
@@ -214,6 +221,7 @@ impl From<Seek> for Command {
     }
 }
 
+/// A file that the page can offer for download.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Download {
     /// The run, as a file that can be imported.

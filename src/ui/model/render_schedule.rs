@@ -33,7 +33,8 @@ impl Part {
 
 /// The parts of the page that one frame refreshes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Work {
+pub enum Refresh {
+    /// Nothing: the frame only paints the diagram.
     Rest,
     /// Everything except the workspace views and the inspector. It starts a round.
     Head,
@@ -43,49 +44,49 @@ pub enum Work {
 
 /// The progress of the current round of refreshing.
 #[derive(Debug, Default)]
-pub struct Turn {
+pub struct RenderSchedule {
     /// The start of the last round, in milliseconds on the browser's clock.
-    begun: f64,
+    round_started_ms: f64,
     next: Option<Part>,
     /// Whether the next frame must refresh everything.
-    at_once: bool,
+    needs_full_refresh: bool,
 }
 
-impl Turn {
+impl RenderSchedule {
     /// Makes the next frame refresh the whole page.
-    pub fn all_at_once(&mut self) {
-        self.at_once = true;
+    pub fn request_full_refresh(&mut self) {
+        self.needs_full_refresh = true;
     }
 
     /// Records that the whole page was refreshed, which ends the current round.
-    pub fn all_is_made(&mut self) {
-        *self = Self { begun: self.begun, ..Self::default() };
+    pub fn record_full_refresh(&mut self) {
+        *self = Self { round_started_ms: self.round_started_ms, ..Self::default() };
     }
 
     /// Whether work is waiting for the next frame, even if the simulation is paused.
     pub fn is_due(&self) -> bool {
-        self.at_once || self.next.is_some()
+        self.needs_full_refresh || self.next.is_some()
     }
 
     /// Returns the work for the frame at time `at`, in milliseconds, and advances the schedule.
-    pub fn take(&mut self, at: f64, passes: bool) -> Work {
-        let is_time = at - self.begun >= REFRESH_MS;
+    pub fn take(&mut self, at: f64, is_playing: bool) -> Refresh {
+        let is_time = at - self.round_started_ms >= REFRESH_MS;
         let work = match self.next {
-            _ if self.at_once => Work::All,
-            Some(_) if !passes => Work::All,
-            Some(part) => Work::Part(part),
-            None if is_time && !passes => Work::All,
-            None if is_time => Work::Head,
-            None => Work::Rest,
+            _ if self.needs_full_refresh => Refresh::All,
+            Some(_) if !is_playing => Refresh::All,
+            Some(part) => Refresh::Part(part),
+            None if is_time && !is_playing => Refresh::All,
+            None if is_time => Refresh::Head,
+            None => Refresh::Rest,
         };
         match work {
-            Work::All => self.all_is_made(),
-            Work::Head => self.next = Some(Part::View(0)),
-            Work::Part(part) => self.next = part.next(),
-            Work::Rest => {}
+            Refresh::All => self.record_full_refresh(),
+            Refresh::Head => self.next = Some(Part::View(0)),
+            Refresh::Part(part) => self.next = part.next(),
+            Refresh::Rest => {}
         }
-        if let Work::All | Work::Head = work {
-            self.begun = at;
+        if let Refresh::All | Refresh::Head = work {
+            self.round_started_ms = at;
         }
         work
     }
@@ -98,71 +99,76 @@ mod tests {
     const PARTS: [Part; 3] = [Part::View(0), Part::View(1), Part::Inspector];
 
     /// Returns the work of `count` frames during playback, `apart` milliseconds from each other.
-    fn frames(turn: &mut Turn, from: f64, apart: f64, count: u32) -> Vec<(f64, Work)> {
+    fn frames(
+        schedule: &mut RenderSchedule,
+        from: f64,
+        apart: f64,
+        count: u32,
+    ) -> Vec<(f64, Refresh)> {
         let times = (0..count).map(|frame| from + apart * f64::from(frame));
-        times.map(|at| (at, turn.take(at, true))).collect()
+        times.map(|at| (at, schedule.take(at, true))).collect()
     }
 
     #[test]
-    fn while_time_passes_each_part_has_a_frame_of_its_own() {
-        let mut turn = Turn::default();
-        let work: Vec<Work> =
-            frames(&mut turn, 1000.0, 16.0, 9).into_iter().map(|(_, work)| work).collect();
-        let [left, right, inspector] = PARTS.map(Work::Part);
-        assert_eq!(work[..4], [Work::Head, left, right, inspector]);
-        assert_eq!(work[4..], [Work::Rest, Work::Rest, Work::Rest, Work::Head, left]);
+    fn during_playback_each_part_gets_its_own_frame() {
+        let mut schedule = RenderSchedule::default();
+        let work: Vec<Refresh> =
+            frames(&mut schedule, 1000.0, 16.0, 9).into_iter().map(|(_, work)| work).collect();
+        let [left, right, inspector] = PARTS.map(Refresh::Part);
+        assert_eq!(work[..4], [Refresh::Head, left, right, inspector]);
+        assert_eq!(work[4..], [Refresh::Rest, Refresh::Rest, Refresh::Rest, Refresh::Head, left]);
     }
 
     #[test]
-    fn no_part_is_forgotten_however_slow_frames_are() {
+    fn no_part_starves_however_slow_frames_are() {
         for apart in [4.0, 8.0, 16.7, 33.0, 34.0, 40.0, 51.0, 99.0, 100.0, 101.0, 400.0, 5000.0] {
-            let mut turn = Turn::default();
-            let frames = frames(&mut turn, 1000.0, apart, 400);
+            let mut schedule = RenderSchedule::default();
+            let frames = frames(&mut schedule, 1000.0, apart, 400);
             let longest = f64::max(REFRESH_MS + apart, 5.0 * apart);
-            for part in PARTS.map(Work::Part).into_iter().chain([Work::Head]) {
-                let made = frames.iter().filter(|(_, work)| *work == part).map(|(at, _)| *at);
-                let made: Vec<f64> = made.collect();
-                let gaps = made.windows(2).map(|pair| pair[1] - pair[0]);
+            for part in PARTS.map(Refresh::Part).into_iter().chain([Refresh::Head]) {
+                let refreshed = frames.iter().filter(|(_, work)| *work == part).map(|(at, _)| *at);
+                let refreshed: Vec<f64> = refreshed.collect();
+                let gaps = refreshed.windows(2).map(|pair| pair[1] - pair[0]);
                 let gap = gaps.fold(0.0, f64::max);
-                assert!(made.len() > 1, "{part:?} at {apart} ms");
+                assert!(refreshed.len() > 1, "{part:?} at {apart} ms");
                 assert!(gap <= longest, "{part:?} at {apart} ms waits {gap} ms");
             }
         }
     }
 
     #[test]
-    fn what_a_command_leads_to_is_made_at_once_and_nothing_of_before_follows() {
+    fn a_full_refresh_ends_the_current_round() {
         for pending in 1..=4 {
-            let mut turn = Turn::default();
-            frames(&mut turn, 1000.0, 16.0, pending);
+            let mut schedule = RenderSchedule::default();
+            frames(&mut schedule, 1000.0, 16.0, pending);
             // A command refreshes everything itself …
-            turn.all_is_made();
-            assert!(!turn.is_due());
-            assert_eq!(turn.take(1090.0, true), Work::Rest, "{pending}");
-            assert_eq!(turn.take(1100.0, true), Work::Head, "{pending}");
+            schedule.record_full_refresh();
+            assert!(!schedule.is_due());
+            assert_eq!(schedule.take(1090.0, true), Refresh::Rest, "{pending}");
+            assert_eq!(schedule.take(1100.0, true), Refresh::Head, "{pending}");
             // … or leaves that to the frame.
-            turn.all_at_once();
-            assert!(turn.is_due());
-            assert_eq!(turn.take(1116.0, true), Work::All, "{pending}");
-            assert_eq!(turn.take(1132.0, true), Work::Rest, "{pending}");
+            schedule.request_full_refresh();
+            assert!(schedule.is_due());
+            assert_eq!(schedule.take(1116.0, true), Refresh::All, "{pending}");
+            assert_eq!(schedule.take(1132.0, true), Refresh::Rest, "{pending}");
         }
     }
 
     #[test]
-    fn where_time_stops_nothing_waits() {
+    fn pausing_refreshes_everything_at_once() {
         for pending in 1..=3 {
-            let mut turn = Turn::default();
-            frames(&mut turn, 1000.0, 16.0, pending);
-            assert!(turn.is_due(), "a frame must come for what waits");
-            assert_eq!(turn.take(1064.0, false), Work::All, "{pending} were made");
-            assert!(!turn.is_due());
+            let mut schedule = RenderSchedule::default();
+            frames(&mut schedule, 1000.0, 16.0, pending);
+            assert!(schedule.is_due(), "a frame must come for the pending parts");
+            assert_eq!(schedule.take(1064.0, false), Refresh::All, "{pending} were refreshed");
+            assert!(!schedule.is_due());
         }
-        let mut turn = Turn::default();
-        frames(&mut turn, 1000.0, 16.0, 5);
-        assert!(!turn.is_due());
+        let mut schedule = RenderSchedule::default();
+        frames(&mut schedule, 1000.0, 16.0, 5);
+        assert!(!schedule.is_due());
         // Frames also come while paused, for example during a seek.
-        assert_eq!(turn.take(1090.0, false), Work::Rest);
-        assert_eq!(turn.take(1101.0, false), Work::All);
-        assert_eq!(turn.take(1190.0, false), Work::Rest);
+        assert_eq!(schedule.take(1090.0, false), Refresh::Rest);
+        assert_eq!(schedule.take(1101.0, false), Refresh::All);
+        assert_eq!(schedule.take(1190.0, false), Refresh::Rest);
     }
 }

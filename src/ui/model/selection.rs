@@ -13,6 +13,7 @@ use crate::ui::platform::screen_size::ScreenSize;
 use crate::why::Question;
 use std::rc::Rc;
 
+/// The item that the inspector describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
     Server(ServerId),
@@ -27,6 +28,7 @@ pub enum Selection {
     Block(ServerId, Index),
     /// A moment of the run, in the charts.
     Moment(Time),
+    /// An invariant.
     Promise(Property),
 }
 
@@ -84,7 +86,7 @@ impl Pane {
     }
 
     /// Returns this pane as it is laid out on a projector.
-    pub fn on_a_wall(self) -> Self {
+    pub fn for_projector(self) -> Self {
         self.enlarged(FAR_WIDTH)
     }
 
@@ -102,6 +104,7 @@ impl Default for Pane {
     }
 }
 
+/// The selection, and the parts of the page that are open.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ViewState {
     pub selection: Option<Selection>,
@@ -109,12 +112,13 @@ pub struct ViewState {
     /// The client whose payment form is open.
     pub paying: Option<ClientId>,
     pub pane: Pane,
+    /// Whether the workspace is open.
     pub workspace: bool,
 }
 
 impl ViewState {
     /// Clears the selection and the payment form, for when another run is shown.
-    pub fn anew(self) -> Self {
+    pub fn for_new_run(self) -> Self {
         Self { pane: self.pane, workspace: self.workspace, panel: self.panel, ..Self::default() }
     }
 }
@@ -143,14 +147,19 @@ impl Emphasis {
 
 /// All user-interface state that view models are built from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+// RENAME: UiState
 pub struct Watch {
+    /// The selection and the open panels.
     pub look: ViewState,
     pub emphasis: Emphasis,
+    /// The size class of the screen.
     pub form: ScreenSize,
     /// The newest block in the inspector; `None` follows the tip.
     pub blocks_to: Option<u64>,
+    /// The event that the user jumped to, which the event log highlights.
     pub jumped: Option<u64>,
     pub why: Option<Question>,
+    /// The state of the workspace.
     pub dock: workspace::Watch,
     pub tampering: Option<Rc<Tampering>>,
 }
@@ -158,7 +167,12 @@ pub struct Watch {
 impl Watch {
     /// Keeps the layout and clears everything that refers to the run, for when another run is
     /// shown.
-    pub fn anew(self) -> Self {
-        Self { form: self.form, look: self.look.anew(), dock: self.dock.anew(), ..Self::default() }
+    pub fn for_new_run(self) -> Self {
+        Self {
+            form: self.form,
+            look: self.look.for_new_run(),
+            dock: self.dock.for_new_run(),
+            ..Self::default()
+        }
     }
 }

@@ -54,6 +54,7 @@ pub enum ShareEdit {
     HasAnswers(bool),
 }
 
+/// A format in which a run can be shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     Link,
@@ -67,6 +68,7 @@ pub enum Form {
 /// The name of a theme, or `None` to use the recipient's.
 pub type Theme = Option<&'static str>;
 
+/// A preset size for an exported image.
 pub struct Shape {
     pub name: &'static str,
     pub width: u32,

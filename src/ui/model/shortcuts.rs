@@ -6,6 +6,7 @@
 
 use crate::base::ServerId;
 
+/// An operation that has a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortcut {
     PlayOrPause,
@@ -45,6 +46,7 @@ impl Shortcut {
     }
 }
 
+/// A row of the shortcut table.
 #[derive(Clone, Copy, Debug)]
 pub struct KeyBinding {
     /// Values of `KeyboardEvent.key`. `1` stands for the digits 1 to 9.
@@ -53,6 +55,7 @@ pub struct KeyBinding {
     pub about: &'static str,
 }
 
+/// A titled section of the shortcut table.
 #[derive(Clone, Copy, Debug)]
 pub struct Group {
     pub name: &'static str,
@@ -61,8 +64,8 @@ pub struct Group {
     pub on_projector: bool,
 }
 
-const fn row(keys: &'static [&'static str], deed: Shortcut, about: &'static str) -> KeyBinding {
-    KeyBinding { keys, deed, about }
+const fn row(keys: &'static [&'static str], shortcut: Shortcut, about: &'static str) -> KeyBinding {
+    KeyBinding { keys, deed: shortcut, about }
 }
 
 pub const GROUPS: [Group; 4] = [
@@ -118,6 +121,7 @@ pub const GROUPS: [Group; 4] = [
     },
 ];
 
+/// The kind of element that has the focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Focus {
     /// No element that handles keys.
@@ -128,6 +132,7 @@ pub enum Focus {
     Field,
 }
 
+/// A key press with its modifiers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Press<'a> {
     /// The value of `KeyboardEvent.key`.
@@ -161,8 +166,8 @@ pub fn find(
     let key = if server.is_some() { "1" } else { key };
     let groups = GROUPS.iter().filter(|group| on_projector || !group.on_projector);
     let mut rows = groups.flat_map(|group| group.rows);
-    let deed = rows.find(|row| row.keys.contains(&key))?.deed;
-    (!held || deed.may_repeat()).then_some((deed, server))
+    let shortcut = rows.find(|row| row.keys.contains(&key))?.deed;
+    (!held || shortcut.may_repeat()).then_some((shortcut, server))
 }
 
 /// Returns the label on a key's cap.
@@ -190,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn every_key_is_in_the_table_once_and_does_what_the_list_says() {
+    fn every_key_is_bound_once_and_triggers_its_shortcut() {
         let mut seen = BTreeSet::new();
         for (group, row) in
             GROUPS.iter().flat_map(|group| group.rows.iter().map(move |row| (group, row)))
@@ -198,13 +203,13 @@ mod tests {
             for key in row.keys {
                 assert!(seen.insert(*key), "'{key}' is there twice");
                 let found = find(plain(key), Focus::Nothing, group.on_projector);
-                assert_eq!(found.map(|(deed, _)| deed), Some(row.deed), "{key}");
+                assert_eq!(found.map(|(shortcut, _)| shortcut), Some(row.deed), "{key}");
             }
         }
     }
 
     #[test]
-    fn what_has_the_focus_and_what_else_is_pressed_decide() {
+    fn focus_and_modifiers_decide_whether_a_key_is_a_shortcut() {
         let ctrl = |key| Press { ctrl: true, ..plain(key) };
         let alt_gr = |key| Press { alt: true, ..ctrl(key) };
         let held = |key| Press { held: true, ..plain(key) };
@@ -228,7 +233,7 @@ mod tests {
             // A presentation remote's keys work only on the projector.
             (plain("PageDown"), Nothing, None),
         ] {
-            let found = find(press, focus, false).map(|(deed, _)| deed);
+            let found = find(press, focus, false).map(|(shortcut, _)| shortcut);
             assert_eq!(found, expected, "{press:?}, {focus:?}");
         }
         assert_eq!(find(plain("7"), Nothing, false), Some((Shortcut::Select, ServerId::new(7))));

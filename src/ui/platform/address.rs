@@ -31,6 +31,7 @@ pub enum Display {
 
 /// The parts that an embed shows besides the diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+// RENAME: EmbedParts
 pub enum Beside {
     Nothing,
     Clock,
@@ -49,9 +50,9 @@ impl Beside {
     }
 
     pub fn of(address: &str) -> Self {
-        let asked = parameter(address, "with");
+        let value = parameter(address, "with");
         let all = [Self::Nothing, Self::Clock];
-        all.into_iter().find(|one| asked == Some(one.word())).unwrap_or_default()
+        all.into_iter().find(|one| value == Some(one.word())).unwrap_or_default()
     }
 }
 
@@ -68,9 +69,9 @@ impl Display {
     }
 
     pub fn of(address: &str) -> Self {
-        let asked = parameter(address, VIEW);
+        let value = parameter(address, VIEW);
         let all = [Self::Lecture, Self::Embed];
-        all.into_iter().find(|one| asked == one.word()).unwrap_or_default()
+        all.into_iter().find(|one| value == one.word()).unwrap_or_default()
     }
 }
 
@@ -78,6 +79,7 @@ const LESSON: &str = "lesson";
 
 /// The run (as a link code) or lesson (by name) that an address links to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: LinkTarget
 pub enum Wanted<'a> {
     Run(&'a str),
     Lesson(&'a str),
@@ -99,15 +101,15 @@ impl<'a> Wanted<'a> {
 
 pub const LAB: &str = "lab";
 const LEARN: &str = "learn";
-const OWN_RAFT: &str = "own-raft";
-const GUEST: &str = "guest";
+const LOG_VIEWER: &str = "own-raft";
+const IMPORTED: &str = "guest";
 
 /// A full-page tool that is shown instead of the bank.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tool {
     /// The Log lab, with the fragment that describes its exercise.
     Lab(Rc<str>),
-    OwnRaft,
+    LogViewer,
 }
 
 /// The part of the page that an address leads to.
@@ -116,19 +118,19 @@ pub enum Destination {
     Bank,
     Learn,
     /// A lesson or an imported run.
-    Guest,
+    Imported,
     Tool(Tool),
 }
 
 impl Destination {
     pub fn of(address: &str) -> Self {
         let has = |key| pairs(address).any(|pair| pair.split('=').next() == Some(key));
-        if Wanted::of(address).is_some() || has(GUEST) {
-            Self::Guest
+        if Wanted::of(address).is_some() || has(IMPORTED) {
+            Self::Imported
         } else if has(LAB) {
             Self::Tool(Tool::Lab(pairs(address).collect::<Vec<_>>().join("&").into()))
-        } else if has(OWN_RAFT) {
-            Self::Tool(Tool::OwnRaft)
+        } else if has(LOG_VIEWER) {
+            Self::Tool(Tool::LogViewer)
         } else if has(LEARN) {
             Self::Learn
         } else {
@@ -140,9 +142,9 @@ impl Destination {
         let fragment = match self {
             Self::Bank => None,
             Self::Learn => Some(LEARN),
-            Self::Guest => Some(GUEST),
+            Self::Imported => Some(IMPORTED),
             Self::Tool(Tool::Lab(exercise)) => Some(&**exercise),
-            Self::Tool(Tool::OwnRaft) => Some(OWN_RAFT),
+            Self::Tool(Tool::LogViewer) => Some(LOG_VIEWER),
         };
         join(address, fragment.into_iter(), display)
     }
@@ -184,7 +186,7 @@ mod tests {
     const PAGE: &str = "https://example.org/bank/?term=7";
 
     #[test]
-    fn what_is_written_is_read() {
+    fn written_addresses_parse_back() {
         for display in [Display::Page, Display::Lecture, Display::Embed] {
             for wanted in [None, Some(Wanted::Run("2.abc-_")), Some(Wanted::Lesson("terms"))] {
                 let address = write(&format!("{PAGE}#run=old"), wanted, display);
@@ -201,8 +203,9 @@ mod tests {
     #[test]
     fn every_destination_has_an_address() {
         let lab = Destination::Tool(Tool::Lab("lab=1.2-1&ask=safe".into()));
-        let own = Destination::Tool(Tool::OwnRaft);
-        for destination in [Destination::Bank, Destination::Learn, Destination::Guest, lab, own] {
+        let own = Destination::Tool(Tool::LogViewer);
+        for destination in [Destination::Bank, Destination::Learn, Destination::Imported, lab, own]
+        {
             let address = destination.write(&format!("{PAGE}#run=old"), Display::Lecture);
             assert_eq!(Destination::of(&address), destination, "{address}");
             assert_eq!(
@@ -210,12 +213,12 @@ mod tests {
                 destination.write(PAGE, Display::Page)
             );
         }
-        assert_eq!(Destination::of("#lesson=terms&step=2"), Destination::Guest);
+        assert_eq!(Destination::of("#lesson=terms&step=2"), Destination::Imported);
         assert_eq!(Destination::of("#label=learn"), Destination::Bank);
     }
 
     #[test]
-    fn what_is_not_known_is_the_page() {
+    fn unknown_keys_and_values_are_ignored() {
         for address in [PAGE, "#cluster", "#view=cinema", "#view", "#view=", "#=lecture", "#&&"] {
             assert_eq!(Display::of(address), Display::Page, "{address}");
             assert_eq!(Wanted::of(address), None, "{address}");

@@ -43,7 +43,7 @@ pub fn save_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
 
 /// Opens a file picker for runs and scenarios, and reads the chosen file.
 pub fn choose_file(done: impl Fn(Vec<u8>) + 'static) {
-    pick(".json,.txt,.raftbank,.link,.url", false, move |files| read(&files[0], done));
+    pick(".json,.txt,.raftbank,.link,.url", false, move |files| read_file(&files[0], done));
 }
 
 /// Opens a file picker for one or more files of any type.
@@ -70,11 +70,11 @@ fn pick(kinds: &str, takes_several: bool, done: impl FnOnce(Vec<File>) + 'static
 /// Collects a `FileList`, or returns `None` if it is empty.
 pub fn files(list: Option<web_sys::FileList>) -> Option<Vec<File>> {
     let list = list.filter(|list| list.length() > 0)?;
-    (0..list.length()).map(|place| list.get(place)).collect()
+    (0..list.length()).map(|index| list.get(index)).collect()
 }
 
 /// Reads a file, up to one byte past the size limit: enough to tell that it is too large.
-pub fn read(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
+pub fn read_file(file: &File, done: impl FnOnce(Vec<u8>) + 'static) {
     let Ok(start) = file.slice_with_f64_and_f64(0.0, input::MAX_BYTES as f64 + 1.0) else { return };
     let bytes = start.array_buffer();
     spawn_local(async move {
@@ -122,7 +122,7 @@ fn copy_by_selection(text: &str) -> Result<bool, JsValue> {
 }
 
 /// Shares an address through the Web Share API. Does nothing if the browser lacks it.
-pub fn send(title: &str, address: &str) {
+pub fn share(title: &str, address: &str) {
     let data = js_sys::Object::new();
     let navigator = window().navigator();
     let _ = js_sys::Reflect::set(&data, &"title".into(), &title.into());
@@ -139,29 +139,31 @@ pub fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-fn is_true(media_query: &str) -> bool {
+fn matches_media(media_query: &str) -> bool {
     let query = window().match_media(media_query);
     query.ok().flatten().is_some_and(|query| query.matches())
 }
 
+// RENAME: prefers_reduced_motion
 pub fn wants_rest() -> bool {
-    is_true("(prefers-reduced-motion: reduce)")
+    matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// Returns the size class to lay out for. A projector and an embed count as narrow, because they
 /// need a phone's fewer, larger labels. The breakpoint matches the stylesheets.
+// RENAME: screen_size
 pub fn form(display: Display) -> ScreenSize {
-    let is_narrow = display != Display::Page || is_true("(max-width: 48rem)");
+    let is_narrow = display != Display::Page || matches_media("(max-width: 48rem)");
     if is_narrow { ScreenSize::Narrow } else { ScreenSize::Wide }
 }
 
 /// Returns the number of workspace views that fit side by side.
-pub fn room_for_views() -> usize {
-    if is_true("(min-width: 100rem)") { 2 } else { 1 }
+pub fn max_open_views() -> usize {
+    if matches_media("(min-width: 100rem)") { 2 } else { 1 }
 }
 
 /// Sets an attribute of the root element. An empty value removes it.
-pub fn set_root(name: &str, value: &str) {
+pub fn set_root_attribute(name: &str, value: &str) {
     if let Some(root) = document().document_element() {
         let _ = match value {
             "" => root.remove_attribute(name),
@@ -185,20 +187,22 @@ fn storage() -> Option<Storage> {
 }
 
 /// Reads a key of `localStorage`.
+// RENAME: storage_get
 pub fn kept(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
 /// Writes a key of `localStorage`, unless that is read-only. Failures are ignored.
+// RENAME: storage_set
 pub fn keep(key: &str, text: &str) {
-    if !is_there(":root[data-read-only]") {
+    if !element_exists(":root[data-read-only]") {
         let _ = storage().map(|storage| storage.set_item(key, text));
     }
 }
 
 /// Stops both [`storage_set`] and the scripts in `www/js` from writing to `localStorage`.
 pub fn make_storage_read_only() {
-    set_root("data-read-only", "true");
+    set_root_attribute("data-read-only", "true");
 }
 
 /// Asks the browser not to evict this site's data. It may refuse, and the data is kept as before.
@@ -210,11 +214,11 @@ pub fn request_persistence() {
     }
 }
 
-pub fn forget(key: &str) {
+pub fn storage_remove(key: &str) {
     let _ = storage().map(|storage| storage.remove_item(key));
 }
 
-pub fn kept_keys() -> u32 {
+pub fn storage_len() -> u32 {
     storage().and_then(|storage| storage.length().ok()).unwrap_or(0)
 }
 
@@ -223,16 +227,16 @@ fn tab_storage() -> Option<Storage> {
 }
 
 /// Reads a key of `sessionStorage`, which lasts until the tab is closed.
-pub fn kept_in_tab(key: &str) -> Option<String> {
+pub fn tab_storage_get(key: &str) -> Option<String> {
     tab_storage()?.get_item(key).ok()?
 }
 
 /// Writes a key of `sessionStorage`, and returns whether that worked.
-pub fn keep_in_tab(key: &str, text: &str) -> bool {
+pub fn tab_storage_set(key: &str, text: &str) -> bool {
     tab_storage().is_some_and(|storage| storage.set_item(key, text).is_ok())
 }
 
-pub fn forget_in_tab(key: &str) {
+pub fn tab_storage_remove(key: &str) {
     let _ = tab_storage().map(|storage| storage.remove_item(key));
 }
 
@@ -240,18 +244,20 @@ fn find(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok()?
 }
 
-pub fn is_there(selector: &str) -> bool {
+pub fn element_exists(selector: &str) -> bool {
     find(selector).is_some()
 }
 
 /// Returns the left, top, width and height of a visible element, relative to the viewport.
+// RENAME: bounding_box
 pub fn place_of(selector: &str) -> Option<(f64, f64, f64, f64)> {
-    let place = find(selector)?.get_bounding_client_rect();
-    let is_seen = place.width() > 0.0 && place.height() > 0.0;
-    is_seen.then(|| (place.left(), place.top(), place.width(), place.height()))
+    let rect = find(selector)?.get_bounding_client_rect();
+    let is_visible = rect.width() > 0.0 && rect.height() > 0.0;
+    is_visible.then(|| (rect.left(), rect.top(), rect.width(), rect.height()))
 }
 
 /// Scrolls an element into view, if necessary.
+// RENAME: scroll_into_view
 pub fn reveal(id: &str) {
     if let Some(element) = document().get_element_by_id(id) {
         let options = web_sys::ScrollIntoViewOptions::new();
@@ -274,6 +280,7 @@ pub fn focus(id: &str) {
     document().get_element_by_id(id).iter().for_each(focus_on);
 }
 
+// RENAME: focus_selector
 pub fn focus_on_found(selector: &str) {
     find(selector).iter().for_each(focus_on);
 }
@@ -316,17 +323,19 @@ fn closest(event: &Event, selector: &str) -> Option<Element> {
 }
 
 /// Returns the id of the element that [`closest`] finds.
+// RENAME: closest_id
 pub fn hit(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector).map(|element| element.id())
 }
 
 /// Returns the `value` attribute of the element that [`closest`] finds.
+// RENAME: closest_value
 pub fn hit_value(event: &Event, selector: &str) -> Option<String> {
     closest(event, selector)?.get_attribute("value")
 }
 
 /// Dispatches an event without a payload on the window.
-pub fn tell(name: &str) {
+pub fn dispatch_event(name: &str) {
     if let Ok(event) = Event::new(name) {
         let _ = window().dispatch_event(&event);
     }
@@ -345,31 +354,31 @@ pub fn print_soon() {
 }
 
 /// Lets the page fill the screen, where the browser allows it.
-pub fn fill_screen() {
+pub fn request_fullscreen() {
     let _ = document().document_element().map(|root| root.request_fullscreen());
 }
 
 /// Calls `report` with an element's size in CSS pixels, now and on every change, until the result
 /// is dropped.
-pub fn on_resize(element: &Element, tell: impl Fn(f64, f64) + 'static) -> Resizing {
+pub fn on_resize(element: &Element, report: impl Fn(f64, f64) + 'static) -> ResizeWatcher {
     let watched = element.clone();
     let changed = Closure::<dyn Fn()>::new(move || {
-        tell(f64::from(watched.client_width()), f64::from(watched.client_height()));
+        report(f64::from(watched.client_width()), f64::from(watched.client_height()));
     });
     let observer = web_sys::ResizeObserver::new(changed.as_ref().unchecked_ref());
     if let Ok(observer) = &observer {
         observer.observe(element);
     }
-    Resizing { observer: observer.ok(), _changed: changed }
+    ResizeWatcher { observer: observer.ok(), _changed: changed }
 }
 
 /// A `ResizeObserver` that disconnects when it is dropped.
-pub struct Resizing {
+pub struct ResizeWatcher {
     observer: Option<web_sys::ResizeObserver>,
     _changed: Closure<dyn Fn()>,
 }
 
-impl Drop for Resizing {
+impl Drop for ResizeWatcher {
     fn drop(&mut self) {
         if let Some(observer) = &self.observer {
             observer.disconnect();

@@ -9,49 +9,42 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, ReadableStreamDefaultReader, ReadableWritablePair};
 
 /// Compresses a run's JSON or a scenario into a link code.
-pub async fn write(text: &str) -> Result<String, String> {
-    let deflated = through("CompressionStream", text.as_bytes()).await;
-    deflated.map(|bytes| pack(&bytes)).map_err(|trouble| trouble.explain())
+pub async fn compress(text: &str) -> Result<String, CompressionError> {
+    Ok(pack(&pipe("CompressionStream", text.as_bytes()).await?))
 }
 
 /// Returns the text that a link code holds.
-pub async fn read(code: &str) -> Result<String, String> {
-    let bytes = match unpack(code).map_err(|error| error.to_string())? {
+pub async fn decompress(code: &str) -> Result<String, CompressionError> {
+    let bytes = match unpack(code)? {
         Packed::Plain(text) => return Ok(text),
         Packed::Deflated(bytes) => bytes,
     };
-    let text = through("DecompressionStream", &bytes).await.map_err(|trouble| trouble.explain())?;
-    String::from_utf8(text).map_err(|_| LinkError::Damaged.to_string())
+    let text = pipe("DecompressionStream", &bytes).await?;
+    String::from_utf8(text).map_err(|_| LinkError::Damaged.into())
 }
 
 /// A failure to compress or decompress.
-enum Trouble {
+#[derive(Debug, thiserror::Error)]
+pub enum CompressionError {
     /// The browser has no compression streams.
-    Missing,
+    #[error(
+        "this browser is too old to compress links (it needs one of 2023 or later). Use a file instead"
+    )]
+    Unsupported,
     /// The data is damaged or too large.
-    Link(LinkError),
+    #[error(transparent)]
+    Link(#[from] LinkError),
 }
 
-impl Trouble {
-    fn explain(self) -> String {
-        match self {
-            Self::Missing => "this browser is too old to compress links (it needs one of 2023 or \
-                              later). Use a file instead"
-                .to_owned(),
-            Self::Link(error) => error.to_string(),
-        }
-    }
-}
-
-impl From<JsValue> for Trouble {
+impl From<JsValue> for CompressionError {
     fn from(_: JsValue) -> Self {
         Self::Link(LinkError::Damaged)
     }
 }
 
 /// Pipes bytes through a stream of this class. Fails once the output exceeds [`MAX_INFLATED`].
-async fn through(class: &str, bytes: &[u8]) -> Result<Vec<u8>, Trouble> {
-    let pair = stream(class).map_err(|_| Trouble::Missing)?;
+async fn pipe(class: &str, bytes: &[u8]) -> Result<Vec<u8>, CompressionError> {
+    let pair = stream(class).map_err(|_| CompressionError::Unsupported)?;
     let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)))?;
     let passed = blob.stream().pipe_through(&pair);
     let reader: ReadableStreamDefaultReader = passed.get_reader().unchecked_into();
@@ -64,7 +57,7 @@ async fn through(class: &str, bytes: &[u8]) -> Result<Vec<u8>, Trouble> {
         let chunk: Uint8Array = Reflect::get(&chunk, &"value".into())?.unchecked_into();
         if out.len() + chunk.length() as usize > MAX_INFLATED {
             let _ = JsFuture::from(reader.cancel()).await;
-            return Err(Trouble::Link(LinkError::TooLarge));
+            return Err(CompressionError::Link(LinkError::TooLarge));
         }
         out.extend_from_slice(&chunk.to_vec());
     }

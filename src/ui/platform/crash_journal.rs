@@ -22,7 +22,7 @@ use web_sys::{Element, HtmlElement};
 
 thread_local! {
     static JOURNAL: RefCell<Option<Journal>> = const { RefCell::new(None) };
-    static BROKEN: Cell<bool> = const { Cell::new(false) };
+    static PANICKED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The number of steps by which a saved run extends past the last record, so that it reaches the
@@ -46,8 +46,8 @@ struct Journal {
     later: Stamp,
 }
 
-pub fn is_broken() -> bool {
-    BROKEN.get()
+pub fn has_panicked() -> bool {
+    PANICKED.get()
 }
 
 pub fn begin(simulation: &Simulation) {
@@ -56,7 +56,7 @@ pub fn begin(simulation: &Simulation) {
 }
 
 /// Records the run's current time and its new actions.
-pub fn note(simulation: &Simulation) {
+pub fn record(simulation: &Simulation) {
     JOURNAL.with_borrow_mut(|journal| {
         let Some(Journal { run, attempt, earlier, later }) = journal else { return };
         let world = simulation.world();
@@ -73,7 +73,7 @@ pub fn note(simulation: &Simulation) {
 }
 
 /// Records an action before it is applied, so that a panic in it can be reproduced.
-pub fn attempt(shown: &Simulation, action: &Action) {
+pub fn record_attempt(shown: &Simulation, action: &Action) {
     JOURNAL.with_borrow_mut(|journal| {
         if let Some(journal) = journal {
             let (at, after_steps) = (shown.world().now(), shown.world().steps());
@@ -84,7 +84,7 @@ pub fn attempt(shown: &Simulation, action: &Action) {
 
 impl Journal {
     /// Returns the run that reproduces the bug.
-    fn with_the_bug(&self) -> Run {
+    fn run_with_bug(&self) -> Run {
         let mut run = self.run.clone();
         run.actions.extend(self.attempt.clone());
         run.until = Time(u64::MAX);
@@ -93,22 +93,24 @@ impl Journal {
     }
 
     /// Returns the run up to the bug, set to open a little before its end.
-    fn before_the_bug(&self, what: &str) -> Run {
-        let done = self
+    fn run_before_bug(&self, message: &str) -> Run {
+        let last_action = self
             .attempt
             .as_ref()
             .map_or(String::new(), |last| format!(" while this was done: {}", last.action));
-        let caption = format!("This is the run a moment before the engine stopped{done} ({what}).");
+        let caption =
+            format!("This is the run a moment before the engine stopped{last_action} ({message}).");
         let caption = Some(caption.chars().take(MAX_CAPTION).collect());
-        let look = InitialView { from: Some(self.earlier), caption, ..InitialView::default() };
-        Run { look, ..self.run.clone() }
+        let initial_view =
+            InitialView { from: Some(self.earlier), caption, ..InitialView::default() };
+        Run { look: initial_view, ..self.run.clone() }
     }
 }
 
 /// Takes the run that [`go_back`] stored before the reload, if any.
-pub fn take_kept() -> Option<String> {
-    let text = browser::kept_in_tab(KEY)?;
-    browser::forget_in_tab(KEY);
+pub fn take_saved_run() -> Option<String> {
+    let text = browser::tab_storage_get(KEY)?;
+    browser::tab_storage_remove(KEY);
     Some(text)
 }
 
@@ -117,18 +119,18 @@ pub fn catch_panics() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
         std::panic::set_hook(Box::new(|info: &PanicHookInfo| {
-            if !BROKEN.replace(true) {
+            if !PANICKED.replace(true) {
                 web_sys::console::error_1(&info.to_string().into());
-                let what = info.payload_as_str().unwrap_or("no message");
-                let place = info.location().map(|it| format!("{}:{}", it.file(), it.line()));
-                let _ = show(what, &place.unwrap_or_default());
+                let message = info.payload_as_str().unwrap_or("no message");
+                let location = info.location().map(|it| format!("{}:{}", it.file(), it.line()));
+                let _ = show_banner(message, &location.unwrap_or_default());
             }
         }));
     });
 }
 
 /// Shows the banner through plain DOM calls, because the panic may have come from a component.
-fn show(what: &str, place: &str) -> Result<(), JsValue> {
+fn show_banner(message: &str, location: &str) -> Result<(), JsValue> {
     let document = browser::window().document().ok_or("no document")?;
     let body = document.body().ok_or("no body")?;
     // The app no longer responds, so disable its controls.
@@ -140,14 +142,14 @@ fn show(what: &str, place: &str) -> Result<(), JsValue> {
     banner.set_attribute("role", "alert")?;
     let text = add(&banner, "p", "")?;
     add(&text, "strong", "The engine stopped on a bug.")?;
-    add(&text, "code", &format!("{what} ({place})"))?;
+    add(&text, "code", &format!("{message} ({location})"))?;
     add(&text, "span", "Your saved bank is unchanged.")?;
     body.prepend_with_node_1(&banner)?;
     if JOURNAL.with_borrow(Option::is_some) {
-        let (what, says) = (what.to_owned(), text.clone());
+        let (message, paragraph) = (message.to_owned(), text.clone());
         let back = button(&banner, "Go back to before it", move || {
-            if !go_back(&what) {
-                says.set_text_content(Some(
+            if !go_back(&message) {
+                paragraph.set_text_content(Some(
                     "The run is too long to keep during a reload: save it, load the page again, and \
                      import it.",
                 ));
@@ -155,7 +157,7 @@ fn show(what: &str, place: &str) -> Result<(), JsValue> {
         })?;
         back.set_class_name("primary");
         button(&banner, "Save the run", || {
-            let run = JOURNAL.with_borrow(|it| it.as_ref().map(Journal::with_the_bug));
+            let run = JOURNAL.with_borrow(|it| it.as_ref().map(Journal::run_with_bug));
             if let Some(run) = run {
                 let _ = browser::download("raftbank-bug.json", &run.to_json());
             }
@@ -168,13 +170,13 @@ fn show(what: &str, place: &str) -> Result<(), JsValue> {
 
 /// Stores the run from before the bug and reloads the page, which opens it. Returns false if the
 /// run does not fit into the storage.
-fn go_back(what: &str) -> bool {
-    let run = JOURNAL.with_borrow(|it| it.as_ref().map(|journal| journal.before_the_bug(what)));
-    let is_kept = run.is_some_and(|run| browser::keep_in_tab(KEY, &run.to_json()));
-    if is_kept {
+fn go_back(message: &str) -> bool {
+    let run = JOURNAL.with_borrow(|it| it.as_ref().map(|journal| journal.run_before_bug(message)));
+    let is_stored = run.is_some_and(|run| browser::tab_storage_set(KEY, &run.to_json()));
+    if is_stored {
         browser::reload();
     }
-    is_kept
+    is_stored
 }
 
 fn add(parent: &Element, tag: &str, text: &str) -> Result<Element, JsValue> {
@@ -185,8 +187,8 @@ fn add(parent: &Element, tag: &str, text: &str) -> Result<Element, JsValue> {
     Ok(child)
 }
 
-fn button(parent: &Element, words: &str, press: impl Fn() + 'static) -> Result<Element, JsValue> {
-    let button = add(parent, "button", words)?;
+fn button(parent: &Element, label: &str, press: impl Fn() + 'static) -> Result<Element, JsValue> {
+    let button = add(parent, "button", label)?;
     let press = Closure::<dyn Fn()>::new(press);
     button.add_event_listener_with_callback("click", press.as_ref().unchecked_ref())?;
     // The banner stays for the life of the page.

@@ -4,7 +4,7 @@ use crate::bank::parse_amount;
 use crate::base::ClientId;
 use crate::scenario::parse_action;
 use crate::sim::Action;
-use crate::ui::text::words::sentence;
+use raftbank_text::sentence;
 
 pub fn seed(text: &str) -> Result<u64, String> {
     let text = text.trim();
@@ -28,8 +28,8 @@ pub fn action(text: &str) -> Result<Action, String> {
 }
 
 /// Returns a warning if an amount exceeds the account's apparent balance.
-pub fn warning(who: ClientId, amount: u64, holds: u64) -> Option<String> {
-    (amount > holds).then(|| format!("{who} has only {holds}, so this may be refused."))
+pub fn warning(client: ClientId, amount: u64, balance: u64) -> Option<String> {
+    (amount > balance).then(|| format!("{client} has only {balance}, so this may be refused."))
 }
 
 fn is_digits(text: &str) -> bool {
@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seeds() {
+    fn seeds_are_whole_numbers() {
         assert_eq!(seed(" 42 "), Ok(42));
         for text in ["", "forty", "-1", "1.5"] {
             assert!(seed(text).expect_err(text).contains("whole number"), "{text}");
@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn amounts_are_the_banks_and_their_errors_are_sentences() {
+    fn amount_errors_are_sentences() {
         assert_eq!(amount("10"), Ok(10));
         for text in ["", "0", "-5", "2.5", "1e3", "18446744073709551616", "ten"] {
             let message = amount(text).expect_err(text);
@@ -68,10 +68,10 @@ mod tests {
     }
 
     #[test]
-    fn an_amount_above_the_balance_is_warned_of_not_refused() {
+    fn an_amount_above_the_balance_gets_a_warning() {
         let alice = ClientId::new(1).expect("there is a first client");
         assert_eq!(warning(alice, 100, 100), None);
-        let says = "Alice has only 100, so this may be refused.";
-        assert_eq!(warning(alice, 101, 100).as_deref(), Some(says));
+        let warning_text = "Alice has only 100, so this may be refused.";
+        assert_eq!(warning(alice, 101, 100).as_deref(), Some(warning_text));
     }
 }

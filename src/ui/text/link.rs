@@ -3,14 +3,15 @@
 use crate::base::Span;
 use crate::base::random::Ppm;
 use crate::channel::LinkSettings;
-use crate::ui::text::decimal::{decimal, in_parts};
-use crate::ui::text::words::sentence;
+use crate::ui::text::decimal::{decimal, parse_decimal};
+use raftbank_text::sentence;
 
 /// Parses delays in milliseconds and a loss rate in percent. The error is a sentence for the user.
+// RENAME: parse_settings
 pub fn read(min: &str, max: &str, loss: &str) -> Result<LinkSettings, String> {
-    let number = |what: &str, text: &str, parts: u64| {
-        let whole = in_parts(text.trim(), parts);
-        whole.ok_or_else(|| format!("{what} is a number in plain digits, such as 10 or 2.5."))
+    let number = |field: &str, text: &str, scale: u64| {
+        let parsed = parse_decimal(text.trim(), scale);
+        parsed.ok_or_else(|| format!("{field} is a number in plain digits, such as 10 or 2.5."))
     };
     let settings = LinkSettings {
         delay_min: Span(number("The shortest delay", min, 1000)?),
@@ -34,12 +35,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_typed_is_read_or_answered() {
+    fn valid_settings_parse_and_invalid_ones_explain_why() {
         let read_ok = read(" 10 ", "30.5", "2.5");
         let expected =
             LinkSettings { delay_min: Span::ms(10), delay_max: Span::us(30_500), loss: 25_000 };
         assert_eq!(read_ok, Ok(expected));
-        for (min, max, loss, says) in [
+        for (min, max, loss, expected) in [
             ("", "30", "0", "The shortest delay is a number"),
             ("10", "-1", "0", "The longest delay is a number"),
             ("10", "30", "ten", "The loss is a number"),
@@ -50,7 +51,7 @@ mod tests {
             ("99999999999999999999", "30", "0", "100us to 60s"),
         ] {
             let message = read(min, max, loss).expect_err(loss);
-            assert!(message.contains(says), "{message}");
+            assert!(message.contains(expected), "{message}");
         }
     }
 }

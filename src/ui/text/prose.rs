@@ -20,6 +20,7 @@ pub fn count(of: usize, noun: &str) -> String {
 }
 
 /// Describes the quorum: `three`, or `two majorities` during joint consensus.
+// RENAME: quorum_size
 pub fn needed(members: &Membership) -> String {
     match members.is_joint() {
         true => "two majorities".to_owned(),
@@ -33,16 +34,18 @@ pub fn more_copies(missing: usize) -> String {
 }
 
 /// Writes `three of five`.
+// RENAME: out_of
 pub fn share(some: usize, all: usize) -> String {
     format!("{} of {}", number(some), number(all))
 }
 
 /// Writes `block 8`.
-pub fn block(height: Index) -> String {
-    format!("block{NBSP}{height}")
+pub fn block(index: Index) -> String {
+    format!("block{NBSP}{index}")
 }
 
 /// Formats a time without trailing zeros: `1.9 s`, `2.418 s`.
+// RENAME: short_time
 pub fn moment(time: Time) -> String {
     let text = clock(time);
     let short = text.strip_suffix(" s").map(|it| it.trim_end_matches('0').trim_end_matches('.'));

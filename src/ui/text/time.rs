@@ -3,6 +3,7 @@
 use crate::base::Time;
 
 /// Formats a time in a suitable unit: `0.412 s`, `12.050 s`, `3:05.2 min`.
+// RENAME: format_time
 pub fn clock(now: Time) -> String {
     let ms = now.0 / 1000;
     match ms {
@@ -15,13 +16,14 @@ pub fn clock(now: Time) -> String {
 }
 
 /// Like [`format_time`], but returns the number and the unit separately.
-pub fn clock_and_unit(now: Time) -> (String, &'static str) {
-    let words = clock(now);
-    let unit = ["min", "h"].into_iter().find(|unit| words.ends_with(unit)).unwrap_or("s");
-    (words.trim_end_matches(unit).trim_end().to_owned(), unit)
+pub fn format_time_and_unit(now: Time) -> (String, &'static str) {
+    let text = clock(now);
+    let unit = ["min", "h"].into_iter().find(|unit| text.ends_with(unit)).unwrap_or("s");
+    (text.trim_end_matches(unit).trim_end().to_owned(), unit)
 }
 
 /// Formats a time to the millisecond, however large it is. Events are too close together for less.
+// RENAME: format_exact
 pub fn exact(at: Time) -> String {
     let ms = at.0 / 1000;
     if ms < 60_000 {
@@ -31,6 +33,7 @@ pub fn exact(at: Time) -> String {
 }
 
 /// Like [`format_exact`], but omits the unit if it is seconds: `2.418`.
+// RENAME: format_seconds
 pub fn bare(at: Time) -> String {
     exact(at).trim_end_matches(" s").to_owned()
 }
@@ -41,7 +44,7 @@ mod tests {
     use crate::base::Span;
 
     #[test]
-    fn the_clock_keeps_its_digits_in_place() {
+    fn times_have_a_fixed_number_of_digits() {
         let at = |ms| clock(Time::ZERO + Span::ms(ms));
         assert_eq!(at(7), "0.007 s");
         assert_eq!(at(59_999), "59.999 s");

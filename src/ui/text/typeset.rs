@@ -6,19 +6,19 @@ const NBSP: char = '\u{a0}';
 /// quotes.
 pub fn typeset(text: &str) -> String {
     let letters: Vec<char> = text.chars().collect();
-    let is_digit = |place: Option<usize>| {
-        place.and_then(|place| letters.get(place)).is_some_and(char::is_ascii_digit)
+    let is_digit = |index: Option<usize>| {
+        index.and_then(|index| letters.get(index)).is_some_and(char::is_ascii_digit)
     };
-    let is_unit = |place: usize| {
-        let rest: String = letters[place..].iter().take(3).collect();
+    let is_unit = |index: usize| {
+        let rest: String = letters[index..].iter().take(3).collect();
         ["ms", "s.", "s ", "%"].iter().any(|unit| rest.starts_with(unit))
     };
-    let set = |(place, letter): (usize, &char)| match letter {
+    let set = |(index, letter): (usize, &char)| match letter {
         '\'' => '’',
-        '`' if place == 0 || letters[place - 1] == ' ' => '“',
+        '`' if index == 0 || letters[index - 1] == ' ' => '“',
         '`' => '”',
-        ' ' if is_digit(Some(place + 1)) => NBSP,
-        ' ' if is_digit(place.checked_sub(1)) && is_unit(place + 1) => NBSP,
+        ' ' if is_digit(Some(index + 1)) => NBSP,
+        ' ' if is_digit(index.checked_sub(1)) && is_unit(index + 1) => NBSP,
         letter => *letter,
     };
     letters.iter().enumerate().map(set).collect()
@@ -29,7 +29,7 @@ mod tests {
     use super::typeset;
 
     #[test]
-    fn an_action_stands_in_quotes() {
+    fn backticks_become_curly_quotes() {
         assert_eq!(typeset("since `isolate S3`."), "since “isolate S3”.");
     }
 

@@ -15,8 +15,9 @@ const SYNONYMS: &str = "\
     doubled duplicated, candidate election, timer timeout, timeout times out";
 
 /// Stop words, ignored beside other words: `became leader` searches for `leader`.
-const FILLERS: [&str; 9] = ["a", "an", "the", "is", "was", "has", "became", "become", "becomes"];
+const STOP_WORDS: [&str; 9] = ["a", "an", "the", "is", "was", "has", "became", "become", "becomes"];
 
+// RENAME: SearchTerms
 pub struct Wanted(Vec<Word>);
 
 /// One search term: the stem of a typed word, and its synonyms.
@@ -26,9 +27,9 @@ impl Wanted {
     pub fn new(typed: &str) -> Self {
         let typed = typed.to_ascii_lowercase();
         let all = || typed.split_whitespace();
-        let telling = || all().filter(|word| !FILLERS.contains(word));
-        match telling().next() {
-            Some(_) => Self(telling().map(Word::new).collect()),
+        let significant = || all().filter(|word| !STOP_WORDS.contains(word));
+        match significant().next() {
+            Some(_) => Self(significant().map(Word::new).collect()),
             None => Self(all().map(Word::new).collect()),
         }
     }
@@ -39,33 +40,33 @@ impl Wanted {
 
     pub fn is_in(&self, text: &str) -> bool {
         let lower = text.to_ascii_lowercase();
-        self.0.iter().all(|word| word.place(&lower).is_some())
+        self.0.iter().all(|word| word.find_in_lowercase(&lower).is_some())
     }
 }
 
 impl Word {
     fn new(typed: &str) -> Self {
-        let basic = basic(typed);
+        let stem = stem(typed);
         let others = SYNONYMS.split(", ").filter_map(|pair| pair.split_once(' '));
-        let others = others.filter(|(word, _)| *word == typed || *word == basic);
+        let others = others.filter(|(word, _)| *word == typed || *word == stem);
         let others = others.map(|(_, other)| other.to_owned());
-        Self([basic.to_owned()].into_iter().chain(others).collect())
+        Self([stem.to_owned()].into_iter().chain(others).collect())
     }
 
     pub fn find(&self, text: &str) -> Option<Range<usize>> {
-        self.place(&text.to_ascii_lowercase())
+        self.find_in_lowercase(&text.to_ascii_lowercase())
     }
 
-    fn place(&self, lower: &str) -> Option<Range<usize>> {
-        self.0.iter().find_map(|form| begins(lower, form))
+    fn find_in_lowercase(&self, lower: &str) -> Option<Range<usize>> {
+        self.0.iter().find_map(|prefix| find_prefix(lower, prefix))
     }
 }
 
 /// Strips a common suffix if at least four letters remain: `leader` and `leads` give `lead`.
-fn basic(word: &str) -> &str {
+fn stem(word: &str) -> &str {
     let shorter = ["ing", "ed", "er", "es", "s"].iter().find_map(|ending| {
-        let stem = word.strip_suffix(ending)?;
-        (stem.len() >= 4 && stem.is_ascii()).then_some(stem)
+        let rest = word.strip_suffix(ending)?;
+        (rest.len() >= 4 && rest.is_ascii()).then_some(rest)
     });
     let Some(stem) = shorter else { return word };
     match stem.as_bytes() {
@@ -75,14 +76,14 @@ fn basic(word: &str) -> &str {
 }
 
 /// Finds a word in `text` that starts with `prefix`. A number must match in full.
-fn begins(text: &str, form: &str) -> Option<Range<usize>> {
-    let is_number = form.ends_with(|last: char| last.is_ascii_digit());
-    let places = text.match_indices(form).map(|(from, _)| from..from + form.len());
-    places.into_iter().find(|place| {
-        let before = text[..place.start].chars().next_back();
-        let after = text[place.end..].chars().next();
-        let goes_on = is_number && after.is_some_and(|next| next.is_ascii_digit());
-        !before.is_some_and(char::is_alphanumeric) && !goes_on
+fn find_prefix(text: &str, prefix: &str) -> Option<Range<usize>> {
+    let is_number = prefix.ends_with(|last: char| last.is_ascii_digit());
+    let ranges = text.match_indices(prefix).map(|(from, _)| from..from + prefix.len());
+    ranges.into_iter().find(|range| {
+        let before = text[..range.start].chars().next_back();
+        let after = text[range.end..].chars().next();
+        let has_more_digits = is_number && after.is_some_and(|next| next.is_ascii_digit());
+        !before.is_some_and(char::is_alphanumeric) && !has_more_digits
     })
 }
 
@@ -113,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn the_place_of_a_word_is_told() {
+    fn find_returns_the_matched_range() {
         let wanted = Wanted::new("Leader");
         assert_eq!(wanted.words()[0].find("S1 leads"), Some(3..7));
     }

@@ -98,52 +98,53 @@ pub fn hull(mut points: Vec<Point>) -> Vec<Point> {
         return points;
     }
     shared_sort::sort_by(&mut points, |a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
-    let mut outline: Vec<Point> = Vec::with_capacity(points.len() + 1);
+    let mut polygon: Vec<Point> = Vec::with_capacity(points.len() + 1);
     for backwards in [false, true] {
-        let begin = outline.len();
-        for place in 0..points.len() {
-            let next = points[if backwards { points.len() - 1 - place } else { place }];
-            while outline.len() >= begin + 2
-                && turn(outline[outline.len() - 2], outline[outline.len() - 1], next) <= 0.0
+        let begin = polygon.len();
+        for index in 0..points.len() {
+            let next = points[if backwards { points.len() - 1 - index } else { index }];
+            while polygon.len() >= begin + 2
+                && cross_product(polygon[polygon.len() - 2], polygon[polygon.len() - 1], next)
+                    <= 0.0
             {
-                outline.pop();
+                polygon.pop();
             }
-            outline.push(next);
+            polygon.push(next);
         }
-        outline.pop();
+        polygon.pop();
     }
-    outline
+    polygon
 }
 
 /// Returns twice the signed area of a triangle. The sign gives its orientation.
-fn turn(a: Point, b: Point, c: Point) -> f64 {
+fn cross_product(a: Point, b: Point, c: Point) -> f64 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
 /// Whether a point lies inside a convex polygon.
-pub fn is_inside(outline: &[Point], at: Point) -> bool {
-    outline.len() > 2 && sides(outline).all(|(one, other)| turn(one, other, at) >= 0.0)
+pub fn is_inside(polygon: &[Point], at: Point) -> bool {
+    polygon.len() > 2 && sides(polygon).all(|(one, other)| cross_product(one, other, at) >= 0.0)
 }
 
 /// Returns the edges of a polygon.
-pub fn sides(outline: &[Point]) -> impl Iterator<Item = (Point, Point)> + '_ {
-    let next = outline.iter().cycle().skip(1);
-    outline.iter().copied().zip(next.copied())
+pub fn sides(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> + '_ {
+    let next = polygon.iter().cycle().skip(1);
+    polygon.iter().copied().zip(next.copied())
 }
 
 /// Returns the distance from a point to a convex polygon, or 0 if the point is inside.
-pub fn distance(outline: &[Point], at: Point) -> f64 {
-    if is_inside(outline, at) {
+pub fn distance(polygon: &[Point], at: Point) -> f64 {
+    if is_inside(polygon, at) {
         return 0.0;
     }
-    sides(outline).map(|(a, b)| at.to_segment(a, b).0).fold(f64::MAX, f64::min)
+    sides(polygon).map(|(a, b)| at.to_segment(a, b).0).fold(f64::MAX, f64::min)
 }
 
 /// Returns the closest pair of points on two convex polygons, or `None` if they overlap.
 pub fn between(one: &[Point], other: &[Point]) -> Option<(Point, Point)> {
     let overlap = one.iter().any(|at| is_inside(other, *at))
         || other.iter().any(|at| is_inside(one, *at))
-        || sides(one).any(|(a, b)| sides(other).any(|(c, d)| cross(a, b, c, d)));
+        || sides(one).any(|(a, b)| sides(other).any(|(c, d)| segments_cross(a, b, c, d)));
     if overlap {
         return None;
     }
@@ -151,9 +152,13 @@ pub fn between(one: &[Point], other: &[Point]) -> Option<(Point, Point)> {
     for (from, to, swapped) in [(one, other, false), (other, one, true)] {
         for corner in from {
             for (a, b) in sides(to) {
-                let (far, nearest) = corner.to_segment(a, b);
-                if far < best.0 {
-                    best = if swapped { (far, nearest, *corner) } else { (far, *corner, nearest) };
+                let (length, nearest) = corner.to_segment(a, b);
+                if length < best.0 {
+                    best = if swapped {
+                        (length, nearest, *corner)
+                    } else {
+                        (length, *corner, nearest)
+                    };
                 }
             }
         }
@@ -161,8 +166,9 @@ pub fn between(one: &[Point], other: &[Point]) -> Option<(Point, Point)> {
     Some((best.1, best.2))
 }
 
-fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
-    turn(a, b, c) * turn(a, b, d) < 0.0 && turn(c, d, a) * turn(c, d, b) < 0.0
+fn segments_cross(a: Point, b: Point, c: Point, d: Point) -> bool {
+    cross_product(a, b, c) * cross_product(a, b, d) < 0.0
+        && cross_product(c, d, a) * cross_product(c, d, b) < 0.0
 }
 
 /// Returns the unit vector for an angle, given as a fraction of a full turn.
@@ -181,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn outlines_hold_their_corners_and_know_their_distance() {
+    fn hulls_contain_their_points_and_measure_distances() {
         let one = square(0.0, 0.0);
         assert_eq!(one.len(), 4);
         assert_eq!(distance(&one, Point::new(5.0, 5.0)), 0.0);

@@ -5,9 +5,9 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Icon(&'static str, &'static str);
 
-const DEED: &str = r#"<svg viewBox="0 0 18 18" fill="none" stroke="var(--accent)" stroke-width="1.75" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">"#;
+const OUTLINE: &str = r#"<svg viewBox="0 0 18 18" fill="none" stroke="var(--accent)" stroke-width="1.75" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">"#;
 const FILLED: &str = r#"<svg viewBox="0 0 18 18" aria-hidden="true">"#;
-const SIGN: &str = r#"<svg viewBox="0 0 16 16" aria-hidden="true">"#;
+const CONTROL: &str = r#"<svg viewBox="0 0 16 16" aria-hidden="true">"#;
 const LINE: &str = r#"<svg viewBox="0 0 12 12" width="12" height="12" fill="none" stroke="currentColor" stroke-width="1.75" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">"#;
 
 // Named like enum variants. A real enum would need each name twice.
@@ -17,10 +17,10 @@ impl Icon {
         r#"<svg viewBox="0 0 20 22" aria-hidden="true">"#,
         r#"<path d="M10 .8 19 6v10l-9 5.2L1 16V6z" fill="var(--ink)"/><path d="M10 6.2a4.8 4.8 0 1 1-4.6 3.4" fill="none" stroke="var(--on-ink)" stroke-width="2" stroke-linecap="round"/>"#,
     );
-    pub const Play: Self = Self(SIGN, r#"<path d="M4 1.5v13L14.5 8z"/>"#);
-    pub const Pause: Self = Self(SIGN, r#"<path d="M3 2h3.5v12H3zM9.5 2H13v12H9.5z"/>"#);
-    pub const StepBack: Self = Self(SIGN, r#"<path d="M3 3h2v10H3zM13 3v10L6 8z"/>"#);
-    pub const Step: Self = Self(SIGN, r#"<path d="M11 3h2v10h-2zM3 3v10l7-5z"/>"#);
+    pub const Play: Self = Self(CONTROL, r#"<path d="M4 1.5v13L14.5 8z"/>"#);
+    pub const Pause: Self = Self(CONTROL, r#"<path d="M3 2h3.5v12H3zM9.5 2H13v12H9.5z"/>"#);
+    pub const StepBack: Self = Self(CONTROL, r#"<path d="M3 3h2v10H3zM13 3v10L6 8z"/>"#);
+    pub const Step: Self = Self(CONTROL, r#"<path d="M11 3h2v10h-2zM3 3v10l7-5z"/>"#);
     pub const Dots: Self = Self(
         r#"<svg class="dots" viewBox="0 0 18 18" aria-hidden="true">"#,
         r#"<circle cx="3.5" cy="9" r="1.6"/><circle cx="9" cy="9" r="1.6"/><circle cx="14.5" cy="9" r="1.6"/>"#,
@@ -53,16 +53,19 @@ impl Icon {
     );
     pub const Lead: Self =
         Self(FILLED, r#"<path d="M9 1.2 16 5.1v7.8L9 16.8 2 12.9V5.1z" fill="var(--ink)"/>"#);
-    pub const Hold: Self = Self(DEED, r#"<circle cx="9" cy="9" r="7"/><path d="M9 5v4l2.5 2"/>"#);
-    pub const Restart: Self = Self(DEED, r#"<path d="M3 9a6 6 0 1 0 2-4.5M3 2.5v3.2h3.2"/>"#);
-    pub const Heal: Self = Self(DEED, r#"<path d="M2.5 9H7M11 9h4.5M7 6v6M11 6v6"/>"#);
-    pub const Load: Self = Self(DEED, r#"<path d="M3 14.5V11M7 14.5v-6M11 14.5V5M15 14.5v-12"/>"#);
-    pub const File: Self = Self(DEED, r#"<path d="M4 2h6.5L14 5.5V16H4zM10 2v4h4"/>"#);
-    pub const Code: Self = Self(DEED, r#"<path d="m6 5-4 4 4 4m6-8 4 4-4 4"/>"#);
-    pub const Run: Self = Self(DEED, r#"<path d="M5 3v12l10-6z"/>"#);
-    pub const Fork: Self = Self(DEED, r#"<path d="M3 9h5m0 0c3 0 3-5 7-5M8 9c3 0 3 5 7 5"/>"#);
-    pub const Find: Self = Self(DEED, r#"<circle cx="8" cy="8" r="5"/><path d="m12 12 3.5 3.5"/>"#);
-    pub const Leave: Self = Self(DEED, r#"<path d="M7 3H3v12h4M8 9h7.5m-3-3 3 3-3 3"/>"#);
+    pub const Hold: Self =
+        Self(OUTLINE, r#"<circle cx="9" cy="9" r="7"/><path d="M9 5v4l2.5 2"/>"#);
+    pub const Restart: Self = Self(OUTLINE, r#"<path d="M3 9a6 6 0 1 0 2-4.5M3 2.5v3.2h3.2"/>"#);
+    pub const Heal: Self = Self(OUTLINE, r#"<path d="M2.5 9H7M11 9h4.5M7 6v6M11 6v6"/>"#);
+    pub const Load: Self =
+        Self(OUTLINE, r#"<path d="M3 14.5V11M7 14.5v-6M11 14.5V5M15 14.5v-12"/>"#);
+    pub const File: Self = Self(OUTLINE, r#"<path d="M4 2h6.5L14 5.5V16H4zM10 2v4h4"/>"#);
+    pub const Code: Self = Self(OUTLINE, r#"<path d="m6 5-4 4 4 4m6-8 4 4-4 4"/>"#);
+    pub const Run: Self = Self(OUTLINE, r#"<path d="M5 3v12l10-6z"/>"#);
+    pub const Fork: Self = Self(OUTLINE, r#"<path d="M3 9h5m0 0c3 0 3-5 7-5M8 9c3 0 3 5 7 5"/>"#);
+    pub const Find: Self =
+        Self(OUTLINE, r#"<circle cx="8" cy="8" r="5"/><path d="m12 12 3.5 3.5"/>"#);
+    pub const Leave: Self = Self(OUTLINE, r#"<path d="M7 3H3v12h4M8 9h7.5m-3-3 3 3-3 3"/>"#);
     pub const Learn: Self = Self(
         r#"<svg viewBox="0 0 18 18" fill="none" stroke="var(--ink-2)" stroke-width="1.75" stroke-linejoin="round" aria-hidden="true">"#,
         r#"<path d="M9 4.5C7 3 4.5 3 2 3.5v10.5c2.5-.5 5-.5 7 1 2-1.5 4.5-1.5 7-1V3.5C13.5 3 11 3 9 4.5zM9 4.5V15"/>"#,

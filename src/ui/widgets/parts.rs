@@ -21,10 +21,11 @@ pub fn close_button(onclick: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders a suggested action as a list item, with its name, description and shortcut key.
+// RENAME: suggestion_button
 pub fn deed(
     icon: Icon,
     name: &str,
-    about: &str,
+    description: &str,
     key: Option<&'static str>,
     onclick: Callback<MouseEvent>,
 ) -> Html {
@@ -36,7 +37,7 @@ pub fn deed(
                 if let Some(key) = key {
                     <kbd aria-hidden="true">{ key }</kbd>
                 }
-                <span>{ about.to_owned() }</span>
+                <span>{ description.to_owned() }</span>
             </button>
         </li>
     }
@@ -49,16 +50,16 @@ pub fn choices<T: Copy + PartialEq + 'static>(
     chosen: T,
     choose: &Callback<T>,
 ) -> Html {
-    let places = all.len();
+    let count = all.len();
     let values: Vec<T> = all.iter().map(|(value, _)| *value).collect();
-    let place = values.iter().position(|value| *value == chosen);
+    let selected = values.iter().position(|value| *value == chosen);
     let onkeydown = {
         let (values, choose) = (values.clone(), choose.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let place = place.unwrap_or_default();
+            let selected = selected.unwrap_or_default();
             let next = match event.key().as_str() {
-                "ArrowRight" | "ArrowDown" => (place + 1) % places,
-                "ArrowLeft" | "ArrowUp" => (place + places - 1) % places,
+                "ArrowRight" | "ArrowDown" => (selected + 1) % count,
+                "ArrowLeft" | "ArrowUp" => (selected + count - 1) % count,
                 _ => return,
             };
             event.prevent_default();
@@ -73,13 +74,13 @@ pub fn choices<T: Copy + PartialEq + 'static>(
     };
     html! {
         <div class="seg" role="radiogroup" aria-label={name} {onkeydown}>
-            { for all.iter().enumerate().map(|(at, (value, words))| {
-                let (value, is_chosen) = (*value, place == Some(at));
-                let is_stop = is_chosen || (place.is_none() && at == 0);
+            { for all.iter().enumerate().map(|(at, (value, label))| {
+                let (value, is_chosen) = (*value, selected == Some(at));
+                let is_tab_stop = is_chosen || (selected.is_none() && at == 0);
                 html! {
-                    <button type="button" role="radio" key={*words} aria-checked={is_chosen.to_string()}
-                        tabindex={if is_stop { "0" } else { "-1" }} onclick={choose.reform(move |_: MouseEvent| value)}>
-                        { *words }
+                    <button type="button" role="radio" key={*label} aria-checked={is_chosen.to_string()}
+                        tabindex={if is_tab_stop { "0" } else { "-1" }} onclick={choose.reform(move |_: MouseEvent| value)}>
+                        { *label }
                     </button>
                 }
             }) }

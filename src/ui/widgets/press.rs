@@ -8,8 +8,8 @@ pub fn press<C: Clone + 'static>(send: &Callback<C>, command: C) -> Callback<Mou
 }
 
 /// Returns a callback that owns `state` and passes it to `handle` with every event.
-pub fn on<T: 'static, E>(held: T, act: impl Fn(&T, E) + 'static) -> Callback<E> {
-    Callback::from(move |event| act(&held, event))
+pub fn on<T: 'static, E>(state: T, handle: impl Fn(&T, E) + 'static) -> Callback<E> {
+    Callback::from(move |event| handle(&state, event))
 }
 
 /// Returns the value of the form control that fired an event.

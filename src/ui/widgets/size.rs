@@ -7,15 +7,15 @@ use yew::prelude::*;
 /// Calls `report` with an element's size in CSS pixels, now and on every change. Attach the
 /// returned `NodeRef` to the element.
 #[hook]
-pub fn use_size<F: Fn(f64, f64) + 'static>(tell: F) -> NodeRef {
-    let place = use_node_ref();
+pub fn use_size<F: Fn(f64, f64) + 'static>(report: F) -> NodeRef {
+    let node = use_node_ref();
     use_effect_with((), {
-        let place = place.clone();
+        let node = node.clone();
         move |()| {
-            let element = place.cast::<Element>();
-            let watching = element.map(|element| browser::on_resize(&element, tell));
-            move || drop(watching)
+            let element = node.cast::<Element>();
+            let watcher = element.map(|element| browser::on_resize(&element, report));
+            move || drop(watcher)
         }
     });
-    place
+    node
 }

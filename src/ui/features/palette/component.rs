@@ -60,7 +60,7 @@ impl Palette {
             _ if event.is_composing() => return,
             "ArrowDown" => self.change(&|search| search.move_by(1)),
             "ArrowUp" => self.change(&|search| search.move_by(-1)),
-            "Enter" => self.carry_out(),
+            "Enter" => self.run_chosen(),
             "Escape" => self.close(),
             "k" if is_chord => self.close(),
             "Tab" => browser::focus(FIELD),
@@ -85,7 +85,7 @@ impl Palette {
         self.redraw.force_update();
     }
 
-    fn carry_out(&self) {
+    fn run_chosen(&self) {
         let chosen = |Open { search, .. }: &Open| search.found.get(search.chosen).cloned();
         let Some(found) = self.open.borrow().as_ref().and_then(chosen) else { return };
         self.close();
@@ -105,9 +105,9 @@ fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Ht
     let oninput = on(palette.clone(), |palette, event: InputEvent| {
         palette.change(&|search| search.set_text(value_of(&event)));
     });
-    let carry_out = on(palette.clone(), |palette, place| {
-        palette.change(&|search| search.chosen = place);
-        palette.carry_out();
+    let run_chosen = on(palette.clone(), |palette, position| {
+        palette.change(&|search| search.chosen = position);
+        palette.run_chosen();
     });
     let groups =
         Group::ALL.into_iter().filter(|group| found.iter().any(|it| it.entry.group == *group));
@@ -123,7 +123,7 @@ fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Ht
                     <kbd aria-hidden="true">{ "Esc" }</kbd>
                 </label>
                 <div id="found" role="listbox" aria-label="Found">
-                    { for groups.map(|group| list(group, found, *chosen, &carry_out)) }
+                    { for groups.map(|group| list(group, found, *chosen, &run_chosen)) }
                     if found.is_empty() {
                         <p class="nothing">{ "No results. Try fewer words." }</p>
                     }
@@ -133,17 +133,17 @@ fn dialog(Search { typed, found, chosen, .. }: &Search, palette: &Palette) -> Ht
     }
 }
 
-fn list(group: Group, found: &[Found], chosen: usize, carry_out: &Callback<usize>) -> Html {
+fn list(group: Group, found: &[Found], chosen: usize, run_chosen: &Callback<usize>) -> Html {
     let items = found.iter().enumerate().filter(|(_, found)| found.entry.group == group);
     html! {
         <div key={group.name()} role="group" aria-label={group.name()}>
             <h2 aria-hidden="true">{ group.name() }</h2>
-            <ul role="none">{ for items.map(|(place, found)| item(place, found, place == chosen, carry_out)) }</ul>
+            <ul role="none">{ for items.map(|(position, found)| item(position, found, position == chosen, run_chosen)) }</ul>
         </div>
     }
 }
 
-fn item(place: usize, found: &Found, is_chosen: bool, carry_out: &Callback<usize>) -> Html {
+fn item(position: usize, found: &Found, is_chosen: bool, run_chosen: &Callback<usize>) -> Html {
     let parts = |parts: &[(String, bool)]| -> Html {
         let part = |(text, marked): &(String, bool)| match marked {
             true => html! { <mark>{ text }</mark> },
@@ -152,9 +152,9 @@ fn item(place: usize, found: &Found, is_chosen: bool, carry_out: &Callback<usize
         parts.iter().map(part).collect()
     };
     html! {
-        <li key={place} role="none">
-            <button id={format!("found-{place}")} role="option" tabindex="-1" aria-selected={is_chosen.then_some("true")}
-                onclick={carry_out.reform(move |_: MouseEvent| place)}>
+        <li key={position} role="none">
+            <button id={format!("found-{position}")} role="option" tabindex="-1" aria-selected={is_chosen.then_some("true")}
+                onclick={run_chosen.reform(move |_: MouseEvent| position)}>
                 { found.entry.icon.view() }
                 <b>{ parts(&found.name) }</b>
                 <span>{ parts(&found.about) }</span>

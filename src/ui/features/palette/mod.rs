@@ -93,20 +93,20 @@ pub struct Found {
 /// Returns the best entries of each group that contain every word of the query. Matches in the name
 /// rank first. An empty query matches everything.
 fn search(entries: &[Entry], text: &str) -> Vec<Found> {
-    let wanted = Wanted::new(text);
+    let terms = Wanted::new(text);
     let mut found = Vec::new();
     for group in Group::ALL {
         let in_group = entries.iter().filter(|entry| entry.group == group);
-        let described = |entry: &Entry| match entry.is_on_term {
+        let rank_of_entry = |entry: &Entry| match entry.is_on_term {
             true => Some(0),
-            false => rank([&entry.name, &entry.about, entry.also], &wanted).map(|rank| rank + 1),
+            false => rank([&entry.name, &entry.about, entry.also], &terms).map(|rank| rank + 1),
         };
         let mut ranked: Vec<(usize, &Entry)> =
-            in_group.filter_map(|entry| Some((described(entry)?, entry))).collect();
+            in_group.filter_map(|entry| Some((rank_of_entry(entry)?, entry))).collect();
         shared_sort::sort_by_key(&mut ranked, |(rank, _)| *rank);
         found.extend(ranked.into_iter().take(group.limit()).map(|(_, entry)| Found {
-            name: marked(&entry.name, &wanted),
-            about: marked(&entry.about, &wanted),
+            name: marked(&entry.name, &terms),
+            about: marked(&entry.about, &terms),
             entry: entry.clone(),
         }));
     }
@@ -115,24 +115,24 @@ fn search(entries: &[Entry], text: &str) -> Vec<Found> {
 
 /// Ranks an item by where the query's words occur in its name, description and keywords. 0 is best;
 /// `None` means that a word is missing.
-pub fn rank(described: [&str; 3], wanted: &Wanted) -> Option<usize> {
-    let rank_of = |word| described.iter().position(|text| Word::find(word, text).is_some());
-    wanted.words().iter().map(rank_of).sum()
+pub fn rank(texts: [&str; 3], terms: &Wanted) -> Option<usize> {
+    let rank_of = |word| texts.iter().position(|text| Word::find(word, text).is_some());
+    terms.words().iter().map(rank_of).sum()
 }
 
 /// Splits a text into segments, each with whether it matches the query.
-fn marked(text: &str, wanted: &Wanted) -> Vec<(String, bool)> {
-    let mut places: Vec<_> = wanted.words().iter().filter_map(|word| word.find(text)).collect();
-    shared_sort::sort_by_key(&mut places, |place| place.start);
+fn marked(text: &str, terms: &Wanted) -> Vec<(String, bool)> {
+    let mut ranges: Vec<_> = terms.words().iter().filter_map(|word| word.find(text)).collect();
+    shared_sort::sort_by_key(&mut ranges, |range| range.start);
     let mut parts = Vec::new();
     let mut done = 0;
-    for place in places {
-        if place.start < done {
+    for range in ranges {
+        if range.start < done {
             continue;
         }
-        parts.push((text[done..place.start].to_owned(), false));
-        done = place.end;
-        parts.push((text[place].to_owned(), true));
+        parts.push((text[done..range.start].to_owned(), false));
+        done = range.end;
+        parts.push((text[range].to_owned(), true));
     }
     parts.push((text[done..].to_owned(), false));
     parts.retain(|(part, _)| !part.is_empty());

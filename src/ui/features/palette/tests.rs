@@ -1,3 +1,5 @@
+//! Tests of the palette's entries, ranking and highlighting.
+
 use super::*;
 use crate::sim::World;
 use crate::ui::features::workspace::testing::{Bank, bank_of, pass};
@@ -40,7 +42,7 @@ fn words_are_found_in_any_order_and_by_other_names() {
 }
 
 #[test]
-fn what_the_scenario_language_knows_is_done_as_it_is_written() {
+fn scenario_actions_are_offered_as_typed() {
     for (typed, action) in [("crash S1", "crash S1"), ("S1 S2; S3 S4 S5", "partition")] {
         let found = search(&entries(&world(), false, typed), typed);
         let Command::Act(found) = &found[0].entry.command else { panic!("{typed}: {found:?}") };
@@ -49,7 +51,7 @@ fn what_the_scenario_language_knows_is_done_as_it_is_written() {
 }
 
 #[test]
-fn everything_offered_is_possible() {
+fn every_offered_action_is_valid() {
     for entry in entries(&world(), false, "s1 s2") {
         if let Command::Act(action) = entry.command {
             bank().act(action);
@@ -58,7 +60,7 @@ fn everything_offered_is_possible() {
 }
 
 #[test]
-fn what_was_typed_is_marked() {
+fn matches_are_highlighted() {
     let found = search(&entries(&world(), false, "cut"), "cut");
     let first = &found[0];
     assert_eq!(first.name, [("Partition".to_owned(), true), (" the network".to_owned(), false)]);

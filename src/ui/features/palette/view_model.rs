@@ -21,7 +21,7 @@ const LOAD: u32 = 20;
 pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
     let typed = typed.trim();
     let mut entries = Vec::new();
-    entries.extend(spelled_out(world, typed));
+    entries.extend(typed_action(world, typed));
     entries.extend(common(world));
     entries.extend(has_previous.then(restore));
     for (id, node) in world.nodes() {
@@ -30,12 +30,12 @@ pub fn entries(world: &World, has_previous: bool, typed: &str) -> Vec<Entry> {
     entries.extend(links(world, typed));
     let mut lessons: Vec<_> = LIBRARY.iter().collect();
     let on_term = glossary::lessons_on(typed);
-    let place = |name: &str| on_term.iter().position(|it| it.name == name);
-    shared_sort::sort_by_key(&mut lessons, |story| place(story.name).unwrap_or(usize::MAX));
-    entries.extend(lessons.into_iter().map(|story| {
-        let begin = Command::Lesson(story.name);
-        let entry = entry(Group::Learn, Icon::Learn, story.title, story.summary, begin);
-        Entry { also: story.words, is_on_term: place(story.name).is_some(), ..entry }
+    let position = |name: &str| on_term.iter().position(|it| it.name == name);
+    shared_sort::sort_by_key(&mut lessons, |lesson| position(lesson.name).unwrap_or(usize::MAX));
+    entries.extend(lessons.into_iter().map(|lesson| {
+        let begin = Command::Lesson(lesson.name);
+        let entry = entry(Group::Learn, Icon::Learn, lesson.title, lesson.summary, begin);
+        Entry { also: lesson.words, is_on_term: position(lesson.name).is_some(), ..entry }
     }));
     entries.extend(terms(world, typed));
     entries.extend(views());
@@ -58,7 +58,7 @@ fn act(icon: Icon, name: &str, about: &str, action: Action) -> Entry {
 }
 
 /// Parses the query as a scenario action, or as a partition such as `S1 S2; S3`.
-fn spelled_out(world: &World, typed: &str) -> Option<Entry> {
+fn typed_action(world: &World, typed: &str) -> Option<Entry> {
     let servers = world.nodes().map(|(id, _)| id);
     let clients = world.clients().map(|client| client.id());
     let action = input::action(typed).ok().or_else(|| {
@@ -114,8 +114,8 @@ fn of_server(world: &World, server: ServerId, is_up: bool) -> Vec<Entry> {
     let leader = leader_id(world);
     let is_leader = leader == Some(server);
     let title = if is_leader { format!("{server}, the leader") } else { server.to_string() };
-    let look = Command::Select(Some(Selection::Server(server)));
-    let mut all = vec![entry(Group::Show, Icon::Show, &title, "its chain and its disk", look)];
+    let select = Command::Select(Some(Selection::Server(server)));
+    let mut all = vec![entry(Group::Show, Icon::Show, &title, "its chain and its disk", select)];
     let mut add = |icon, name: String, about, action| all.push(act(icon, &name, about, action));
     if !is_up {
         let restart = Action::Restart { server };
@@ -190,7 +190,7 @@ fn views() -> Vec<Entry> {
         ..entry(Group::Show, Icon::Show, name, about, command)
     };
     let panel = |panel| Command::Show(Some(panel));
-    let (diagram, wall) =
+    let (diagram, projector) =
         (Command::Download(Download::Diagram), Command::Display(Display::Lecture));
     let views = Tab::ENTRIES.map(|(tab, label, _, about)| {
         let open = Command::Dock(Ask::Open(tab));
@@ -214,7 +214,7 @@ fn views() -> Vec<Entry> {
             "paste foreign etcd 6.5840 debug",
             Command::OwnRaft,
         ),
-        show("Projector", "large, for a room full of people", "", wall),
+        show("Projector", "large, for a room full of people", "", projector),
     ];
     views.into_iter().chain(others).collect()
 }

@@ -3,7 +3,7 @@
 mod fields;
 
 use super::form::{Errors, Form};
-use super::{NOT_SAVED, ThisRun};
+use super::{NOT_SAVED, SettingsSummary};
 use crate::base::{Rule, Rules};
 use crate::sim::{Action, Chaos, Config, LoadRate};
 use crate::ui::model::command::{Command, RESTORE, SearchCommand};
@@ -28,7 +28,7 @@ const FAULTS: [(Chaos, &str); 4] = [
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
-    pub run: Rc<ThisRun>,
+    pub run: Rc<SettingsSummary>,
     pub config: Rc<Config>,
     pub send: Callback<Command>,
 }
@@ -62,7 +62,7 @@ fn head(name: &'static str, send: &Callback<Command>) -> Html {
 }
 
 fn overview(
-    run: &ThisRun,
+    run: &SettingsSummary,
     typed: &UseStateHandle<Option<String>>,
     send: &Callback<Command>,
 ) -> Html {
@@ -126,7 +126,7 @@ fn overview(
                 { line(Panel::Members, "Servers and clients", run.members.clone()) }
                 { line(Panel::Network, "Network", run.network.clone()) }
                 { line(Panel::Timing, "Mining and timers", run.timing.to_owned()) }
-                { line(Panel::Rules, "Rules", run.rules_in_words()) }
+                { line(Panel::Rules, "Rules", run.rules_summary()) }
             </ul>
         </>
     }
@@ -134,7 +134,7 @@ fn overview(
 
 fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
     let off: Vec<Rule> = rules.off().collect();
-    let says = match off.as_slice() {
+    let headline = match off.as_slice() {
         [] => "Switch a rule off, and see what it is for.".to_owned(),
         [one] => format!("One rule is off. {}", risk(*one)),
         several => format!("{} rules are off. Any invariant may be violated now.", several.len()),
@@ -142,7 +142,7 @@ fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
     html! {
         <>
             { head("Rules", send) }
-            <h1 class="say">{ says }</h1>
+            <h1 class="say">{ headline }</h1>
             <ul class="switches all">{ for Rule::ALL.into_iter().map(|rule| switch(rule, rules, send)) }</ul>
         </>
     }
@@ -151,15 +151,15 @@ fn rules_view(rules: Rules, send: &Callback<Command>) -> Html {
 fn switch(rule: Rule, rules: Rules, send: &Callback<Command>) -> Html {
     let is_on = rules.is_on(rule);
     let switched = if is_on { rules.without(rule) } else { rules.with(rule) };
-    let story = see_it_break(rule).filter(|_| !is_on);
+    let lesson = see_it_break(rule).filter(|_| !is_on);
     html! {
         <li key={rule.name()} class={(!is_on).then_some("is-off")}>
             <button role="switch" aria-checked={is_on.to_string()} title={rule.source()}
                 onclick={press(send, Command::Rules(switched))}>
                 <span>{ label(rule) }</span><i></i>
             </button>
-            if let Some(story) = story {
-                <button class="why" onclick={press(send, Command::Lesson(story.name))}>{ "See it break" }</button>
+            if let Some(lesson) = lesson {
+                <button class="why" onclick={press(send, Command::Lesson(lesson.name))}>{ "See it break" }</button>
             }
             if !is_on && rule.is_on_by_default() {
                 <button class="why" onclick={press(send, Command::Search(SearchCommand::Start))}>{ "Find a failure" }</button>

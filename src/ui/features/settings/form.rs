@@ -1,6 +1,6 @@
 //! The model of the settings form: the text of each field, parsed and validated into a [`Config`].
 
-pub use crate::ui::text::decimal::{decimal, in_parts};
+pub use crate::ui::text::decimal::{decimal, parse_decimal};
 
 use crate::base::random::{Ppm, percent};
 use crate::base::{MAX_CLIENTS, MAX_SERVERS};
@@ -209,8 +209,8 @@ pub type Errors = Vec<(Field, String)>;
 impl Form {
     pub fn of(config: &Config) -> Self {
         let mut base = config.clone();
-        let texts = Field::ALL.map(|(field, _, parts, _)| match field.number(&mut base) {
-            Some(number) => decimal(number.get(), parts),
+        let texts = Field::ALL.map(|(field, _, scale, _)| match field.number(&mut base) {
+            Some(number) => decimal(number.get(), scale),
             None => config.history.clone(),
         });
         Self { texts, base }
@@ -247,7 +247,7 @@ impl Form {
         // `Field::ALL` has the servers before the spares, whose bounds depend on them.
         let servers = config.servers;
         let Some(number) = field.number(config) else { return Ok(()) };
-        let Some(value) = in_parts(self.text(field).trim(), field.scale()) else {
+        let Some(value) = parse_decimal(self.text(field).trim(), field.scale()) else {
             let is_integer = field.scale() == 1;
             return Err(if is_integer { FieldError::NotAnInteger } else { FieldError::NotANumber });
         };
@@ -262,7 +262,7 @@ mod tests {
     use crate::base::Span;
 
     #[test]
-    fn a_form_comes_back_as_it_was() {
+    fn a_config_survives_a_round_trip_through_the_form() {
         for config in [Config::default(), Config::original()] {
             assert_eq!(Form::of(&config).check(), Ok(config));
         }
@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn each_field_refuses_rubbish_and_what_is_out_of_bounds_at_its_own_place() {
+    fn malformed_and_huge_values_are_reported_at_their_field() {
         for field in [&Field::NETWORK[..], &Field::MEMBERS, &Field::TIMING].concat() {
             let huge = "9".repeat(40);
             for text in ["", "-1", "ten", "1e3", "+1", huge.as_str()] {
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_say_the_bounds() {
+    fn messages_state_the_bounds() {
         for (field, text, message) in [
             (Field::Servers, "10", "Write a whole number from 1 to 9."),
             (Field::Servers, "300", "Write a whole number from 1 to 9."),

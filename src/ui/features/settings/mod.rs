@@ -14,8 +14,9 @@ use crate::sim::{Chaos, Config, LoadRate, World};
 /// The reminder that is shown for as long as the user's bank lives in memory.
 pub const NOT_SAVED: &str = "This bank is not saved.";
 
+/// The view model of the Settings overview.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ThisRun {
+pub struct SettingsSummary {
     pub seed: u64,
     pub load: LoadRate,
     pub chaos: Chaos,
@@ -35,7 +36,7 @@ pub struct ThisRun {
     pub is_unsaved: bool,
 }
 
-impl ThisRun {
+impl SettingsSummary {
     pub fn of(world: &World, undo: Option<&'static str>) -> Self {
         let (config, network) = (world.config(), world.channel().settings());
         let ms = |span: crate::base::Span| span.0 / 1000;
@@ -55,7 +56,7 @@ impl ThisRun {
     }
 
     /// Summarises the rules for the overview: `all 15 on`, `1 is off`.
-    pub fn rules_in_words(&self) -> String {
+    pub fn rules_summary(&self) -> String {
         match self.rules.off().count() {
             0 => {
                 let is_on = |rule: &Rule| self.rules.is_on(*rule);
@@ -84,18 +85,18 @@ mod tests {
     use super::*;
     use crate::sim::Disks;
 
-    fn this_run(config: Config) -> ThisRun {
+    fn summary(config: Config) -> SettingsSummary {
         let world = World::new(config, 42, Disks::default()).expect("the settings are in bounds");
-        ThisRun::of(&world, None)
+        SettingsSummary::of(&world, None)
     }
 
     #[test]
-    fn settings_are_told_in_a_few_words() {
-        let plain = this_run(Config::default());
+    fn settings_are_summarised() {
+        let plain = summary(Config::default());
         assert_eq!((plain.members.as_str(), plain.network.as_str()), ("5 and 3", "10–30 ms"));
-        assert_eq!((plain.timing, plain.rules_in_words().as_str()), ("realistic", "all 15 on"));
-        assert_eq!(this_run(Config::original()).timing, "as in the original");
+        assert_eq!((plain.timing, plain.rules_summary().as_str()), ("realistic", "all 15 on"));
+        assert_eq!(summary(Config::original()).timing, "as in the original");
         let rules = Rules::ALL_ON.without(Rule::PreVote);
-        assert_eq!(this_run(Config { rules, ..Config::default() }).rules_in_words(), "1 is off");
+        assert_eq!(summary(Config { rules, ..Config::default() }).rules_summary(), "1 is off");
     }
 }

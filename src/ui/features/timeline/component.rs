@@ -5,7 +5,7 @@ mod track;
 
 pub use track::FilmView;
 
-use super::{Clock, RunTab, SPEEDS, Tab};
+use super::{RunTab, SPEEDS, Tab, TimelineBar};
 use crate::ui::model::command::{Command, SearchCommand, Travel};
 use crate::ui::model::workspace::axis::Window;
 use crate::ui::text::decimal::{tenths, whole};
@@ -26,8 +26,8 @@ pub struct Playback {
 
 /// Renders the Timeline region. `window` is the time range that the workspace shows, unless that is
 /// the whole run.
-pub fn clock_bar(
-    clock: &Clock,
+pub fn timeline_bar(
+    timeline: &TimelineBar,
     playback: Playback,
     window: Option<Window>,
     send: &Callback<Command>,
@@ -37,17 +37,17 @@ pub fn clock_bar(
     let step_back = Command::Travel(Travel::StepBack);
     html! {
         <section class="time" aria-label="Timeline">
-            { branches(clock, send) }
+            { branches(timeline, send) }
             { icon_button("play", icon, name, press(send, Command::Play(!playing))) }
-            if !playing || clock.is_past {
+            if !playing || timeline.is_past {
                 <span class="nudge">
                     { icon_button("", Icon::StepBack, "Step back", press(send, step_back)) }
                     { icon_button("", Icon::Step, "Step", press(send, Command::Step)) }
                 </span>
             }
-            <output class="clock" aria-label="Virtual time">{ &clock.now }{ " " }<small>{ clock.unit }</small></output>
-            <FilmView film={clock.film.clone()} {window} send={send.reform(Command::from)} />
-            if clock.is_past {
+            <output class="clock" aria-label="Virtual time">{ &timeline.now }{ " " }<small>{ timeline.unit }</small></output>
+            <FilmView film={timeline.film.clone()} {window} send={send.reform(Command::from)} />
+            if timeline.is_past {
                 <button class="button now" onclick={press(send, Command::Travel(Travel::Now))}>{ "Now" }<kbd aria-hidden="true">{ "0" }</kbd></button>
             }
             { speed_choice(speed, send) }
@@ -64,9 +64,9 @@ fn lag(reached: f64) -> Html {
     html! { <small class="lag">{ format!("Can’t keep up: {speed}") }</small> }
 }
 
-fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
-    let tabs = &clock.branches;
-    if !clock.has_tabs() {
+fn branches(timeline: &TimelineBar, send: &Callback<Command>) -> Html {
+    let tabs = &timeline.branches;
+    if !timeline.has_tabs() {
         return Html::default();
     }
     let travel = |travel| press(send, Command::Travel(travel));
@@ -84,9 +84,9 @@ fn branches(clock: &Clock, send: &Callback<Command>) -> Html {
             vec![view_tab(run.name, run.is_shown, false, press(send, open))]
         }
     };
-    let all: Html = match clock.runs.is_empty() {
+    let all: Html = match timeline.runs.is_empty() {
         true => tabs.iter().map(branch).collect(),
-        false => clock.runs.iter().flat_map(run).collect(),
+        false => timeline.runs.iter().flat_map(run).collect(),
     };
     html! {
         <div class="branches">
@@ -115,12 +115,12 @@ fn view_tab(name: &str, is_shown: bool, is_fork: bool, onclick: Callback<MouseEv
 
 /// Renders the speed selector. Its last option is automatic speed.
 fn speed_choice(speed: Option<usize>, send: &Callback<Command>) -> Html {
-    let hurries = speed.is_none();
+    let is_auto = speed.is_none();
     let chosen = speed.unwrap_or(SPEEDS.len());
     let onchange = send.reform(|event: Event| {
-        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        match usize::try_from(place) {
-            Ok(place) if place < SPEEDS.len() => Command::Speed(place),
+        let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        match usize::try_from(index) {
+            Ok(index) if index < SPEEDS.len() => Command::Speed(index),
             _ => Command::SlowDown(true),
         }
     });
@@ -128,13 +128,13 @@ fn speed_choice(speed: Option<usize>, send: &Callback<Command>) -> Html {
     html! {
         <select class="speed" aria-label="Speed" ~selectedIndex={chosen as u32} {onchange}>
             { for speeds(chosen) }
-            <option key="auto" selected={hurries}>{ "auto speed" }</option>
+            <option key="auto" selected={is_auto}>{ "auto speed" }</option>
         </select>
     }
 }
 
 pub fn speeds(chosen: usize) -> impl Iterator<Item = Html> {
-    SPEEDS.iter().enumerate().map(move |(place, (words, _))| {
-        html! { <option key={place} selected={place == chosen}>{ format!("{words} speed") }</option> }
+    SPEEDS.iter().enumerate().map(move |(index, (label, _))| {
+        html! { <option key={index} selected={index == chosen}>{ format!("{label} speed") }</option> }
     })
 }

@@ -4,9 +4,9 @@
 //! ticks are committed blocks and dashes are partitions. Markers show crashes, violated invariants
 //! and the points where branches fork.
 
+pub mod auto_speed;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
-pub mod interest;
 pub mod lag;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -48,23 +48,26 @@ pub const SPEED_DEFAULT: usize = 4;
 /// millisecond.
 pub fn nearest_speed(speed: u64) -> usize {
     let ratio = |one: u64| (one.max(1) as f64 / speed.max(1) as f64).ln().abs();
-    let places = 0..SPEEDS.len();
-    let nearest = places.min_by(|a, b| ratio(SPEEDS[*a].1).total_cmp(&ratio(SPEEDS[*b].1)));
+    let indexes = 0..SPEEDS.len();
+    let nearest = indexes.min_by(|a, b| ratio(SPEEDS[*a].1).total_cmp(&ratio(SPEEDS[*b].1)));
     nearest.unwrap_or(SPEED_DEFAULT)
 }
 
+/// The view model of the timeline bar.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Clock {
+pub struct TimelineBar {
     /// The moment that is shown, without its unit: `2.418`.
     pub now: String,
     /// `s`, `min` or `h`.
     pub unit: &'static str,
     /// Whether that moment is before the end of the branch.
     pub is_past: bool,
+    /// The track.
     pub film: Film,
     pub branches: Rc<Vec<Tab>>,
     /// The user's own run and a search's results, once there are any.
     pub runs: Vec<RunTab>,
+    /// Whether two branches are shown side by side.
     pub is_pair: bool,
 }
 
@@ -75,6 +78,7 @@ pub struct RunTab {
     pub is_shown: bool,
 }
 
+/// The tab of a branch.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tab {
     pub id: BranchId,
@@ -85,14 +89,18 @@ pub struct Tab {
 
 /// The overview of a run. Positions are fractions of the track's width, from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
+// RENAME: Track
 pub struct Film {
+    /// The periods in which each server was leader.
     pub reigns: Vec<LeaderSpan>,
     pub leaderless: Vec<(f64, f64)>,
     pub commits: Vec<f64>,
+    /// The periods in which the network was partitioned or a link was cut.
     pub cuts: Vec<(f64, f64)>,
     pub signs: Vec<(f64, Sign)>,
     /// Numbered actions, in order.
     pub pins: Vec<(f64, usize)>,
+    /// The position of the moment that is shown.
     pub head: f64,
     pub end: f64,
     /// The times at the track's left and right edges.
@@ -136,9 +144,12 @@ pub enum Label {
     },
 }
 
+/// A symbol on the track.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: TrackMarker
 pub enum Sign {
     Crash,
+    /// An invariant was violated, or a lie was proved.
     BrokenPromise,
     /// This branch forked from another here, or another forked from it.
     Fork,
@@ -146,9 +157,9 @@ pub enum Sign {
 
 impl Film {
     /// Returns the time at a position, or `None` at or past the end of the run.
-    pub fn time_at(&self, place: f64) -> Option<Time> {
-        let after = self.scale.since(self.begin).0 as f64 * place.max(0.0);
-        (place < self.end).then(|| self.begin + Span(after as u64))
+    pub fn time_at(&self, position: f64) -> Option<Time> {
+        let after = self.scale.since(self.begin).0 as f64 * position.max(0.0);
+        (position < self.end).then(|| self.begin + Span(after as u64))
     }
 
     /// Returns the positions of a time range's ends, clamped to the track.
@@ -164,8 +175,8 @@ impl Film {
     /// Lays out the pins for a width in pixels. Overlapping pins are merged, such as `2–4`.
     pub fn pin_labels(&self, width: f64) -> Vec<Pin> {
         let mut pins: Vec<Pin> = Vec::new();
-        for (place, number) in &self.pins {
-            let mut pin = Pin { x: place * width, first: *number, last: *number };
+        for (position, number) in &self.pins {
+            let mut pin = Pin { x: position * width, first: *number, last: *number };
             while let Some(before) =
                 pins.pop_if(|before| pin.x - before.x < (before.width() + pin.width()) / 2.0)
             {
@@ -204,6 +215,7 @@ pub fn branch_name(action: &Action, at: Time) -> String {
 }
 
 /// Describes an action as a short sentence without a full stop.
+// RENAME: action_name
 pub fn deed_name(action: &Action) -> String {
     match action.kind() {
         ActionKind::Crash { server } => format!("{server} crashes"),

@@ -1,3 +1,5 @@
+//! Tests of the timeline's view model: leader spans, positions, branch tabs and speeds.
+
 use super::*;
 use crate::base::{ServerId, Span};
 use crate::sim::history::{Branches, History, Moment};
@@ -20,7 +22,7 @@ fn act(branches: &mut Branches, action: Action) {
     branches.act(action, &mut mirror).expect("it is possible");
 }
 
-fn look_at(branches: &mut Branches, time: Time) {
+fn seek_to(branches: &mut Branches, time: Time) {
     let viewed = branches.viewed();
     let (id, mut seek) = (viewed.id(), viewed.seek(Moment::Time(time)));
     while !seek.advance(branches.viewed().history().tip(), 1000) {}
@@ -28,20 +30,20 @@ fn look_at(branches: &mut Branches, time: Time) {
 }
 
 #[test]
-fn the_film_shows_who_led_and_where_nobody_did() {
+fn the_track_shows_leaders_and_the_gaps_between_them() {
     let mut branches = branches();
     run(&mut branches, 2000);
-    let leader = branches.shown().world().leaders().next().expect("somebody leads").id();
+    let leader = branches.shown().world().leaders().next().expect("there is a leader").id();
     act(&mut branches, Action::Crash { server: leader });
     run(&mut branches, 2000);
-    let film = Clock::of(&branches, None).film;
-    assert_eq!(film.reigns[0].name.as_deref(), Some(format!("{leader} leads").as_str()));
-    assert!(film.leaderless.len() >= 2, "before the first leader and after it: {film:?}");
-    assert!(film.signs.iter().any(|(_, sign)| *sign == Sign::Crash));
-    assert!(film.head == film.end && film.end < 1.0, "what is to come has room");
-    for stretch in &film.leaderless {
-        let rules = |reign: &LeaderSpan| reign.from < stretch.1 && reign.until > stretch.0;
-        assert!(!film.reigns.iter().any(rules), "{stretch:?} {film:?}");
+    let track = TimelineBar::of(&branches, None).film;
+    assert_eq!(track.reigns[0].name.as_deref(), Some(format!("{leader} leads").as_str()));
+    assert!(track.leaderless.len() >= 2, "before the first leader and after it: {track:?}");
+    assert!(track.signs.iter().any(|(_, sign)| *sign == Sign::Crash));
+    assert!(track.head == track.end && track.end < 1.0, "there is a margin after the end");
+    for gap in &track.leaderless {
+        let overlaps = |span: &LeaderSpan| span.from < gap.1 && span.until > gap.0;
+        assert!(!track.reigns.iter().any(overlaps), "{gap:?} {track:?}");
     }
 }
 
@@ -49,59 +51,59 @@ fn the_film_shows_who_led_and_where_nobody_did() {
 fn two_leaders_at_once_have_a_row_each() {
     let mut branches = branches();
     run(&mut branches, 2000);
-    let leader = branches.shown().world().leaders().next().expect("somebody leads").id();
+    let leader = branches.shown().world().leaders().next().expect("there is a leader").id();
     act(&mut branches, Action::Isolate { server: leader });
     run(&mut branches, 1500);
-    let film = Clock::of(&branches, None).film;
-    let rows: Vec<usize> = film.reigns.iter().filter(|it| it.rows == 2).map(|it| it.row).collect();
-    assert!(rows.contains(&0) && rows.contains(&1), "{film:?}");
-    let last = film.reigns.last().expect("somebody leads");
-    let next = branches.shown().world().leaders().next().expect("somebody leads").id();
+    let track = TimelineBar::of(&branches, None).film;
+    let rows: Vec<usize> = track.reigns.iter().filter(|it| it.rows == 2).map(|it| it.row).collect();
+    assert!(rows.contains(&0) && rows.contains(&1), "{track:?}");
+    let last = track.reigns.last().expect("there is a leader");
+    let next = branches.shown().world().leaders().next().expect("there is a leader").id();
     assert_eq!((last.rows, last.name.clone()), (1, Some(format!("{next} leads"))));
-    assert_eq!(film.cuts.len(), 1);
-    assert_eq!(film.cuts[0].1, film.end, "it is still cut");
+    assert_eq!(track.cuts.len(), 1);
+    assert_eq!(track.cuts[0].1, track.end, "it is still cut");
 }
 
 #[test]
-fn a_place_on_the_film_is_a_time_and_beyond_the_end_is_now() {
+fn track_positions_map_to_times_up_to_the_end() {
     let mut branches = branches();
     run(&mut branches, 2000);
-    let clock = Clock::of(&branches, None);
-    assert_eq!((clock.now.as_str(), clock.unit, clock.is_past), ("2.000", "s", false));
-    assert_eq!(clock.film.time_at(clock.film.end), None);
+    let timeline = TimelineBar::of(&branches, None);
+    assert_eq!((timeline.now.as_str(), timeline.unit, timeline.is_past), ("2.000", "s", false));
+    assert_eq!(timeline.film.time_at(timeline.film.end), None);
     let window = Window { from: Time(1_000_000), to: Time(2_100_000) };
-    let (from, to) = clock.film.stretch(&window);
-    assert!((from - clock.film.end / 2.0).abs() < 1e-6 && to > clock.film.end && to <= 1.0);
-    let middle = clock.film.time_at(clock.film.end / 2.0).expect("it is in the past");
+    let (from, to) = timeline.film.stretch(&window);
+    assert!((from - timeline.film.end / 2.0).abs() < 1e-6 && to > timeline.film.end && to <= 1.0);
+    let middle = timeline.film.time_at(timeline.film.end / 2.0).expect("it is in the past");
     assert!(middle.0.abs_diff(1_000_000) < 2, "{middle:?}");
-    look_at(&mut branches, middle);
-    let past = Clock::of(&branches, None);
+    seek_to(&mut branches, middle);
+    let past = TimelineBar::of(&branches, None);
     assert!(past.is_past && past.film.head < past.film.end);
-    assert_eq!(past.film.end, 1.0, "the whole run is there to look at");
+    assert_eq!(past.film.end, 1.0, "the run fills the track");
 }
 
 #[test]
-fn what_is_done_in_the_past_names_its_branch() {
+fn an_action_in_the_past_names_its_branch() {
     let mut branches = branches();
     run(&mut branches, 3000);
-    look_at(&mut branches, Time(1_200_000));
+    seek_to(&mut branches, Time(1_200_000));
     let server = ServerId::new(2).expect("it is a number");
     let action = Action::Crash { server };
     let name = branch_name(&action, branches.shown().world().now());
     assert_eq!(name, "S2 crashes at 1.2 s");
     act(&mut branches, action);
-    let clock = Clock::of(&branches, None);
-    assert_eq!(clock.branches.len(), 2);
-    assert_eq!(&*clock.branches[0].name, "Your bank");
-    assert!(clock.branches[0].is_live && clock.branches[1].is_shown);
-    assert!(clock.film.signs.iter().any(|(_, sign)| *sign == Sign::Fork));
+    let timeline = TimelineBar::of(&branches, None);
+    assert_eq!(timeline.branches.len(), 2);
+    assert_eq!(&*timeline.branches[0].name, "Your bank");
+    assert!(timeline.branches[0].is_live && timeline.branches[1].is_shown);
+    assert!(timeline.film.signs.iter().any(|(_, sign)| *sign == Sign::Fork));
 }
 
 #[test]
 fn the_default_speed_is_a_fiftieth() {
     assert_eq!(SPEEDS[SPEED_DEFAULT], ("1/50", 1000 / 50));
-    for (place, (words, speed)) in SPEEDS.iter().enumerate() {
-        assert_eq!(nearest_speed(*speed), place, "{words}");
+    for (index, (label, speed)) in SPEEDS.iter().enumerate() {
+        assert_eq!(nearest_speed(*speed), index, "{label}");
     }
     assert_eq!(nearest_speed(0), 0);
     assert_eq!(nearest_speed(u64::MAX), SPEEDS.len() - 1);

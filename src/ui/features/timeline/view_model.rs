@@ -1,17 +1,18 @@
 //! Builds the timeline's view model from the branches of a run.
 
-use super::{Clock, Film, LeaderSpan, Sign, Tab};
+use super::{Film, LeaderSpan, Sign, Tab, TimelineBar};
 use crate::base::{Time, shared_sort};
 use crate::sim::history::{self, Branch, Branches, MarkKind, Stretch};
-use crate::ui::text::time::{clock, clock_and_unit};
+use crate::ui::text::time::{clock, format_time_and_unit};
 use std::rc::Rc;
 
 /// The margin at the track's right end while the present is shown, as a fraction of the run.
-const AHEAD: f64 = 0.07;
+const END_MARGIN: f64 = 0.07;
 
-const NEAR: f64 = 0.004;
+/// The minimum distance between two commit ticks, as a fraction of the width.
+const TICK_GAP_MIN: f64 = 0.004;
 
-impl Clock {
+impl TimelineBar {
     /// Whether the branches have tabs. Two compared branches are named above their diagrams
     /// instead.
     pub fn has_tabs(&self) -> bool {
@@ -19,14 +20,14 @@ impl Clock {
     }
 
     /// Builds the timeline of the viewed branch. During a seek it already shows the target time.
-    pub fn of(branches: &Branches, goes_to: Option<Time>) -> Self {
+    pub fn of(branches: &Branches, seek_target: Option<Time>) -> Self {
         let (viewed, shown) = (branches.viewed(), branches.shown());
         let end = viewed.history().tip().world().now();
-        let now = goes_to.unwrap_or(shown.world().now()).min(end);
-        let is_past = viewed.looks_back() || goes_to.is_some();
-        let (words, unit) = clock_and_unit(now);
+        let now = seek_target.unwrap_or(shown.world().now()).min(end);
+        let is_past = viewed.looks_back() || seek_target.is_some();
+        let (text, unit) = format_time_and_unit(now);
         Self {
-            now: words,
+            now: text,
             unit,
             is_past,
             film: Film::of(branches, now, is_past),
@@ -55,18 +56,18 @@ impl Film {
         let viewed = branches.viewed();
         let run = viewed.history();
         let end = run.tip().world().now();
-        let room = if is_past { 1.0 } else { 1.0 + AHEAD };
+        let room = if is_past { 1.0 } else { 1.0 + END_MARGIN };
         let scale = Time(((end.0 as f64 * room) as u64).max(1));
         let part = |at: Time| at.0 as f64 / scale.0 as f64;
         let stretch = |span: &Stretch| (part(span.from), part(span.until.unwrap_or(end)));
-        let whole = all_reigns(branches).into_iter().map(|reign| {
-            let (from, until) = stretch(&reign.span);
-            LeaderSpan::whole(from, until, reign.term.0, format!("{} leads", reign.leader))
+        let whole = leader_periods(branches).into_iter().map(|period| {
+            let (from, until) = stretch(&period.span);
+            LeaderSpan::whole(from, until, period.term.0, format!("{} leads", period.leader))
         });
-        let reigns = in_rows(&whole.collect::<Vec<_>>());
-        let mut film = Self {
-            leaderless: gaps(&reigns, part(end)),
-            reigns,
+        let spans = in_rows(&whole.collect::<Vec<_>>());
+        let mut track = Self {
+            leaderless: gaps(&spans, part(end)),
+            reigns: spans,
             cuts: run.reigns().cuts().map(stretch).collect(),
             head: part(now),
             end: part(end),
@@ -81,19 +82,19 @@ impl Film {
             let at = part(mark.at);
             match mark.kind {
                 MarkKind::Committed(..) => {
-                    if film.commits.last().is_none_or(|last| at - last >= NEAR) {
-                        film.commits.push(at);
+                    if track.commits.last().is_none_or(|last| at - last >= TICK_GAP_MIN) {
+                        track.commits.push(at);
                     }
                 }
-                MarkKind::Crashed(..) => film.signs.push((at, Sign::Crash)),
+                MarkKind::Crashed(..) => track.signs.push((at, Sign::Crash)),
                 MarkKind::Violated(..) | MarkKind::Convicted(..) => {
-                    film.signs.push((at, Sign::BrokenPromise))
+                    track.signs.push((at, Sign::BrokenPromise))
                 }
                 MarkKind::Elected(..) | MarkKind::Recovered(..) | MarkKind::Network(..) => {}
             }
         }
-        film.signs.extend(forks(branches, viewed).map(|at| (part(at), Sign::Fork)));
-        film
+        track.signs.extend(forks(branches, viewed).map(|at| (part(at), Sign::Fork)));
+        track
     }
 }
 
@@ -106,45 +107,45 @@ fn forks<'a>(branches: &'a Branches, viewed: &'a Branch) -> impl Iterator<Item =
 
 /// Returns the leader periods of the viewed and the compared branch, sorted by start. A period that
 /// both have appears once, with the later end.
-fn all_reigns(branches: &Branches) -> Vec<history::LeaderSpan> {
+fn leader_periods(branches: &Branches) -> Vec<history::LeaderSpan> {
     let mut all: Vec<history::LeaderSpan> =
         branches.viewed().history().reigns().iter().copied().collect();
     let Some(other) = branches.compared() else { return all };
-    for reign in other.history().reigns().iter() {
-        let is_it = |it: &&mut history::LeaderSpan| {
-            (it.leader, it.term, it.span.from) == (reign.leader, reign.term, reign.span.from)
+    for period in other.history().reigns().iter() {
+        let is_same_span = |it: &&mut history::LeaderSpan| {
+            (it.leader, it.term, it.span.from) == (period.leader, period.term, period.span.from)
         };
-        match all.iter_mut().find(is_it) {
+        match all.iter_mut().find(is_same_span) {
             Some(same) => {
-                let until = same.span.until.zip(reign.span.until);
+                let until = same.span.until.zip(period.span.until);
                 same.span.until = until.map(|(one, other)| one.max(other));
             }
-            None => all.push(*reign),
+            None => all.push(*period),
         }
     }
-    shared_sort::sort_by_key(&mut all, |reign| reign.span.from);
+    shared_sort::sort_by_key(&mut all, |period| period.span.from);
     all
 }
 
 /// Splits leader spans wherever one starts or ends, and gives overlapping segments a row each. The
 /// input must be sorted by start.
 pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
-    let mut edges: Vec<f64> = all.iter().flat_map(|reign| [reign.from, reign.until]).collect();
+    let mut edges: Vec<f64> = all.iter().flat_map(|span| [span.from, span.until]).collect();
     shared_sort::sort_by(&mut edges, f64::total_cmp);
     edges.dedup();
     let mut parts: Vec<LeaderSpan> = Vec::new();
     // A sweep: `active` holds the spans that cover the current interval.
-    let (mut rule, mut next): (Vec<usize>, usize) = (Vec::new(), 0);
+    let (mut active, mut next): (Vec<usize>, usize) = (Vec::new(), 0);
     for edge in edges.windows(2) {
         let (from, until) = (edge[0], edge[1]);
         while next < all.len() && all[next].from <= from {
-            rule.push(next);
+            active.push(next);
             next += 1;
         }
-        rule.retain(|place| all[*place].until > from);
-        let rows = rule.len();
-        for (row, place) in rule.iter().enumerate() {
-            let LeaderSpan { from: began, term, name, .. } = &all[*place];
+        active.retain(|index| all[*index].until > from);
+        let rows = active.len();
+        for (row, index) in active.iter().enumerate() {
+            let LeaderSpan { from: began, term, name, .. } = &all[*index];
             let is_same = |it: &&mut LeaderSpan| {
                 it.until == from && (it.term, it.row, it.rows) == (*term, row, rows)
             };
@@ -162,17 +163,18 @@ pub fn in_rows(all: &[LeaderSpan]) -> Vec<LeaderSpan> {
     parts
 }
 
-pub fn gaps(reigns: &[LeaderSpan], end: f64) -> Vec<(f64, f64)> {
+/// Returns the periods up to `end` that no span covers. The spans must be sorted by start.
+pub fn gaps(spans: &[LeaderSpan], end: f64) -> Vec<(f64, f64)> {
     let mut gaps = Vec::new();
-    let mut ruled = 0.0;
-    for reign in reigns {
-        if reign.from > ruled {
-            gaps.push((ruled, reign.from));
+    let mut covered_to = 0.0;
+    for span in spans {
+        if span.from > covered_to {
+            gaps.push((covered_to, span.from));
         }
-        ruled = reign.until.max(ruled);
+        covered_to = span.until.max(covered_to);
     }
-    if end > ruled {
-        gaps.push((ruled, end));
+    if end > covered_to {
+        gaps.push((covered_to, end));
     }
     gaps
 }

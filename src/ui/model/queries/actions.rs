@@ -17,9 +17,9 @@ pub fn pay(world: &World) -> Option<(String, Action)> {
     let affords = |client: &ClientId| {
         ledger.is_none_or(|ledger| ledger.balance(client.account()).is_some_and(|it| it >= AMOUNT))
     };
-    let place = clients.iter().position(affords)?;
-    let client = clients[place];
-    let to = clients[(place + 1) % clients.len()];
+    let position = clients.iter().position(affords)?;
+    let client = clients[position];
+    let to = clients[(position + 1) % clients.len()];
     if to == client {
         return None;
     }
@@ -33,17 +33,18 @@ pub fn is_cut(world: &World) -> bool {
 
 /// Splits the servers into a minority with the leader, and the rest. Returns `None` if the network
 /// already has a partition or a cut link, or if there is only one server.
+// RENAME: minority_partition
 pub fn cut_in_two(world: &World) -> Option<Groups> {
     let servers: Vec<ServerId> = world.nodes().map(|(id, _)| id).collect();
     if is_cut(world) || servers.len() < 2 {
         return None;
     }
-    let few = ((servers.len() - 1) / 2).max(1);
+    let minority = ((servers.len() - 1) / 2).max(1);
     let leader = leader_id(world).unwrap_or(servers[0]);
-    let place = servers.iter().position(|id| *id == leader).unwrap_or_default();
+    let position = servers.iter().position(|id| *id == leader).unwrap_or_default();
     // The leader's neighbours in the ring join it, so that each group is contiguous in the diagram.
-    let first = (place + servers.len() - (few - 1)) % servers.len();
-    let is_with_leader = |at: usize| (at + servers.len() - first) % servers.len() < few;
+    let first = (position + servers.len() - (minority - 1)) % servers.len();
+    let is_with_leader = |at: usize| (at + servers.len() - first) % servers.len() < minority;
     let group = |with_leader: bool| {
         let members =
             servers.iter().enumerate().filter(|(at, _)| is_with_leader(*at) == with_leader);
@@ -65,16 +66,16 @@ mod tests {
     }
 
     #[test]
-    fn the_cut_leaves_the_leader_without_a_majority() {
+    fn the_partition_leaves_the_leader_without_a_majority() {
         for servers in 2..=9 {
             let world = world(servers, 2);
-            let leader = leader_id(&world).expect("somebody leads by now");
-            let groups = cut_in_two(&world).expect("it is whole");
+            let leader = leader_id(&world).expect("there is a leader by now");
+            let groups = cut_in_two(&world).expect("the network is not partitioned yet");
             let with_leader = groups.iter().find(|group| group.contains(&Endpoint::Server(leader)));
-            let few = with_leader.expect("it is in a group").len();
-            assert!(2 * few <= usize::from(servers), "{servers}: {groups}");
+            let minority = with_leader.expect("it is in a group").len();
+            assert!(2 * minority <= usize::from(servers), "{servers}: {groups}");
             assert!(
-                2 * (few + 1) > usize::from(servers) || few == 1 || servers % 2 == 0,
+                2 * (minority + 1) > usize::from(servers) || minority == 1 || servers % 2 == 0,
                 "{groups}"
             );
         }
@@ -83,7 +84,7 @@ mod tests {
 
     #[test]
     fn a_payment_needs_two_clients() {
-        assert_eq!(pay(&world(3, 2)).expect("there are two").0, "Pay Bob 10");
+        assert_eq!(pay(&world(3, 2)).expect("there are two clients").0, "Pay Bob 10");
         assert!(pay(&world(3, 1)).is_none());
     }
 }

@@ -128,7 +128,7 @@ pub const KEYWORDS: [(&str, &str); 10] = [
     ("cut", "Blocks one direction of the link between two endpoints."),
     ("mend", "Restores a link that was cut."),
     ("unite", "Ends a partition, and leaves cut links as they are."),
-    ("heal", "Ends a partition, and restores all cut links."),
+    ("heal", "Ends a partition, and resets all links to the network's settings."),
     ("nudge", "Makes a server's election timeout expire now."),
     ("clock, story", "In an embed's address, the timeline and the sidebar."),
 ];
@@ -155,27 +155,27 @@ impl Term {
 
 /// Returns the terms that a query names, ignoring case and spaces. If it names none, returns those
 /// that start with it.
-pub fn look_up(typed: &str) -> Vec<&'static Term> {
-    let typed = normalize(typed);
-    let find = |fits: &dyn Fn(&str) -> bool| -> Vec<&'static Term> {
+pub fn look_up(query: &str) -> Vec<&'static Term> {
+    let query = normalize(query);
+    let find = |is_match: &dyn Fn(&str) -> bool| -> Vec<&'static Term> {
         let terms = SECTIONS.iter().flat_map(|(_, terms)| *terms);
-        terms.filter(|term| term.names().any(|name| fits(&name))).collect()
+        terms.filter(|term| term.names().any(|name| is_match(&name))).collect()
     };
     let named = find(&|name| {
-        typed
+        query
             .strip_prefix(name)
             .is_some_and(|rest| ["", "s", "rpc", "rpcs", "property"].contains(&rest))
     });
     // `leader` is a word of its own, so it must not match `leaderId`.
-    if !named.is_empty() || typed.len() < PREFIX_MIN || "leader".starts_with(&typed) {
+    if !named.is_empty() || query.len() < PREFIX_MIN || "leader".starts_with(&query) {
         return named;
     }
-    find(&|name| name.starts_with(&typed))
+    find(&|name| name.starts_with(&query))
 }
 
 /// Returns the lessons on the terms that a query names, best first.
-pub fn lessons_on(typed: &str) -> Vec<&'static Entry> {
-    look_up(typed).into_iter().flat_map(Term::lessons).collect()
+pub fn lessons_on(query: &str) -> Vec<&'static Entry> {
+    look_up(query).into_iter().flat_map(Term::lessons).collect()
 }
 
 /// Keeps only letters and digits, in lower case. `Fig. 8` becomes `figure8`.
@@ -221,7 +221,7 @@ mod tests {
 
     #[test]
     fn names_are_found_however_they_are_written() {
-        for (typed, expected) in [
+        for (query, expected) in [
             ("next index", "nextIndex"),
             ("matchIndex[]", "matchIndex"),
             ("Append Entries RPC", "AppendEntries"),
@@ -232,10 +232,10 @@ mod tests {
             ("lastIncl", "InstallSnapshot"),
             ("log matching property", "Log Matching"),
         ] {
-            assert_eq!(look_up(typed).iter().map(|it| it.paper).collect::<Vec<_>>(), [expected]);
+            assert_eq!(look_up(query).iter().map(|it| it.paper).collect::<Vec<_>>(), [expected]);
         }
-        for typed in ["", "leader", "crash S1", "Figure 9", "ü"] {
-            assert!(look_up(typed).is_empty(), "{typed}");
+        for query in ["", "leader", "crash S1", "Figure 9", "ü"] {
+            assert!(look_up(query).is_empty(), "{query}");
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::check::Property;
 
-pub fn sentence(promise: Property) -> &'static str {
-    match promise {
+pub fn sentence(property: Property) -> &'static str {
+    match property {
         Property::ElectionSafety => "No term ever has two leaders.",
         Property::LeaderAppendOnly => {
             "While it leads, a server only adds blocks to its chain and never changes or removes one."

@@ -10,6 +10,7 @@ use crate::server::Server;
 use crate::sim::{Simulation, World};
 use crate::ui::model::queries::leader;
 
+/// All servers' logs at one moment.
 pub struct Logs<'a> {
     pub all: Vec<Log<'a>>,
     /// The leader, whose log the others are compared with.
@@ -34,19 +35,19 @@ impl<'a> Logs<'a> {
         self.all.iter().find(|log| log.id == id)
     }
 
-    pub fn at(&self, log: &Log, height: Index) -> Held {
-        let like = self.reference.and_then(|server| server.block_at(height));
-        log.at(height, &self.world.setup().genesis, like)
+    pub fn at(&self, log: &Log, index: Index) -> Held {
+        let like = self.reference.and_then(|server| server.block_at(index));
+        log.at(index, &self.world.setup().genesis, like)
     }
 
     /// Returns the leader's block at an index, or else the committed one.
-    pub fn agreed(&self, height: Index) -> Option<Block> {
-        let known = self.reference.and_then(|leader| leader.block_at(height));
-        let mut witnesses = self.all.iter().filter(|log| height <= log.commit());
+    pub fn agreed(&self, index: Index) -> Option<Block> {
+        let known = self.reference.and_then(|leader| leader.block_at(index));
+        let mut witnesses = self.all.iter().filter(|log| index <= log.commit());
         known
-            .or_else(|| self.observed?.block(height))
+            .or_else(|| self.observed?.block(index))
             .cloned()
-            .or_else(|| witnesses.find_map(|log| self.at(log, height).block()))
+            .or_else(|| witnesses.find_map(|log| self.at(log, index).block()))
     }
 
     pub fn tip(&self) -> Index {

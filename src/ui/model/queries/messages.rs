@@ -21,8 +21,8 @@ pub fn name(packet: &Packet) -> String {
         Message::RequestVote(vote) if vote.pre_vote => "pre-vote request".to_owned(),
         Message::RequestVote(_) => "vote request".to_owned(),
         Message::RequestVoteReply(vote) => {
-            let says = if vote.granted { "yes" } else { "no" };
-            format!("“{says}” {}", if vote.pre_vote { "pre-vote" } else { "vote" })
+            let answer = if vote.granted { "yes" } else { "no" };
+            format!("“{answer}” {}", if vote.pre_vote { "pre-vote" } else { "vote" })
         }
         Message::AppendEntries(append) if append.entries.is_empty() => "heartbeat".to_owned(),
         Message::AppendEntries(append) => blocks(&append.entries),
@@ -70,6 +70,7 @@ pub fn blocks(entries: &[Block]) -> String {
 }
 
 /// Explains why a message to `to` was dropped, as the end of a sentence.
+// RENAME: drop_reason
 pub fn lost(to: impl std::fmt::Display, reason: DropReason) -> String {
     match reason {
         DropReason::Cut => "the link is cut".to_owned(),
@@ -83,6 +84,7 @@ pub fn lost(to: impl std::fmt::Display, reason: DropReason) -> String {
 }
 
 /// Returns the time by which a click delays a message: long enough to be seen.
+// RENAME: visible_delay
 pub fn hold_back(world: &World) -> Span {
     world.channel().settings().delay_max.max(Span::ms(100))
 }

@@ -51,15 +51,15 @@ pub fn voters_up(world: &World) -> Vec<&Server> {
 
 /// Counts the voters that hold a block.
 pub fn block_copies(simulation: &Simulation, block: &Block) -> Tally {
-    let height = block.height();
-    let view = simulation.view(|_| height.0..=height.0);
-    view.copies(height, block.into()).expect("a world knows its members")
+    let index = block.height();
+    let view = simulation.view(|_| index.0..=index.0);
+    view.copies(index, block.into()).expect("a world knows its members")
 }
 
 /// Lists the voters that hold a block, for a caller that has only the world.
 pub fn copies(world: &World, block: &Block) -> Vec<ServerId> {
-    let height = block.height();
-    let copies = with_logs(world, None, |_| height.0..=height.0).copies(height, block.into());
+    let index = block.height();
+    let copies = with_logs(world, None, |_| index.0..=index.0).copies(index, block.into());
     copies.into_iter().flat_map(|copies| copies.counted).collect()
 }
 
@@ -74,6 +74,7 @@ pub fn voters_reached(world: &World, id: ServerId) -> usize {
 
 /// Predicts a client's balance once the newest blocks are committed. Its unanswered payments that
 /// are only in another log, such as a partitioned leader's, are subtracted too.
+// RENAME: pending_balance
 pub fn balance_to_come(world: &World, id: ClientId) -> Option<u64> {
     // Without a leader, the server with the most up-to-date log is the likeliest next one.
     let servers = world.nodes().filter_map(|(_, node)| node.server());
@@ -99,7 +100,7 @@ fn is_in_a_block(world: &World, id: RequestId) -> bool {
         let raft = server.raft();
         let blocks = (raft.commit().0 + 1..=raft.last_index().0).map(Index);
         blocks
-            .filter_map(|height| server.block_at(height))
+            .filter_map(|index| server.block_at(index))
             .any(|block| block.body().transactions.iter().any(|transaction| transaction.id == id))
     })
 }

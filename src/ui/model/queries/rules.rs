@@ -6,25 +6,26 @@ use crate::scenario::library::{self, Entry};
 
 /// Returns the rule as an instruction to a server.
 pub fn label(rule: Rule) -> &'static str {
-    words(rule)[0]
+    texts(rule)[0]
 }
 
 /// Returns a short form of [`consequence`].
 pub fn risk(rule: Rule) -> &'static str {
-    words(rule)[1]
+    texts(rule)[1]
 }
 
 /// Describes what can go wrong without the rule.
-pub fn without(rule: Rule) -> &'static str {
-    words(rule)[2]
+pub fn consequence(rule: Rule) -> &'static str {
+    texts(rule)[2]
 }
 
 /// Returns the lesson that shows that failure, if the library has one.
+// RENAME: demo_lesson
 pub fn see_it_break(rule: Rule) -> Option<&'static Entry> {
     library::find(&rule.name().replace('-', "_"))
 }
 
-fn words(rule: Rule) -> [&'static str; 3] {
+fn texts(rule: Rule) -> [&'static str; 3] {
     match rule {
         Rule::ElectionRestriction => [
             "Vote only for a chain at least as up to date as yours.",

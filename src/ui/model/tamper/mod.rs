@@ -35,6 +35,7 @@ pub enum TamperCommand {
     Undo,
 }
 
+/// An edit of one stored block that is in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tampering {
     pub server: ServerId,
@@ -54,29 +55,30 @@ pub struct Tampering {
 
 /// The status of a block in the edited chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+// RENAME: BlockStatus
 pub enum Link {
     /// Its parent hash matches.
     Fits,
-    /// It was edited, so its hash no longer meets the difficulty.
+    /// The block was edited, so its hash no longer meets the difficulty.
     Changed,
     MinedAgain,
     /// Its parent hash matches no block any more.
     ParentGone,
-    /// It descends from the block at this index, which has lost its parent.
+    /// A descendant of the block at this index, which has lost its parent.
     After(u64),
 }
 
 impl Tampering {
     /// Starts editing a block. Returns `None` unless it has a payment and the server still has its
     /// parent.
-    pub fn begin(world: &World, server: ServerId, height: Index) -> Option<Self> {
+    pub fn begin(world: &World, server: ServerId, index: Index) -> Option<Self> {
         let logs = Logs::of(world);
         let log = logs.get(server)?;
-        let original = logs.at(log, height).block().filter(|_| height > log.base)?;
+        let original = logs.at(log, index).block().filter(|_| index > log.base)?;
         let amounts = original.body().transactions.iter().map(|it| it.amount.to_string());
         let amounts: Vec<String> = amounts.collect();
         (!amounts.is_empty()).then_some(())?;
-        let before = beginning(world, &logs, log, height.previous()?)?;
+        let before = state_at(world, &logs, log, index.previous()?)?;
         let (mined, mining, restore) = (Vec::new(), None, Vec::new());
         Some(Self { server, original, before, amounts, mined, mining, restore })
     }
@@ -99,10 +101,10 @@ impl Tampering {
     /// has changed or one is invalid.
     pub fn edited(&self) -> Option<Block> {
         let mut block = self.original.clone();
-        for (place, (payment, amount)) in self.payments().enumerate() {
+        for (position, (payment, amount)) in self.payments().enumerate() {
             let changed = Transaction { amount: amount.ok()?, ..*payment };
             if changed != *payment {
-                block = forge::edit(&block, place, changed);
+                block = forge::edit(&block, position, changed);
             }
         }
         (block.body() != self.original.body()).then_some(block)
@@ -124,13 +126,13 @@ impl Tampering {
         let mut parent = forge::mend(changed.last().unwrap_or(&self.original)).hash();
         let mut links: Vec<(Block, Link)> = changed.into_iter().map(|it| (it, state)).collect();
         let mut gone = None;
-        for height in self.height().0 + links.len() as u64..=log.last.0 {
-            let Some(block) = logs.at(log, Index(height)).block() else { break };
+        for index in self.height().0 + links.len() as u64..=log.last.0 {
+            let Some(block) = logs.at(log, Index(index)).block() else { break };
             let link = match gone {
                 Some(first) => Link::After(first),
                 None if block.header().parent == parent => Link::Fits,
                 None => {
-                    gone = Some(height);
+                    gone = Some(index);
                     Link::ParentGone
                 }
             };
@@ -150,7 +152,7 @@ impl Tampering {
         let mut blocks: Vec<Block> = vec![self.edited()?];
         let log = logs.get(self.server)?;
         let after = (self.height().0 + 1..=log.last.0).map(Index);
-        blocks.extend(after.map_while(|height| logs.at(log, height).block()));
+        blocks.extend(after.map_while(|index| logs.at(log, index).block()));
         (self.attempts(blocks.len()) <= ATTEMPTS_MAX).then_some(blocks)
     }
 
@@ -169,9 +171,9 @@ impl Tampering {
 }
 
 /// Returns the block at an index and the ledger after it, by executing the log from its start.
-fn beginning(world: &World, logs: &Logs, log: &Log, height: Index) -> Option<(Block, Ledger)> {
+fn state_at(world: &World, logs: &Logs, log: &Log, index: Index) -> Option<(Block, Ledger)> {
     let (mut block, mut ledger) = log.beginning(world);
-    for at in log.base.0 + 1..=height.0 {
+    for at in log.base.0 + 1..=index.0 {
         block = logs.at(log, Index(at)).block()?;
         execute(&mut ledger, &block);
     }

@@ -13,7 +13,7 @@ use expect_test::expect;
 use std::rc::Rc;
 
 /// Builds a bank with three payments, and starts editing a follower's block with the first of them.
-fn begun() -> (Bank, Tampering) {
+fn start_edit() -> (Bank, Tampering) {
     let mut bank = bank();
     pass(&mut bank, 2_000);
     for amount in [5, 6, 7] {
@@ -32,7 +32,8 @@ fn with_amount(edit: &Tampering, amount: &str) -> Tampering {
 }
 
 fn mined(bank: &Bank, edit: Tampering) -> Tampering {
-    let blocks = edit.to_mine(&Logs::of(bank.shown().world())).expect("it is not too much");
+    let blocks =
+        edit.to_mine(&Logs::of(bank.shown().world())).expect("the work is within the limit");
     let mut forgery = Forgery::begin(&edit.before.0, &edit.before.1, blocks);
     assert!(forgery.attempt(1 << 24));
     Tampering { mined: forgery.blocks().to_vec(), ..edit }
@@ -47,11 +48,12 @@ fn written(bank: &mut Bank, edit: &Tampering) -> Tampering {
 }
 
 /// Renders the inspector's content as text.
-fn told(bank: &Bank, edit: &Tampering) -> String {
+fn inspector_text(bank: &Bank, edit: &Tampering) -> String {
     let selection = Some(Selection::Block(edit.server, edit.height()));
-    let look = ViewState { selection, ..ViewState::default() };
-    let watch = Watch { look, tampering: Some(Rc::new(edit.clone())), ..Watch::default() };
-    let shown = Inspector::of(bank.shown(), &watch, &|_| None).expect("it is selected");
+    let view_state = ViewState { selection, ..ViewState::default() };
+    let state =
+        Watch { look: view_state, tampering: Some(Rc::new(edit.clone())), ..Watch::default() };
+    let shown = Inspector::of(bank.shown(), &state, &|_| None).expect("it is selected");
     let mut text = format!("{} {}: {}\n", shown.kind, shown.name, shown.say);
     if let Some(edit) = &shown.edit {
         let problems = edit.payments.iter().filter_map(|payment| payment.problem.as_ref());
@@ -60,15 +62,15 @@ fn told(bank: &Bank, edit: &Tampering) -> String {
     }
     let rest = shown.causes.iter().map(|cause| &cause.text).chain(&shown.next);
     rest.for_each(|line| text += &format!("- {line}\n"));
-    let deeds: Vec<&str> = shown.deeds.iter().map(|deed| deed.words.as_str()).collect();
-    text + &format!("[{}]\n", deeds.join("] ["))
+    let buttons: Vec<&str> = shown.deeds.iter().map(|button| button.words.as_str()).collect();
+    text + &format!("[{}]\n", buttons.join("] ["))
 }
 
 #[test]
-fn an_edit_tells_what_no_longer_fits() {
-    let (bank, edit) = begun();
-    let told: String =
-        ["5", "much", "50"].map(|typed| told(&bank, &with_amount(&edit, typed))).concat();
+fn an_edit_lists_the_checks_that_it_breaks() {
+    let (bank, edit) = start_edit();
+    let text: String =
+        ["5", "much", "50"].map(|typed| inspector_text(&bank, &with_amount(&edit, typed))).concat();
     expect![[r#"
         Tamper with block 2 on S1: Change an amount in block 2, and see what no longer fits.
         [Cancel]
@@ -81,19 +83,19 @@ fn an_edit_tells_what_no_longer_fits() {
         - Block 3 names a parent that does not exist.
         - Mine three blocks again: about 12,288 tries, or 122 ms. S2 and S3 still have the real one, so nobody would believe S1.
         [Write it to S1’s disk] [Mine them again] [Undo]
-    "#]].assert_eq(&told);
+    "#]].assert_eq(&text);
 }
 
 #[test]
 fn a_server_refuses_an_edited_block_until_it_is_restored() {
-    let (mut bank, edit) = begun();
+    let (mut bank, edit) = start_edit();
     let edit = written(&mut bank, &with_amount(&edit, "50"));
-    let mut text = told(&bank, &edit);
+    let mut text = inspector_text(&bank, &edit);
     bank.act(Action::Restart { server: edit.server });
-    text += &told(&bank, &edit);
+    text += &inspector_text(&bank, &edit);
     edit.restore.iter().for_each(|action| bank.act(action.clone()));
     bank.act(Action::Restart { server: edit.server });
-    text += &told(&bank, &edit);
+    text += &inspector_text(&bank, &edit);
     expect![[r#"
         Tamper with block 2 on S1: Your edit is on S1’s disk. S1 reads it when it starts.
         [Restart S1] [Undo]
@@ -107,16 +109,16 @@ fn a_server_refuses_an_edited_block_until_it_is_restored() {
 }
 
 #[test]
-fn a_chain_that_was_mined_again_is_believed_by_its_server_alone() {
-    let (mut bank, edit) = begun();
+fn only_its_own_server_accepts_a_chain_that_was_mined_again() {
+    let (mut bank, edit) = start_edit();
     let edit = mined(&bank, with_amount(&edit, "50"));
-    let mut text = told(&bank, &edit);
+    let mut text = inspector_text(&bank, &edit);
     let edit = written(&mut bank, &edit);
     bank.act(Action::Restart { server: edit.server });
     pass(&mut bank, 300);
     act(&mut bank, "Alice: transfer Bob 1");
     pass(&mut bank, 1_000);
-    text += &told(&bank, &edit);
+    text += &inspector_text(&bank, &edit);
     expect![[r#"
         Tamper with block 2 on S1: All blocks fit again. S1 would believe its disk.
         - You did the work again. S2 and S3 still have the real one, so nobody would believe S1.
@@ -131,7 +133,7 @@ fn a_chain_that_was_mined_again_is_believed_by_its_server_alone() {
 
 #[test]
 fn only_blocks_with_payments_can_be_changed() {
-    let (bank, edit) = begun();
-    let begin = |height| Tampering::begin(bank.shown().world(), edit.server, Index(height));
-    assert_eq!([0, 1, 99].map(|height| begin(height).is_some()), [false; 3]);
+    let (bank, edit) = start_edit();
+    let begin = |index| Tampering::begin(bank.shown().world(), edit.server, Index(index));
+    assert_eq!([0, 1, 99].map(|index| begin(index).is_some()), [false; 3]);
 }

@@ -18,12 +18,15 @@ const AHEAD: f64 = 0.04;
 /// Like [`AHEAD`], for a moment in the past. It is larger, because later events are known.
 const AHEAD_PAST: f64 = 0.3;
 
+/// The limits of the time axis, and the current moment within them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+// RENAME: TimeBounds
 pub struct Horizon {
     /// The oldest time that is still in the trace.
     pub begin: Time,
     pub end: Time,
     pub moment: Time,
+    /// Whether `moment` is before the end of the branch.
     pub past: bool,
 }
 
@@ -160,6 +163,7 @@ fn whole(horizon: &Horizon) -> Window {
     Window { from: horizon.begin, to: horizon.begin + length(span) }
 }
 
+/// A range of virtual time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
     pub from: Time,
@@ -195,7 +199,7 @@ impl Window {
         let step = round_step(self.span(), most).0;
         let first = self.from.0.div_ceil(step) * step;
         let times = (first..=self.to.0).step_by(usize::try_from(step).unwrap_or(usize::MAX));
-        times.map(|at| (Time(at), words(at, step))).collect()
+        times.map(|at| (Time(at), tick_label(at, step))).collect()
     }
 
     /// Describes the range for screen readers: `1.2 s to 2.2 s`.
@@ -219,7 +223,7 @@ const STEPS_S: [u64; 17] =
     [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14_400, 28_800, 86_400];
 
 /// Formats a tick's time with as many digits as the step needs.
-fn words(at: u64, step: u64) -> String {
+fn tick_label(at: u64, step: u64) -> String {
     let (seconds, rest) = (at / 1_000_000, at % 1_000_000);
     let minutes = |seconds: u64| match seconds / 3600 {
         0 => format!("{}:{:02}", seconds / 60, seconds % 60),

@@ -27,6 +27,7 @@ pub enum Position {
 
 /// The visible range of block indexes, and the bounds of the whole chain.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+// RENAME: IndexRange
 pub struct Heights {
     pub first: u64,
     /// Below `first` if there is no block yet.
@@ -42,9 +43,9 @@ impl Position {
         let (lowest, newest) = chain;
         let full = (lowest + count).saturating_sub(1).min(newest);
         let last = match self {
-            Self::NearSelected => selected.map_or(newest, |height| height + count - 1),
+            Self::NearSelected => selected.map_or(newest, |index| index + count - 1),
             Self::Newest => newest,
-            Self::UpTo(height) => height,
+            Self::UpTo(index) => index,
         };
         let last = last.clamp(full, newest);
         Heights { first: (last + 1).saturating_sub(count).max(lowest), last, lowest, newest }
@@ -52,8 +53,8 @@ impl Position {
 }
 
 impl Heights {
-    pub fn contains(&self, height: u64) -> bool {
-        (self.first..=self.last).contains(&height)
+    pub fn contains(&self, index: u64) -> bool {
+        (self.first..=self.last).contains(&index)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = u64> + use<> {
@@ -65,8 +66,8 @@ impl Heights {
     }
 
     /// Returns the position to use once this block is selected. A visible block does not move.
-    pub fn position_for(&self, height: u64) -> Position {
-        match self.contains(height) && !self.is_at_newest() {
+    pub fn position_for(&self, index: u64) -> Position {
+        match self.contains(index) && !self.is_at_newest() {
             true => Position::UpTo(self.last),
             false => Position::NearSelected,
         }
@@ -82,14 +83,14 @@ impl Heights {
 }
 
 /// Returns the DOM id of a block in a row of a view.
-pub fn block_id(view: &str, row: usize, height: u64) -> String {
-    format!("{view}-{row}-{height}")
+pub fn block_id(view: &str, row: usize, index: u64) -> String {
+    format!("{view}-{row}-{index}")
 }
 
 /// Parses a [`block_id`] into its row and block index.
 pub fn block_at(id: &str) -> Option<(usize, u64)> {
-    let (row, height) = id.split_once('-')?.1.split_once('-')?;
-    Some((row.parse().ok()?, height.parse().ok()?))
+    let (row, index) = id.split_once('-')?.1.split_once('-')?;
+    Some((row.parse().ok()?, index.parse().ok()?))
 }
 
 #[cfg(test)]
@@ -97,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_newest_are_shown_back_to_the_selected_one() {
+    fn the_range_scrolls_back_to_the_selected_block() {
         let shown = |position: Position, newest, selected| {
             let heights = position.heights((1, newest), 10, selected);
             (heights.first, heights.last)
@@ -113,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_selected_in_sight_does_not_move() {
+    fn selecting_a_visible_block_does_not_scroll() {
         let heights = Position::UpTo(20).heights((1, 30), 10, None);
         assert_eq!(heights.position_for(15), Position::UpTo(20));
         assert_eq!(heights.position_for(3), Position::NearSelected);

@@ -57,6 +57,7 @@ impl Tab {
 
 /// The one or two open views, with the most recently opened last.
 #[derive(Clone, Debug, PartialEq, Eq)]
+// RENAME: OpenViews
 pub struct Open {
     tabs: Vec<Tab>,
     /// The number of views that fit side by side.
@@ -112,6 +113,7 @@ impl Open {
 
 /// The open views, and the scroll position and filters of each view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+// RENAME: WorkspaceState
 pub struct Watch {
     pub open: Open,
     pub ledger: BlocksPane,
@@ -127,7 +129,7 @@ pub struct Watch {
 
 impl Watch {
     /// Keeps the layout and the log query, and resets the rest, for when another run is shown.
-    pub fn anew(self) -> Self {
+    pub fn for_new_run(self) -> Self {
         let query = Query { pages: 1, ..self.query };
         // Keep the size, because a view is measured only when its size changes.
         let rewound = |pane: BlocksPane| BlocksPane { size: pane.size, ..BlocksPane::default() };
@@ -138,6 +140,7 @@ impl Watch {
 
 /// A command for the workspace.
 #[derive(Clone, Debug, PartialEq, Eq)]
+// RENAME: WorkspaceCommand
 pub enum Ask {
     Open(Tab),
     Toggle(Tab),

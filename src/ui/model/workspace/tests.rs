@@ -1,8 +1,10 @@
+//! Tests of opening and closing workspace views.
+
 use super::{Open, Tab};
 
 #[test]
-fn each_tab_stands_at_its_place() {
-    assert!(Tab::all().enumerate().all(|(place, tab)| tab as usize == place));
+fn entries_are_in_the_order_of_the_variants() {
+    assert!(Tab::all().enumerate().all(|(index, tab)| tab as usize == index));
 }
 
 #[test]
@@ -13,17 +15,17 @@ fn one_or_two_views_are_open() {
     assert_eq!(open.shown(), [Tab::Ledger, Tab::Charts], "a third replaces the older");
     open.toggle(Tab::Charts);
     open.toggle(Tab::Ledger);
-    assert_eq!(open.shown(), [Tab::Ledger], "an empty workspace helps nobody");
-    assert_eq!(Open::named("what nobody knows"), Open::default());
+    assert_eq!(open.shown(), [Tab::Ledger], "the last view cannot be closed");
+    assert_eq!(Open::named("unknown names"), Open::default());
 }
 
 #[test]
-fn where_one_view_has_room_it_is_the_last_that_was_opened() {
+fn a_narrow_workspace_shows_the_view_opened_last() {
     let mut open = Open { room: 1, ..Open::named("log ledger") };
     assert_eq!(open.shown(), [Tab::Ledger]);
     open.toggle(Tab::Log);
     assert_eq!(open.shown(), [Tab::Log]);
     open.room = 2;
-    assert_eq!(open.shown(), [Tab::Ledger, Tab::Log], "the other is there again with room");
+    assert_eq!(open.shown(), [Tab::Ledger, Tab::Log], "the other view returns when it fits");
     assert_eq!(Open::named(&open.names()), open);
 }

@@ -6,7 +6,9 @@
 //! then [`address`] reports it, and the tab's storage holds it, so that neither a reload nor Back
 //! and Forward lose it.
 
-use super::{clock_ms, forget_in_tab, keep_in_tab, kept_in_tab, listen_forever, random, window};
+use super::{
+    clock_ms, listen_forever, random, tab_storage_get, tab_storage_remove, tab_storage_set, window,
+};
 use crate::input;
 use gloo_timers::callback::Timeout;
 use serde::{Deserialize, Serialize};
@@ -118,7 +120,8 @@ impl Writer {
     /// Resumes the write that was delayed when the page was reloaded.
     fn start() -> Self {
         listen_forever("popstate", || WRITER.with_borrow_mut(Self::schedule));
-        let delayed = kept_in_tab(STORAGE_KEY).and_then(|json| serde_json::from_str(&json).ok());
+        let delayed =
+            tab_storage_get(STORAGE_KEY).and_then(|json| serde_json::from_str(&json).ok());
         let mut writer = Self { delayed, busy_until_ms: 0.0, has_timer: false };
         writer.schedule();
         writer
@@ -167,14 +170,14 @@ impl Writer {
 
     fn delay(&mut self, write: Write) {
         if let Ok(json) = serde_json::to_string(&write) {
-            keep_in_tab(STORAGE_KEY, &json);
+            tab_storage_set(STORAGE_KEY, &json);
         }
         self.delayed = Some(write);
         self.schedule();
     }
 
     fn forget(&mut self) {
-        forget_in_tab(STORAGE_KEY);
+        tab_storage_remove(STORAGE_KEY);
         self.delayed = None;
     }
 

@@ -2,7 +2,7 @@
 //! the texts on demand.
 
 use super::lesson_loader::Start;
-use super::{Inner, Runtime};
+use super::{Driver, Runtime};
 use crate::scenario::{Scenario, library};
 use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::reader::Source;
@@ -19,7 +19,7 @@ extern "C" {
 }
 
 /// Fetches the lesson texts ahead of time. A failure is reported only when a lesson is opened.
-pub fn expect_lessons() {
+pub fn prefetch_lessons() {
     spawn_local(async {
         let _ = JsFuture::from(text_of(library::TOUR)).await;
     });
@@ -28,7 +28,7 @@ pub fn expect_lessons() {
 pub(super) async fn open_lesson(runtime: &Runtime, name: &str, start: Start, ticket: LoadTicket) {
     let text = fetch(name).await;
     if runtime.is_wanted(ticket) {
-        runtime.with(|inner| inner.receive_lesson(name, text, start));
+        runtime.with(|driver| driver.receive_lesson(name, text, start));
     }
 }
 
@@ -45,14 +45,14 @@ pub(super) async fn open_text(runtime: &Runtime, text: &str, start: Start, ticke
         let original = course_text.as_deref().and_then(|text| Scenario::parse(text).ok());
         let Some(difference) = original.and_then(|it| scenario.difference_from(&it)) else {
             // Use the course's own text, or report that it is missing.
-            runtime.with(|inner| inner.receive_lesson(entry.name, course_text, start));
+            runtime.with(|driver| driver.receive_lesson(entry.name, course_text, start));
             return;
         };
         source = Some(Source::Altered(difference, scenario.fingerprint()));
     }
-    runtime.with(|inner| {
-        inner.open_scenario(text, source, start);
-        inner.refresh();
+    runtime.with(|driver| {
+        driver.open_scenario(text, source, start);
+        driver.refresh();
     });
 }
 
@@ -60,23 +60,23 @@ async fn fetch(name: &str) -> Option<String> {
     JsFuture::from(text_of(name)).await.ok()?.as_string()
 }
 
-impl Inner {
+impl Driver {
     /// Loads a lesson of the course, at the step where it was left.
     pub(super) fn begin_lesson(&mut self, name: &'static str, runtime: &Runtime) {
-        let (start, ticket) = (Start::At(self.left_at(name)), self.begin_opening());
+        let (start, ticket) = (Start::At(self.saved_step(name)), self.begin_opening());
         let runtime = runtime.clone();
         spawn_local(async move { open_lesson(&runtime, name, start, ticket).await });
     }
 
     fn receive_lesson(&mut self, name: &str, text: Option<String>, start: Start) {
-        self.session.scene.lasting.retain(|banner| !matches!(banner, Banner::NoLesson { .. }));
+        self.session.run.sticky_banners.retain(|banner| !matches!(banner, Banner::NoLesson { .. }));
         match text {
             Some(text) => self.open_scenario(&text, library::find(name).map(Source::Course), start),
             None => {
                 // Close the panel, so that the banner is visible.
-                self.screen.watch.look.panel = None;
+                self.screen.state.look.panel = None;
                 let lesson = library::find(name);
-                self.session.scene.lasting.push(Banner::NoLesson { lesson });
+                self.session.run.sticky_banners.push(Banner::NoLesson { lesson });
             }
         }
         self.refresh();

@@ -1,61 +1,61 @@
 //! Paints the cluster diagram in each frame, and handles clicks and drags in it.
 
-use super::Inner;
+use super::Driver;
 use crate::ui::features::diagram::Emphasis;
 use crate::ui::features::diagram::controls::{Ask, Controls};
 use crate::ui::model::selection::ViewState;
 use crate::ui::platform::address::Display;
 
-impl Inner {
+impl Driver {
     /// Repaints the diagram, and the compared branch's diagram if there is one.
     pub(super) fn paint(&mut self) {
-        let look = &self.picture_look();
-        let (screen, branches) = (&mut self.screen, &self.session.scene.branches);
+        let view_state = &self.diagram_view_state();
+        let (screen, branches) = (&mut self.screen, &self.session.run.branches);
         let (shown, other) = (branches.shown(), branches.compared().map(|other| other.shown()));
-        let unlike = other.map(|other| Emphasis::on_differences(shown, other));
-        let emphasis = unlike.as_ref().unwrap_or(&screen.watch.emphasis);
-        screen.picture.look(shown, look, emphasis);
+        let differences = other.map(|other| Emphasis::on_differences(shown, other));
+        let emphasis = differences.as_ref().unwrap_or(&screen.state.emphasis);
+        screen.diagram.look(shown, view_state, emphasis);
         if let Some(other) = other {
-            screen.other_picture.look(other, look, emphasis);
+            screen.other_diagram.look(other, view_state, emphasis);
         }
         self.paint_motion();
     }
 
     /// Repaints only messages and timers, not the servers.
     pub(super) fn paint_motion(&mut self) {
-        let look = &self.picture_look();
-        let (screen, branches) = (&mut self.screen, &self.session.scene.branches);
-        screen.owes_paint |= screen.picture.paint(branches.shown(), look);
+        let view_state = &self.diagram_view_state();
+        let (screen, branches) = (&mut self.screen, &self.session.run.branches);
+        screen.needs_paint |= screen.diagram.paint(branches.shown(), view_state);
         if let Some(other) = branches.compared() {
-            screen.owes_paint |= screen.other_picture.paint(other.shown(), look);
+            screen.needs_paint |= screen.other_diagram.paint(other.shown(), view_state);
         }
     }
 
-    fn picture_look(&self) -> ViewState {
-        let mut look = self.screen.watch.look;
+    fn diagram_view_state(&self) -> ViewState {
+        let mut view_state = self.screen.state.look;
         if self.screen.display == Display::Lecture {
-            look.pane = look.pane.on_a_wall();
+            view_state.pane = view_state.pane.for_projector();
         }
-        look
+        view_state
     }
 
     /// Builds the view model of the diagram's legend and payment form.
     pub(super) fn controls(&mut self) -> Controls {
-        let world = self.session.scene.branches.shown().world();
-        self.screen.picture.controls(world, self.session.scene.playing)
+        let world = self.session.run.branches.shown().world();
+        self.screen.diagram.controls(world, self.session.run.playing)
     }
 
     /// Handles a gesture in the diagram. Returns false if only the diagram needs repainting.
-    pub(super) fn ask_stage(&mut self, ask: Ask) -> bool {
-        if let Ask::Press { at, reach } = ask {
-            let hit = self.screen.picture.hit(at, reach);
+    pub(super) fn diagram_command(&mut self, gesture: Ask) -> bool {
+        if let Ask::Press { at, reach } = gesture {
+            let hit = self.screen.diagram.hit(at, reach);
             self.select(hit);
             if hit.is_none() {
-                self.screen.watch.look.paying = None;
+                self.screen.state.look.paying = None;
             }
             return true;
         }
-        let actions = self.screen.picture.carry(self.session.scene.branches.shown().world(), ask);
+        let actions = self.screen.diagram.carry(self.session.run.branches.shown().world(), gesture);
         let acts = !actions.is_empty();
         for action in actions {
             self.act(action);

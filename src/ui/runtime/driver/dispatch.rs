@@ -1,14 +1,14 @@
 //! Dispatches each [`Command`] to its handler, and applies the user's actions to the simulation.
 
-use super::{Inner, Runtime, course, open_run, storage};
+use super::{Driver, Runtime, course, open_run, storage};
 use crate::base::{ServerId, Time};
-use crate::sim::history::Moment;
+use crate::sim::history::{BranchError, Moment};
 use crate::sim::{Action, ActionKind, Config, Run};
 use crate::trace::EventId;
 use crate::ui::features::inspector::rejoin;
 use crate::ui::features::sidebar::reader::Course;
+use crate::ui::features::timeline::auto_speed::SpeedUp;
 use crate::ui::features::timeline::branch_name;
-use crate::ui::features::timeline::interest::Pace;
 use crate::ui::features::workspace::axis::AxisCommand;
 use crate::ui::features::workspace::{Ask, Tab};
 use crate::ui::model::command::Command;
@@ -16,17 +16,33 @@ use crate::ui::model::selection::{Panel, Selection};
 use crate::ui::platform::address::Tool;
 use crate::ui::platform::{browser, crash_journal};
 use crate::ui::runtime::session::{Session, Undo};
-use crate::ui::text::words::sentence;
+use raftbank_text::sentence;
 
 /// The limit on simulation steps without an event that one Step command skips.
 const QUIET_STEPS_MAX: u32 = 100_000;
 
-const FORBIDDEN: &str = "That is switched off in this challenge.";
+/// A reason why the user's action was not applied.
+#[derive(Debug, thiserror::Error)]
+pub enum ActionError {
+    #[error("nothing was done: your bank is open in another tab")]
+    Stale,
+    #[error("that is switched off in this challenge")]
+    Forbidden,
+    #[error(transparent)]
+    Refused(#[from] BranchError),
+}
 
-impl Inner {
-    pub(super) fn carry_out(&mut self, command: Command, runtime: &Runtime) {
-        if let Command::Stage(ask) = command
-            && !self.ask_stage(ask)
+impl ActionError {
+    /// Returns the error as a sentence for the user.
+    pub fn message(&self) -> String {
+        sentence(&self.to_string())
+    }
+}
+
+impl Driver {
+    pub(super) fn dispatch(&mut self, command: Command, runtime: &Runtime) {
+        if let Command::Stage(gesture) = command
+            && !self.diagram_command(gesture)
         {
             return self.paint();
         }
@@ -40,41 +56,41 @@ impl Inner {
             // Handled above.
             Command::Stage(_) => {}
             Command::Act(action) => self.act(action),
-            Command::Press(deed, server) => {
-                if let Some(command) = self.meaning(deed, server) {
-                    return self.carry_out(command, runtime);
+            Command::Press(shortcut, server) => {
+                if let Some(command) = self.command_for(shortcut, server) {
+                    return self.dispatch(command, runtime);
                 }
             }
-            Command::Play(true) => match self.go_on() {
+            Command::Play(true) => match self.resume_lesson() {
                 Course::Stay => self.play(true),
-                course => self.take(course),
+                course => self.apply_course(course),
             },
             Command::Play(false) => self.play(false),
             Command::Step => {
-                let _ = self.go_on();
+                let _ = self.resume_lesson();
                 self.play(false);
                 let seen = self.simulation().trace().last_id();
                 // Skip wake-ups that produce no event.
-                let goes_on = |it: &Self| it.simulation().trace().last_id() == seen;
-                let mut patience = QUIET_STEPS_MAX;
-                while patience > 0 && self.step_by(Time(u64::MAX)) && goes_on(self) {
-                    patience -= 1;
+                let is_quiet = |it: &Self| it.simulation().trace().last_id() == seen;
+                let mut steps_left = QUIET_STEPS_MAX;
+                while steps_left > 0 && self.step_by(Time(u64::MAX)) && is_quiet(self) {
+                    steps_left -= 1;
                 }
-                crash_journal::note(self.tip());
-                self.let_other_follow();
+                crash_journal::record(self.tip());
+                self.sync_compared();
             }
-            Command::Beat => self.beat(),
+            Command::Beat => self.play_to_next_event(),
             Command::Travel(travel) => self.travel(travel),
             Command::Speed(speed) => {
-                self.session.scene.speed = speed;
-                self.session.scene.script.own_speed = true;
+                self.session.run.speed = speed;
+                self.session.run.script.has_user_speed = true;
             }
-            Command::SlowDown(slows) => self.session.scene.slows = slows.then(Pace::default),
+            Command::SlowDown(is_on) => self.session.run.auto_speed = is_on.then(SpeedUp::default),
             Command::Reset { seed } => self.reset(seed),
             Command::Search(command) => self.search_command(command, runtime),
             Command::Undo => self.undo(),
-            Command::HearPromise(event) => self.screen.teller.hear(event),
-            Command::CheckLie(step) => self.screen.teller.checked = step,
+            Command::HearPromise(event) => self.screen.narrator.hear(event),
+            Command::CheckLie(step) => self.screen.narrator.checked = step,
             Command::Configure(config) => self.configure(*config),
             Command::Rejoin(server) => self.rejoin(server),
             Command::Select(selection) => self.select(selection),
@@ -85,19 +101,19 @@ impl Inner {
                 }
                 self.show_panel(panel);
             }
-            Command::Pay(client) => self.screen.watch.look.paying = client,
-            Command::OwnRaft => self.show_tool(Some(Tool::OwnRaft)),
+            Command::Pay(client) => self.screen.state.look.paying = client,
+            Command::OwnRaft => self.show_tool(Some(Tool::LogViewer)),
             Command::Lab(exercise) => self.open_lab(exercise),
             Command::PlayLogs(logs, candidate) => self.play_logs(&logs, candidate),
             Command::Work(open) => {
-                let look = &mut self.screen.watch.look;
-                look.workspace = open;
-                look.panel =
-                    look.panel.filter(|panel| !matches!(panel, Panel::Learn | Panel::Menu));
+                let view_state = &mut self.screen.state.look;
+                view_state.workspace = open;
+                view_state.panel =
+                    view_state.panel.filter(|panel| !matches!(panel, Panel::Learn | Panel::Menu));
             }
             Command::SearchLog(query) => {
-                self.screen.watch.dock.query = query;
-                self.ask_dock(Ask::Open(Tab::Log));
+                self.screen.state.dock.query = query;
+                self.workspace_command(Ask::Open(Tab::Log));
             }
             Command::ChooseFile => {
                 let runtime = runtime.clone();
@@ -106,37 +122,37 @@ impl Inner {
             Command::Rules(rules) => {
                 let run = self.tip().to_run();
                 let run = Run { config: Config { rules, ..run.config }, ..run };
-                open_run::open(runtime, Ok(run), open_run::Keep::WithOtherRules, |_| {});
+                open_run::open(runtime, Ok(run), open_run::OpenMode::WithOtherRules, |_| {});
             }
-            Command::Pane(pane) => self.screen.watch.look.pane = pane,
-            Command::Blocks(height) => self.screen.watch.blocks_to = height,
+            Command::Pane(pane) => self.screen.state.look.pane = pane,
+            Command::Blocks(index) => self.screen.state.blocks_to = index,
             // Panning sends many commands, and affects only the open views.
-            Command::Dock(ask @ Ask::Axis(AxisCommand::Show(_))) => {
-                self.ask_dock(ask);
-                return self.pan();
+            Command::Dock(command @ Ask::Axis(AxisCommand::Show(_))) => {
+                self.workspace_command(command);
+                return self.refresh_time_views();
             }
-            Command::Dock(ask) => self.ask_dock(ask),
+            Command::Dock(command) => self.workspace_command(command),
             Command::Tamper(command) => self.tamper(command),
             Command::Jump(event) => {
-                self.look_at_event(event);
+                self.seek_to_event(event);
                 browser::reveal("cluster");
             }
-            Command::Why(question) => self.screen.watch.why = question,
-            Command::Download(what) => self.download(&what, runtime),
+            Command::Why(question) => self.screen.state.why = question,
+            Command::Download(download) => self.download(&download, runtime),
             Command::EditShare(edit) => self.edit_share(edit, runtime),
             Command::CopyShared => self.copy_shared(runtime),
             Command::SendLink => self.send_link(),
-            Command::Abandon => self.abandon(),
-            Command::Display(display) => self.show_as(display),
+            Command::Abandon => self.cancel_loading(),
+            Command::Display(display) => self.set_display(display),
             Command::Import(text) => self.import(&text, runtime),
-            Command::CloseReceipt => self.screen.teller.receipt = None,
-            Command::Learn => match self.screen.watch.look.panel {
-                Some(Panel::Learn) => self.screen.watch.look.panel = None,
+            Command::CloseReceipt => self.screen.narrator.receipt = None,
+            Command::Learn => match self.screen.state.look.panel {
+                Some(Panel::Learn) => self.screen.state.look.panel = None,
                 _ => self.open_learn(),
             },
             Command::Lesson(name) => self.begin_lesson(name, runtime),
             Command::Scenario(text) => self.begin_scenario(&text, 0),
-            Command::Story(wish) => self.wish(wish),
+            Command::Story(command) => self.lesson_command(command),
             Command::ShowText => self.show_text(),
             Command::StartAnew => self.replace_unreadable(),
             Command::Reload => browser::reload(),
@@ -146,57 +162,57 @@ impl Inner {
             Command::DeletePrevious => self.change_storage(Session::delete_previous),
             Command::ExplainUnsaved => self.explain_unsaved(),
             Command::OfferNewVersion => self.offer_new_version(),
-            Command::Leave => return self.leave(),
-            Command::LoadNewVersion => browser::tell(browser::LOAD_NEW_VERSION),
-            Command::Dismiss(place) => {
-                let is_refusal = self.session.dismiss(place).is_some_and(|it| it.is_refusal());
+            Command::Leave => return self.save_for_reload(),
+            Command::LoadNewVersion => browser::dispatch_event(browser::LOAD_NEW_VERSION),
+            Command::Dismiss(index) => {
+                let is_refusal = self.session.dismiss(index).is_some_and(|it| it.is_refusal());
                 // Until its error is dismissed, the link stays in the address, so a newer page can
                 // retry it.
-                if is_refusal && self.session.scene.guest.is_none() {
-                    self.forget_link();
+                if is_refusal && self.session.run.imported.is_none() {
+                    self.clear_link();
                 }
             }
-            Command::Return => self.go_home(),
-            Command::Adopt => self.session.adopt_guest(),
+            Command::Return => self.close_imported(),
+            Command::Adopt => self.session.adopt_imported(),
             Command::AddressChanged => self.address_changed(runtime),
-            Command::Print(prints) => self.screen.prints = prints,
+            Command::Print(is_printing) => self.screen.is_printing = is_printing,
             Command::Resized => {
-                self.screen.watch.form = browser::form(self.screen.display);
-                self.screen.watch.dock.open.room = browser::room_for_views();
+                self.screen.state.form = browser::form(self.screen.display);
+                self.screen.state.dock.open.room = browser::max_open_views();
             }
         }
-        self.let_link_follow(runtime);
-        self.screen.owes_paint = true;
+        self.sync_sharing(runtime);
+        self.screen.needs_paint = true;
         self.refresh();
     }
 
     pub(super) fn open_learn(&mut self) {
-        self.screen.watch.look.panel = Some(Panel::Learn);
-        (self.stories.problem, self.stories.run_text) = (None, None);
-        course::expect_lessons();
+        self.screen.state.look.panel = Some(Panel::Learn);
+        (self.lessons.problem, self.lessons.run_text) = (None, None);
+        course::prefetch_lessons();
     }
 
     /// Sets the page-wide selection, and closes whatever would hide the inspector.
     pub(super) fn select(&mut self, selection: Option<Selection>) {
-        if let Some(Selection::Block(_, height)) = selection {
-            self.keep_in_sight(height);
+        if let Some(Selection::Block(_, index)) = selection {
+            self.reveal_block(index);
         }
-        let look = &mut self.screen.watch.look;
-        (look.selection, look.panel) = (selection, None);
+        let view_state = &mut self.screen.state.look;
+        (view_state.selection, view_state.panel) = (selection, None);
         if let Some(Selection::Client(_) | Selection::Request(_)) = selection {
-            look.paying = None;
+            view_state.paying = None;
         }
-        self.screen.watch.why = None;
+        self.screen.state.why = None;
         match selection {
-            Some(Selection::Server(_)) => self.screen.watch.blocks_to = None,
-            Some(Selection::Request(id)) => self.screen.watch.dock.follow.request = Some(id),
+            Some(Selection::Server(_)) => self.screen.state.blocks_to = None,
+            Some(Selection::Request(id)) => self.screen.state.dock.follow.request = Some(id),
             // Follow the block's first payment.
-            Some(Selection::Block(server, height)) => {
+            Some(Selection::Block(server, index)) => {
                 let server = self.simulation().world().server(server);
-                let block = server.and_then(|server| server.block_at(height));
+                let block = server.and_then(|server| server.block_at(index));
                 let payment = block.and_then(|block| block.body().transactions.first());
                 let request = payment.map(|payment| payment.id);
-                self.screen.watch.dock.follow.request = request;
+                self.screen.state.dock.follow.request = request;
             }
             _ => {}
         }
@@ -204,13 +220,13 @@ impl Inner {
 
     pub(super) fn act(&mut self, action: Action) {
         if let Err(error) = self.try_act(action) {
-            self.screen.notice = Some(error.into());
+            self.screen.notice = Some(error.message().into());
         }
     }
 
-    pub(super) fn try_act(&mut self, action: Action) -> Result<(), String> {
+    pub(super) fn try_act(&mut self, action: Action) -> Result<(), ActionError> {
         if self.session.is_stale() {
-            return Err("Nothing was done: your bank is open in another tab.".to_owned());
+            return Err(ActionError::Stale);
         }
         if matches!(action.kind(), ActionKind::Submit { .. } | ActionKind::Load { .. })
             && self.is_saved()
@@ -218,46 +234,47 @@ impl Inner {
             storage::request_persistence();
         }
         if !self.allows(std::slice::from_ref(&action)) {
-            return Err(FORBIDDEN.to_owned());
+            return Err(ActionError::Forbidden);
         }
-        self.session.scene.seeking = None;
+        self.session.run.seeking = None;
         let in_script = self.is_in_script();
-        crash_journal::attempt(self.simulation(), &action);
-        let is_switch = matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. });
+        crash_journal::record_attempt(self.simulation(), &action);
+        let changes_settings =
+            matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. });
         let name = branch_name(&action, self.simulation().world().now());
         let unrepaired = action.repaired().map(|_| Box::new(self.simulation().clone()));
-        let done = self.session.scene.branches.act(action, &mut self.session.scene.mirror);
+        let done = self.session.run.branches.act(action, &mut self.session.run.mirror);
         if let (Some(before), Ok(_)) = (unrepaired, &done) {
             self.session.undo =
-                Some(Undo::Repaired(self.session.scene.branches.viewed().id(), before));
+                Some(Undo::Repaired(self.session.run.branches.viewed().id(), before));
         }
         match &done {
             Ok(Some(branch)) => self.begin_branch(*branch, &name),
             // Only an action at the script's own position ends it, not one in the past or another
             // branch.
-            Ok(None) if in_script => self.take_over(),
+            Ok(None) if in_script => self.abandon_script(),
             Ok(None) | Err(_) => {}
         }
-        crash_journal::note(self.tip());
+        crash_journal::record(self.tip());
         self.grade();
-        if is_switch {
-            let kept = self.session.save_settings();
-            self.settle(kept);
+        if changes_settings {
+            let saved = self.session.save_settings();
+            self.show_error(saved);
         }
-        done.map(|_| ()).map_err(|error| sentence(&error.to_string()))
+        done.map(|_| ()).map_err(ActionError::Refused)
     }
 
-    pub fn act_for_script(&mut self, action: Action) -> Result<(), String> {
+    pub fn act_for_script(&mut self, action: Action) -> Result<(), ActionError> {
         let done = self.try_act(action);
         self.refresh();
-        self.screen.owes_paint = true;
+        self.screen.needs_paint = true;
         done
     }
 
     pub(super) fn play(&mut self, playing: bool) {
-        self.session.scene.playing = playing;
-        self.session.scene.script.rushes_to = None;
-        self.session.scene.beat_from = None;
+        self.session.run.playing = playing;
+        self.session.run.script.fast_forward_to = None;
+        self.session.run.pause_after_turn = None;
         // The first frame after a pause counts for no time.
         self.last_frame = None;
         if !playing {
@@ -269,22 +286,22 @@ impl Inner {
         if config.network != *self.simulation().world().channel().settings() {
             self.act(Action::Network { settings: config.network });
         }
-        self.session.scene.config = config;
+        self.session.run.config = config;
     }
 
     fn rejoin(&mut self, server: ServerId) {
-        let mends = rejoin(self.simulation().world(), server);
-        if !self.allows(&mends) {
-            return self.screen.notice = Some(FORBIDDEN.into());
+        let actions = rejoin(self.simulation().world(), server);
+        if !self.allows(&actions) {
+            return self.screen.notice = Some(ActionError::Forbidden.message().into());
         }
-        for mend in mends {
-            self.act(mend);
+        for action in actions {
+            self.act(action);
         }
     }
 
     /// Seeks to an event, and highlights it in the diagram and the event log.
-    pub(super) fn look_at_event(&mut self, event: u64) {
-        self.screen.watch.jumped = Some(event);
+    pub(super) fn seek_to_event(&mut self, event: u64) {
+        self.screen.state.jumped = Some(event);
         self.start_seek(Moment::Event(EventId(event)));
     }
 }

@@ -1,6 +1,6 @@
 //! The display mode (page, projector or embed), the window title, and the sidebar's narration.
 
-use super::{Inner, Runtime};
+use super::{Driver, Runtime};
 use crate::base::Rules;
 use crate::ui::features::share::window_title;
 use crate::ui::features::sidebar::banner::Banner;
@@ -9,24 +9,24 @@ use crate::ui::platform::address::{Beside, Display, Tool, Wanted};
 use crate::ui::platform::{address, browser};
 use std::rc::Rc;
 
-impl Inner {
+impl Driver {
     /// Switches the display mode, and records it in the address.
-    pub(super) fn show_as(&mut self, display: Display) {
+    pub(super) fn set_display(&mut self, display: Display) {
         self.screen.display = display;
-        let look = &mut self.screen.watch.look;
-        (look.selection, look.panel, look.paying) = (None, None, None);
+        let view_state = &mut self.screen.state.look;
+        (view_state.selection, view_state.panel, view_state.paying) = (None, None, None);
         self.set_display_class();
         browser::set_address(&address::with_display(&browser::address(), display));
     }
 
     /// Sets the root element's class for the display mode.
     pub(super) fn set_display_class(&mut self) {
-        self.screen.watch.form = browser::form(self.screen.display);
+        self.screen.state.form = browser::form(self.screen.display);
         let class = match self.screen.display {
             Display::Embed => format!("embed with-{}", Beside::of(&browser::address()).word()),
             display => display.word().unwrap_or_default().to_owned(),
         };
-        browser::set_root("class", &class);
+        browser::set_root_attribute("class", &class);
     }
 
     pub(super) fn address_changed(&mut self, runtime: &Runtime) {
@@ -41,14 +41,14 @@ impl Inner {
     }
 
     pub(super) fn offer_new_version(&mut self) {
-        if !self.session.scene.lasting.contains(&Banner::NewVersion) {
-            self.session.scene.lasting.push(Banner::NewVersion);
+        if !self.session.run.sticky_banners.contains(&Banner::NewVersion) {
+            self.session.run.sticky_banners.push(Banner::NewVersion);
         }
     }
 
     /// Sets the window title from the run's name and the rules that are switched off.
-    pub(super) fn name_window(&mut self, rules_off: usize) {
-        let name = self.session.scene.guest.as_ref().and_then(|guest| guest.name.as_deref());
+    pub(super) fn update_title(&mut self, rules_off: usize) {
+        let name = self.session.run.imported.as_ref().and_then(|imported| imported.name.as_deref());
         let title = match self.navigation.tool {
             Some(Tool::Lab(_)) => window_title(Some("Log lab"), Rules::ALL_ON),
             _ if rules_off == 0 => window_title(name, Rules::ALL_ON),
@@ -61,35 +61,35 @@ impl Inner {
     }
 
     /// Removes the run or the lesson from the address, so that a reload does not open it again.
-    pub(super) fn forget_link(&self) {
+    pub(super) fn clear_link(&self) {
         let address = browser::address();
         if Wanted::of(&address).is_some() {
             browser::set_address(&address::write(&address, None, self.screen.display));
         }
     }
 
-    pub(super) fn voice(&mut self) -> Rc<Voice> {
+    pub(super) fn narration(&mut self) -> Rc<Voice> {
         let banners = self.session.banners();
-        let us_per_ms = if self.session.scene.playing { self.chosen_speed() as u64 } else { 0 };
-        let scene = NarrationInput {
-            simulation: self.session.scene.branches.shown(),
-            looks_back: self.session.scene.branches.viewed().looks_back(),
+        let us_per_ms = if self.session.run.playing { self.chosen_speed() as u64 } else { 0 };
+        let input = NarrationInput {
+            simulation: self.session.run.branches.shown(),
+            looks_back: self.session.run.branches.viewed().looks_back(),
             tempo: Tempo { us_per_ms },
             at_ms: browser::clock_ms(),
-            lesson: self.session.scene.script.reader.as_ref(),
+            lesson: self.session.run.script.reader.as_ref(),
             is_projector: self.screen.display == Display::Lecture,
             banners: &banners,
-            opening: self.how_far(),
-            guest: self.session.scene.guest.as_ref(),
+            opening: self.loading_progress(),
+            guest: self.session.run.imported.as_ref(),
             undone: self.session.undo_message(),
             is_frame: self.screen.display == Display::Embed,
-            offers_tour: self.stories.progress.latest().is_none()
+            offers_tour: self.lessons.progress.latest().is_none()
                 && self.screen.display == Display::Page,
         };
-        let voice = self.screen.teller.voice(&scene);
-        let emphasis = &mut self.screen.watch.emphasis;
-        emphasis.lit.clone_from(&voice.lit);
-        emphasis.goal = voice.goal;
-        Rc::new(voice)
+        let narration = self.screen.narrator.voice(&input);
+        let emphasis = &mut self.screen.state.emphasis;
+        emphasis.lit.clone_from(&narration.lit);
+        emphasis.goal = narration.goal;
+        Rc::new(narration)
     }
 }

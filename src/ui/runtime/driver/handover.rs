@@ -1,40 +1,40 @@
 //! Handles another tab taking over the saved bank.
 
-use super::{Inner, Runtime, storage};
+use super::{Driver, Runtime, storage};
 use crate::ui::platform::browser;
 
 /// The `sessionStorage` key that is set while this tab reloads after a takeover.
 const RELOADED: &str = "raftbank-reloaded";
 
 /// Notices a takeover as soon as it happens, even while the bank is paused.
-pub fn watch(runtime: &Runtime) {
+pub fn listen(runtime: &Runtime) {
     let watching = runtime.clone();
     browser::listen_forever("storage", move || {
-        watching.with(Inner::check_storage);
+        watching.with(Driver::check_storage);
     });
     // A page restored from the back/forward cache may be stale, and must load the bank again.
     browser::listen_forever("pageshow", || {
         if storage::is_superseded() {
-            browser::keep_in_tab(RELOADED, "");
+            browser::tab_storage_set(RELOADED, "");
             browser::reload();
         }
     });
-    if browser::kept_in_tab(RELOADED).is_some() {
-        browser::forget_in_tab(RELOADED);
-        runtime.with(|inner| {
-            inner.screen.notice = Some(
+    if browser::tab_storage_get(RELOADED).is_some() {
+        browser::tab_storage_remove(RELOADED);
+        runtime.with(|driver| {
+            driver.screen.notice = Some(
                 "Your bank was opened elsewhere meanwhile, so this page loaded it again.".into(),
             );
-            inner.refresh();
+            driver.refresh();
         });
     }
 }
 
-impl Inner {
+impl Driver {
     /// Checks whether another tab has taken the bank over, or the user has deleted it.
     pub(super) fn check_storage(&mut self) {
         let is_superseded = storage::is_superseded() && self.session.supersede();
-        if is_superseded || self.session.notice_deletion() {
+        if is_superseded || self.session.detect_deletion() {
             self.refresh();
         }
     }

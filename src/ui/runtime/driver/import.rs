@@ -1,8 +1,8 @@
 //! Imports files and links: detects whether each is a run, a lesson or a receipt, and opens it.
 
 use super::lesson_loader::Start;
-use super::open_run::{Keep, complain, open_run};
-use super::{Inner, Runtime, course};
+use super::open_run::{OpenMode, open_run, report_open_error};
+use super::{Driver, Runtime, course};
 use crate::input::{self, Kind, Link, LinkOptions};
 use crate::scenario::{Submission, SubmissionError};
 use crate::sim::run::link;
@@ -12,7 +12,7 @@ use crate::ui::features::sidebar::receipt;
 use crate::ui::model::command::Command;
 use crate::ui::platform::{browser, compression};
 use crate::ui::runtime::session::LoadTicket;
-use crate::ui::text::words::sentence;
+use raftbank_text::sentence;
 use std::error::Error;
 use wasm_bindgen_futures::spawn_local;
 
@@ -24,13 +24,13 @@ impl Runtime {
     pub fn open_file(&self, bytes: &[u8]) {
         match input::decode(bytes) {
             Ok(text) => self.send(Command::Import(text)),
-            Err(error) => complain(self, sentence(&error.to_string())),
+            Err(error) => report_open_error(self, sentence(&error.to_string())),
         }
     }
 
     /// Returns whether a load may still show its result.
     pub(super) fn is_wanted(&self, ticket: LoadTicket) -> bool {
-        self.with(|inner| inner.session.is_wanted(ticket)) == Some(true)
+        self.with(|driver| driver.session.is_wanted(ticket)) == Some(true)
     }
 }
 
@@ -42,28 +42,28 @@ async fn open_link(
 ) -> Result<(), Box<dyn Error>> {
     let start = match (options.solution, options.step) {
         (Some(code), _) => {
-            Start::Solution(Submission::from_json(&compression::read(&code).await?)?)
+            Start::Solution(Submission::from_json(&compression::decompress(&code).await?)?)
         }
         (None, Some(step)) => Start::Linked(step),
         (None, None) => Start::At(0),
     };
     match link {
         Link::Lesson(name) => course::open_lesson(runtime, &name, start, ticket).await,
-        Link::Run(code) => match (compression::read(&code).await?, start) {
+        Link::Run(code) => match (compression::decompress(&code).await?, start) {
             _ if !runtime.is_wanted(ticket) => {}
             (text, start) if link::is_scenario(&text) => {
                 course::open_text(runtime, &text, start, ticket).await
             }
             (_, Start::Solution(_)) => return Err(SubmissionError::NoChallenge.into()),
-            (text, _) => open_run(runtime, &text, Keep::AsGuest(Origin::Link), |_| {}),
+            (text, _) => open_run(runtime, &text, OpenMode::Import(Origin::Link), |_| {}),
         },
         Link::Lab(exercise) => runtime.send(Command::Lab(Some(exercise.into()))),
-        _ => complain(runtime, FOREIGN_FILE.to_owned()),
+        _ => report_open_error(runtime, FOREIGN_FILE.to_owned()),
     }
     Ok(())
 }
 
-impl Inner {
+impl Driver {
     /// Opens the link in the page's address. If it is invalid, the current bank keeps running.
     pub(super) fn open_address(&mut self, runtime: &Runtime) {
         let address = browser::address();
@@ -78,23 +78,26 @@ impl Inner {
             if let Err(why) = open_link(&runtime, link, options, ticket).await
                 && runtime.is_wanted(ticket)
             {
-                complain(&runtime, format!("The link cannot be read: {why}."));
+                report_open_error(&runtime, format!("The link cannot be read: {why}."));
             }
         });
     }
 
     pub(super) fn import(&mut self, text: &str, runtime: &Runtime) {
-        self.screen.teller.receipt = None;
+        self.screen.narrator.receipt = None;
         match Kind::of(text) {
             Kind::Scenario => self.begin_scenario(text, 0),
-            Kind::Run => open_run(runtime, text, Keep::AsGuest(Origin::File), |_| {}),
+            Kind::Run => open_run(runtime, text, OpenMode::Import(Origin::File), |_| {}),
             Kind::Excerpt | Kind::Disk => {
-                self.screen.teller.receipt = Some(receipt::voice(self.simulation().world(), text));
+                self.screen.narrator.receipt =
+                    Some(receipt::voice(self.simulation().world(), text));
             }
             Kind::Link(link) => self.open_link(link, LinkOptions::find(text), runtime),
-            _ => {
-                self.session.scene.lasting.push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() })
-            }
+            _ => self
+                .session
+                .run
+                .sticky_banners
+                .push(Banner::NotOpened { why: FOREIGN_FILE.to_owned() }),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Executes lesson commands (next, back, answer, retry a challenge), and saves course progress.
 
-use super::Inner;
-use super::lesson_loader::AT_ONCE_MS;
+use super::Driver;
+use super::lesson_loader::BLOCKING_MS;
 use crate::scenario::{Moment, library};
 use crate::sim::Action;
 use crate::sim::history::History;
@@ -18,27 +18,27 @@ use std::rc::Rc;
 /// [`crate::disk::layout`].
 const PROGRESS: &str = "raftbank-lessons";
 
-pub(super) fn kept_progress() -> Progress {
+pub(super) fn saved_progress() -> Progress {
     Progress::parse(&browser::kept(PROGRESS).unwrap_or_default())
 }
 
-impl Inner {
+impl Driver {
     /// Returns the step at which the user left a lesson of the course.
-    pub(super) fn left_at(&self, lesson: &str) -> usize {
+    pub(super) fn saved_step(&self, lesson: &str) -> usize {
         let lesson = library::find(lesson);
-        let begun = lesson.and_then(|lesson| self.stories.progress.of(lesson));
-        begun.map_or(0, |begun| begun.step)
+        let progress = lesson.and_then(|lesson| self.lessons.progress.of(lesson));
+        progress.map_or(0, |progress| progress.step)
     }
 
-    pub(super) fn wish(&mut self, wish: LessonCommand) {
-        self.return_to_story();
-        self.tell_reader_of_branch();
-        self.stay_here();
+    pub(super) fn lesson_command(&mut self, command: LessonCommand) {
+        self.return_to_lesson();
+        self.sync_reader_branch();
+        self.cancel_replay();
         // Going back needs a replay. Until that finishes, the old reader state stays in place.
-        let before = self.session.scene.script.reader.clone();
-        let Some(reader) = &mut self.session.scene.script.reader else { return };
-        let simulation = self.session.scene.branches.shown();
-        let course = match wish {
+        let before = self.session.run.script.reader.clone();
+        let Some(reader) = &mut self.session.run.script.reader else { return };
+        let simulation = self.session.run.branches.shown();
+        let course = match command {
             LessonCommand::Next => reader.go_on(),
             LessonCommand::Back => reader.back(simulation),
             LessonCommand::Again => reader.restart(simulation),
@@ -46,53 +46,52 @@ impl Inner {
             LessonCommand::Hint => reader.hint(),
             LessonCommand::Answer(answer) => reader.answer(answer),
             LessonCommand::Free => {
-                self.take_over();
+                self.abandon_script();
                 return self.play(true);
             }
         };
         match course {
             Course::From(moment) => {
-                if let Some(reader) =
-                    std::mem::replace(&mut self.session.scene.script.reader, before)
+                if let Some(reader) = std::mem::replace(&mut self.session.run.script.reader, before)
                 {
                     self.return_to(reader, moment);
                 }
             }
-            course => self.take(course),
+            course => self.apply_course(course),
         }
     }
 
     /// Returns to the end of the lesson's branch, if the past or another branch is shown.
-    fn return_to_story(&mut self) {
-        if let Some(branch) = self.session.scene.script.branch.filter(|_| !self.is_in_script())
-            && self.session.scene.branches.view(branch).is_ok()
+    fn return_to_lesson(&mut self) {
+        if let Some(branch) = self.session.run.script.branch.filter(|_| !self.is_in_script())
+            && self.session.run.branches.view(branch).is_ok()
         {
-            self.look_at_another();
+            self.on_branch_switch();
         }
     }
 
-    pub(super) fn tell_reader_of_branch(&mut self) {
+    pub(super) fn sync_reader_branch(&mut self) {
         let is_other =
-            self.session.scene.script.branch != Some(self.session.scene.branches.viewed().id());
-        self.session.scene.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
+            self.session.run.script.branch != Some(self.session.run.branches.viewed().id());
+        self.session.run.script.reader.iter_mut().for_each(|reader| reader.see_branch(is_other));
     }
 
-    pub(super) fn take(&mut self, course: Course) {
+    pub(super) fn apply_course(&mut self, course: Course) {
         match course {
             Course::Stay => {}
             Course::Play => {
-                self.session.scene.script.holds = false;
-                self.set_pace();
+                self.session.run.script.is_waiting = false;
+                self.apply_lesson_speed();
                 self.play(true);
             }
             Course::Rush => {
-                self.session.scene.script.holds = false;
-                let stop = self.session.scene.script.reader.as_ref().and_then(Reader::stop);
-                self.session.scene.script.rushes_to = stop.map(|stop| stop.at);
-                self.rush(AT_ONCE_MS);
+                self.session.run.script.is_waiting = false;
+                let stop = self.session.run.script.reader.as_ref().and_then(Reader::stop);
+                self.session.run.script.fast_forward_to = stop.map(|stop| stop.at);
+                self.fast_forward(BLOCKING_MS);
             }
             Course::From(moment) => {
-                if let Some(reader) = self.session.scene.script.reader.clone() {
+                if let Some(reader) = self.session.run.script.reader.clone() {
                     self.return_to(reader, moment);
                 }
             }
@@ -100,147 +99,150 @@ impl Inner {
     }
 
     /// Runs to the lesson's next stop as fast as possible, for at most `work_ms`.
-    pub(super) fn rush(&mut self, work_ms: f64) {
-        while let Some(stop) = self.session.scene.script.rushes_to.take() {
+    pub(super) fn fast_forward(&mut self, work_ms: f64) {
+        while let Some(stop) = self.session.run.script.fast_forward_to.take() {
             if !self.run_until(stop, work_ms) {
                 // Keep a newer stop, if one was set meanwhile.
-                self.session.scene.script.rushes_to.get_or_insert(stop);
+                self.session.run.script.fast_forward_to.get_or_insert(stop);
                 break;
             }
         }
-        if self.session.scene.script.holds {
-            self.go_on_telling(work_ms);
+        if self.session.run.script.is_waiting {
+            self.continue_loading(work_ms);
         }
     }
 
     /// Shows a lesson's run, replayed up to `moment`, and continues the lesson from there.
-    pub(super) fn read_from(&mut self, history: History, reader: Reader, moment: Moment) {
+    pub(super) fn show_lesson(&mut self, history: History, reader: Reader, moment: Moment) {
         // A speed that the user chose outside a lesson does not carry over into it.
-        let own_speed =
-            self.session.scene.script.own_speed && self.session.scene.script.reader.is_some();
+        let has_user_speed =
+            self.session.run.script.has_user_speed && self.session.run.script.reader.is_some();
         let title = reader.prepared().title().to_owned();
         let origin = Origin::Lesson;
         let name = Some(title.into());
-        let guest = ImportedRun { origin, name, caption: None, warning: None, cover_until: None };
-        self.invite(history, guest);
-        self.screen.heard = self.simulation().trace().last_id();
-        let script = &mut self.session.scene.script;
-        script.branch = Some(self.session.scene.branches.viewed().id());
+        let imported =
+            ImportedRun { origin, name, caption: None, warning: None, cover_until: None };
+        self.show_imported(history, imported);
+        self.screen.announced_up_to = self.simulation().trace().last_id();
+        let script = &mut self.session.run.script;
+        script.branch = Some(self.session.run.branches.viewed().id());
         script.steps = reader.script(moment).to_vec().into();
-        script.own_speed = own_speed;
+        script.has_user_speed = has_user_speed;
         let plays = reader.phase() == Phase::Watching;
-        script.holds = !plays;
+        script.is_waiting = !plays;
         script.reader = Some(reader);
         self.play(false);
         self.begin_attempt();
         if plays {
-            self.take(Course::Play);
+            self.apply_course(Course::Play);
         }
-        self.note_progress();
+        self.save_progress();
     }
 
     /// Starts the user's attempt, if the lesson has reached a challenge.
     fn begin_attempt(&mut self) {
         let is_due = |trial: &Trial| trial.attempt().is_none() && !trial.shows_solution;
-        if let Some(reader) = &mut self.session.scene.script.reader
+        if let Some(reader) = &mut self.session.run.script.reader
             && reader.trial().is_some_and(is_due)
         {
-            self.session.scene.script.holds = false;
-            reader.begin_attempt(self.session.scene.branches.shown());
+            self.session.run.script.is_waiting = false;
+            reader.begin_attempt(self.session.run.branches.shown());
         }
     }
 
     /// Handles reaching the end of a lesson step. Pauses, unless what follows only sets up the next
     /// step.
-    pub(super) fn arrive(&mut self) {
+    pub(super) fn reach_stop(&mut self) {
         // `run_for` does not pause between steps.
-        let is_hurried = self.stories.hurried > 0;
-        let Some(reader) = &mut self.session.scene.script.reader else { return };
+        let is_scripted = self.lessons.scripted_runs > 0;
+        let Some(reader) = &mut self.session.run.script.reader else { return };
         let before = reader.clone();
         let course = match reader.arrive() {
-            Course::Stay if is_hurried => reader.go_on(),
+            Course::Stay if is_scripted => reader.go_on(),
             course => course,
         };
         match course {
             // The reader stays at the end of this run until the next one has loaded.
             Course::From(moment) => {
                 let next = std::mem::replace(reader, before);
-                self.session.scene.script.holds = true;
+                self.session.run.script.is_waiting = true;
                 self.play(false);
                 return self.load_next_run(next, moment);
             }
-            _ if is_hurried => {}
-            Course::Rush => self.session.scene.script.rushes_to = reader.stop().map(|stop| stop.at),
+            _ if is_scripted => {}
+            Course::Rush => {
+                self.session.run.script.fast_forward_to = reader.stop().map(|stop| stop.at)
+            }
             _ => {
-                self.session.scene.script.holds = true;
+                self.session.run.script.is_waiting = true;
                 self.play(false);
             }
         }
         self.begin_attempt();
-        self.note_progress();
+        self.save_progress();
     }
 
     /// Grades the challenge against the current state. Pauses once it is decided, so the user sees
     /// why.
     pub(super) fn grade(&mut self) {
         if self.is_in_script()
-            && let Some(reader) = &mut self.session.scene.script.reader
-            && reader.look(self.session.scene.branches.shown())
+            && let Some(reader) = &mut self.session.run.script.reader
+            && reader.look(self.session.run.branches.shown())
         {
-            if self.stories.hurried == 0 {
-                self.session.scene.script.holds = true;
+            if self.lessons.scripted_runs == 0 {
+                self.session.run.script.is_waiting = true;
                 self.play(false);
             }
-            self.note_progress();
+            self.save_progress();
         }
     }
 
     /// Whether all these actions are allowed now. Only a challenge forbids any.
     pub(super) fn allows(&self, actions: &[Action]) -> bool {
-        let reader = self.session.scene.script.reader.as_ref().filter(|_| self.is_in_script());
+        let reader = self.session.run.script.reader.as_ref().filter(|_| self.is_in_script());
         reader.and_then(Reader::trial).is_none_or(|trial| trial.allows_all(actions))
     }
 
     pub(super) fn lesson_text(&self) -> Option<Rc<str>> {
-        let reader = self.session.scene.script.reader.as_ref();
-        self.stories.text.clone().filter(|_| reader.is_some_and(|reader| !reader.is_away()))
+        let reader = self.session.run.script.reader.as_ref();
+        self.lessons.text.clone().filter(|_| reader.is_some_and(|reader| !reader.is_away()))
     }
 
     /// Resumes a lesson that is waiting at the end of a step. Called before time advances.
-    pub(super) fn go_on(&mut self) -> Course {
+    pub(super) fn resume_lesson(&mut self) -> Course {
         if !self.is_in_script() {
             return Course::Stay;
         }
-        let holds = std::mem::take(&mut self.session.scene.script.holds);
-        let reader = self.session.scene.script.reader.as_mut().filter(|_| holds);
+        let was_waiting = std::mem::take(&mut self.session.run.script.is_waiting);
+        let reader = self.session.run.script.reader.as_mut().filter(|_| was_waiting);
         reader.map_or(Course::Stay, |reader| reader.go_on())
     }
 
-    fn set_pace(&mut self) {
+    fn apply_lesson_speed(&mut self) {
         let reader = self
             .session
-            .scene
+            .run
             .script
             .reader
             .as_ref()
-            .filter(|_| !self.session.scene.script.own_speed);
+            .filter(|_| !self.session.run.script.has_user_speed);
         if let Some(reader) = reader {
-            self.session.scene.speed = reader.pace();
+            self.session.run.speed = reader.pace();
         }
     }
 
     /// Saves the user's progress in the lesson, except in an embed or while reviewing someone
     /// else's solution.
-    fn note_progress(&mut self) {
-        let reader = self.session.scene.script.reader.as_ref();
+    fn save_progress(&mut self) {
+        let reader = self.session.run.script.reader.as_ref();
         let Some(reader) = reader.filter(|reader| reader.grade().is_none()) else { return };
         let Some(lesson) = reader.lesson().filter(|_| self.screen.display != Display::Embed) else {
             return;
         };
         let steps = reader.prepared().step_count();
-        if self.stories.progress.note(lesson, reader.place(), steps, reader.is_done()) {
+        if self.lessons.progress.note(lesson, reader.place(), steps, reader.is_done()) {
             // Another tab may have saved progress since this one read it.
-            let mut saved = kept_progress();
+            let mut saved = saved_progress();
             saved.note(lesson, reader.place(), steps, reader.is_done());
             browser::keep(PROGRESS, &saved.to_text());
         }

@@ -19,31 +19,31 @@ mod course;
 mod diagram;
 mod dispatch;
 mod display;
-mod files;
+mod downloads;
 mod handover;
 mod import;
-mod keys;
 mod lesson;
 mod lesson_loader;
 mod navigation;
 mod open_run;
-mod pace;
+mod playback;
 mod reload;
+mod render;
 mod run_for;
 mod screen;
 mod script;
 mod search;
 mod search_worker;
 mod share;
-mod show;
+mod shortcuts;
 mod storage;
 mod switch;
 mod tamper;
 mod time_travel;
 mod workspace;
 
-pub use open_run::{Keep, open_run};
-pub use show::Shown;
+pub use open_run::{OpenMode, open_run};
+pub use render::PageModel;
 pub use storage::prepare;
 
 use super::session::Session;
@@ -68,141 +68,142 @@ const WORK_MS: f64 = 8.0;
 /// The cap on the real time that one frame counts for.
 const FRAME_MS_MAX: f64 = 100.0;
 
-const STEPS_A_LOOK: u32 = 16;
+const STEPS_PER_CLOCK_CHECK: u32 = 16;
 
 /// A shared handle to the [`Driver`], held by components and browser callbacks.
 #[derive(Clone)]
-pub struct Runtime(Rc<RefCell<Inner>>);
+pub struct Runtime(Rc<RefCell<Driver>>);
 
-pub(in crate::ui) struct Inner {
+/// The session and all browser-side state. This module's children add its methods, one topic each.
+pub(in crate::ui) struct Driver {
     session: Session,
     screen: Screen,
     navigation: navigation::Navigation,
     /// The requested animation frame, if any, and the time of the last one in milliseconds.
     frame: Option<AnimationFrame>,
     last_frame: Option<f64>,
-    stories: Stories,
+    lessons: LessonState,
     opening: open_run::Opening,
     sharing: Option<share::Sharing>,
-    search: Option<search::Session>,
+    search: Option<search::ActiveSearch>,
     /// A counter that identifies each share link being built.
-    tickets: u64,
+    last_link_ticket: u64,
 }
 
 /// The state of lesson loading, course progress and the scenario editor.
 #[derive(Default)]
-struct Stories {
-    on_its_way: Option<lesson_loader::Loading>,
+struct LessonState {
+    loading: Option<lesson_loader::Loading>,
     /// The number of `run_for` calls in progress. While there are any, lessons do not pause between
     /// steps.
-    hurried: u32,
+    scripted_runs: u32,
     /// The error in the last scenario that failed to load.
     problem: Option<Rc<Problem>>,
     text: Option<Rc<str>>,
     progress: Progress,
     /// The panel that was open when loading started, such as the editor. It reopens on an error.
-    begun_in: Option<Panel>,
+    opened_from: Option<Panel>,
     run_text: Option<Rc<str>>,
 }
 
 impl Runtime {
     /// Opens the saved bank, or a new one. Calls `render` with every new state of the page.
-    pub fn open(show: impl Fn(Rc<Shown>) + 'static) -> Self {
+    pub fn open(render: impl Fn(Rc<PageModel>) + 'static) -> Self {
         let display = Display::of(&browser::address());
         let (access, banner) = storage::open(display);
         let mut session = Session::open(access, switch::new_identity());
-        session.scene.lasting.extend(banner);
+        session.run.sticky_banners.extend(banner);
         // An embed starts paused.
-        session.scene.playing = display != Display::Embed;
-        crash_journal::begin(session.scene.branches.shown());
-        let mut watch = Watch { form: browser::form(display), ..Watch::default() };
-        watch.dock.open = workspace::kept_views();
-        let inner = Inner {
+        session.run.playing = display != Display::Embed;
+        crash_journal::begin(session.run.branches.shown());
+        let mut state = Watch { form: browser::form(display), ..Watch::default() };
+        state.dock.open = workspace::saved_views();
+        let driver = Driver {
             session,
-            screen: Screen::new(display, watch, show),
+            screen: Screen::new(display, state, render),
             navigation: navigation::Navigation::default(),
             frame: None,
             last_frame: None,
-            stories: Stories { progress: lesson::kept_progress(), ..Stories::default() },
+            lessons: LessonState { progress: lesson::saved_progress(), ..LessonState::default() },
             opening: open_run::Opening::default(),
             sharing: None,
             search: None,
-            tickets: 0,
+            last_link_ticket: 0,
         };
-        let runtime = Self(Rc::new(RefCell::new(inner)));
-        runtime.with(|inner| {
-            inner.skip_quiet();
-            inner.set_display_class();
-            inner.start_at_address(&runtime);
-            inner.refresh();
+        let runtime = Self(Rc::new(RefCell::new(driver)));
+        runtime.with(|driver| {
+            driver.skip_to_first_election();
+            driver.set_display_class();
+            driver.start_at_address(&runtime);
+            driver.refresh();
         });
-        let own = runtime.clone();
+        let handle = runtime.clone();
         storage::listen(move |event| {
             // `with` itself checks for a deleted bank, so that event needs no handling here.
-            own.with(|inner| {
+            handle.with(|driver| {
                 if event == storage::Event::JournalFailed {
-                    inner.report_journal_failure();
+                    driver.report_journal_failure();
                 }
             });
         });
-        handover::watch(&runtime);
-        open_run::open_what_is_asked_for(&runtime);
+        handover::listen(&runtime);
+        open_run::open_initial_run(&runtime);
         runtime
     }
 
     /// Returns a copy of the world that is shown.
     pub fn world(&self) -> Option<World> {
-        self.with(|inner| inner.simulation().world().clone())
+        self.with(|driver| driver.simulation().world().clone())
     }
 
     /// Returns whether there is a previous bank to restore.
     pub fn has_previous_bank(&self) -> bool {
-        self.with(|inner| inner.session.has_previous()) == Some(true)
+        self.with(|driver| driver.session.has_previous()) == Some(true)
     }
 
     pub fn send(&self, command: Command) {
-        self.with(|inner| inner.carry_out(command, self));
+        self.with(|driver| driver.dispatch(command, self));
     }
 
     /// Shuts down: cancels all work and stops rendering.
     pub fn close(&self) {
-        self.with(|inner| {
-            inner.session.scene.playing = false;
-            inner.abandon();
-            (inner.session.scene.seeking, inner.session.scene.forgery, inner.sharing) =
+        self.with(|driver| {
+            driver.session.run.playing = false;
+            driver.cancel_loading();
+            (driver.session.run.seeking, driver.session.run.forgery, driver.sharing) =
                 (None, None, None);
-            inner.session.scene.script.rushes_to = None;
-            inner.search = None;
-            inner.screen.owes_paint = false;
-            inner.screen.turn.all_is_made();
-            inner.frame = None;
-            inner.screen.show = Box::new(|_| {});
+            driver.session.run.script.fast_forward_to = None;
+            driver.search = None;
+            driver.screen.needs_paint = false;
+            driver.screen.schedule.record_full_refresh();
+            driver.frame = None;
+            driver.screen.render = Box::new(|_| {});
         });
     }
 
     /// Runs `operation` on the driver, and requests a frame if one is needed. Returns `None` after
     /// a panic, or if the driver is already borrowed.
-    pub(in crate::ui) fn with<T>(&self, what: impl FnOnce(&mut Inner) -> T) -> Option<T> {
-        let mut inner = self.0.try_borrow_mut().ok()?;
-        if crash_journal::is_broken() {
+    pub(in crate::ui) fn with<T>(&self, operation: impl FnOnce(&mut Driver) -> T) -> Option<T> {
+        let mut driver = self.0.try_borrow_mut().ok()?;
+        if crash_journal::has_panicked() {
             return None;
         }
-        inner.check_storage();
-        let done = what(&mut inner);
-        inner.record_place();
-        self.ask_for_frame(&mut inner);
+        driver.check_storage();
+        let done = operation(&mut driver);
+        driver.record_place();
+        self.request_frame(&mut driver);
         Some(done)
     }
 
     /// Requests an animation frame, if one is needed and none is pending.
-    fn ask_for_frame(&self, inner: &mut Inner) {
-        if inner.frame.is_none() && inner.moves() {
+    fn request_frame(&self, driver: &mut Driver) {
+        if driver.frame.is_none() && driver.needs_frame() {
             let runtime = self.clone();
-            inner.frame = Some(request_animation_frame(move |at| {
-                runtime.with(|inner| {
-                    inner.pass_frame(at);
-                    if inner.let_link_follow(&runtime) {
-                        inner.refresh();
+            driver.frame = Some(request_animation_frame(move |at| {
+                runtime.with(|driver| {
+                    driver.run_frame(at);
+                    if driver.sync_sharing(&runtime) {
+                        driver.refresh();
                     }
                 });
             }));
@@ -210,14 +211,14 @@ impl Runtime {
     }
 }
 
-impl Inner {
+impl Driver {
     /// Returns the simulation that is shown: the end of a branch, or a moment in its past.
     pub fn simulation(&self) -> &Simulation {
-        self.session.scene.branches.shown()
+        self.session.run.branches.shown()
     }
 
     pub fn branches(&self) -> &Branches {
-        &self.session.scene.branches
+        &self.session.run.branches
     }
 
     /// Returns whether the browser saves the live branch of the run that is shown.
@@ -227,45 +228,45 @@ impl Inner {
 
     /// Returns the simulation at the end of the viewed branch.
     pub fn tip(&self) -> &Simulation {
-        self.session.scene.branches.viewed().history().tip()
+        self.session.run.branches.viewed().history().tip()
     }
 
-    fn moves(&self) -> bool {
-        let (scene, screen) = (&self.session.scene, &self.screen);
-        let time_passes = scene.playing || scene.script.rushes_to.is_some();
+    fn needs_frame(&self) -> bool {
+        let (run, screen) = (&self.session.run, &self.screen);
+        let time_passes = run.playing || run.script.fast_forward_to.is_some();
         let is_at_work =
-            scene.seeking.is_some() || scene.forgery.is_some() || self.stories.on_its_way.is_some();
-        time_passes || is_at_work || screen.owes_paint || screen.turn.is_due()
+            run.seeking.is_some() || run.forgery.is_some() || self.lessons.loading.is_some();
+        time_passes || is_at_work || screen.needs_paint || screen.schedule.is_due()
     }
 
     /// Handles one animation frame: advances pending work and virtual time, then renders.
-    fn pass_frame(&mut self, at: f64) {
+    fn run_frame(&mut self, at: f64) {
         self.frame = None;
-        self.screen.owes_paint = false;
+        self.screen.needs_paint = false;
         let before = self.last_frame.replace(at).unwrap_or(at);
         let passed = (at - before).clamp(0.0, FRAME_MS_MAX);
-        let exact =
-            passed * self.chosen_speed() * self.gather_pace(passed) + self.session.scene.remainder;
-        let played = self.session.scene.playing;
-        if self.stories.on_its_way.is_some() {
-            self.go_on_telling(WORK_MS);
+        let exact = passed * self.chosen_speed() * self.update_speed_up(passed)
+            + self.session.run.remainder;
+        let played = self.session.run.playing;
+        if self.lessons.loading.is_some() {
+            self.continue_loading(WORK_MS);
         }
-        if self.session.scene.seeking.is_some() {
-            self.go_on_seeking(WORK_MS);
-        } else if self.session.scene.script.rushes_to.is_some() {
-            self.rush(WORK_MS);
+        if self.session.run.seeking.is_some() {
+            self.continue_seek(WORK_MS);
+        } else if self.session.run.script.fast_forward_to.is_some() {
+            self.fast_forward(WORK_MS);
         } else if played {
-            self.session.scene.remainder = exact.fract();
+            self.session.run.remainder = exact.fract();
             let from = self.simulation().world().now();
             self.play_to(from + Span::us(exact as u64));
             let covered = self.simulation().world().now().since(from);
-            self.session.scene.lag.record(self.chosen_speed(), at - before, covered);
-            self.ends_beat();
+            self.session.run.lag.record(self.chosen_speed(), at - before, covered);
+            self.pause_at_event();
         }
-        self.go_on_forging();
-        if played && !self.session.scene.playing {
+        self.continue_mining();
+        if played && !self.session.run.playing {
             // A lesson or a challenge has just paused playback, and no later frame would show that.
-            self.screen.turn.all_at_once();
+            self.screen.schedule.request_full_refresh();
         }
         self.show_frame(at);
     }
@@ -275,14 +276,14 @@ impl Inner {
     fn run_until(&mut self, target: Time, work_ms: f64) -> bool {
         let end = browser::clock_ms() + work_ms;
         loop {
-            for _ in 0..STEPS_A_LOOK {
+            for _ in 0..STEPS_PER_CLOCK_CHECK {
                 if !self.step_by(target) {
-                    self.rest_until(target);
-                    crash_journal::note(self.tip());
-                    return self.follow(end);
+                    self.idle_until(target);
+                    crash_journal::record(self.tip());
+                    return self.advance_compared(end);
                 }
             }
-            crash_journal::note(self.tip());
+            crash_journal::record(self.tip());
             if browser::clock_ms() >= end {
                 return false;
             }
@@ -290,10 +291,10 @@ impl Inner {
     }
 
     /// Updates the screen-reader announcement from the events since the last call.
-    fn listen(&mut self) {
-        if let Some(news) = announce::since(self.simulation(), self.screen.heard) {
-            self.screen.said = news.into();
+    fn update_announcement(&mut self) {
+        if let Some(text) = announce::since(self.simulation(), self.screen.announced_up_to) {
+            self.screen.announcement = text.into();
         }
-        self.screen.heard = self.simulation().trace().last_id();
+        self.screen.announced_up_to = self.simulation().trace().last_id();
     }
 }

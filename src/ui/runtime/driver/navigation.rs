@@ -1,7 +1,7 @@
 //! Navigation between the bank, Learn and the full-page tools, and the browser's side of Back and
 //! Forward.
 
-use super::{Inner, Runtime};
+use super::{Driver, Runtime};
 use crate::base::ServerId;
 use crate::sim::history::History;
 use crate::sim::{Action, given_logs};
@@ -11,8 +11,8 @@ use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::{self, Tool};
 use crate::ui::platform::browser;
 use crate::ui::runtime::session::{Place, Route};
-use crate::ui::text::words::sentence;
 use raftbank_lab::Logs;
+use raftbank_text::sentence;
 use std::rc::Rc;
 
 #[derive(Default)]
@@ -26,7 +26,7 @@ pub(super) struct Navigation {
     is_menu_over_learn: bool,
 }
 
-impl Inner {
+impl Driver {
     /// Opens a tool, or returns to the bank. The simulation is paused while a tool is open.
     pub(super) fn show_tool(&mut self, tool: Option<Tool>) {
         if let Some(Tool::Lab(exercise)) = &tool {
@@ -35,13 +35,13 @@ impl Inner {
         let opens = tool.is_some();
         match (std::mem::replace(&mut self.navigation.tool, tool).is_some(), opens) {
             (false, true) => {
-                self.navigation.was_playing = self.session.scene.playing;
+                self.navigation.was_playing = self.session.run.playing;
                 self.play(false);
             }
             (true, false) => self.play(self.navigation.was_playing),
             _ => {}
         }
-        let panel = &mut self.screen.watch.look.panel;
+        let panel = &mut self.screen.state.look.panel;
         panel.take_if(|panel| opens || matches!(panel, Panel::Share | Panel::Menu));
     }
 
@@ -49,13 +49,13 @@ impl Inner {
     pub(super) fn show_panel(&mut self, panel: Option<Panel>) {
         let was_learning = self.is_learning();
         self.navigation.is_menu_over_learn = was_learning;
-        let shown = &mut self.screen.watch.look.panel;
+        let shown = &mut self.screen.state.look.panel;
         let closes_menu = *shown == Some(Panel::Menu) && panel.is_none();
         *shown = if closes_menu && was_learning { Some(Panel::Learn) } else { panel };
     }
 
     pub(super) fn is_learning(&self) -> bool {
-        match self.screen.watch.look.panel {
+        match self.screen.state.look.panel {
             Some(Panel::Menu) => self.navigation.is_menu_over_learn,
             panel => panel == Some(Panel::Learn),
         }
@@ -69,7 +69,7 @@ impl Inner {
     /// Closes the open tool if a command concerns the bank.
     pub(super) fn prepare_for(&mut self, command: &Command) {
         if matches!(command, Command::Lesson(_) | Command::Scenario(_) | Command::Import(_)) {
-            self.session.expect_new_guest();
+            self.session.expect_import();
         }
         let stays = match command {
             Command::Show(None | Some(Panel::Menu))
@@ -97,17 +97,17 @@ impl Inner {
             Err(error) => return self.screen.notice = Some(sentence(&error.to_string()).into()),
         };
         let name = Some("Your logs".into());
-        let guest = ImportedRun {
+        let imported = ImportedRun {
             origin: Origin::Lab,
             name,
             caption: None,
             warning: None,
             cover_until: None,
         };
-        self.invite(History::new(simulation), guest);
+        self.show_imported(History::new(simulation), imported);
         match candidate {
             Some(server) => self.act(Action::Nudge { server }),
-            None => self.skip_quiet(),
+            None => self.skip_to_first_election(),
         }
         self.play(true);
     }
@@ -115,9 +115,9 @@ impl Inner {
     /// Shows the place that the address names, after Back or Forward.
     pub(super) fn follow_address(&mut self, runtime: &Runtime) {
         let address = browser::address();
-        self.abandon();
+        self.cancel_loading();
         self.show_tool(None);
-        self.screen.watch.look.panel = None;
+        self.screen.state.look.panel = None;
         let route = self.switch(|session| session.follow_address(&address, browser::was_visited()));
         self.take_route(route, runtime);
     }
@@ -130,7 +130,7 @@ impl Inner {
 
     fn take_route(&mut self, route: Route, runtime: &Runtime) {
         match route {
-            Route::Scene => {}
+            Route::Run => {}
             Route::Learn => self.open_learn(),
             Route::Tool(tool) => self.show_tool(Some(tool)),
             Route::Load => self.open_address(runtime),
@@ -146,13 +146,13 @@ impl Inner {
 
     /// Adds a history entry if the place that is shown has changed.
     pub(super) fn record_place(&mut self) {
-        if self.stories.on_its_way.is_some() {
+        if self.lessons.loading.is_some() {
             return;
         }
         let place = match &self.navigation.tool {
             Some(tool) => Place::Tool(tool.clone()),
             None if self.is_learning() => Place::Learn,
-            None => self.session.scene_place(),
+            None => self.session.run_place(),
         };
         if let Some(visit) = self.session.record_place(place, browser::address, self.screen.display)
         {

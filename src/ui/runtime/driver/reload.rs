@@ -2,59 +2,61 @@
 //!
 //! The state is in `sessionStorage`, and only for the duration of the reload.
 
-use super::{Inner, Runtime, open_run};
+use super::{Driver, Runtime, open_run};
 use crate::ui::features::sidebar::imported_run::Origin;
 use crate::ui::platform::browser;
 use serde::{Deserialize, Serialize};
 
 const KEY: &str = "raftbank-on-screen";
 
+/// The stored form of the run on screen.
 #[derive(Serialize, Deserialize)]
-enum Left {
+enum SavedScreen {
     /// A run, as JSON.
     Run(String),
     /// A run that was started from the Log lab, as JSON.
     LabRun(String),
     /// A scenario's text, and the current step.
-    Story(String, usize),
+    #[serde(rename = "Story")]
+    Lesson(String, usize),
 }
 
-impl Inner {
+impl Driver {
     /// Stores the run that is on screen, unless it is the user's own bank.
-    pub(super) fn leave(&self) {
-        let story = self.session.scene.script.reader.as_ref().zip(self.stories.text.as_ref());
-        let left = match (story, &self.session.scene.guest) {
-            (Some((reader, text)), _) => Left::Story(text.to_string(), reader.place()),
-            (None, Some(guest)) if guest.origin == Origin::Lab => {
-                Left::LabRun(self.to_share().to_json())
+    pub(super) fn save_for_reload(&self) {
+        let lesson = self.session.run.script.reader.as_ref().zip(self.lessons.text.as_ref());
+        let saved = match (lesson, &self.session.run.imported) {
+            (Some((reader, text)), _) => SavedScreen::Lesson(text.to_string(), reader.place()),
+            (None, Some(imported)) if imported.origin == Origin::Lab => {
+                SavedScreen::LabRun(self.run_for_export().to_json())
             }
-            (None, Some(_)) => Left::Run(self.to_share().to_json()),
-            (None, None) => return browser::forget_in_tab(KEY),
+            (None, Some(_)) => SavedScreen::Run(self.run_for_export().to_json()),
+            (None, None) => return browser::tab_storage_remove(KEY),
         };
-        if let Ok(text) = serde_json::to_string(&left) {
-            browser::keep_in_tab(KEY, &text);
+        if let Ok(text) = serde_json::to_string(&saved) {
+            browser::tab_storage_set(KEY, &text);
         }
     }
 }
 
-pub fn has_left() -> bool {
-    browser::kept_in_tab(KEY).is_some()
+pub fn has_saved_screen() -> bool {
+    browser::tab_storage_get(KEY).is_some()
 }
 
 /// Opens the run that was on screen before the reload.
-pub fn take_up(runtime: &Runtime) {
-    let left = browser::kept_in_tab(KEY);
-    browser::forget_in_tab(KEY);
-    let Some(left) = left.and_then(|text| serde_json::from_str(&text).ok()) else { return };
-    match left {
-        Left::Run(run) => {
-            open_run::open_run(runtime, &run, open_run::Keep::AsGuest(Origin::File), |_| {});
+pub fn restore(runtime: &Runtime) {
+    let saved = browser::tab_storage_get(KEY);
+    browser::tab_storage_remove(KEY);
+    let Some(saved) = saved.and_then(|text| serde_json::from_str(&text).ok()) else { return };
+    match saved {
+        SavedScreen::Run(run) => {
+            open_run::open_run(runtime, &run, open_run::OpenMode::Import(Origin::File), |_| {});
         }
-        Left::LabRun(run) => {
-            open_run::open_run(runtime, &run, open_run::Keep::AsGuest(Origin::Lab), |_| {});
+        SavedScreen::LabRun(run) => {
+            open_run::open_run(runtime, &run, open_run::OpenMode::Import(Origin::Lab), |_| {});
         }
-        Left::Story(text, place) => {
-            runtime.with(|inner| inner.begin_scenario(&text, place));
+        SavedScreen::Lesson(text, step) => {
+            runtime.with(|driver| driver.begin_scenario(&text, step));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Advances or rewinds virtual time on request, for `window.raftbank.run` and `seek`.
 
-use super::{Inner, Runtime};
+use super::{Driver, Runtime};
 use crate::base::{Span, Time};
 use crate::sim::history::Moment;
 use crate::ui::platform::browser;
@@ -11,54 +11,54 @@ const SLICE_MS: f64 = 12.0;
 
 /// The interval between refreshes of the page. A refresh takes longer than a slice, and the caller
 /// wants to reach the end quickly.
-const GLANCE_MS: f64 = 250.0;
+const REFRESH_INTERVAL_MS: f64 = 250.0;
 
 impl Runtime {
     /// Waits for a seek in progress to finish, and returns the time that is shown then.
-    async fn arrive(&self) -> Option<Time> {
-        while self.with(|inner| inner.go_on_seeking(SLICE_MS)) == Some(false) {
+    async fn finish_seek(&self) -> Option<Time> {
+        while self.with(|driver| driver.continue_seek(SLICE_MS)) == Some(false) {
             TimeoutFuture::new(0).await;
         }
-        self.with(|inner| inner.simulation().world().now())
+        self.with(|driver| driver.simulation().world().now())
     }
 
     /// Seeks to a past moment, and resolves when it is shown.
     pub async fn seek_to(&self, time: Time) {
-        self.with(|inner| inner.start_seek(Moment::Time(time)));
-        self.arrive().await;
-        self.with(|inner| {
-            inner.refresh();
-            inner.screen.owes_paint = true;
+        self.with(|driver| driver.start_seek(Moment::Time(time)));
+        self.finish_seek().await;
+        self.with(|driver| {
+            driver.refresh();
+            driver.screen.needs_paint = true;
         });
-        let_the_browser_draw().await;
+        yield_to_browser().await;
     }
 
     /// Advances virtual time by `span` as fast as possible. Playback is not paused.
     pub async fn run_for(&self, span: Span) {
-        let Some(target) = self.arrive().await.map(|now| now + span) else { return };
-        self.with(|inner| {
-            inner.stories.hurried += 1;
-            let _ = inner.go_on();
+        let Some(target) = self.finish_seek().await.map(|now| now + span) else { return };
+        self.with(|driver| {
+            driver.lessons.scripted_runs += 1;
+            let _ = driver.resume_lesson();
         });
         let mut shown = browser::clock_ms();
-        while self.with(|inner| inner.run_until(target, SLICE_MS)) == Some(false) {
-            if browser::clock_ms() - shown >= GLANCE_MS {
+        while self.with(|driver| driver.run_until(target, SLICE_MS)) == Some(false) {
+            if browser::clock_ms() - shown >= REFRESH_INTERVAL_MS {
                 shown = browser::clock_ms();
-                self.with(Inner::refresh);
+                self.with(Driver::refresh);
             }
             TimeoutFuture::new(0).await;
         }
-        self.with(|inner| {
-            inner.stories.hurried -= 1;
-            inner.refresh();
-            inner.screen.owes_paint = true;
+        self.with(|driver| {
+            driver.lessons.scripted_runs -= 1;
+            driver.refresh();
+            driver.screen.needs_paint = true;
         });
-        let_the_browser_draw().await;
+        yield_to_browser().await;
     }
 }
 
 /// Yields to the browser. Yew defers the rest of a slow render to a later task, so a script that
 /// calls in a loop without yielding would keep the page from being drawn.
-async fn let_the_browser_draw() {
+async fn yield_to_browser() {
     TimeoutFuture::new(0).await;
 }

@@ -1,65 +1,69 @@
 //! The driver's presentation state: everything about the page that is not part of the session.
 
-use super::Shown;
+use super::PageModel;
 use crate::trace::EventId;
 use crate::ui::features::diagram::component::{LivePicture, OTHER_PICTURE, PICTURE};
 use crate::ui::features::sidebar::Narrator;
 use crate::ui::features::sidebar::step_view::StepView;
-use crate::ui::model::render_schedule::Turn;
+use crate::ui::model::render_schedule::RenderSchedule;
 use crate::ui::model::selection::Watch;
 use crate::ui::platform::address::Display;
 use std::rc::Rc;
 
 pub(super) struct Screen {
     pub(super) display: Display,
-    pub(super) watch: Watch,
-    pub(super) turn: Turn,
-    pub(super) picture: LivePicture,
+    pub(super) state: Watch,
+    pub(super) schedule: RenderSchedule,
+    pub(super) diagram: LivePicture,
     /// The diagram of the compared branch.
-    pub(super) other_picture: LivePicture,
+    pub(super) other_diagram: LivePicture,
     /// The text for screen readers, and the last event that was considered for it.
-    pub(super) said: Rc<str>,
-    pub(super) heard: EventId,
+    pub(super) announcement: Rc<str>,
+    pub(super) announced_up_to: EventId,
     /// A short response to the last command, such as an error.
     pub(super) notice: Option<Rc<str>>,
-    pub(super) teller: Narrator,
+    pub(super) narrator: Narrator,
     pub(super) step_view: StepView,
     /// The root's `data-story` attribute: `step`, `challenge` or empty.
-    pub(super) story: &'static str,
-    pub(super) prints: bool,
+    pub(super) lesson_phase: &'static str,
+    pub(super) is_printing: bool,
     pub(super) title: String,
-    pub(super) show: Box<dyn Fn(Rc<Shown>)>,
-    pub(super) shown: Option<Rc<Shown>>,
+    pub(super) render: Box<dyn Fn(Rc<PageModel>)>,
+    pub(super) shown: Option<Rc<PageModel>>,
     /// Whether the diagram must be painted in the next frame, once Yew has rendered the page.
-    pub(super) owes_paint: bool,
+    pub(super) needs_paint: bool,
 }
 
 impl Screen {
-    pub(super) fn new(display: Display, watch: Watch, show: impl Fn(Rc<Shown>) + 'static) -> Self {
+    pub(super) fn new(
+        display: Display,
+        state: Watch,
+        render: impl Fn(Rc<PageModel>) + 'static,
+    ) -> Self {
         Self {
             display,
-            watch,
-            turn: Turn::default(),
-            picture: LivePicture::new(PICTURE),
-            other_picture: LivePicture::new(OTHER_PICTURE),
-            said: "".into(),
-            heard: EventId(0),
+            state,
+            schedule: RenderSchedule::default(),
+            diagram: LivePicture::new(PICTURE),
+            other_diagram: LivePicture::new(OTHER_PICTURE),
+            announcement: "".into(),
+            announced_up_to: EventId(0),
             notice: None,
-            teller: Narrator::default(),
+            narrator: Narrator::default(),
             step_view: StepView::default(),
-            story: "",
-            prints: false,
+            lesson_phase: "",
+            is_printing: false,
             title: String::new(),
-            show: Box::new(show),
+            render: Box::new(render),
             shown: None,
-            owes_paint: false,
+            needs_paint: false,
         }
     }
 
     /// Clears the state that refers to the previous run.
-    pub(super) fn look_anew(&mut self) {
-        self.watch = std::mem::take(&mut self.watch).anew();
-        self.teller = Narrator::default();
-        self.heard = EventId(0);
+    pub(super) fn reset_for_new_run(&mut self) {
+        self.state = std::mem::take(&mut self.state).for_new_run();
+        self.narrator = Narrator::default();
+        self.announced_up_to = EventId(0);
     }
 }

@@ -5,14 +5,14 @@
 //! same actions at the same moments, at any speed. Playback waits at the end of each step
 //! (`lesson`). If the user acts in between, the run diverges and the rest of the script is dropped.
 
-use super::Inner;
+use super::Driver;
 use crate::base::Time;
 use crate::scenario::Moment;
 use crate::ui::features::sidebar::reader::Reader;
-use crate::ui::text::words::sentence;
+use raftbank_text::sentence;
 
-impl Inner {
-    pub(super) fn refuse(&mut self, why: &str) {
+impl Driver {
+    pub(super) fn show_notice(&mut self, why: &str) {
         self.screen.notice = Some(sentence(why).into());
     }
 
@@ -20,58 +20,58 @@ impl Inner {
     /// repeats the recorded run. Returns whether stepping can continue.
     pub(super) fn step_by(&mut self, limit: Time) -> bool {
         if !self.is_in_script() {
-            return self.session.scene.branches.step_by(limit, &mut self.session.scene.mirror);
+            return self.session.run.branches.step_by(limit, &mut self.session.run.mirror);
         }
-        if self.session.scene.script.holds {
+        if self.session.run.script.is_waiting {
             return false;
         }
-        if let Some(stop) = self.stop_here() {
+        if let Some(stop) = self.reached_stop() {
             if stop.at > limit {
                 return false;
             }
-            self.session.scene.branches.set_clock(stop.at);
-            self.arrive();
-            return !self.session.scene.script.holds;
+            self.session.run.branches.set_clock(stop.at);
+            self.reach_stop();
+            return !self.session.run.script.is_waiting;
         }
         let steps = self.simulation().world().steps();
-        let stepped = match self.session.scene.script.steps.front() {
+        let stepped = match self.session.run.script.steps.front() {
             Some(next) if next.after_steps == steps => {
                 if next.at > limit {
                     return false;
                 }
-                let next = self.session.scene.script.steps.pop_front().expect("it was just seen");
-                self.session.scene.branches.set_clock(next.at);
+                let next = self.session.run.script.steps.pop_front().expect("it was just seen");
+                self.session.run.branches.set_clock(next.at);
                 if let Err(error) =
-                    self.session.scene.branches.act(next.action, &mut self.session.scene.mirror)
+                    self.session.run.branches.act(next.action, &mut self.session.run.mirror)
                 {
-                    self.session.scene.script.steps.clear();
-                    self.refuse(&error.to_string());
+                    self.session.run.script.steps.clear();
+                    self.show_notice(&error.to_string());
                 }
                 true
             }
-            _ => self.session.scene.branches.step_by(limit, &mut self.session.scene.mirror),
+            _ => self.session.run.branches.step_by(limit, &mut self.session.run.mirror),
         };
         self.grade();
         stepped
     }
 
     /// Moves the clock forward when nothing more is due, unless a lesson is waiting.
-    pub(super) fn rest_until(&mut self, time: Time) {
-        if !self.is_in_script() || !self.session.scene.script.holds {
-            self.session.scene.branches.set_clock(time);
+    pub(super) fn idle_until(&mut self, time: Time) {
+        if !self.is_in_script() || !self.session.run.script.is_waiting {
+            self.session.run.branches.set_clock(time);
             self.grade();
         }
     }
 
     /// Whether the end of the script's branch is shown.
     pub(super) fn is_in_script(&self) -> bool {
-        let viewed = self.session.scene.branches.viewed();
-        !viewed.looks_back() && self.session.scene.script.branch == Some(viewed.id())
+        let viewed = self.session.run.branches.viewed();
+        !viewed.looks_back() && self.session.run.script.branch == Some(viewed.id())
     }
 
     /// Returns the lesson's next stop, if the simulation has reached it.
-    fn stop_here(&self) -> Option<Moment> {
-        let stop = self.session.scene.script.reader.as_ref().and_then(Reader::stop);
+    fn reached_stop(&self) -> Option<Moment> {
+        let stop = self.session.run.script.reader.as_ref().and_then(Reader::stop);
         stop.filter(|stop| self.is_at(*stop))
     }
 
@@ -82,11 +82,11 @@ impl Inner {
     }
 
     /// Drops the rest of the script, because the user has acted.
-    pub(super) fn take_over(&mut self) {
-        self.session.scene.script.steps.clear();
-        self.session.scene.script.holds = false;
-        self.session.scene.script.rushes_to = None;
-        if let Some(reader) = &mut self.session.scene.script.reader {
+    pub(super) fn abandon_script(&mut self) {
+        self.session.run.script.steps.clear();
+        self.session.run.script.is_waiting = false;
+        self.session.run.script.fast_forward_to = None;
+        if let Some(reader) = &mut self.session.run.script.reader {
             reader.act();
         }
     }

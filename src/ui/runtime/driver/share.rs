@@ -3,8 +3,8 @@
 //! Before export, the run is replayed in slices to compute its seal (the replay checksum). The link
 //! is rebuilt whenever the user acts or seeks to another moment.
 
-use super::open_run::{Ended, finish};
-use super::{Inner, Runtime};
+use super::open_run::{ReplayError, finish};
+use super::{Driver, Runtime};
 use crate::base::Time;
 use crate::sim::Run;
 use crate::sim::history::BranchId;
@@ -15,6 +15,7 @@ use crate::ui::features::share::{
 };
 use crate::ui::model::selection::Panel;
 use crate::ui::platform::address::{self, Display, Wanted};
+use crate::ui::platform::compression::CompressionError;
 use crate::ui::platform::screen_size;
 use crate::ui::platform::{browser, compression, crash_journal};
 use std::rc::Rc;
@@ -30,7 +31,7 @@ pub(super) struct Sharing {
     source: Option<Source>,
     run: Run,
     /// The end of the branch that the run was taken from, and whether it is still being sealed.
-    taken_at: Option<End>,
+    sealed_at: Option<End>,
     is_sealing: bool,
     /// Identifies the link being built, so that outdated results are ignored.
     ticket: u64,
@@ -50,25 +51,25 @@ struct Source {
     from: Option<Stamp>,
 }
 
-impl Inner {
+impl Driver {
     /// Keeps the sharing state in step with the panel, and rebuilds the link if the shown moment
     /// has changed. Returns whether the page needs a refresh.
-    pub(super) fn let_link_follow(&mut self, runtime: &Runtime) -> bool {
-        if self.screen.watch.look.panel != Some(Panel::Share) {
+    pub(super) fn sync_sharing(&mut self, runtime: &Runtime) -> bool {
+        if self.screen.state.look.panel != Some(Panel::Share) {
             return self.sharing.take().is_some();
         }
         if self.sharing.is_none() {
             self.sharing = Some(self.begin_sharing());
         }
-        let passes = self.session.scene.playing || self.session.scene.seeking.is_some();
-        let source = (!passes).then(|| self.source());
+        let is_moving = self.session.run.playing || self.session.run.seeking.is_some();
+        let source = (!is_moving).then(|| self.source());
         let Some(sharing) = self.sharing.as_mut().filter(|it| it.source != source) else {
             return false;
         };
         (sharing.source, sharing.is_copied) = (source, false);
         match source {
             None => sharing.link = Link::Waiting,
-            Some(source) if sharing.taken_at != Some(source.end) => self.seal(source.end, runtime),
+            Some(source) if sharing.sealed_at != Some(source.end) => self.seal(source.end, runtime),
             // The link is built once sealing has finished.
             Some(_) if sharing.is_sealing => {}
             Some(_) => self.make_link(runtime),
@@ -77,7 +78,7 @@ impl Inner {
     }
 
     fn begin_sharing(&self) -> Sharing {
-        let run = self.to_share();
+        let run = self.run_for_export();
         let name = run.name.clone().unwrap_or_default();
         let caption = run.look.caption.clone().unwrap_or_default();
         Sharing {
@@ -86,26 +87,27 @@ impl Inner {
             is_copied: false,
             source: None,
             run,
-            taken_at: None,
+            sealed_at: None,
             is_sealing: false,
             ticket: 0,
         }
     }
 
     fn source(&self) -> Source {
-        let viewed = self.session.scene.branches.viewed();
+        let viewed = self.session.run.branches.viewed();
         let (tip, shown) = (viewed.history().tip().world(), viewed.shown().world());
         let stamp = Stamp { at: shown.now(), after_steps: shown.steps() };
         let end = End { branch: viewed.id(), turn: tip.turn(), at: tip.now() };
         Source { end, from: viewed.looks_back().then_some(stamp) }
     }
 
-    pub(super) fn shared(&self, says: &str) -> Option<Rc<Share>> {
+    pub(super) fn share_view(&self, says: &str) -> Option<Rc<Share>> {
         let sharing = self.sharing.as_ref()?;
-        let look = &self.screen.watch.look;
-        let pane = (self.screen.watch.form == screen_size::ScreenSize::Wide).then_some(look.pane);
+        let view_state = &self.screen.state.look;
+        let pane =
+            (self.screen.state.form == screen_size::ScreenSize::Wide).then_some(view_state.pane);
         let (options, link) = (&sharing.options, sharing.link.clone());
-        let share = Share::of(options, link, &self.session.scene.branches, says, pane);
+        let share = Share::of(options, link, &self.session.run.branches, says, pane);
         let share = Share { is_copied: sharing.is_copied, ..share };
         Some(Rc::new(match self.lesson_share() {
             Some(lesson) => share.in_lesson(lesson),
@@ -114,7 +116,7 @@ impl Inner {
     }
 
     fn lesson_share(&self) -> Option<LessonShare> {
-        self.session.scene.script.reader.as_ref().filter(|it| !it.is_away()).map(LessonShare::of)
+        self.session.run.script.reader.as_ref().filter(|it| !it.is_away()).map(LessonShare::of)
     }
 
     /// Changes an option, and rebuilds the link if it depends on that option.
@@ -124,19 +126,20 @@ impl Inner {
         let before = sharing.options.clone();
         sharing.options.edit(edit);
         let now = &sharing.options;
-        let is_other = (&before.name, &before.caption, before.opens_at_step, before.has_solution)
-            != (&now.name, &now.caption, now.opens_at_step, now.has_solution);
-        if is_other && matches!(sharing.link, Link::Ready(_)) {
+        let affects_link =
+            (&before.name, &before.caption, before.opens_at_step, before.has_solution)
+                != (&now.name, &now.caption, now.opens_at_step, now.has_solution);
+        if affects_link && matches!(sharing.link, Link::Ready(_)) {
             self.make_link(runtime);
         }
     }
 
     /// Issues the ticket for a new link, which cancels the one being built.
     fn next_link(&mut self) -> Option<(u64, &mut Sharing)> {
-        self.tickets += 1;
+        self.last_link_ticket += 1;
         let sharing = self.sharing.as_mut()?;
-        sharing.ticket = self.tickets;
-        Some((self.tickets, sharing))
+        sharing.ticket = self.last_link_ticket;
+        Some((self.last_link_ticket, sharing))
     }
 
     fn with_link(&mut self, ticket: u64) -> Option<&mut Sharing> {
@@ -144,55 +147,56 @@ impl Inner {
     }
 
     fn seal(&mut self, end: End, runtime: &Runtime) {
-        let run = self.to_share();
+        let run = self.run_for_export();
         let Some((ticket, sharing)) = self.next_link() else { return };
         (sharing.run, sharing.link) = (run.clone(), Link::Sealing(0.0));
-        (sharing.taken_at, sharing.is_sealing) = (Some(end), true);
+        (sharing.sealed_at, sharing.is_sealing) = (Some(end), true);
         let runtime = runtime.clone();
         spawn_local(async move {
-            let noted = |part| runtime.with(|inner| inner.note_seal(ticket, part)).unwrap_or(false);
-            let Some(run) = seal(run, noted).await else { return };
-            runtime.with(|inner| {
-                let Some(sharing) = inner.with_link(ticket) else { return };
+            let report =
+                |part| runtime.with(|driver| driver.report_sealing(ticket, part)).unwrap_or(false);
+            let Some(run) = seal(run, report).await else { return };
+            runtime.with(|driver| {
+                let Some(sharing) = driver.with_link(ticket) else { return };
                 (sharing.run, sharing.is_sealing) = (run, false);
                 if sharing.source.is_some() {
-                    inner.make_link(&runtime);
+                    driver.make_link(&runtime);
                 }
             });
         });
     }
 
     /// Shows the progress of sealing. Returns false if it was cancelled.
-    fn note_seal(&mut self, ticket: u64, part: f64) -> bool {
+    fn report_sealing(&mut self, ticket: u64, part: f64) -> bool {
         let Some(sharing) = self.with_link(ticket) else { return false };
         if sharing.source.is_some() {
             sharing.link = Link::Sealing(part);
         }
-        self.show_how_far();
+        self.refresh_progress();
         true
     }
 
     /// Applies the options to the run, and compresses it into a link.
     fn make_link(&mut self, runtime: &Runtime) {
         let Some((ticket, sharing)) = self.next_link() else { return };
-        let run = sharing.to_send();
+        let run = sharing.run_with_options();
         let options = sharing.options.clone();
         let lesson = self.lesson_share().zip(self.lesson_text());
         let runtime = runtime.clone();
         spawn_local(async move {
             let address = match lesson {
                 Some((lesson, text)) => lesson_address(&lesson, &text, &options).await,
-                None => compression::write(&run.to_json())
+                None => compression::compress(&run.to_json())
                     .await
                     .map(|code| page_with(Wanted::Run(&code))),
             };
-            runtime.with(|inner| {
-                let Some(sharing) = inner.with_link(ticket) else { return };
+            runtime.with(|driver| {
+                let Some(sharing) = driver.with_link(ticket) else { return };
                 match address {
                     Ok(address) => sharing.link = Link::Ready(LinkReady::at(address, &run)),
-                    Err(why) => inner.refuse(&format!("A link cannot be made: {why}")),
+                    Err(why) => driver.show_notice(&format!("A link cannot be made: {why}")),
                 }
-                inner.refresh();
+                driver.refresh();
             });
         });
     }
@@ -202,17 +206,17 @@ impl Inner {
         let Some(sharing) = &self.sharing else { return };
         let (runtime, ticket) = (runtime.clone(), sharing.ticket);
         let done = move |is_copied| {
-            runtime.with(|inner| {
-                let Some(sharing) = inner.with_link(ticket) else { return };
+            runtime.with(|driver| {
+                let Some(sharing) = driver.with_link(ticket) else { return };
                 sharing.is_copied = is_copied;
                 if !is_copied {
-                    inner.refuse("The browser did not let it be copied");
+                    driver.show_notice("The browser did not let it be copied");
                 }
-                inner.refresh();
+                driver.refresh();
             });
         };
         if sharing.options.form == Form::Picture {
-            return self.copy_picture(done);
+            return self.copy_image(done);
         }
         let Link::Ready(ready) = &sharing.link else { return };
         let text = match sharing.options.form {
@@ -228,38 +232,38 @@ impl Inner {
         if let Some(Sharing { link: Link::Ready(ready), options, .. }) = &self.sharing
             && let Some(address) = &ready.address
         {
-            browser::send(&options.name, address);
+            browser::share(&options.name, address);
         }
     }
 
     /// Seals the run and downloads it, with the Share options if that panel is open.
     pub(super) fn export(&mut self, runtime: &Runtime) {
         if let Some(sharing) = self.sharing.as_ref().filter(|it| !it.is_sealing) {
-            let run = sharing.to_send();
+            let run = sharing.run_with_options();
             return self.save(&run);
         }
-        let run = self.to_share();
+        let run = self.run_for_export();
         self.screen.notice = Some("Sealing the run before it is saved…".into());
         let runtime = runtime.clone();
         spawn_local(async move {
             // Stop after a panic: the panic banner offers the run without a seal.
-            let Some(run) = seal(run, |_| !crash_journal::is_broken()).await else { return };
-            runtime.with(|inner| {
-                inner.screen.notice = None;
-                inner.save(&run);
-                inner.refresh();
+            let Some(run) = seal(run, |_| !crash_journal::has_panicked()).await else { return };
+            runtime.with(|driver| {
+                driver.screen.notice = None;
+                driver.save(&run);
+                driver.refresh();
             });
         });
     }
 
     fn save(&mut self, run: &Run) {
         let name = file_name(run.name.as_deref(), run.config.rules);
-        self.save_or_tell(browser::download(&name, &run.to_json()).is_ok());
+        self.report_save(browser::download(&name, &run.to_json()).is_ok());
     }
 }
 
 impl Sharing {
-    fn to_send(&self) -> Run {
+    fn run_with_options(&self) -> Run {
         self.options.apply(&self.run, self.source.and_then(|source| source.from))
     }
 }
@@ -269,13 +273,13 @@ async fn lesson_address(
     lesson: &LessonShare,
     text: &str,
     options: &ShareOptions,
-) -> Result<String, String> {
+) -> Result<String, CompressionError> {
     let mut address = match lesson.name {
         Some(name) => page_with(Wanted::Lesson(name)),
-        None => page_with(Wanted::Run(&compression::write(text).await?)),
+        None => page_with(Wanted::Run(&compression::compress(text).await?)),
     };
     if let Some(solution) = lesson.linked_solution(options) {
-        address += &format!("&solution={}", compression::write(&solution.to_json()).await?);
+        address += &format!("&solution={}", compression::compress(&solution.to_json()).await?);
     } else if let Some(step) = lesson.linked_step(options) {
         address += &format!("&step={step}");
     }
@@ -288,11 +292,11 @@ fn page_with(wanted: Wanted) -> String {
 
 /// Replays a run to seal it, or returns `None` if cancelled. A run that this engine cannot replay
 /// is returned without a seal.
-async fn seal(run: Run, noted: impl Fn(f64) -> bool) -> Option<Run> {
+async fn seal(run: Run, report: impl Fn(f64) -> bool) -> Option<Run> {
     let Ok(replay) = run.clone().replay_sealing() else { return Some(run) };
-    match finish(replay, noted).await {
+    match finish(replay, report).await {
         Ok(replay) => Some(Run { seal: replay.seal(), ..run }),
-        Err(Ended::Wrong(_)) => Some(run),
-        Err(Ended::Overtaken) => None,
+        Err(ReplayError::Failed(_)) => Some(run),
+        Err(ReplayError::Cancelled) => None,
     }
 }

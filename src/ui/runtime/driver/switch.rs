@@ -1,7 +1,7 @@
 //! Commands that change which run is shown or saved. The session makes the change, and this module
 //! updates the screen.
 
-use super::{Inner, WORK_MS};
+use super::{Driver, WORK_MS};
 use crate::base::{Identity, Time};
 use crate::sim::history::History;
 use crate::ui::features::sidebar::banner::Banner;
@@ -14,26 +14,26 @@ pub(super) fn new_identity() -> Identity {
     Identity(browser::random())
 }
 
-impl Inner {
+impl Driver {
     /// Changes the session, and resets the screen if another run is shown afterwards.
     pub(super) fn switch<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
         let result = change(&mut self.session);
         if self.session.take_switch() {
             crash_journal::begin(self.tip());
-            self.stories.on_its_way = None;
+            self.lessons.loading = None;
             self.cancel_search();
-            self.screen.look_anew();
-            self.play(self.session.scene.playing);
+            self.screen.reset_for_new_run();
+            self.play(self.session.run.playing);
         }
         result
     }
 
-    pub(super) fn invite(&mut self, history: History, guest: ImportedRun) {
-        self.switch(|session| session.show_guest(history, guest));
+    pub(super) fn show_imported(&mut self, history: History, imported: ImportedRun) {
+        self.switch(|session| session.show_imported(history, imported));
     }
 
-    pub(super) fn go_home(&mut self) {
-        self.switch(Session::leave_guest);
+    pub(super) fn close_imported(&mut self) {
+        self.switch(Session::close_imported);
     }
 
     pub(super) fn reset(&mut self, seed: u64) {
@@ -54,26 +54,26 @@ impl Inner {
     /// Plays a bank that has just started, or shows the error.
     fn play_from_start(&mut self, started: Result<(), impl ToString>) {
         if started.is_ok() {
-            self.skip_quiet();
+            self.skip_to_first_election();
             self.play(true);
         }
-        self.settle(started);
+        self.show_error(started);
     }
 
     pub(super) fn undo(&mut self) {
         let is_repair = matches!(self.session.undo, Some(Undo::Repaired(..)));
         let undone = self.switch(Session::undo);
         if is_repair {
-            self.look_at_another();
-            self.screen.said = format!("{} begins", self.branches().viewed().name()).into();
+            self.on_branch_switch();
+            self.screen.announcement = format!("{} begins", self.branches().viewed().name()).into();
         }
-        self.settle(undone);
+        self.show_error(undone);
     }
 
     /// Saves or deletes a bank, and shows the error if that fails.
     pub(super) fn change_storage(&mut self, change: fn(&mut Session) -> Result<(), SessionError>) {
         let changed = change(&mut self.session);
-        self.settle(changed);
+        self.show_error(changed);
     }
 
     /// Closes whatever hides the sidebar's banners, and shows why the bank is not saved.
@@ -88,7 +88,7 @@ impl Inner {
     }
 
     /// Skips the idle time before the first election timeout.
-    pub(super) fn skip_quiet(&mut self) {
+    pub(super) fn skip_to_first_election(&mut self) {
         let world = self.simulation().world();
         let servers = world.nodes().filter_map(|(_, node)| node.server());
         let timers = servers.filter_map(|server| server.raft().election_timer());

@@ -1,6 +1,6 @@
 //! Executes tampering commands: mines edited blocks in slices, and writes them to a server's disk.
 
-use super::Inner;
+use super::Driver;
 use crate::chain::forge::Forgery;
 use crate::sim::Action;
 use crate::ui::model::queries::logs::Logs;
@@ -11,25 +11,25 @@ use std::rc::Rc;
 /// The time budget for mining per frame.
 const SLICE_MS: f64 = 5.0;
 
-const ATTEMPTS_A_LOOK: u64 = 2_000;
+const HASHES_PER_CLOCK_CHECK: u64 = 2_000;
 
-impl Inner {
+impl Driver {
     pub(super) fn tamper(&mut self, command: TamperCommand) {
-        self.session.scene.forgery = None;
-        if let TamperCommand::Begin(server, height) = command {
-            let begun = Tampering::begin(self.simulation().world(), server, height);
-            self.screen.watch.tampering = begun.map(Rc::new);
+        self.session.run.forgery = None;
+        if let TamperCommand::Begin(server, index) = command {
+            let begun = Tampering::begin(self.simulation().world(), server, index);
+            self.screen.state.tampering = begun.map(Rc::new);
             return;
         }
-        let Some(mut edit) = self.screen.watch.tampering.take().map(Rc::unwrap_or_clone) else {
+        let Some(mut edit) = self.screen.state.tampering.take().map(Rc::unwrap_or_clone) else {
             return;
         };
         edit.mining = None;
         match command {
             TamperCommand::Begin(..) => {}
-            TamperCommand::Amount(place, typed) => {
+            TamperCommand::Amount(payment, typed) => {
                 edit.mined.clear();
-                if let Some(amount) = edit.amounts.get_mut(place) {
+                if let Some(amount) = edit.amounts.get_mut(payment) {
                     *amount = typed;
                 }
             }
@@ -40,31 +40,31 @@ impl Inner {
                 return self.act_on_disk(&edit, restore);
             }
         }
-        self.screen.watch.tampering = Some(Rc::new(edit));
+        self.screen.state.tampering = Some(Rc::new(edit));
     }
 
     fn mine_again(&mut self, edit: &mut Tampering) {
         let blocks = edit.to_mine(&Logs::of(self.simulation().world()));
         let (parent, ledger) = &edit.before;
-        self.session.scene.forgery = blocks.map(|blocks| Forgery::begin(parent, ledger, blocks));
-        edit.mining = self.session.scene.forgery.as_ref().map(Forgery::total);
+        self.session.run.forgery = blocks.map(|blocks| Forgery::begin(parent, ledger, blocks));
+        edit.mining = self.session.run.forgery.as_ref().map(Forgery::total);
     }
 
     /// Continues mining for one frame's budget.
-    pub(super) fn go_on_forging(&mut self) {
+    pub(super) fn continue_mining(&mut self) {
         let (Some(forgery), Some(edit)) =
-            (&mut self.session.scene.forgery, &mut self.screen.watch.tampering)
+            (&mut self.session.run.forgery, &mut self.screen.state.tampering)
         else {
             return;
         };
         let end = browser::clock_ms() + SLICE_MS;
-        while !forgery.attempt(ATTEMPTS_A_LOOK) && browser::clock_ms() < end {}
+        while !forgery.attempt(HASHES_PER_CLOCK_CHECK) && browser::clock_ms() < end {}
         let edit = Rc::make_mut(edit);
         edit.mined = forgery.blocks().to_vec();
         if forgery.is_done() {
             edit.mining = None;
-            self.session.scene.forgery = None;
-            self.screen.turn.all_at_once();
+            self.session.run.forgery = None;
+            self.screen.schedule.request_full_refresh();
         }
     }
 
@@ -85,8 +85,8 @@ impl Inner {
         let is_up = self.simulation().world().server(server).is_some();
         let crash = (is_up && !actions.is_empty()).then_some(Action::Crash { server });
         for action in crash.into_iter().chain(actions) {
-            if let Err(why) = self.try_act(action) {
-                self.screen.notice = Some(why.into());
+            if let Err(error) = self.try_act(action) {
+                self.screen.notice = Some(error.message().into());
                 return;
             }
         }

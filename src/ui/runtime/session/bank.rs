@@ -1,6 +1,6 @@
 //! Conversions between a running bank and the keys that store it.
 
-use super::scene::OpenRun;
+use super::run::OpenRun;
 use crate::base::{Identity, Revision, Rule};
 use crate::disk::layout::{Key, server_prefix};
 use crate::disk::{Disk, DiskError, Image, MemoryDisk, format, record};
@@ -34,7 +34,7 @@ impl From<OpenError> for Banner {
 
 /// A stored bank that has been restarted, in memory so far.
 pub(super) struct Opened {
-    pub scene: OpenRun,
+    pub run: OpenRun,
     /// The clients' sessions that could not be read.
     pub lost: Vec<LostSession>,
 }
@@ -84,14 +84,14 @@ pub(super) fn open(image: Image) -> Result<Option<Opened>, OpenError> {
         WorldError::Unreadable { key, why } => OpenError::Unreadable { key, why },
         WorldError::Config(_) => unreadable(&error),
     })?;
-    let mut scene = OpenRun::new(History::new(simulation));
+    let mut run = OpenRun::new(History::new(simulation));
     let load = load.is_on().then_some(Action::Load { rate: load });
     let chaos = (chaos != Chaos::Off).then_some(Action::Chaos { strength: chaos });
     for action in load.into_iter().chain(chaos) {
         // A rate that is out of range stays off. It is no reason not to open the bank.
-        let _ = scene.branches.act(action, &mut scene.mirror);
+        let _ = run.branches.act(action, &mut run.mirror);
     }
-    Ok(Some(Opened { scene, lost }))
+    Ok(Some(Opened { run, lost }))
 }
 
 /// Returns all keys that store a world.

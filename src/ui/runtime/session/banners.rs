@@ -10,8 +10,8 @@ impl Session {
         let mut banners = Vec::from_iter(self.save_warning());
         // That banner says that the bank is saved.
         let is_true = |banner: &&Banner| **banner != Banner::NoJournal || self.is_saved();
-        banners.extend(self.scene.lasting.iter().filter(is_true).cloned());
-        let world = self.scene.branches.shown().world();
+        banners.extend(self.run.sticky_banners.iter().filter(is_true).cloned());
+        let world = self.run.branches.shown().world();
         for (server, node) in world.nodes() {
             match Condition::stopped(node) {
                 Condition::DiskFull if self.is_saved() => {
@@ -36,8 +36,8 @@ impl Session {
     /// bank is not saved shrinks to a reminder.
     pub fn dismiss(&mut self, index: usize) -> Option<Banner> {
         let banner = self.banners().into_iter().nth(index)?;
-        match self.scene.lasting.iter().position(|it| *it == banner) {
-            Some(place) => drop(self.scene.lasting.remove(place)),
+        match self.run.sticky_banners.iter().position(|it| *it == banner) {
+            Some(place) => drop(self.run.sticky_banners.remove(place)),
             None => self.saver.dismiss_warning(true),
         }
         Some(banner)
@@ -50,16 +50,16 @@ impl Session {
 
     /// Adds a banner about the own bank, to be shown with it.
     pub fn report(&mut self, banner: Banner) {
-        self.own_scene().lasting.push(banner);
+        self.own_bank().sticky_banners.push(banner);
     }
 }
 
 impl OpenRun {
     /// Takes over the banners that hold for every bank in this browser.
     pub(super) fn inherit_banners(&mut self, from: &OpenRun) {
-        for banner in from.lasting.iter().filter(|banner| banner.is_of_the_browser()) {
-            if !self.lasting.contains(banner) {
-                self.lasting.push(banner.clone());
+        for banner in from.sticky_banners.iter().filter(|banner| banner.is_of_the_browser()) {
+            if !self.sticky_banners.contains(banner) {
+                self.sticky_banners.push(banner.clone());
             }
         }
     }

@@ -18,8 +18,8 @@
 mod bank;
 mod banners;
 mod navigation;
+mod run;
 mod saver;
-mod scene;
 mod slots;
 mod storage;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -28,7 +28,7 @@ mod undo;
 
 pub use bank::OpenError;
 pub use navigation::{LoadTicket, Place, Route, Visit};
-pub use scene::{OpenRun, Script, Seeking};
+pub use run::{OpenRun, Script, Seeking};
 pub use slots::STEP_KEY;
 pub use storage::Storage;
 pub use undo::Undo;
@@ -46,7 +46,7 @@ use slots::Plan;
 /// The state of one tab.
 pub struct Session {
     /// The run that is shown.
-    pub scene: OpenRun,
+    pub run: OpenRun,
     /// The last change that can be undone.
     pub undo: Option<Undo>,
     /// The user's own bank, while an imported run is shown.
@@ -88,9 +88,9 @@ pub enum SessionError {
 impl Session {
     /// Opens the saved bank. If there is none, starts one with this identity.
     pub fn open(access: Access, identity: Identity) -> Self {
-        let (saver, scene) = Saver::open(access, identity);
+        let (saver, run) = Saver::open(access, identity);
         let navigation = Navigation::default();
-        Self { scene, undo: None, own: None, saver, navigation, has_switched: false }
+        Self { run, undo: None, own: None, saver, navigation, has_switched: false }
     }
 
     /// Returns whether the browser saves the live branch of the run that is shown.
@@ -115,17 +115,17 @@ impl Session {
 
     /// Replaces the shown run with a new bank that has the same settings.
     pub fn start_again(&mut self, seed: u64, identity: Identity) -> Result<(), WorldError> {
-        self.replace(bank::create(self.scene.config.clone(), seed, identity)?);
+        self.replace(bank::create(self.run.config.clone(), seed, identity)?);
         Ok(())
     }
 
     /// Replaces the shown run. The replacement of an imported run also counts as imported.
     pub fn replace(&mut self, history: History) {
-        let mut scene = OpenRun { guest: self.scene.guest.clone(), ..OpenRun::new(history) };
+        let mut run = OpenRun { imported: self.run.imported.clone(), ..OpenRun::new(history) };
         if self.own.is_none() {
-            self.saver.save(&mut scene, Plan::REPLACE);
+            self.saver.save(&mut run, Plan::REPLACE);
         }
-        self.undo = Some(Undo::Replaced(self.succeed(scene)));
+        self.undo = Some(Undo::Replaced(self.show_successor(run)));
     }
 
     /// Deletes a saved bank that cannot be read, and starts the bank of a first visit.
@@ -133,13 +133,13 @@ impl Session {
         if !self.saver.is_unreadable() {
             return Ok(());
         }
-        let mut scene = OpenRun::new(bank::create_default(identity));
-        self.saver.save(&mut scene, Plan::DELETE);
+        let mut run = OpenRun::new(bank::create_default(identity));
+        self.saver.save(&mut run, Plan::DELETE);
         if self.saver.is_unreadable() {
             return Err(SessionError::NoRoom);
         }
-        self.leave_guest();
-        self.succeed(scene);
+        self.close_imported();
+        self.show_successor(run);
         Ok(())
     }
 
@@ -149,9 +149,9 @@ impl Session {
         let opened = self.saver.read(slot)?;
         // An undo would save the temporary bank over the unreadable one.
         let can_undo = !self.saver.is_unreadable();
-        self.leave_guest();
-        let scene = self.saver.resume(opened, slot);
-        let before = self.succeed(scene);
+        self.close_imported();
+        let run = self.saver.resume(opened, slot);
+        let before = self.show_successor(run);
         self.undo = can_undo.then_some(Undo::Restored(before));
         Ok(())
     }
@@ -173,63 +173,62 @@ impl Session {
 
     fn save_own(&mut self, plan: Plan) -> Result<(), SessionError> {
         if !self.saver.is_saved() {
-            self.saver.save(self.own.as_deref_mut().unwrap_or(&mut self.scene), plan);
+            self.saver.save(self.own.as_deref_mut().unwrap_or(&mut self.run), plan);
         }
         if self.saver.is_saved() { Ok(()) } else { Err(SessionError::StillUnsaved) }
     }
 
     /// Stores the live branch's settings, after its load or its random faults were switched.
     pub fn save_settings(&mut self) -> Result<(), DiskError> {
-        let mut storage = self.scene.mirror.storage().clone();
-        bank::write_records(&mut storage, self.scene.live_world())
+        let mut storage = self.run.mirror.storage().clone();
+        bank::write_records(&mut storage, self.run.live_world())
     }
 
     /// Makes a branch the live one. If the bank is saved, the storage holds that branch from now on.
     pub fn make_live(&mut self, id: BranchId) -> Result<(), SessionError> {
-        let branch = self.scene.branches.get(id).ok_or(BranchError::Unknown)?;
+        let branch = self.run.branches.get(id).ok_or(BranchError::Unknown)?;
         if self.is_saved() {
             self.saver.save_branch(&bank::image(branch.history().tip().world()))?;
         }
         // A mirror copies key by key, which is not crash-safe, so it gets a throwaway disk.
-        self.scene.branches.make_live(id, &mut Mirror::new(MemoryDisk::new()))?;
+        self.run.branches.make_live(id, &mut Mirror::new(MemoryDisk::new()))?;
         if !self.is_saved() {
-            self.scene.move_to_memory();
+            self.run.move_to_memory();
         }
         Ok(())
     }
 
     /// Shows an imported run, and suspends the own bank.
-    pub fn show_guest(&mut self, history: History, guest: ImportedRun) {
-        let mut scene = OpenRun { speed: self.scene.speed, ..OpenRun::new(history) };
+    pub fn show_imported(&mut self, history: History, imported: ImportedRun) {
+        let mut run = OpenRun { speed: self.run.speed, ..OpenRun::new(history) };
         // Banners about the own bank stay with it.
-        scene
-            .lasting
-            .extend(self.scene.lasting.iter().find(|it| **it == Banner::NewVersion).cloned());
-        let name = guest.name.as_deref().unwrap_or("This run");
+        run.sticky_banners
+            .extend(self.run.sticky_banners.iter().find(|it| **it == Banner::NewVersion).cloned());
+        let name = imported.name.as_deref().unwrap_or("This run");
         let name: String = name.chars().take(NAME_MAX).collect();
         // The branch keeps its default name if this one is not allowed.
-        let _ = scene.branches.rename(scene.branches.live().id(), &name);
-        let before = self.switch_to(OpenRun { guest: Some(guest), ..scene });
+        let _ = run.branches.rename(run.branches.live().id(), &name);
+        let before = self.switch_to(OpenRun { imported: Some(imported), ..run });
         self.own.get_or_insert(before);
-        self.note_arrival();
+        self.record_import();
     }
 
     /// Returns from an imported run to the own bank.
-    pub fn leave_guest(&mut self) {
+    pub fn close_imported(&mut self) {
         if let Some(own) = self.own.take() {
             self.undo = Some(Undo::Left(self.switch_to(*own)));
         }
     }
 
     /// Makes the imported run the user's own bank.
-    pub fn adopt_guest(&mut self) {
-        let (Some(mut own), Some(guest)) = (self.own.take(), self.scene.guest.take()) else {
+    pub fn adopt_imported(&mut self) {
+        let (Some(mut own), Some(imported)) = (self.own.take(), self.run.imported.take()) else {
             return;
         };
         own.move_to_memory();
-        self.scene.inherit_banners(&own);
-        self.saver.save(&mut self.scene, Plan::REPLACE);
-        self.undo = Some(Undo::Adopted(own, guest));
+        self.run.inherit_banners(&own);
+        self.saver.save(&mut self.run, Plan::REPLACE);
+        self.undo = Some(Undo::Adopted(own, imported));
     }
 
     /// Stops saving, because another tab has taken the bank over. Returns false if that was known.
@@ -238,7 +237,7 @@ impl Session {
             return false;
         }
         self.saver.stop(Banner::Superseded);
-        let own = self.own_scene();
+        let own = self.own_bank();
         own.move_to_memory();
         own.playing = false;
         true
@@ -246,30 +245,30 @@ impl Session {
 
     /// Checks whether a stored bank has been deleted, and returns true if so. The driver calls this
     /// before every other operation.
-    pub fn notice_deletion(&mut self) -> bool {
-        let is_deleted = self.saver.notice_deletion();
+    pub fn detect_deletion(&mut self) -> bool {
+        let is_deleted = self.saver.detect_deletion();
         if is_deleted && !self.saver.is_saved() {
-            self.own_scene().move_to_memory();
+            self.own_bank().move_to_memory();
         }
         is_deleted
     }
 
-    fn own_scene(&mut self) -> &mut OpenRun {
-        self.own.as_deref_mut().unwrap_or(&mut self.scene)
+    fn own_bank(&mut self) -> &mut OpenRun {
+        self.own.as_deref_mut().unwrap_or(&mut self.run)
     }
 
     /// Shows a successor of the current run, with its speed and banners, and returns the old run.
-    fn succeed(&mut self, mut scene: OpenRun) -> Box<OpenRun> {
-        scene.speed = self.scene.speed;
-        scene.inherit_banners(&self.scene);
-        self.scene.move_to_memory();
-        self.switch_to(scene)
+    fn show_successor(&mut self, mut run: OpenRun) -> Box<OpenRun> {
+        run.speed = self.run.speed;
+        run.inherit_banners(&self.run);
+        self.run.move_to_memory();
+        self.switch_to(run)
     }
 
     /// Shows another run, and returns the previous one. Clears the undo state.
-    fn switch_to(&mut self, scene: OpenRun) -> Box<OpenRun> {
+    fn switch_to(&mut self, run: OpenRun) -> Box<OpenRun> {
         (self.undo, self.has_switched) = (None, true);
-        let mut before = std::mem::replace(&mut self.scene, scene);
+        let mut before = std::mem::replace(&mut self.run, run);
         (before.seeking, before.forgery) = (None, None);
         Box::new(before)
     }

@@ -13,7 +13,7 @@ pub(super) struct Navigation {
     /// The place that the current entry stands for.
     place: Place,
     /// The address of the latest imported run, without its display mode.
-    guest_address: String,
+    imported_address: String,
     /// The address whose run is loading. That run needs no new entry.
     loading_address: Option<String>,
     /// The only load that may still show its result.
@@ -27,7 +27,7 @@ pub enum Place {
     Bank,
     Learn,
     /// A lesson or a run, by its name.
-    Guest(Option<Rc<str>>),
+    Imported(Option<Rc<str>>),
     Tool(Tool),
 }
 
@@ -39,7 +39,7 @@ pub struct LoadTicket(u64);
 #[derive(Clone, Debug, PartialEq)]
 pub enum Route {
     /// Nothing: the session already shows the right run.
-    Scene,
+    Run,
     Learn,
     Tool(Tool),
     /// Load the lesson or the run in the address.
@@ -69,15 +69,15 @@ impl Session {
     }
 
     /// Records that a command requested the next imported run, so that it gets an entry of its own.
-    pub fn expect_new_guest(&mut self) {
+    pub fn expect_import(&mut self) {
         self.navigation.loading_address = None;
     }
 
     /// Records that an imported run is shown. If an entry named it, Back and Forward can resume it
     /// there.
-    pub(super) fn note_arrival(&mut self) {
+    pub(super) fn record_import(&mut self) {
         if let Some(address) = &self.navigation.loading_address {
-            self.navigation.guest_address.clone_from(address);
+            self.navigation.imported_address.clone_from(address);
         }
     }
 
@@ -85,11 +85,11 @@ impl Session {
     pub fn start_at(&mut self, address: &str) -> Route {
         let destination = Destination::of(address);
         self.navigation.loading_address =
-            (destination == Destination::Guest).then(|| plain(address));
+            (destination == Destination::Imported).then(|| plain(address));
         self.take_route(match destination {
             Destination::Learn => Route::Learn,
             Destination::Tool(tool) => Route::Tool(tool),
-            Destination::Bank | Destination::Guest => Route::Scene,
+            Destination::Bank | Destination::Imported => Route::Run,
         })
     }
 
@@ -97,27 +97,27 @@ impl Session {
     /// distinguishes an entry that the page has shown before from a link that was just opened.
     pub fn follow_address(&mut self, address: &str, was_visited: bool) -> Route {
         self.begin_load();
-        let is_known = was_visited && self.navigation.guest_address == plain(address);
+        let is_known = was_visited && self.navigation.imported_address == plain(address);
         let route = match Destination::of(address) {
             Destination::Bank => {
-                self.leave_guest();
-                Route::Scene
+                self.close_imported();
+                Route::Run
             }
             Destination::Learn => Route::Learn,
             Destination::Tool(tool) => Route::Tool(tool),
-            Destination::Guest if is_known && self.resume_guest() => Route::Scene,
-            Destination::Guest if Wanted::of(address).is_none() => {
-                self.leave_guest();
+            Destination::Imported if is_known && self.resume_imported() => Route::Run,
+            Destination::Imported if Wanted::of(address).is_none() => {
+                self.close_imported();
                 Route::Expired
             }
-            Destination::Guest => Route::Load,
+            Destination::Imported => Route::Load,
         };
         self.navigation.loading_address = (route == Route::Load).then(|| plain(address));
         self.take_route(route)
     }
 
     /// Shows the latest imported run again, and returns false if it is gone.
-    fn resume_guest(&mut self) -> bool {
+    fn resume_imported(&mut self) -> bool {
         self.own.is_some() || (matches!(self.undo, Some(Undo::Left(_))) && self.undo().is_ok())
     }
 
@@ -125,14 +125,17 @@ impl Session {
         self.navigation.place = match &route {
             Route::Learn => Place::Learn,
             Route::Tool(tool) => Place::Tool(tool.clone()),
-            Route::Scene | Route::Load | Route::Expired => self.scene_place(),
+            Route::Run | Route::Load | Route::Expired => self.run_place(),
         };
         route
     }
 
     /// Returns the place of the open run, which is shown unless Learn or a tool covers it.
-    pub fn scene_place(&self) -> Place {
-        self.scene.guest.as_ref().map_or(Place::Bank, |guest| Place::Guest(guest.name.clone()))
+    pub fn run_place(&self) -> Place {
+        self.run
+            .imported
+            .as_ref()
+            .map_or(Place::Bank, |imported| Place::Imported(imported.name.clone()))
     }
 
     /// Records the place that is shown, and returns its entry if it is a new one.
@@ -147,12 +150,12 @@ impl Session {
             return None;
         }
         let before = std::mem::replace(&mut self.navigation.place, place.clone());
-        let (address, is_guest) = (address(), matches!(place, Place::Guest(_)));
-        let is_followed = self.navigation.loading_address.take().is_some() && is_guest;
+        let (address, is_imported) = (address(), matches!(place, Place::Imported(_)));
+        let is_followed = self.navigation.loading_address.take().is_some() && is_imported;
         let next =
             if is_followed { address.clone() } else { self.address_of(&place, &address, display) };
-        if is_guest {
-            self.navigation.guest_address = plain(&next);
+        if is_imported {
+            self.navigation.imported_address = plain(&next);
         }
         let is_edit =
             matches!((&before, &place), (Place::Tool(Tool::Lab(_)), Place::Tool(Tool::Lab(_))));
@@ -160,12 +163,12 @@ impl Session {
     }
 
     fn address_of(&self, place: &Place, address: &str, display: Display) -> String {
-        let lesson = self.scene.script.reader.as_ref().and_then(|reader| reader.source().course());
+        let lesson = self.run.script.reader.as_ref().and_then(|reader| reader.source().course());
         let destination = match (place, lesson) {
-            (Place::Guest(_), Some(lesson)) => {
+            (Place::Imported(_), Some(lesson)) => {
                 return address::write(address, Some(Wanted::Lesson(lesson.name)), display);
             }
-            (Place::Guest(_), None) => Destination::Guest,
+            (Place::Imported(_), None) => Destination::Imported,
             (Place::Bank, _) => Destination::Bank,
             (Place::Learn, _) => Destination::Learn,
             (Place::Tool(tool), _) => Destination::Tool(tool.clone()),

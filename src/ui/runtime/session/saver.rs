@@ -1,7 +1,7 @@
 //! Tracks which banks the browser's storage holds, and why the user's own bank is not saved.
 
 use super::bank::{self, OpenError, Opened};
-use super::scene::OpenRun;
+use super::run::OpenRun;
 use super::slots::{self, HEADROOM, Plan, ReplaceError, Slot};
 use super::storage::Storage;
 use super::{Access, SessionError};
@@ -61,15 +61,15 @@ impl Saver {
             saver.warn(reason);
             None
         });
-        let scene = match opened {
+        let run = match opened {
             Some(opened) => saver.resume(opened, Slot::Current),
             None => {
-                let mut scene = OpenRun::new(bank::create_default(identity));
-                saver.save(&mut scene, Plan::SAVE);
-                scene
+                let mut run = OpenRun::new(bank::create_default(identity));
+                saver.save(&mut run, Plan::SAVE);
+                run
             }
         };
-        (saver, scene)
+        (saver, run)
     }
 
     fn open_for_writing(&mut self, mut storage: Storage) -> Result<Option<Opened>, Banner> {
@@ -88,33 +88,34 @@ impl Saver {
     }
 
     /// Makes a bank that was read from `slot` the current one.
-    pub fn resume(&mut self, Opened { mut scene, lost }: Opened, slot: Slot) -> OpenRun {
-        scene.stored = if slot == Slot::Current { self.current } else { self.previous };
-        let is_stored = self.store(&mut scene, Plan::SAVE);
+    pub fn resume(&mut self, Opened { mut run, lost }: Opened, slot: Slot) -> OpenRun {
+        run.stored = if slot == Slot::Current { self.current } else { self.previous };
+        let is_stored = self.store(&mut run, Plan::SAVE);
         let mut storage = self.storage.clone().filter(|_| is_stored);
-        scene.lasting = lost.into_iter().map(|it| bank::set_aside(storage.as_mut(), it)).collect();
+        run.sticky_banners =
+            lost.into_iter().map(|it| bank::set_aside(storage.as_mut(), it)).collect();
         if is_stored {
-            self.attach(&mut scene);
+            self.attach(&mut run);
         }
-        scene
+        run
     }
 
     /// Makes `run` the saved bank. If that fails, it lives in memory and [`Self::warning`] says
     /// why.
-    pub fn save(&mut self, scene: &mut OpenRun, plan: Plan) {
-        if self.store(scene, plan) {
-            self.attach(scene);
+    pub fn save(&mut self, run: &mut OpenRun, plan: Plan) {
+        if self.store(run, plan) {
+            self.attach(run);
         }
     }
 
     /// Puts a run's bank into the current slot, and returns whether that worked.
-    fn store(&mut self, scene: &mut OpenRun, plan: Plan) -> bool {
-        scene.move_to_memory();
+    fn store(&mut self, run: &mut OpenRun, plan: Plan) -> bool {
+        run.move_to_memory();
         self.is_warning_dismissed = false;
         // An unsaved run diverges from its stored copy.
-        let stored = scene.stored.take();
+        let stored = run.stored.take();
         let Some(mut storage) = self.storage.clone() else { return false };
-        let image = bank::image(scene.live_world());
+        let image = bank::image(run.live_world());
         let (result, keeps_current) = match stored {
             Some(_) if stored == self.current => return true,
             Some(_) if stored == self.previous => (slots::swap(&mut storage), true),
@@ -133,13 +134,13 @@ impl Saver {
     }
 
     /// Lets a run write to the current slot, which holds its bank.
-    fn attach(&mut self, scene: &mut OpenRun) {
+    fn attach(&mut self, run: &mut OpenRun) {
         let Some(mut storage) = self.storage.clone() else { return };
         // The bank opens without this update. If the storage is full, its servers will report that.
-        let _ = bank::write_records(&mut storage, scene.live_world());
-        scene.mirror = Mirror::new(storage);
+        let _ = bank::write_records(&mut storage, run.live_world());
+        run.mirror = Mirror::new(storage);
         self.current = Some(self.new_id());
-        scene.stored = self.current;
+        run.stored = self.current;
         self.status = Status::Saved;
     }
 
@@ -180,7 +181,7 @@ impl Saver {
     }
 
     /// Checks whether a stored bank has been deleted, and returns true if so.
-    pub fn notice_deletion(&mut self) -> bool {
+    pub fn detect_deletion(&mut self) -> bool {
         let Some(mut storage) = self.storage.clone() else { return false };
         let is_gone = |id: Option<_>, slot| id.is_some() && !slots::has_bank(&storage, slot);
         let is_current_gone = is_gone(self.current, Slot::Current);
@@ -243,8 +244,8 @@ impl Saver {
     }
 
     /// Returns whether the storage holds the bank of a run that was replaced.
-    pub fn keeps(&self, scene: &OpenRun) -> bool {
-        scene.stored.is_some() && [self.current, self.previous].contains(&scene.stored)
+    pub fn keeps(&self, run: &OpenRun) -> bool {
+        run.stored.is_some() && [self.current, self.previous].contains(&run.stored)
     }
 
     /// Returns the reason why the bank is not saved, or a reminder once that was dismissed.

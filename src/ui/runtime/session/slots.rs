@@ -67,10 +67,10 @@ impl Plan {
 /// A replacement that did not complete.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReplaceError {
-    /// It was not committed.
+    /// The replacement was not committed.
     #[error(transparent)]
     Refused(#[from] DiskError),
-    /// It was committed. Nothing else may be written until [`finish`] has succeeded.
+    /// The replacement was committed. Nothing else may be written until [`finish`] has succeeded.
     #[error(transparent)]
     Unfinished(DiskError),
 }

@@ -60,23 +60,23 @@ impl Session {
     pub fn undo(&mut self) -> Result<(), SessionError> {
         match self.undo.take() {
             None => {}
-            Some(Undo::Replaced(mut scene) | Undo::Restored(mut scene)) => {
+            Some(Undo::Replaced(mut run) | Undo::Restored(mut run)) => {
                 if self.own.is_none() {
-                    self.saver.save(&mut scene, Plan::SAVE);
+                    self.saver.save(&mut run, Plan::SAVE);
                 }
-                self.switch_to(*scene);
+                self.switch_to(*run);
             }
-            Some(Undo::Left(guest)) => self.own = Some(self.switch_to(*guest)),
-            Some(Undo::Adopted(mut own, guest)) => {
-                self.scene.move_to_memory();
-                (self.scene.guest, self.scene.stored) = (Some(guest), None);
+            Some(Undo::Left(imported)) => self.own = Some(self.switch_to(*imported)),
+            Some(Undo::Adopted(mut own, imported)) => {
+                self.run.move_to_memory();
+                (self.run.imported, self.run.stored) = (Some(imported), None);
                 self.saver.save(&mut own, Plan::SAVE);
                 (self.own, self.has_switched) = (Some(own), true);
             }
             Some(Undo::MadeLive(branch)) => {
                 self.make_live(branch).inspect_err(|_| self.undo = Some(Undo::MadeLive(branch)))?;
             }
-            Some(Undo::Dropped(branch)) => self.scene.branches.restore(*branch),
+            Some(Undo::Dropped(branch)) => self.run.branches.restore(*branch),
             Some(Undo::Repaired(branch, before)) => self.undo_repair(branch, *before)?,
         }
         Ok(())
@@ -84,7 +84,7 @@ impl Session {
 
     /// Continues from the moment before a repair. Everything since stays in the repaired branch.
     fn undo_repair(&mut self, repaired: BranchId, before: Simulation) -> Result<(), SessionError> {
-        let branches = &mut self.scene.branches;
+        let branches = &mut self.run.branches;
         branches.view(repaired)?;
         let branch = branches.branch_from(before)?;
         // The branch keeps its number if the name is taken.

@@ -17,18 +17,18 @@ pub fn view(
     errors: &UseStateHandle<Errors>,
     send: &Callback<Command>,
 ) -> Html {
-    let acts_at_once = panel == Panel::Network;
-    let (fields, name, says) = match panel {
+    let applies_at_once = panel == Panel::Network;
+    let (fields, name, headline) = match panel {
         Panel::Network => {
             (&Field::NETWORK[..], "Network", "Every message takes this long, and some are lost.")
         }
         Panel::Members => {
-            let says = "More servers survive more crashes, and need more votes.";
-            (&Field::MEMBERS[..], "Servers and clients", says)
+            let headline = "More servers survive more crashes, and need more votes.";
+            (&Field::MEMBERS[..], "Servers and clients", headline)
         }
         _ => {
-            let says = "A timeout must leave time for a heartbeat to arrive.";
-            (&Field::TIMING[..], "Mining and timers", says)
+            let headline = "A timeout must leave time for a heartbeat to arrive.";
+            (&Field::TIMING[..], "Mining and timers", headline)
         }
     };
     let edit = on(form.clone(), move |form, (field, text): (Field, String)| {
@@ -44,7 +44,7 @@ pub fn view(
             errors.set(checked.as_ref().err().cloned().unwrap_or_default());
             if let Ok(config) = checked {
                 send.emit(Command::Configure(Box::new(config)));
-                if !acts_at_once {
+                if !applies_at_once {
                     send.emit(Command::Reset { seed });
                 }
             }
@@ -58,14 +58,14 @@ pub fn view(
     html! {
         <>
             { head(name, send) }
-            <h1 class="say">{ says }</h1>
+            <h1 class="say">{ headline }</h1>
             <form class="settings" {onsubmit} novalidate=true>
                 <dl>{ for fields.iter().map(|field| line(*field, form, error_of(*field), &edit)) }</dl>
                 if panel == Panel::Members {
                     { history(form, error_of(Field::History), &edit) }
                 }
                 <div class="deeds">
-                    <button type="submit" class="button go">{ if acts_at_once { "Apply" } else { "Start again with these" } }</button>
+                    <button type="submit" class="button go">{ if applies_at_once { "Apply" } else { "Start again with these" } }</button>
                     if panel == Panel::Timing {
                         <button type="button" class="button" onclick={preset(Config::original())}>{ "As in the original" }</button>
                     }
@@ -77,15 +77,15 @@ pub fn view(
 }
 
 fn line(field: Field, form: &Form, error: Option<&String>, edit: &Edit) -> Html {
-    let (id, says) = (field.id(), format!("{}-says", field.id()));
+    let (id, error_id) = (field.id(), format!("{}-says", field.id()));
     html! {
         <div key={id.clone()}>
             <dt><label for={id.clone()}>{ field.label() }</label></dt>
             <dd>
                 <input {id} class="field" inputmode="decimal" autocomplete="off" value={form.text(field).to_owned()} oninput={typed(field, edit)}
-                    aria-invalid={error.is_some().to_string()} aria-describedby={says.clone()} />
+                    aria-invalid={error.is_some().to_string()} aria-describedby={error_id.clone()} />
             </dd>
-            { for error.map(|error| html! { <dd id={says} class="wrong" role="alert">{ error }</dd> }) }
+            { for error.map(|error| html! { <dd id={error_id} class="wrong" role="alert">{ error }</dd> }) }
         </div>
     }
 }

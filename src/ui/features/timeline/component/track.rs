@@ -11,14 +11,14 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const PLACES: f64 = 100_000.0;
+const SLIDER_STEPS: f64 = 100_000.0;
 
 /// The top and the height of the leader bars, in pixels.
 const TOP: f64 = 8.0;
 const HEIGHT: f64 = 22.0;
 
 /// The maximum width of a character in a label.
-const LETTER: f64 = 7.5;
+const CHAR_WIDTH: f64 = 7.5;
 
 /// A narrower track has no room for time labels.
 const TIMES_WIDTH_MIN: f64 = 400.0;
@@ -36,17 +36,17 @@ pub struct Props {
 
 #[component]
 pub fn FilmView(props: &Props) -> Html {
-    let (film, send) = (&props.film, &props.send);
+    let (track, send) = (&props.film, &props.send);
     let width = use_state_eq(|| 1000.0_f64);
-    let place = use_size({
+    let node = use_size({
         let width = width.setter();
-        move |wide, _| width.set(wide)
+        move |new_width, _| width.set(new_width)
     });
     let oninput = {
-        let film = film.clone();
+        let track = track.clone();
         send.reform(move |event: InputEvent| {
-            let place = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-            film.time_at(place / PLACES).map_or(Seek::End, Seek::To)
+            let value = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+            track.time_at(value / SLIDER_STEPS).map_or(Seek::End, Seek::To)
         })
     };
     // Keys move by events, because one slider step (1/100,000 of the run) would show no change.
@@ -68,46 +68,46 @@ pub fn FilmView(props: &Props) -> Html {
     };
     let at = |part: f64| part * *width;
     let x = |part: f64| tenths(at(part)).to_string();
-    let pins = film.pin_labels(*width);
+    let pins = track.pin_labels(*width);
     html! {
-        <div ref={place} class="film">
-            <input type="range" aria-label="Moment" min="0" max={PLACES.to_string()} step="1"
-                value={((film.head * PLACES) as u32).to_string()} aria-valuetext={film.says.clone()} {oninput} {onkeydown} />
+        <div ref={node} class="film">
+            <input type="range" aria-label="Moment" min="0" max={SLIDER_STEPS.to_string()} step="1"
+                value={((track.head * SLIDER_STEPS) as u32).to_string()} aria-valuetext={track.says.clone()} {oninput} {onkeydown} />
             <svg aria-hidden="true">
-                if let Some((from, to)) = props.window.map(|it| film.stretch(&it)) {
+                if let Some((from, to)) = props.window.map(|it| track.stretch(&it)) {
                     <rect class="window" x={x(from)} y="0" width={x(to - from)} height="52" rx="6" />
                 }
-                <path class="base" d={lines(&film.leaderless, &at, TOP + HEIGHT / 2.0, 6.0)} />
-                { for film.reigns.iter().map(|reign| view_reign(reign, &pins, &at)) }
-                if film.head < film.end {
-                    <rect class="ahead" x={x(film.head)} y={TOP.to_string()} width={x(film.end - film.head)} height={HEIGHT.to_string()} />
+                <path class="base" d={lines(&track.leaderless, &at, TOP + HEIGHT / 2.0, 6.0)} />
+                { for track.reigns.iter().map(|span| view_leader(span, &pins, &at)) }
+                if track.head < track.end {
+                    <rect class="ahead" x={x(track.head)} y={TOP.to_string()} width={x(track.end - track.head)} height={HEIGHT.to_string()} />
                 }
                 { for props.labels.iter().filter_map(|label| view_label(label, &at)) }
-                <path class="tick" d={ticks(&film.commits, &at)} />
-                <path class="cutspan" d={lines(&film.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
-                { for film.signs.iter().map(|(part, sign)| view_sign(*sign, at(*part))) }
+                <path class="tick" d={ticks(&track.commits, &at)} />
+                <path class="cutspan" d={lines(&track.cuts, &at, TOP + HEIGHT + 15.0, 0.0)} />
+                { for track.signs.iter().map(|(part, marker)| view_marker(*marker, at(*part))) }
                 { pins.iter().map(view_pin).collect::<Html>() }
-                <path class="head-line" d={format!("M{} 2V50", x(film.head))} />
-                <circle class="head" cx={x(film.head)} cy="46" r="6" />
+                <path class="head-line" d={format!("M{} 2V50", x(track.head))} />
+                <circle class="head" cx={x(track.head)} cy="46" r="6" />
             </svg>
         </div>
     }
 }
 
-fn view_reign(reign: &LeaderSpan, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html {
-    let (from, until) = (at(reign.from), at(reign.until));
-    let wide = (until - from).max(1.0);
-    let high = HEIGHT / reign.rows as f64 - if reign.rows > 1 { 0.5 } else { 0.0 };
-    let y = TOP + reign.row as f64 * HEIGHT / reign.rows as f64;
+fn view_leader(span: &LeaderSpan, pins: &[Pin], at: &dyn Fn(f64) -> f64) -> Html {
+    let (from, until) = (at(span.from), at(span.until));
+    let span_width = (until - from).max(1.0);
+    let row_height = HEIGHT / span.rows as f64 - if span.rows > 1 { 0.5 } else { 0.0 };
+    let y = TOP + span.row as f64 * HEIGHT / span.rows as f64;
     let has_room = |name: &&String| {
-        let needed = LETTER * name.len() as f64 + 18.0;
-        needed < wide && !pins.iter().any(|pin| (from..from + needed).contains(&pin.x))
+        let needed = CHAR_WIDTH * name.len() as f64 + 18.0;
+        needed < span_width && !pins.iter().any(|pin| (from..from + needed).contains(&pin.x))
     };
     let px = |length: f64| tenths(length).to_string();
     html! {
-        <g class={term_tint(reign.term)}>
-            <rect class="reign" x={px(from)} y={px(y)} width={px(wide)} height={px(high)} rx={if wide > 8.0 { "4" } else { "1" }} />
-            if let Some(name) = reign.name.as_ref().filter(has_room) {
+        <g class={term_tint(span.term)}>
+            <rect class="reign" x={px(from)} y={px(y)} width={px(span_width)} height={px(row_height)} rx={if span_width > 8.0 { "4" } else { "1" }} />
+            if let Some(name) = span.name.as_ref().filter(has_room) {
                 <text class="reign-name" x={px(from + 9.0)} y="23.5">{ name }</text>
             }
         </g>
@@ -126,10 +126,10 @@ fn view_label(label: &Label, at: &dyn Fn(f64) -> f64) -> Option<Html> {
             }
         }),
         Label::Outage { from, until, text } => {
-            let (wide, middle) = (LETTER * text.len() as f64, at((from + until) / 2.0));
-            (wide < at(until - from)).then(|| html! {
+            let (span_width, middle) = (CHAR_WIDTH * text.len() as f64, at((from + until) / 2.0));
+            (span_width < at(until - from)).then(|| html! {
                 <g class="outage">
-                    <rect x={px(middle - wide / 2.0)} y={px(TOP)} width={px(wide)} height={px(HEIGHT)} />
+                    <rect x={px(middle - span_width / 2.0)} y={px(TOP)} width={px(span_width)} height={px(HEIGHT)} />
                     <text x={px(middle)} y="23.5">{ text }</text>
                 </g>
             })
@@ -147,9 +147,9 @@ fn view_pin(pin: &Pin) -> Html {
     }
 }
 
-fn view_sign(sign: Sign, at: f64) -> Html {
+fn view_marker(marker: Sign, at: f64) -> Html {
     let x = tenths(at);
-    let (class, d) = match sign {
+    let (class, d) = match marker {
         Sign::Crash => ("crash", format!("M{x} 14m-5 0 10 10m0-10-10 10")),
         Sign::BrokenPromise => ("bad-mark", format!("M{x}-8l7 12h-14z")),
         Sign::Fork => ("forked", format!("M{x} 8v22M{x}-5.5m-3 0h12m-9 0c3 0 2 7 9 7")),

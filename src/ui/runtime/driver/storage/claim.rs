@@ -12,17 +12,17 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 /// The global in which `lock.js` leaves a promise of whether another tab owns the bank.
-const TOLD: &str = "raftbankIsElsewhere";
+const ANSWER: &str = "raftbankIsElsewhere";
 
 thread_local! {
     static ELSEWHERE: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Waits until the owner of the bank is known. Without an answer from `lock.js`, it is this tab.
-pub async fn settle() {
-    let told = Reflect::get(&browser::window(), &JsValue::from_str(TOLD));
-    let Ok(told) = told.and_then(|told| told.dyn_into::<Promise>()) else { return };
-    let elsewhere = JsFuture::from(told).await.is_ok_and(|elsewhere| elsewhere.is_truthy());
+pub async fn resolve() {
+    let answer = Reflect::get(&browser::window(), &JsValue::from_str(ANSWER));
+    let Ok(answer) = answer.and_then(|answer| answer.dyn_into::<Promise>()) else { return };
+    let elsewhere = JsFuture::from(answer).await.is_ok_and(|elsewhere| elsewhere.is_truthy());
     ELSEWHERE.set(elsewhere);
 }
 

@@ -22,7 +22,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 const GATHER_MS: u32 = 50;
 
 /// The interval between checks for a deleted bank.
-const GLANCE_MS: u32 = 1000;
+const POLL_INTERVAL_MS: u32 = 1000;
 
 /// The `localStorage` key that records its position in the journal. It is outside the bank's
 /// prefix.
@@ -79,27 +79,27 @@ pub async fn open() -> Result<Option<Banner>, Banner> {
             (number(0) as u64, number(1), number(2))
         }
         Err(_) => {
-            give_up();
+            disable();
             return Ok(Some(Banner::NoJournal));
         }
     };
     let mark: Option<Mark> = browser::kept(MARK).and_then(|text| text.parse().ok());
     let journal = Journal { newest, age_ms: at - since };
-    let said = match journal.compare(mark, browser::kept_keys(), !is_there()) {
+    let banner = match journal.compare(mark, browser::storage_len(), !bank_exists()) {
         JournalStatus::Level => None,
         JournalStatus::Behind { batch } => catch_up(batch).await?,
-        JournalStatus::Fewer => name_missing().await,
+        JournalStatus::Fewer => report_missing_keys().await,
     };
-    let since = match is_there() {
+    let since = match bank_exists() {
         true => since,
         false => Date::now(),
     };
     let newest = mark.map_or(newest, |mark| newest.max(mark.batch));
-    let (gathering, has_bank) = (Gathering::after(newest), is_there());
+    let (gathering, has_bank) = (Gathering::after(newest), bank_exists());
     WRITER.set(Some(Writer { gathering, since, is_busy: false, has_bank }));
-    browser::listen_forever("pagehide", write_at_once);
-    spawn_local(watch());
-    Ok(said)
+    browser::listen_forever("pagehide", flush);
+    spawn_local(poll_for_deletion());
+    Ok(banner)
 }
 
 /// Sets the listener for a deleted bank and for journal failures.
@@ -109,7 +109,7 @@ pub fn listen(listener: impl Fn(Event) + 'static) {
 
 /// Records that a key is about to change. `units` is the length of the key and its value.
 pub fn note(key: &str, units: usize) {
-    let begins = with(|writer| {
+    let starts_batch = with(|writer| {
         if writer.gathering.is_empty() {
             set_mark(writer.gathering.newest(), None);
         }
@@ -120,7 +120,7 @@ pub fn note(key: &str, units: usize) {
         writer.gathering.note(key, units);
         !std::mem::replace(&mut writer.is_busy, true)
     });
-    if begins == Some(true) {
+    if starts_batch == Some(true) {
         spawn_local(write_batches());
     }
 }
@@ -133,15 +133,15 @@ async fn write_batches() {
         match JsFuture::from(written).await {
             Ok(_) => {
                 has_failed = false;
-                let rests = with(|writer| {
+                let is_idle = with(|writer| {
                     writer.is_busy = !writer.gathering.is_empty();
                     !writer.is_busy
                 });
-                if rests != Some(false) {
+                if is_idle != Some(false) {
                     return;
                 }
             }
-            Err(_) if has_failed => return give_up(),
+            Err(_) if has_failed => return disable(),
             Err(_) => {
                 has_failed = true;
                 with(|writer| writer.gathering.begin_anew());
@@ -156,49 +156,49 @@ async fn write_batches() {
 
 /// Starts writing the collected batch, unless the bank has been deleted.
 fn write_next() -> Option<Promise> {
-    if notice_deletion() {
+    if detect_deletion() {
         return None;
     }
     let (Next { number, keys }, since) = with(|writer| {
-        writer.has_bank |= is_there();
+        writer.has_bank |= bank_exists();
         (writer.gathering.take(), writer.since)
     })?;
-    set_mark(number, Some(browser::kept_keys()));
+    set_mark(number, Some(browser::storage_len()));
     let keys = keys.map(|keys| keys.iter().map(|key| JsValue::from_str(key)).collect());
     STORE.with(|store| store.as_ref().map(|store| store.write(number as f64, since, keys)))
 }
 
 /// Writes the last batch without delay, because the page is being unloaded.
-fn write_at_once() {
-    let owes = with(|writer| {
+fn flush() {
+    let has_pending = with(|writer| {
         if writer.is_busy {
             // The batch in flight may be lost, so write a full copy.
             writer.gathering.begin_anew();
         }
         !writer.gathering.is_empty()
     });
-    if owes == Some(true) {
+    if has_pending == Some(true) {
         let _ = write_next();
     } else {
-        notice_deletion();
+        detect_deletion();
     }
 }
 
 /// Polls for a deleted bank, because the browser fires no event for that.
-async fn watch() {
+async fn poll_for_deletion() {
     while let Some(is_busy) = with(|writer| writer.is_busy) {
         // Writing a batch includes this check.
         if !is_busy {
-            notice_deletion();
+            detect_deletion();
         }
-        TimeoutFuture::new(GLANCE_MS).await;
+        TimeoutFuture::new(POLL_INTERVAL_MS).await;
     }
 }
 
 /// Whether the bank has been deleted. If so, resets the journal and notifies the listener.
-fn notice_deletion() -> bool {
+fn detect_deletion() -> bool {
     let deleted = with(|writer| {
-        let is_deleted = writer.has_bank && !is_there();
+        let is_deleted = writer.has_bank && !bank_exists();
         if is_deleted {
             set_mark(writer.gathering.newest(), None);
             writer.gathering = Gathering::after(writer.gathering.newest());
@@ -212,10 +212,10 @@ fn notice_deletion() -> bool {
     deleted == Some(true)
 }
 
-fn give_up() {
+fn disable() {
     WRITER.set(None);
     if is_writer() {
-        browser::forget(MARK);
+        browser::storage_remove(MARK);
         notify(Event::JournalFailed);
     }
 }
@@ -230,7 +230,7 @@ async fn catch_up(after: u64) -> Result<Option<Banner>, Banner> {
     let Ok(mut disk) = LocalStorageDisk::open() else { return Ok(None) };
     let batches = match read(after).await {
         Ok(batches) => batches,
-        Err(error) => return Ok(Some(Banner::Older { why: in_words(&error) })),
+        Err(error) => return Ok(Some(Banner::Older { why: error_text(&error) })),
     };
     if !is_writer() {
         return Ok(None);
@@ -241,7 +241,7 @@ async fn catch_up(after: u64) -> Result<Option<Banner>, Banner> {
 }
 
 /// Returns a banner that lists the keys removed since the page was closed, if any.
-async fn name_missing() -> Option<Banner> {
+async fn report_missing_keys() -> Option<Banner> {
     let batches = read(0).await.ok()?;
     let keys = missing(batches, &LocalStorageDisk::open().ok()?).ok()?;
     // The bank itself reports a missing client session.
@@ -272,12 +272,12 @@ fn batch(record: &Array) -> Batch {
 }
 
 /// Every write to the journal and to its mark goes through here, so a superseded tab makes none.
-fn with<T>(what: impl FnOnce(&mut Writer) -> T) -> Option<T> {
-    WRITER.with_borrow_mut(|writer| writer.as_mut().filter(|_| is_writer()).map(what))
+fn with<T>(operation: impl FnOnce(&mut Writer) -> T) -> Option<T> {
+    WRITER.with_borrow_mut(|writer| writer.as_mut().filter(|_| is_writer()).map(operation))
 }
 
 /// Returns whether the storage holds a bank. During a replacement its settings may be in transit.
-fn is_there() -> bool {
+fn bank_exists() -> bool {
     browser::kept(&Key::Cluster.to_string()).is_some() || browser::kept(STEP_KEY).is_some()
 }
 
@@ -285,6 +285,6 @@ fn set_mark(batch: u64, keys: Option<u32>) {
     browser::keep(MARK, &Mark { batch, keys }.to_string());
 }
 
-fn in_words(error: &JsValue) -> String {
+fn error_text(error: &JsValue) -> String {
     String::from(js_sys::Object::from(error.clone()).to_string())
 }

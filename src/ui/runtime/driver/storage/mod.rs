@@ -30,7 +30,7 @@ thread_local! {
 /// Determines which tab owns the bank and, if this one does, recovers lost writes. An embed stores
 /// nothing.
 pub async fn prepare() {
-    claim::settle().await;
+    claim::resolve().await;
     if !is_elsewhere() && !is_newer() && Display::of(&browser::address()) != Display::Embed {
         fence::acquire().await;
         PREPARED.set(journal::open().await);

@@ -130,8 +130,8 @@ impl Disk for Site {
 }
 
 impl Bank {
-    pub fn of(scene: &OpenRun) -> Option<Self> {
-        Self::from_keys(bank::image(scene.live_world()))
+    pub fn of(run: &OpenRun) -> Option<Self> {
+        Self::from_keys(bank::image(run.live_world()))
     }
 
     fn from_keys(mut image: Image) -> Option<Self> {
@@ -160,17 +160,17 @@ pub fn small_bank(identity: u64) -> History {
 }
 
 /// Shows a run from a link, in which something has happened.
-pub fn show_guest(session: &mut Session, identity: u64) {
+pub fn show_imported(session: &mut Session, identity: u64) {
     let name = Some(format!("Run {identity}").into());
-    let guest =
+    let imported =
         ImportedRun { origin: Origin::Link, name, caption: None, warning: None, cover_until: None };
-    session.show_guest(small_bank(identity), guest);
+    session.show_imported(small_bank(identity), imported);
     pay(session);
 }
 
 /// Lets Alice ask to pay Bob 1, and gives the servers the time to elect a leader and commit that.
 pub fn pay(session: &mut Session) {
-    let OpenRun { branches, mirror, .. } = &mut session.scene;
+    let OpenRun { branches, mirror, .. } = &mut session.run;
     // A client refuses once too many of its requests are unanswered.
     let _ = branches.act(parse_action("Alice: transfer Bob 1").unwrap(), mirror);
     let until = branches.shown().world().now() + Span::ms(2_000);

@@ -3,7 +3,7 @@
 //! The checks compare the page's messages with the contents of the storage: every bank that is
 //! called saved or kept opens again, and no bank is lost unless the user asked for that.
 
-use super::browser::{Bank, QUOTA, Site, banks, pay, show_guest};
+use super::browser::{Bank, QUOTA, Site, banks, pay, show_imported};
 use crate::base::random::{Rng, stream};
 use crate::base::{Identity, Map};
 use crate::disk::Disk;
@@ -73,15 +73,16 @@ const WEIGHTS: [(Step, u32); 24] = [
 ];
 
 #[test]
-fn whatever_is_called_saved_or_kept_opens_again() {
+fn every_bank_reported_as_saved_or_kept_opens_again() {
     let mut seen = Map::new();
     for seed in 0..SEEDS {
         let mut tab = Tab::new(seed);
         for _ in 0..STEPS {
             tab.take_random_step();
             let warning = tab.session.save_warning().map(|warning| format!("{warning:?}"));
-            for said in warning.into_iter().chain(tab.session.undo_message().map(str::to_owned)) {
-                *seen.entry(said).or_insert(0) += 1;
+            for message in warning.into_iter().chain(tab.session.undo_message().map(str::to_owned))
+            {
+                *seen.entry(message).or_insert(0) += 1;
             }
         }
     }
@@ -99,7 +100,10 @@ fn whatever_is_called_saved_or_kept_opens_again() {
         "Unreadable",
         "Emptied",
     ] {
-        assert!(seen.keys().any(|said| said.contains(expected)), "never '{expected}': {seen:#?}");
+        assert!(
+            seen.keys().any(|message| message.contains(expected)),
+            "never '{expected}': {seen:#?}"
+        );
     }
 }
 
@@ -156,9 +160,9 @@ impl Tab {
             || (step == Step::Undo && matches!(self.session.undo, Some(Undo::MadeLive(_))));
         self.site.take_snapshots();
         self.site.fill_after(fills_after);
-        self.take(step);
+        self.apply(step);
         self.site.fill_after(None);
-        self.session.notice_deletion();
+        self.session.detect_deletion();
         self.record_place();
 
         let snapshots = self.site.take_snapshots();
@@ -179,11 +183,11 @@ impl Tab {
         }
     }
 
-    fn take(&mut self, step: Step) {
+    fn apply(&mut self, step: Step) {
         let identity = self.rng.random::<u64>();
         let session = &mut self.session;
-        let own = Bank::of(session.own.as_deref().unwrap_or(&session.scene));
-        let is_guest = session.scene.guest.is_some();
+        let own = Bank::of(session.own.as_deref().unwrap_or(&session.run));
+        let is_imported = session.run.imported.is_some();
         match step {
             Step::Pay => pay(session),
             Step::StartAgain => {
@@ -191,8 +195,8 @@ impl Tab {
                 self.replaced = own;
             }
             Step::Restore if session.restore_previous().is_ok() => self.replaced = own,
-            Step::Adopt if is_guest => {
-                session.adopt_guest();
+            Step::Adopt if is_imported => {
+                session.adopt_imported();
                 self.replaced = own;
             }
             // Refusals of these change nothing, which the checks confirm.
@@ -207,14 +211,14 @@ impl Tab {
                 let Some((ticket, is_cancelled)) = self.load.take() else { return };
                 assert_eq!(session.is_wanted(ticket), !is_cancelled);
                 if !is_cancelled {
-                    show_guest(session, identity);
+                    show_imported(session, identity);
                 }
             }
             Step::OpenFile => {
-                session.expect_new_guest();
-                show_guest(session, identity);
+                session.expect_import();
+                show_imported(session, identity);
             }
-            Step::Leave => session.leave_guest(),
+            Step::Leave => session.close_imported(),
             Step::Back if self.entry > 0 => {
                 self.entry -= 1;
                 self.follow_address(true);
@@ -249,7 +253,7 @@ impl Tab {
 
     /// Makes a payment in a new branch, and goes on with that branch.
     fn switch_branch(&mut self) {
-        let branches = &mut self.session.scene.branches;
+        let branches = &mut self.session.run.branches;
         let live = branches.live().id();
         let Ok(branch) = branches.branch_from(branches.shown().clone()) else { return };
         pay(&mut self.session);
@@ -275,16 +279,16 @@ impl Tab {
         let address = &self.entries[self.entry];
         let route = self.session.follow_address(address, was_visited);
         self.load = self.load.map(|(ticket, _)| (ticket, true));
-        let wants_guest = Destination::of(address) == Destination::Guest;
+        let wants_import = Destination::of(address) == Destination::Imported;
         match route {
             Route::Load => self.load = Some((self.session.begin_load(), false)),
             Route::Expired => self.entries[self.entry] = HOME.to_owned(),
-            _ => assert_eq!(self.session.scene.guest.is_some(), wants_guest),
+            _ => assert_eq!(self.session.run.imported.is_some(), wants_import),
         }
     }
 
     fn record_place(&mut self) {
-        let (place, address) = (self.session.scene_place(), || self.entries[self.entry].clone());
+        let (place, address) = (self.session.run_place(), || self.entries[self.entry].clone());
         match self.session.record_place(place, address, Display::Page) {
             Some(visit) if visit.replaces => self.entries[self.entry] = visit.address,
             Some(visit) => self.push_entry(visit.address),
@@ -296,14 +300,14 @@ impl Tab {
     fn check_claims(&self) {
         let session = &self.session;
         let mut reloaded = self.site.copy().open(0);
-        let current = Bank::of(&reloaded.scene);
+        let current = Bank::of(&reloaded.run);
         let is_restored = reloaded.restore_previous().is_ok();
-        let previous = Bank::of(&reloaded.scene).filter(|_| is_restored);
+        let previous = Bank::of(&reloaded.run).filter(|_| is_restored);
 
         if session.is_saved() {
-            assert!(session.scene.guest.is_none(), "a guest is called saved");
-            assert_eq!(Bank::of(&session.scene), current, "the saved bank does not open again");
-        } else if session.scene.guest.is_none() {
+            assert!(session.run.imported.is_none(), "an imported run is called saved");
+            assert_eq!(Bank::of(&session.run), current, "the saved bank does not open again");
+        } else if session.run.imported.is_none() {
             let warning = session.save_warning().expect("an unsaved bank has no warning");
             assert!(session.banners().contains(&warning));
             if let Banner::NoRoomToReplace { .. } = warning {

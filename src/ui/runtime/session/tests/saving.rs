@@ -1,6 +1,6 @@
 //! Tests of saving, replacing and restoring banks, one case each.
 
-use super::browser::{Bank, QUOTA, Site, banks, pay, show_guest};
+use super::browser::{Bank, QUOTA, Site, banks, pay, show_imported};
 use crate::base::Identity;
 use crate::disk::{Disk, Image, format};
 use crate::scenario::parse_action;
@@ -15,13 +15,13 @@ fn used_bank() -> (Site, Session, Option<Bank>) {
     let site = Site::with_bank();
     let mut session = site.open(0);
     pay(&mut session);
-    let bank = Bank::of(&session.scene);
+    let bank = Bank::of(&session.run);
     (site, session, bank)
 }
 
 fn start_again(session: &mut Session, identity: u64) -> Option<Bank> {
     session.start_again(7, Identity(identity)).unwrap();
-    Bank::of(&session.scene)
+    Bank::of(&session.run)
 }
 
 #[test]
@@ -30,14 +30,14 @@ fn the_previous_bank_survives_a_lesson_and_a_reload() {
     assert!(!session.has_previous());
     let new = start_again(&mut session, 2);
     assert_eq!(session.undo_message(), Some("The bank has started again. Your old bank is kept."));
-    show_guest(&mut session, 3);
+    show_imported(&mut session, 3);
     assert!(!session.is_saved());
 
     let mut session = site.open(4);
-    assert_eq!(Bank::of(&session.scene), new);
+    assert_eq!(Bank::of(&session.run), new);
     for expected in [&old, &new, &old] {
         session.restore_previous().unwrap();
-        assert_eq!(Bank::of(&session.scene), *expected);
+        assert_eq!(Bank::of(&session.run), *expected);
         assert!(session.is_saved());
     }
     assert_eq!(site.banks(), [old, new]);
@@ -48,7 +48,7 @@ fn other_data_in_a_full_storage_costs_no_bank() {
     let (site, mut session, _) = used_bank();
     site.leave_free(0);
     pay(&mut session);
-    let old = Bank::of(&session.scene);
+    let old = Bank::of(&session.run);
     assert!(session.banners().contains(&Banner::FullOfOtherData), "{:?}", session.banners());
 
     start_again(&mut session, 2);
@@ -59,7 +59,7 @@ fn other_data_in_a_full_storage_costs_no_bank() {
 
     session.undo().unwrap();
     assert!(session.is_saved());
-    assert_eq!(Bank::of(&session.scene), old);
+    assert_eq!(Bank::of(&session.run), old);
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn a_large_previous_bank_can_be_deleted_to_make_room() {
 #[test]
 fn a_simulated_full_disk_is_not_blamed_on_the_browser() {
     let (_, mut session, _) = used_bank();
-    let OpenRun { branches, mirror, .. } = &mut session.scene;
+    let OpenRun { branches, mirror, .. } = &mut session.run;
     let fill = Action::FillDisk { server: "S1".parse().unwrap() };
     branches.act(fill, mirror).unwrap();
     pay(&mut session);
@@ -117,7 +117,7 @@ fn a_replacement_survives_a_crash_or_a_full_storage_at_every_write() {
     let (site, mut session, first) = used_bank();
     start_again(&mut session, 2);
     pay(&mut session);
-    let before = [Bank::of(&session.scene), first];
+    let before = [Bank::of(&session.run), first];
     let mut unfinished = 0;
     for writes in 0.. {
         let site = site.copy();
@@ -131,7 +131,7 @@ fn a_replacement_survives_a_crash_or_a_full_storage_at_every_write() {
         }
         if session.banners() == [Banner::Unfinished] {
             unfinished += 1;
-            assert_eq!(Bank::of(&site.open(0).scene), after[0], "it opens without room");
+            assert_eq!(Bank::of(&site.open(0).run), after[0], "it opens without room");
             site.leave_free(QUOTA);
             assert!(site.open(0).is_saved());
             assert_eq!((site.banks(), site.read(STEP_KEY)), (after, Ok(None)));
@@ -150,7 +150,7 @@ fn a_second_tab_and_a_superseded_one_write_nothing() {
     start_again(&mut first, 2);
     site.take_snapshots();
     let second = Session::open(Access::Read(Storage::new(site.clone())), Identity(3));
-    assert_eq!(Bank::of(&second.scene), Bank::of(&first.scene));
+    assert_eq!(Bank::of(&second.run), Bank::of(&first.run));
     assert!(first.supersede());
     for (mut session, warning) in [(second, Banner::Elsewhere), (first, Banner::Superseded)] {
         session.undo().unwrap();
@@ -185,7 +185,7 @@ fn a_previous_bank_that_cannot_be_opened_is_not_restored() {
     let new = start_again(&mut session, 2);
     site.write("raftbank/previous/format", "99").unwrap();
     assert_eq!(session.restore_previous(), Err(SessionError::Unreadable(OpenError::NewerFormat)));
-    assert_eq!((Bank::of(&session.scene), session.is_saved()), (new, true));
+    assert_eq!((Bank::of(&session.run), session.is_saved()), (new, true));
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn an_unreadable_bank_is_replaced_only_on_request() {
     assert!(site.image() == damaged);
 
     session.replace_unreadable(Identity(5)).unwrap();
-    assert_eq!(site.banks(), [Bank::of(&session.scene), old]);
+    assert_eq!(site.banks(), [Bank::of(&session.run), old]);
 }
 
 #[test]
@@ -208,7 +208,7 @@ fn a_deleted_bank_is_not_called_saved_or_kept() {
     let (mut site, mut session, _) = used_bank();
     let new = start_again(&mut session, 2);
     site.keys().unwrap().iter().for_each(|key| site.remove(key).unwrap());
-    assert!(session.notice_deletion());
+    assert!(session.detect_deletion());
     assert_eq!((session.banners(), session.has_previous()), (vec![Banner::Emptied], false));
     assert_eq!(session.undo_message(), Some("The bank has started again. It is not saved."));
     session.save_again().unwrap();
@@ -223,17 +223,17 @@ fn a_first_visit_without_room_is_saved_later() {
     assert_eq!((session.banners(), site.image().len()), (vec![Banner::NoRoom], 0));
     site.leave_free(QUOTA);
     session.save_again().unwrap();
-    assert_eq!((session.banners(), site.banks()), (vec![], [Bank::of(&session.scene), None]));
+    assert_eq!((session.banners(), site.banks()), (vec![], [Bank::of(&session.run), None]));
 }
 
 #[test]
 fn a_restored_bank_has_its_load_again() {
     let (_, mut session, _) = used_bank();
-    let OpenRun { branches, mirror, .. } = &mut session.scene;
+    let OpenRun { branches, mirror, .. } = &mut session.run;
     branches.act(parse_action("load 5/s").unwrap(), mirror).unwrap();
     session.save_settings().unwrap();
     start_again(&mut session, 2);
-    assert!(!session.scene.live_world().load().is_on());
+    assert!(!session.run.live_world().load().is_on());
     session.restore_previous().unwrap();
-    assert!(session.scene.live_world().load().is_on());
+    assert!(session.run.live_world().load().is_on());
 }

@@ -11,7 +11,7 @@ use crate::ui::features::sidebar::banner::Banner;
 use crate::ui::features::sidebar::imported_run::ImportedRun;
 use crate::ui::features::sidebar::reader::Reader;
 use crate::ui::features::timeline::SPEED_DEFAULT;
-use crate::ui::features::timeline::interest::Pace;
+use crate::ui::features::timeline::auto_speed::SpeedUp;
 use crate::ui::features::timeline::lag::LagMeter;
 use std::collections::VecDeque;
 
@@ -25,7 +25,7 @@ pub struct OpenRun {
     /// The settings for the next reset.
     pub config: Config,
     /// The description of an imported run. `None` for the user's own bank.
-    pub guest: Option<ImportedRun>,
+    pub imported: Option<ImportedRun>,
     pub script: Script,
     /// Tampered blocks that are being mined again.
     pub forgery: Option<Forgery>,
@@ -33,16 +33,16 @@ pub struct OpenRun {
     pub playing: bool,
     pub speed: usize,
     /// The turn after which the next timeline event pauses playback.
-    pub beat_from: Option<u64>,
+    pub pause_after_turn: Option<u64>,
     /// The time at which playback pauses: the end of a search's result.
     pub pauses_at: Option<Time>,
     /// The speed-up through idle periods, if automatic speed is on.
-    pub slows: Option<Pace>,
+    pub auto_speed: Option<SpeedUp>,
     /// The fraction of a virtual microsecond that is carried over to the next frame.
     pub remainder: f64,
     pub lag: LagMeter,
     /// Banners that stay until they are dismissed.
-    pub lasting: Vec<Banner>,
+    pub sticky_banners: Vec<Banner>,
 }
 
 impl OpenRun {
@@ -54,18 +54,18 @@ impl OpenRun {
             mirror: Mirror::new(Storage::memory(bank::image(world))),
             branches: Branches::new(history),
             stored: None,
-            guest: None,
+            imported: None,
             script: Script::default(),
             forgery: None,
             seeking: None,
             playing: false,
             speed: SPEED_DEFAULT,
-            beat_from: None,
+            pause_after_turn: None,
             pauses_at: None,
-            slows: None,
+            auto_speed: None,
             remainder: 0.0,
             lag: LagMeter::default(),
-            lasting: Vec::new(),
+            sticky_banners: Vec::new(),
         }
     }
 
@@ -86,11 +86,11 @@ pub struct Script {
     pub reader: Option<Reader>,
     pub steps: VecDeque<Stamped>,
     /// Whether the lesson is waiting for the user to continue.
-    pub holds: bool,
+    pub is_waiting: bool,
     /// The time to which the engine runs as fast as it can.
-    pub rushes_to: Option<Time>,
+    pub fast_forward_to: Option<Time>,
     /// Whether the user has chosen a speed.
-    pub own_speed: bool,
+    pub has_user_speed: bool,
     /// The branch in which the script plays.
     pub branch: Option<BranchId>,
 }

@@ -4,7 +4,7 @@
 //! [`render_schedule`](crate::ui::model::render_schedule). The other parts are shared with the
 //! previous [`PageModel`], so their components only compare props.
 
-use super::Inner;
+use super::Driver;
 use crate::base::Time;
 use crate::sim::Config;
 use crate::ui::features::branches::Contrast;
@@ -12,13 +12,13 @@ use crate::ui::features::diagram::controls::Controls;
 use crate::ui::features::inspector::Inspector;
 use crate::ui::features::learn::Learn;
 use crate::ui::features::search;
-use crate::ui::features::settings::ThisRun;
+use crate::ui::features::settings::SettingsSummary;
 use crate::ui::features::share::print::Paper;
 use crate::ui::features::share::{self, Share};
 use crate::ui::features::sidebar::Voice;
-use crate::ui::features::timeline::Clock;
+use crate::ui::features::timeline::TimelineBar;
 use crate::ui::features::workspace::ViewModel;
-use crate::ui::model::render_schedule::{Part, Work};
+use crate::ui::model::render_schedule::{Part, Refresh};
 use crate::ui::model::selection::{Selection, Watch};
 use crate::ui::platform::address::{Display, Tool};
 use crate::ui::platform::screen_size::ScreenSize;
@@ -26,35 +26,35 @@ use std::rc::Rc;
 
 /// All view models of the page: the input of the root component.
 #[derive(Clone)]
-pub struct Shown {
+pub struct PageModel {
     /// Details of the selection, or the answer to a "Why?".
     pub inspector: Option<Rc<Inspector>>,
     /// The open views of the workspace.
     pub views: Vec<ViewModel>,
     /// The diagram's legend and payment form.
     pub controls: Rc<Controls>,
-    pub clock: Rc<Clock>,
+    pub timeline: Rc<TimelineBar>,
     /// The compared branch, and its differences.
-    pub contrast: Option<Rc<Contrast>>,
-    pub watch: Watch,
+    pub comparison: Option<Rc<Contrast>>,
+    pub state: Watch,
     pub playing: bool,
     /// The index of the chosen speed.
     pub speed: usize,
     /// The current speed and its reason, if automatic speed is on.
-    pub pace: Option<Rc<str>>,
+    pub auto_speed: Option<Rc<str>>,
     /// The achieved speed as a multiple of real time, if it is below the chosen one.
     pub reached: Option<f64>,
-    pub run: Rc<ThisRun>,
+    pub settings: Rc<SettingsSummary>,
     /// The settings for the next reset.
     pub config: Rc<Config>,
     /// The sidebar's narration.
-    pub voice: Rc<Voice>,
+    pub narration: Rc<Voice>,
     /// A search for a failure, while the sidebar shows it.
     pub search: Option<Rc<search::View>>,
     /// The moment that is shown.
     pub time: Time,
     /// The text for screen readers.
-    pub said: Rc<str>,
+    pub announcement: Rc<str>,
     /// The list of lessons, while it is open.
     pub learn: Option<Rc<Learn>>,
     /// A short response to the last command, such as an error.
@@ -62,45 +62,45 @@ pub struct Shown {
     /// The Share panel, while it is open.
     pub share: Option<Rc<Share>>,
     /// The printout, during printing.
-    pub paper: Option<Rc<Paper>>,
+    pub printout: Option<Rc<Paper>>,
     /// The tool that is shown instead of the bank.
     pub tool: Option<Tool>,
     pub display: Display,
 }
 
-impl Shown {
+impl PageModel {
     /// Whether this is the full page on a narrow screen.
     pub fn is_phone(&self) -> bool {
-        self.watch.form == ScreenSize::Narrow && self.display == Display::Page
+        self.state.form == ScreenSize::Narrow && self.display == Display::Page
     }
 }
 
-impl Inner {
+impl Driver {
     /// Paints the diagram, and refreshes the part of the page that is due.
     pub(super) fn show_frame(&mut self, at: f64) {
-        match self.screen.turn.take(at, self.session.scene.playing) {
-            Work::Rest => self.paint(),
-            Work::Head => self.refresh_head(),
-            Work::Part(part) => {
+        match self.screen.schedule.take(at, self.session.run.playing) {
+            Refresh::Rest => self.paint(),
+            Refresh::Head => self.refresh_head(),
+            Refresh::Part(part) => {
                 self.refresh_part(part);
                 // Redrawing the servers costs as much as a view, so it waits for a free frame.
                 match part {
-                    Part::View(_) if self.screen.watch.look.workspace => self.paint_motion(),
+                    Part::View(_) if self.screen.state.look.workspace => self.paint_motion(),
                     _ => self.paint(),
                 }
             }
-            Work::All => self.refresh(),
+            Refresh::All => self.refresh(),
         }
     }
 
     /// Rebuilds all view models.
     pub(super) fn refresh(&mut self) {
-        self.screen.turn.all_is_made();
+        self.screen.schedule.record_full_refresh();
         self.follow_step_view();
-        self.notice_what_happened();
+        self.process_events();
         let (inspector, views) = (self.inspector(), self.views());
-        let shown = self.with_head(inspector, views);
-        self.put(shown);
+        let shown = self.build_page(inspector, views);
+        self.publish(shown);
     }
 
     /// Rebuilds everything except the inspector and the workspace views.
@@ -109,9 +109,9 @@ impl Inner {
         if self.follow_step_view() {
             return self.refresh();
         }
-        self.notice_what_happened();
-        let shown = self.with_head(shown.inspector.clone(), shown.views.clone());
-        self.put(shown);
+        self.process_events();
+        let shown = self.build_page(shown.inspector.clone(), shown.views.clone());
+        self.publish(shown);
     }
 
     /// Rebuilds the inspector or one workspace view.
@@ -119,66 +119,63 @@ impl Inner {
         let Some(shown) = self.screen.shown.clone() else { return self.refresh() };
         let mut shown = (*shown).clone();
         match part {
-            Part::View(place) => {
-                let open = self.screen.watch.dock.open.shown();
-                if let (Some(tab), Some(view)) = (open.get(place), shown.views.get_mut(place)) {
-                    *view = ViewModel::of(*tab, &self.session.scene.branches, &self.screen.watch);
+            Part::View(index) => {
+                let open = self.screen.state.dock.open.shown();
+                if let (Some(tab), Some(view)) = (open.get(index), shown.views.get_mut(index)) {
+                    *view = ViewModel::of(*tab, &self.session.run.branches, &self.screen.state);
                 }
             }
             Part::Inspector => shown.inspector = self.inspector(),
         }
-        self.put(shown);
+        self.publish(shown);
     }
 
     fn inspector(&self) -> Option<Rc<Inspector>> {
-        let watch = &self.screen.watch;
-        match (&watch.why, watch.look.selection) {
+        let state = &self.screen.state;
+        match (&state.why, state.look.selection) {
             // Return early: on a first visit this runs before the inspector's code is loaded.
             (None, None) => return None,
             (None, Some(Selection::Moment(time))) => {
-                return Some(Rc::new(Inspector::of_moment(&self.session.scene.branches, time)));
+                return Some(Rc::new(Inspector::of_moment(&self.session.run.branches, time)));
             }
             _ => {}
         }
-        let kept = |key: &str| self.kept(key);
-        let inspector = Inspector::of(self.simulation(), watch, &kept)?;
+        let read_key = |key: &str| self.read_key(key);
+        let inspector = Inspector::of(self.simulation(), state, &read_key)?;
         Some(Rc::new(inspector.allowed(|actions| self.allows(actions))))
     }
 
     fn learn(&self) -> Option<Learn> {
         self.is_learning().then(|| Learn {
-            progress: self.stories.progress.clone(),
-            problem: self.stories.problem.clone(),
-            run_text: self.stories.run_text.clone(),
+            progress: self.lessons.progress.clone(),
+            problem: self.lessons.problem.clone(),
+            run_text: self.lessons.run_text.clone(),
         })
     }
 
     /// Builds the view models of the open workspace views.
     fn views(&self) -> Vec<ViewModel> {
-        let watch = &self.screen.watch;
-        let open = if watch.look.workspace { watch.dock.open.shown() } else { Vec::new() };
-        open.into_iter()
-            .map(|tab| ViewModel::of(tab, &self.session.scene.branches, watch))
-            .collect()
+        let state = &self.screen.state;
+        let open = if state.look.workspace { state.dock.open.shown() } else { Vec::new() };
+        open.into_iter().map(|tab| ViewModel::of(tab, &self.session.run.branches, state)).collect()
     }
 
-    fn notice_what_happened(&mut self) {
-        self.tell_reader_of_branch();
-        self.listen();
+    fn process_events(&mut self) {
+        self.sync_reader_branch();
+        self.update_announcement();
     }
 
     /// Builds the page around the given inspector and workspace views.
-    fn with_head(&mut self, inspector: Option<Rc<Inspector>>, views: Vec<ViewModel>) -> Shown {
+    fn build_page(&mut self, inspector: Option<Rc<Inspector>>, views: Vec<ViewModel>) -> PageModel {
         // Order matters: the narration sets the diagram's highlights, and the legend depends on the
         // diagram.
-        let voice = self.voice();
-        self.name_window(voice.rules_off);
+        let narration = self.narration();
+        self.update_title(narration.rules_off);
         self.paint();
-        let paper = self.screen.prints.then(|| {
-            let inspector = inspector.as_deref().filter(|_| !voice.comes_first);
-            let look = &self.screen.watch.look;
-            let reader =
-                self.session.scene.script.reader.as_ref().filter(|reader| !reader.is_away());
+        let printout = self.screen.is_printing.then(|| {
+            let inspector = inspector.as_deref().filter(|_| !narration.comes_first);
+            let view_state = &self.screen.state.look;
+            let reader = self.session.run.script.reader.as_ref().filter(|reader| !reader.is_away());
             // Unless Share says otherwise, answers are printed only once the lesson is finished.
             let options = self.sharing.as_ref().map(|sharing| &sharing.options);
             let chosen =
@@ -186,39 +183,39 @@ impl Inner {
             let lesson = reader.and_then(|reader| {
                 Paper::of_lesson(reader.prepared(), chosen.unwrap_or(reader.is_done()))
             });
-            let moment = || Paper::of(&self.session.scene.branches, look, &voice.says, inspector);
+            let moment =
+                || Paper::of(&self.session.run.branches, view_state, &narration.says, inspector);
             Rc::new(lesson.unwrap_or_else(moment))
         });
         let mut controls = self.controls();
-        if self.session.scene.script.reader.as_ref().is_some_and(|reader| reader.trial().is_some())
-        {
+        if self.session.run.script.reader.as_ref().is_some_and(|reader| reader.trial().is_some()) {
             controls.form.iter_mut().for_each(|form| form.offer_servers(self.simulation().world()));
         }
-        Shown {
+        PageModel {
             inspector,
             views,
             controls: Rc::new(controls),
-            clock: Rc::new(
-                self.with_search(Clock::of(&self.session.scene.branches, self.goes_to())),
+            timeline: Rc::new(
+                self.with_search(TimelineBar::of(&self.session.run.branches, self.seek_target())),
             ),
-            contrast: Contrast::of(&self.session.scene.branches).map(Rc::new),
-            watch: self.screen.watch.clone(),
-            playing: self.session.scene.playing,
-            speed: self.session.scene.speed,
-            pace: self.pace_in_words(),
-            reached: self.session.scene.lag.shortfall().filter(|_| self.session.scene.playing),
-            run: Rc::new(ThisRun {
+            comparison: Contrast::of(&self.session.run.branches).map(Rc::new),
+            state: self.screen.state.clone(),
+            playing: self.session.run.playing,
+            speed: self.session.run.speed,
+            auto_speed: self.auto_speed_label(),
+            reached: self.session.run.lag.shortfall().filter(|_| self.session.run.playing),
+            settings: Rc::new(SettingsSummary {
                 has_previous: self.session.has_previous(),
                 is_unsaved: self.session.save_warning().is_some(),
-                ..ThisRun::of(self.simulation().world(), self.session.undo_message())
+                ..SettingsSummary::of(self.simulation().world(), self.session.undo_message())
             }),
-            config: Rc::new(self.session.scene.config.clone()),
-            share: self.shared(&voice.says),
-            paper,
-            voice,
+            config: Rc::new(self.session.run.config.clone()),
+            share: self.share_view(&narration.says),
+            printout,
+            narration,
             search: self.search_view(),
             time: self.simulation().world().now(),
-            said: self.screen.said.clone(),
+            announcement: self.screen.announcement.clone(),
             learn: self.learn().map(Rc::new),
             notice: self.screen.notice.clone(),
             tool: self.navigation.tool.clone(),
@@ -227,30 +224,35 @@ impl Inner {
     }
 
     /// Rebuilds only the open views that have a time axis.
-    pub(super) fn pan(&mut self) {
+    pub(super) fn refresh_time_views(&mut self) {
         let Some(shown) = self.screen.shown.clone() else { return };
         let mut shown = (*shown).clone();
-        let watch = &self.screen.watch;
-        for (tab, view) in watch.dock.open.shown().into_iter().zip(&mut shown.views) {
+        let state = &self.screen.state;
+        for (tab, view) in state.dock.open.shown().into_iter().zip(&mut shown.views) {
             if tab.is_along_time() {
-                *view = ViewModel::of(tab, &self.session.scene.branches, watch);
+                *view = ViewModel::of(tab, &self.session.run.branches, state);
             }
         }
-        self.put(shown);
+        self.publish(shown);
     }
 
     /// Rebuilds only the parts that show the progress of loading, sealing or searching.
-    pub(super) fn show_how_far(&mut self) {
+    pub(super) fn refresh_progress(&mut self) {
         if let Some(shown) = self.screen.shown.clone() {
-            let voice = self.voice();
-            let share = self.shared(&voice.says);
-            self.put(Shown { voice, share, search: self.search_view(), ..(*shown).clone() });
+            let narration = self.narration();
+            let share = self.share_view(&narration.says);
+            self.publish(PageModel {
+                narration,
+                share,
+                search: self.search_view(),
+                ..(*shown).clone()
+            });
         }
     }
 
-    fn put(&mut self, shown: Shown) {
+    fn publish(&mut self, shown: PageModel) {
         let shown = Rc::new(shown);
         self.screen.shown = Some(shown.clone());
-        (self.screen.show)(shown);
+        (self.screen.render)(shown);
     }
 }

@@ -1,16 +1,16 @@
 //! Playback speed: advancing time in a frame, automatic speed, and playing to the next event.
 
-use super::{Inner, WORK_MS};
+use super::{Driver, WORK_MS};
 use crate::base::Time;
 use crate::ui::features::sidebar::reader::Course;
 use crate::ui::features::timeline::SPEEDS;
-use crate::ui::features::timeline::interest::{Interest, words};
+use crate::ui::features::timeline::auto_speed::{Activity, speed_label};
 use crate::ui::model::command::LessonCommand;
 use crate::ui::platform::crash_journal;
 use std::rc::Rc;
 
 /// The step limit for skipping straight to the next timeline event.
-const BEAT_STEPS_MAX: u32 = 5_000;
+const SKIP_STEPS_MAX: u32 = 5_000;
 
 /// The step limit per frame while watching for activity at automatic speed. Idle time never runs
 /// faster than real time, so a frame needs only a few dozen steps.
@@ -20,31 +20,31 @@ const STEPS_MAX: u32 = 1_000;
 /// speed, so 30 frames a second are enough.
 const FAST_FORWARD_WORK_MS: f64 = 26.0;
 
-impl Inner {
+impl Driver {
     /// Returns the chosen speed, in virtual microseconds per real millisecond.
     pub(super) fn chosen_speed(&self) -> f64 {
-        SPEEDS[self.session.scene.speed].1 as f64
+        SPEEDS[self.session.run.speed].1 as f64
     }
 
     /// Updates the automatic speed-up after `ms` of real time, and returns its factor.
-    pub(super) fn gather_pace(&mut self, ms: f64) -> f64 {
-        let Some(pace) = self.session.scene.slows else { return 1.0 };
-        let interest = Interest::of(self.simulation().world());
-        let pace = pace.after(ms, self.chosen_speed(), interest);
-        self.session.scene.slows = Some(pace);
-        pace.factor()
+    pub(super) fn update_speed_up(&mut self, ms: f64) -> f64 {
+        let Some(speed_up) = self.session.run.auto_speed else { return 1.0 };
+        let activity = Activity::of(self.simulation().world());
+        let speed_up = speed_up.after(ms, self.chosen_speed(), activity);
+        self.session.run.auto_speed = Some(speed_up);
+        speed_up.factor()
     }
 
     /// Advances to `target`, or to the run's scheduled pause if that comes first.
     pub(super) fn play_to(&mut self, target: Time) {
-        let (now, branches) = (self.simulation().world().now(), &self.session.scene.branches);
+        let (now, branches) = (self.simulation().world().now(), &self.session.run.branches);
         let is_live = branches.viewed().id() == branches.live().id();
-        let Some(pause) = self.session.scene.pauses_at.filter(|at| is_live && now < *at) else {
+        let Some(pause) = self.session.run.pauses_at.filter(|at| is_live && now < *at) else {
             return self.run_to(target);
         };
         self.run_to(target.min(pause));
         if self.simulation().world().now() >= pause {
-            self.rest_here();
+            self.end_frame();
             self.play(false);
         }
     }
@@ -52,13 +52,14 @@ impl Inner {
     /// Advances to `target`. While sped up, it stops as soon as activity begins, so that the next
     /// frame shows it at the chosen speed.
     fn run_to(&mut self, target: Time) {
-        let hurries = self.session.scene.slows.is_some_and(|pace| pace.factor() > 1.0);
+        let is_sped_up =
+            self.session.run.auto_speed.is_some_and(|speed_up| speed_up.factor() > 1.0);
         for _ in 0..STEPS_MAX {
-            if !hurries || !self.step_by(target) {
+            if !is_sped_up || !self.step_by(target) {
                 break;
             }
-            if Interest::of(self.simulation().world()).is_some() {
-                return self.rest_here();
+            if Activity::of(self.simulation().world()).is_some() {
+                return self.end_frame();
             }
         }
         let is_fast_forward = self.chosen_speed() > 1_000.0;
@@ -67,31 +68,31 @@ impl Inner {
 
     /// Plays up to the next timeline event, or skips there if already doing so. In a lesson, it
     /// moves to the next step.
-    pub(super) fn beat(&mut self) {
-        let reader = self.session.scene.script.reader.as_ref().filter(|_| self.is_in_script());
+    pub(super) fn play_to_next_event(&mut self) {
+        let reader = self.session.run.script.reader.as_ref().filter(|_| self.is_in_script());
         if reader.is_some_and(|reader| reader.step().is_some() && !reader.is_away()) {
-            return self.wish(LessonCommand::Next);
+            return self.lesson_command(LessonCommand::Next);
         }
-        let begun = self.session.scene.beat_from;
-        match self.go_on() {
+        let from = self.session.run.pause_after_turn;
+        match self.resume_lesson() {
             Course::Stay => {}
-            course => return self.take(course),
+            course => return self.apply_course(course),
         }
-        let turn = begun.unwrap_or(self.simulation().world().turn());
+        let turn = from.unwrap_or(self.simulation().world().turn());
         self.play(true);
-        self.session.scene.beat_from = Some(turn);
-        let mut patience = if begun.is_some() { BEAT_STEPS_MAX } else { 0 };
-        while patience > 0 && !self.ends_beat() && self.step_by(Time(u64::MAX)) {
-            patience -= 1;
+        self.session.run.pause_after_turn = Some(turn);
+        let mut steps_left = if from.is_some() { SKIP_STEPS_MAX } else { 0 };
+        while steps_left > 0 && !self.pause_at_event() && self.step_by(Time(u64::MAX)) {
+            steps_left -= 1;
         }
-        crash_journal::note(self.tip());
+        crash_journal::record(self.tip());
     }
 
     /// Pauses if [`Self::play_to_next_event`] has reached its event, and returns whether it has.
-    pub(super) fn ends_beat(&mut self) -> bool {
-        let Some(begun) = self.session.scene.beat_from else { return false };
+    pub(super) fn pause_at_event(&mut self) -> bool {
+        let Some(from) = self.session.run.pause_after_turn else { return false };
         let turn = self.simulation().world().turn();
-        let mark = self.session.scene.branches.viewed().history().marks().after(begun);
+        let mark = self.session.run.branches.viewed().history().marks().after(from);
         let is_over = mark.is_some_and(|mark| mark.turn <= turn);
         if is_over {
             self.play(false);
@@ -100,16 +101,16 @@ impl Inner {
     }
 
     /// Ends this frame's playback at the current time.
-    fn rest_here(&mut self) {
-        self.session.scene.remainder = 0.0;
+    fn end_frame(&mut self) {
+        self.session.run.remainder = 0.0;
         let now = self.simulation().world().now();
         self.run_until(now, WORK_MS);
     }
 
     /// Describes the current speed and its reason, if automatic speed is on.
-    pub(super) fn pace_in_words(&self) -> Option<Rc<str>> {
-        let pace = self.session.scene.slows?;
-        let interest = Interest::of(self.simulation().world());
-        Some(words(self.chosen_speed(), pace, interest).into())
+    pub(super) fn auto_speed_label(&self) -> Option<Rc<str>> {
+        let speed_up = self.session.run.auto_speed?;
+        let activity = Activity::of(self.simulation().world());
+        Some(speed_label(self.chosen_speed(), speed_up, activity).into())
     }
 }

@@ -1,6 +1,6 @@
 //! File downloads: logs, disks, receipts and images. `share` exports whole runs.
 
-use super::{Inner, Runtime};
+use super::{Driver, Runtime};
 use crate::base::ServerId;
 use crate::disk::Disk;
 use crate::disk::layout::server_prefix;
@@ -20,21 +20,21 @@ use wasm_bindgen_futures::spawn_local;
 /// The size of a downloaded space-time diagram, in pixels. With many lanes it grows taller.
 const DIAGRAM: Room = Room { width: 1280.0, height: 480.0 };
 
-impl Inner {
-    pub(super) fn download(&mut self, what: &Download, runtime: &Runtime) {
-        let (name, text) = match what {
+impl Driver {
+    pub(super) fn download(&mut self, download: &Download, runtime: &Runtime) {
+        let (name, text) = match download {
             Download::Run => return self.export(runtime),
-            Download::Drawing => return self.save_picture(false, runtime),
-            Download::Photograph => return self.save_picture(true, runtime),
+            Download::Drawing => return self.save_image(false, runtime),
+            Download::Photograph => return self.save_image(true, runtime),
             Download::ServerLog(id) => {
-                let is_its = |event: &Event| event.what.server() == Some(*id);
-                (format!("server_{id}.log"), log(self.simulation(), is_its))
+                let is_of_server = |event: &Event| event.what.server() == Some(*id);
+                (format!("server_{id}.log"), log(self.simulation(), is_of_server))
             }
             Download::ChannelLog => {
-                let passes = |event: &Event| event.what.passage().is_some();
-                ("channel.log".to_owned(), log(self.simulation(), passes))
+                let is_message = |event: &Event| event.what.passage().is_some();
+                ("channel.log".to_owned(), log(self.simulation(), is_message))
             }
-            Download::Persisted(id) => (format!("server_{id}_state.json"), self.persisted(*id)),
+            Download::Persisted(id) => (format!("server_{id}_state.json"), self.disk_as_file(*id)),
             Download::Receipt(id) => {
                 let mut receipts = self.simulation().world().receipts(id.client);
                 let Some((_, receipt)) = receipts.find(|(request, _)| request == id) else {
@@ -44,7 +44,7 @@ impl Inner {
                 (format!("receipt_{}_{}.json", id.client, id.seq), text)
             }
             Download::Diagram => {
-                let diagram = diagram(&self.session.scene.branches, &self.screen.watch);
+                let diagram = diagram(&self.session.run.branches, &self.screen.state);
                 let title = format!("Space-time, {}", diagram.axis.window.words());
                 ("space-time.svg".to_owned(), svg(&diagram.draw(DIAGRAM, None), &title))
             }
@@ -53,63 +53,64 @@ impl Inner {
                 (name, browser::kept(key).unwrap_or_default())
             }
         };
-        self.save_or_tell(browser::download(&name, &text).is_ok());
+        self.report_save(browser::download(&name, &text).is_ok());
     }
 
     /// Renders the image that is set up in Share as SVG. Its title names the time and the seed.
-    fn drawing(&self) -> Option<String> {
+    fn share_svg(&self) -> Option<String> {
         let options = &self.sharing.as_ref()?.options;
-        let (world, voice) = (self.simulation().world(), &self.screen.shown.as_ref()?.voice);
+        let (world, narration) =
+            (self.simulation().world(), &self.screen.shown.as_ref()?.narration);
         let title = format!("Raftbank · {} · seed {}", clock(world.now()), world.seed());
-        let figure = options.figure(&voice.says).svg(self.simulation());
+        let figure = options.figure(&narration.says).svg(self.simulation());
         picture::drawing(&figure, options, &title)
     }
 
-    pub(super) fn copy_picture(&self, done: impl FnOnce(bool) + 'static) {
-        if let Some(drawing) = self.drawing() {
+    pub(super) fn copy_image(&self, done: impl FnOnce(bool) + 'static) {
+        if let Some(drawing) = self.share_svg() {
             spawn_local(async move { done(picture::copy(drawing).await.is_ok()) });
         }
     }
 
-    fn save_picture(&mut self, photograph: bool, runtime: &Runtime) {
+    fn save_image(&mut self, as_png: bool, runtime: &Runtime) {
         let name = format!("raftbank-{}ms", self.simulation().world().now().0 / 1000);
-        let Some(drawing) = self.drawing() else { return };
-        if !photograph {
-            self.save_or_tell(browser::download(&format!("{name}.svg"), &drawing).is_ok());
+        let Some(drawing) = self.share_svg() else { return };
+        if !as_png {
+            self.report_save(browser::download(&format!("{name}.svg"), &drawing).is_ok());
             return;
         }
         let runtime = runtime.clone();
         spawn_local(async move {
-            let photograph = picture::photograph(drawing).await;
+            let png = picture::photograph(drawing).await;
             let save = |blob| browser::save_blob(&blob, &format!("{name}.png")).is_ok();
-            let saved = photograph.is_ok_and(save);
-            runtime.with(|inner| {
-                inner.save_or_tell(saved);
-                inner.refresh();
+            let saved = png.is_ok_and(save);
+            runtime.with(|driver| {
+                driver.report_save(saved);
+                driver.refresh();
             });
         });
     }
 
-    pub(super) fn save_or_tell(&mut self, saved: bool) {
+    pub(super) fn report_save(&mut self, saved: bool) {
         if !saved {
-            self.refuse("The browser did not let the file be saved");
+            self.show_notice("The browser did not let the file be saved");
         }
     }
 
     pub(super) fn show_text(&mut self) {
-        let reader = self.session.scene.script.reader.as_ref();
+        let reader = self.session.run.script.reader.as_ref();
         let claim = reader.map_or("What was done to this bank.", |reader| &reader.playback().claim);
         match to_text(&self.tip().to_run(), claim) {
-            Ok(text) => self.stories.run_text = Some(text.into()),
-            Err(why) => self.refuse(&format!("the run has no text: {why}")),
+            Ok(text) => self.lessons.run_text = Some(text.into()),
+            Err(why) => self.show_notice(&format!("the run has no text: {why}")),
         }
     }
 
     /// Reads a server's storage key. At the end of the live branch it comes from the browser's
     /// storage, which the user may have edited; at any other moment, from the simulated disk.
-    pub(super) fn kept(&self, key: &str) -> Option<String> {
-        if self.session.scene.branches.is_live_now() {
-            let text = self.session.scene.mirror.storage().read(key).ok().flatten();
+    pub(super) fn read_key(&self, key: &str) -> Option<String> {
+        if self.session.run.branches.is_live_now() {
+            let text = self.session.run.mirror.storage().read(key).ok().flatten();
             return text.map(|text| text.to_string());
         }
         let mut nodes = self.simulation().world().nodes();
@@ -119,16 +120,19 @@ impl Inner {
     }
 
     /// Serialises a server's disk for download.
-    fn persisted(&self, id: ServerId) -> String {
+    fn disk_as_file(&self, id: ServerId) -> String {
         let (prefix, world) = (server_prefix(id), self.simulation().world());
-        let keys: Vec<String> = if self.session.scene.branches.is_live_now() {
-            let keys = self.session.scene.mirror.storage().keys().unwrap_or_default();
+        let keys: Vec<String> = if self.session.run.branches.is_live_now() {
+            let keys = self.session.run.mirror.storage().keys().unwrap_or_default();
             keys.iter().filter(|key| key.starts_with(&prefix)).map(ToString::to_string).collect()
         } else {
             let keys = world.node(id).into_iter().flat_map(|node| node.disk().image().keys());
             keys.map(|key| format!("{prefix}{key}")).collect()
         };
-        disk_file(world, keys.into_iter().filter_map(|key| self.kept(&key).map(|text| (key, text))))
+        disk_file(
+            world,
+            keys.into_iter().filter_map(|key| self.read_key(&key).map(|text| (key, text))),
+        )
     }
 }
 

@@ -1,6 +1,6 @@
 //! Window event listeners: keyboard shortcuts, dropped files and focus handling.
 
-use super::help::keys_are_on;
+use super::help::shortcuts_enabled;
 use crate::ui::features::palette::component::Palette;
 use crate::ui::model::command::Command;
 use crate::ui::model::shortcuts::{self, Focus, Press, Shortcut};
@@ -11,13 +11,13 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 /// Sends `command` to the runtime on every such window event.
-pub fn watch(event: &'static str, command: Command, runtime: &Runtime) -> Watching {
+pub fn watch(event: &'static str, command: Command, runtime: &Runtime) -> Listener {
     let runtime = runtime.clone();
     listen(event, move |_| runtime.send(command.clone()))
 }
 
 /// Handles keyboard shortcuts. An open palette receives all keys instead.
-pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Watching {
+pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Listener {
     let runtime = runtime.clone();
     listen("keydown", move |event| {
         let Ok(event) = event.dyn_into::<KeyboardEvent>() else { return };
@@ -33,17 +33,17 @@ pub fn watch_keys(runtime: &Runtime, palette: Palette, find: Callback<()>) -> Wa
         let press = Press { key: &key, ctrl, alt, meta, held: event.repeat() };
         let on_projector = Display::of(&browser::address()) == Display::Lecture;
         let found = shortcuts::find(press, focus_of(&event), on_projector);
-        let Some((deed, server)) = found.filter(|_| keys_are_on()) else { return };
+        let Some((shortcut, server)) = found.filter(|_| shortcuts_enabled()) else { return };
         event.prevent_default();
-        match deed {
+        match shortcut {
             Shortcut::Find => find.emit(()),
-            _ => runtime.send(Command::Press(deed, server)),
+            _ => runtime.send(Command::Press(shortcut, server)),
         }
     })
 }
 
 /// Removes the focus from an element that matches the selector.
-fn let_go_of(selector: &str) {
+fn blur_matching(selector: &str) {
     if browser::focused().is_some_and(|it| it.matches(selector).unwrap_or(false)) {
         browser::blur();
     }
@@ -51,20 +51,20 @@ fn let_go_of(selector: &str) {
 
 /// Removes the focus from a button or a `<select>` after a pointer has used it. The space bar then
 /// plays or pauses instead of activating the control again.
-pub fn let_go_after_clicks() -> [Watching; 2] {
-    let chosen = listen("change", |_| let_go_of("select:not(:focus-visible)"));
+pub fn blur_after_clicks() -> [Listener; 2] {
+    let chosen = listen("change", |_| blur_matching("select:not(:focus-visible)"));
     let pressed = listen("click", |event| {
         let Some(click) = event.dyn_ref::<MouseEvent>() else { return };
         // `detail` is 0 for a click made with the keyboard.
         if click.detail() > 0 {
-            let_go_of("button, a, summary, [role=button]");
+            blur_matching("button, a, summary, [role=button]");
         }
     });
     [chosen, pressed]
 }
 
 /// Opens a file that is dropped anywhere on the page.
-pub fn watch_drops(runtime: &Runtime) -> [Watching; 2] {
+pub fn watch_drops(runtime: &Runtime) -> [Listener; 2] {
     let runtime = runtime.clone();
     let allow = listen("dragover", |event| event.prevent_default());
     let take = listen("drop", move |event| {
@@ -73,7 +73,7 @@ pub fn watch_drops(runtime: &Runtime) -> [Watching; 2] {
         let file = transfer.and_then(|it| it.files()).and_then(|files| files.get(0));
         if let Some(file) = file {
             let runtime = runtime.clone();
-            browser::read(&file, move |bytes| runtime.open_file(&bytes));
+            browser::read_file(&file, move |bytes| runtime.open_file(&bytes));
         }
     });
     [allow, take]
@@ -86,7 +86,7 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     let within = |selector: &str| {
         target.as_ref().is_some_and(|it| it.closest(selector).is_ok_and(|found| found.is_some()))
     };
-    if within(FIELDS) || browser::is_there("dialog[open], .own-raft, .lab") {
+    if within(FIELDS) || browser::element_exists("dialog[open], .own-raft, .lab") {
         Focus::Field
     } else if within("button, a, summary, input:not([type=range]), [tabindex]") {
         Focus::Control
@@ -95,20 +95,20 @@ fn focus_of(event: &KeyboardEvent) -> Focus {
     }
 }
 
-fn listen(event: &'static str, heard: impl Fn(web_sys::Event) + 'static) -> Watching {
-    let listener = Closure::<dyn Fn(web_sys::Event)>::new(heard);
+fn listen(event: &'static str, handle: impl Fn(web_sys::Event) + 'static) -> Listener {
+    let listener = Closure::<dyn Fn(web_sys::Event)>::new(handle);
     let _ = browser::window()
         .add_event_listener_with_callback(event, listener.as_ref().unchecked_ref());
-    Watching { event, listener }
+    Listener { event, listener }
 }
 
 /// A window event listener that is removed when it is dropped.
-pub struct Watching {
+pub struct Listener {
     event: &'static str,
     listener: Closure<dyn Fn(web_sys::Event)>,
 }
 
-impl Drop for Watching {
+impl Drop for Listener {
     fn drop(&mut self) {
         let listener = self.listener.as_ref().unchecked_ref();
         let _ = browser::window().remove_event_listener_with_callback(self.event, listener);
