@@ -17,7 +17,7 @@ mod tests;
 pub use decoder::Decoder;
 #[doc(hidden)]
 pub use link::repair_fragment;
-pub use link::{Link, LinkOptions};
+pub use link::{Fragment, Link, LinkOptions, Pair};
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
