@@ -1,26 +1,27 @@
-//! Reads one line of a scenario from left to right.
+//! A tokenizer that reads one line of a scenario word by word, and reports errors with their
+//! column.
 
 use super::TextError;
 use crate::base::{ServerId, quote};
 use std::str::FromStr;
 
-/// The character that divides groups; it is a word by itself, with or without blanks around it.
+/// The separator of partition groups. It is a word by itself, with or without spaces around it.
 const BAR: char = '|';
 
-/// The quotation marks that word processors put in the place of straight ones.
+/// The quotation marks that word processors substitute for straight ones.
 const CURLY_DOUBLE: [char; 3] = ['“', '”', '„'];
 const CURLY_SINGLE: [char; 3] = ['‘', '’', '‚'];
 
-/// A place in a line.
+/// A read position in a line.
 #[derive(Clone, Debug)]
 pub(crate) struct Cursor<'a> {
     line: usize,
     text: &'a str,
-    /// Where the next word begins, in bytes.
+    /// The byte offset of the next word.
     at: usize,
 }
 
-/// A word, and where it begins, in bytes.
+/// A word and its byte offset in the line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Word<'a> {
     pub(crate) text: &'a str,
@@ -28,19 +29,19 @@ pub(crate) struct Word<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// The beginning of a line, which has this number.
+    /// Creates a cursor at the start of `text`, which is line number `line`.
     pub(crate) fn new(line: usize, text: &'a str) -> Self {
         let mut cursor = Self { line, text, at: 0 };
         cursor.skip_blanks();
         cursor
     }
 
-    /// What is left of the line, without blanks around it.
+    /// Returns the rest of the line, trimmed.
     pub(crate) fn rest(&self) -> &'a str {
         self.text[self.at..].trim_end()
     }
 
-    /// The next word, or nothing at the end of the line.
+    /// Returns the next word without consuming it, or `None` at the end of the line.
     pub(crate) fn peek(&self) -> Option<Word<'a>> {
         let rest = &self.text[self.at..];
         let ends = |c: char| c.is_whitespace() || c == BAR;
@@ -51,14 +52,14 @@ impl<'a> Cursor<'a> {
         Some(Word { text: &rest[..length], at: self.at })
     }
 
-    /// Takes the next word, which should be what `expected` says.
+    /// Consumes the next word. `expected` describes it for the error at the end of the line.
     pub(crate) fn word(&mut self, expected: &str) -> Result<Word<'a>, TextError> {
         let word = self.peek().ok_or_else(|| self.unexpected(expected))?;
         self.advance(word.text.len());
         Ok(word)
     }
 
-    /// Takes the next word if it is this one.
+    /// Consumes the next word if it equals `wanted`.
     pub(crate) fn take(&mut self, wanted: &str) -> bool {
         let there = self.peek().is_some_and(|word| word.text == wanted);
         if there {
@@ -67,12 +68,12 @@ impl<'a> Cursor<'a> {
         there
     }
 
-    /// Takes this word, and no other.
+    /// Consumes the word `wanted`, or fails.
     pub(crate) fn require(&mut self, wanted: &str) -> Result<(), TextError> {
         if self.take(wanted) { Ok(()) } else { Err(self.unexpected(&format!("'{wanted}'"))) }
     }
 
-    /// Takes the next word as a value; an error says what was expected instead.
+    /// Consumes and parses the next word. `expected` describes it for the error.
     pub(crate) fn parse<T: FromStr>(&mut self, expected: &str) -> Result<T, TextError> {
         let value = self.peek().and_then(|word| word.text.parse().ok());
         let value = value.ok_or_else(|| self.unexpected(expected))?;
@@ -80,7 +81,7 @@ impl<'a> Cursor<'a> {
         Ok(value)
     }
 
-    /// Takes the next word as a server of the bank.
+    /// Consumes the next word as a server id.
     pub(crate) fn server(&mut self) -> Result<ServerId, TextError> {
         const EXPECTED: &str = "a server, S1 to S9";
         let server = self.peek().and_then(|word| ServerId::of_bank(word.text).ok());
@@ -89,8 +90,8 @@ impl<'a> Cursor<'a> {
         Ok(server)
     }
 
-    /// Takes a text: in double quotes with escapes as in Rust, or in single quotes as it stands.
-    /// Curly quotes count as straight ones.
+    /// Consumes a string: in double quotes with Rust's escapes, or in single quotes verbatim. Curly
+    /// quotes count as straight ones.
     pub(crate) fn quoted(&mut self, expected: &str) -> Result<String, TextError> {
         let rest = self.rest();
         let (text, length) = match rest.chars().next() {
@@ -107,17 +108,17 @@ impl<'a> Cursor<'a> {
         Ok(text)
     }
 
-    /// True if a quoted text comes next.
+    /// Whether a quoted string comes next.
     pub(crate) fn at_quote(&self) -> bool {
         self.rest().starts_with(|c| is_double_quote(c) || is_single_quote(c))
     }
 
-    /// Makes sure that nothing is left.
+    /// Fails unless the whole line has been consumed.
     pub(crate) fn end(&self) -> Result<(), TextError> {
         if self.rest().is_empty() { Ok(()) } else { Err(self.unexpected("the end of the line")) }
     }
 
-    /// An error here: something else was expected.
+    /// Builds an "expected …, found …" error at the current position.
     pub(crate) fn unexpected(&self, expected: &str) -> TextError {
         let found = match self.peek() {
             Some(word) => format!("'{}'", quote(word.text)),
@@ -126,13 +127,13 @@ impl<'a> Cursor<'a> {
         self.error(self.at, format!("expected {expected}, found {found}"))
     }
 
-    /// An error at a byte of the line.
+    /// Builds an error at a byte offset of the line.
     pub(crate) fn error(&self, at: usize, message: impl Into<String>) -> TextError {
         let column = self.text[..at].chars().count() + 1;
         TextError { line: self.line, column, message: message.into() }
     }
 
-    /// Where the next word begins, in bytes.
+    /// Returns the byte offset of the next word.
     pub(crate) fn at(&self) -> usize {
         self.at
     }
@@ -147,7 +148,7 @@ impl<'a> Cursor<'a> {
         self.at += rest.len() - rest.trim_start().len();
     }
 
-    /// Reads a text in double quotes: what it says, and how many bytes it takes.
+    /// Parses a string in double quotes. Returns its content and the number of bytes consumed.
     fn unescape(&self, quoted: &str) -> Result<(String, usize), TextError> {
         let mut text = String::new();
         let mut chars = quoted.char_indices().skip(1);
@@ -196,8 +197,8 @@ fn is_single_quote(c: char) -> bool {
     c == '\'' || CURLY_SINGLE.contains(&c)
 }
 
-/// Reads a text in curly single quotes: what it says, and how many bytes it takes. Whatever curled
-/// those has curled the double quotes within them too.
+/// Parses a string in curly single quotes. Returns its content and the number of bytes consumed.
+/// The editor that curled those has curled the inner double quotes too, so these are straightened.
 fn curly_single(quoted: &str) -> Option<(String, usize)> {
     let inner = quoted.strip_prefix(CURLY_SINGLE)?;
     let (end, mark) = inner.match_indices(is_single_quote).find(|(at, mark)| {
@@ -207,7 +208,7 @@ fn curly_single(quoted: &str) -> Option<(String, usize)> {
     Some((inner[..end].replace(CURLY_DOUBLE, "\""), quoted.len() - inner.len() + end + mark.len()))
 }
 
-/// Reads the rest of `\u{1f600}`.
+/// Parses the part of `\u{1f600}` after the `u`.
 fn unicode(chars: &mut impl Iterator<Item = (usize, char)>) -> Option<char> {
     let (_, '{') = chars.next()? else { return None };
     let mut code: u32 = 0;

@@ -1,13 +1,13 @@
-//! What is wrong with a text, and where.
+//! The error type for action and scenario text.
 
-/// What is wrong with a text, and where: it cannot be read, or does not come true.
+/// An error at a position in a text: a syntax error, or a scenario statement that failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}, column {column}: {message}")]
 pub struct TextError {
-    /// The line, from 1 on.
+    /// The 1-based line number.
     pub line: usize,
-    /// The column, from 1 on, in characters.
+    /// The 1-based column, in characters.
     pub column: usize,
-    /// What was expected there, and what was found.
+    /// The description, usually "expected …, found …".
     pub message: String,
 }

@@ -1,7 +1,8 @@
-//! Decodes an [`Action`] into what it means.
+//! Decodes an [`Action`] into an [`ActionKind`].
 //!
-//! `Action` is released and cannot gain a variant, so newer actions are stored as an [`Action::Edit`]
-//! of a special key. This file alone knows that encoding. All other code matches on [`ActionKind`].
+//! `Action` is released and cannot gain a variant, so newer actions are stored as an
+//! [`Action::Edit`] of a special key. This file alone knows that encoding. All other code matches
+//! on [`ActionKind`].
 
 use super::{Action, Chaos, LoadRate, Trick};
 use crate::bank::Operation;
@@ -10,11 +11,12 @@ use crate::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Span};
 use crate::channel::{Groups, LinkSettings, Settings};
 use crate::disk::order::{ORDER_KEY, Order};
 
-/// The keys of actions that change no key. They begin with NUL, so that no real edit has them.
+/// The special keys of actions that edit nothing. They begin with NUL, so that no real edit has
+/// them.
 const CANCEL_REPAIR_KEY: &str = "\0cancel repair";
 const DISK_SYNC_KEY: &str = "\0disk sync";
 
-/// The meaning of an [`Action`]. Variants without a comment are those of `Action` with the same name.
+/// A decoded [`Action`]. Variants without a comment are those of `Action` with the same name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ActionKind<'a> {
@@ -111,11 +113,12 @@ pub enum ActionKind<'a> {
         key: &'a str,
         value: Option<&'a str>,
     },
-    /// Asks for a repair: [`Action::repair`].
+    /// Requests a repair: [`Action::repair`].
     Repair {
         server: ServerId,
     },
-    /// A repair's own step, which replaces the order on the server's disk or removes it.
+    /// An internal step of a repair, which replaces or removes the repair order on the server's
+    /// disk.
     RepairStep {
         server: ServerId,
         order: Option<Order>,
@@ -137,8 +140,8 @@ impl Action {
         Self::set_order(server, Some(Order::REQUEST))
     }
 
-    /// Ends a server's repair: `cancel repair S2`. Its disk and the members stay as they are, but a
-    /// membership change that the leader has begun still completes.
+    /// Cancels a server's repair: `cancel repair S2`. Its disk and the membership stay as they are,
+    /// but a membership change that the leader has begun still completes.
     pub fn cancel_repair(server: ServerId) -> Self {
         Self::Edit { server, key: CANCEL_REPAIR_KEY.to_owned(), value: None }
     }
@@ -190,13 +193,13 @@ impl Action {
         }
     }
 
-    /// The server, if this action asks for its repair.
+    /// Returns the server whose repair this action requests, if any.
     pub fn repaired(&self) -> Option<ServerId> {
         let ActionKind::Repair { server } = self.kind() else { return None };
         Some(server)
     }
 
-    /// The server, if this action asks for its repair or is a later step of one on its disk.
+    /// Returns the server, if this action requests its repair or is a later step of that repair.
     pub fn repair_step(&self) -> Option<ServerId> {
         match self.kind() {
             ActionKind::Repair { server } | ActionKind::RepairStep { server, order: Some(_) } => {
@@ -207,13 +210,13 @@ impl Action {
     }
 }
 
-/// The action that an edit stands for, if it is not a plain one.
+/// Decodes the newer action that an edit encodes. Returns `None` for a plain edit.
 fn encoded(server: ServerId, key: &str, value: Option<&str>) -> Option<ActionKind<'static>> {
     Some(match (key, value) {
         (ORDER_KEY, None) => ActionKind::RepairStep { server, order: None },
         (ORDER_KEY, Some(text)) => match Order::parse(text)? {
             Order::REQUEST => ActionKind::Repair { server },
-            // Only its own spelling is a step, so that every action prints as it was written.
+            // Only the canonical spelling is a step, so that every action prints as it was written.
             order if order.to_string() == text => {
                 ActionKind::RepairStep { server, order: Some(order) }
             }
@@ -255,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn edits_and_repair_steps_keep_the_text_that_seals_cover() {
+    fn edits_and_repair_steps_print_as_they_were_written() {
         for (text, is_step) in [
             (r#"edit S2 repair "salvage""#, true),
             (r#"edit S2 repair "reset term 1 height 2 as voter""#, true),

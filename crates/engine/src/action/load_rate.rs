@@ -1,10 +1,10 @@
-//! How often clients send requests by themselves.
+//! The rate of automatically generated client requests.
 
 use crate::base::Span;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// How many requests all clients together send, in thousandths of a request per second of virtual
+/// The combined request rate of all clients, in thousandths of a request per second of virtual
 /// time. 0 switches load off.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
@@ -14,13 +14,13 @@ impl LoadRate {
     /// No load.
     pub const OFF: Self = Self(0);
 
-    /// The lowest rate: a request in ten seconds.
+    /// The lowest rate: one request in ten seconds.
     pub const LOWEST: Self = Self(100);
 
     /// The highest rate.
     pub const HIGHEST: Self = Self(200_000);
 
-    /// A rate in whole requests per second.
+    /// Creates a rate from whole requests per second.
     pub const fn per_second(requests: u32) -> Self {
         Self(requests.saturating_mul(1_000))
     }
@@ -33,13 +33,13 @@ impl LoadRate {
         !self.is_on() || (Self::LOWEST..=Self::HIGHEST).contains(&self)
     }
 
-    /// The average time between two requests.
+    /// Returns the mean time between two requests.
     pub fn mean(self) -> Span {
         Span::us(1_000_000_000 / u64::from(self.0.max(1)))
     }
 }
 
-/// As scenario text: `20/s`, `0.5/s`, `off`.
+/// Formats as scenario text: `20/s`, `0.5/s`, `off`.
 impl fmt::Display for LoadRate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.0 / 1000, self.0 % 1000) {

@@ -1,10 +1,10 @@
-//! What can be done to a cluster from outside, as data and as text.
+//! Outside inputs to a simulated cluster (faults, client requests, administration), as data and as
+//! text.
 //!
-//! An [`Action`] is the same value everywhere: people, scripts and chaos take it, the world carries
-//! it out, and the trace records it. It has one text form,
-//! the one that scenarios use: `crash S1`, `Alice: transfer Bob 4 via S2`. [`print`](mod@print)
-//! writes it, and [`parse_action`] reads it back. Only the world knows whether an action is
-//! possible.
+//! Users, scripts and chaos all produce the same [`Action`] values, the world executes them, and
+//! the trace records them. An action has one text form, which scenarios and run files use: `crash
+//! S1`, `Alice: transfer Bob 4 via S2`. `Display` writes it, and [`parse_action`] reads it back.
+//! Only the world knows whether an action is possible in its current state.
 //!
 //! The enum is released, so it cannot gain a variant. It is the stored form: build an `Action`, but
 //! match on its [`ActionKind`], which has a variant for the newer actions too.
@@ -33,81 +33,80 @@ use crate::base::random::Ppm;
 use crate::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Span};
 use crate::channel::{Groups, LinkSettings, Settings};
 
-/// The only way into a world, for people, scripts and the page alike.
+/// An outside input to the world. Users, scripts and the page have no other way to affect a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The server loses everything but its disk, at once.
+    /// Crashes a server immediately. It loses everything but its disk.
     Crash { server: ServerId },
-    /// A server that is down recovers from its disk.
+    /// Restarts a server that is down. It recovers from its disk.
     Restart { server: ServerId },
     /// Cuts a server's links to and from all other servers. Clients still reach it.
     Isolate { server: ServerId },
-    /// Divides the network into these groups, instead of any partition before.
+    /// Partitions the network into these groups, replacing any earlier partition.
     Partition { groups: Groups },
-    /// Ends the partition, mends all cut links, and makes all links alike.
+    /// Ends the partition, restores all cut links, and removes all per-link settings.
     Heal,
     /// Ends the partition, and leaves cut links as they are.
     Unite,
     /// Cuts one link in one direction.
     Cut { from: Endpoint, to: Endpoint },
-    /// Mends one link in one direction.
+    /// Restores one link in one direction.
     Mend { from: Endpoint, to: Endpoint },
-    /// A client asks for something.
+    /// Makes a client submit a request.
     Submit {
         client: ClientId,
         operation: Operation,
-        /// The server to ask first; otherwise the one that the client thinks best.
+        /// The server to try first. By default the client chooses.
         via: Option<ServerId>,
     },
-    /// Gives the network other delays and rates.
+    /// Sets the network's delays and its loss, duplication and corruption rates.
     Network { settings: Settings },
-    /// Gives one link, in one direction, settings of its own; without any it is like the others
-    /// again.
+    /// Overrides the settings of one link in one direction. `None` removes the override.
     Link { from: Endpoint, to: Endpoint, settings: Option<LinkSettings> },
-    /// Alters the next append with blocks that arrives over this link. The checksums are made to fit;
-    /// the work is not done again.
+    /// Alters the next append with blocks that arrives over this link. The hashes are recomputed,
+    /// but the block is not mined again.
     Tamper { from: ServerId, to: ServerId },
-    /// Pauses a server's process. Its timers, its messages and its disk's answers wait.
+    /// Pauses a server's process. Its timers, incoming messages and disk completions wait.
     Pause { server: ServerId },
-    /// Resumes a paused server. Everything that waited for it happens at once.
+    /// Resumes a paused server, which at once handles everything that was waiting.
     Resume { server: ServerId },
-    /// Makes a machine's clock run at another rate from now on.
+    /// Changes the rate of a machine's clock from now on.
     Clock {
         server: ServerId,
-        /// How far the clock goes in a million microseconds: 1000000 is true.
+        /// Clock microseconds per million simulated microseconds: 1,000,000 is an accurate clock.
         rate: Ppm,
     },
-    /// Asks the leader for another membership of the cluster.
+    /// Asks the leader to change the cluster's membership.
     Members { membership: Membership },
-    /// Asks the leader to hand its leadership over.
+    /// Asks the leader to transfer its leadership.
     TransferLeadership { to: ServerId },
-    /// Lets a server end its work in order; one that leads hands over first.
+    /// Shuts a server down gracefully. A leader transfers its leadership first.
     Stop { server: ServerId },
-    /// Makes a server take a snapshot of what it has applied, and forget the blocks before it.
+    /// Makes a server snapshot its applied state and discard the blocks that the snapshot covers.
     Snapshot { server: ServerId },
-    /// Takes a message off its link.
+    /// Drops a message in flight.
     Drop { message: MessageId },
-    /// Holds a message back on its link: it arrives so much later.
+    /// Delays a message in flight by this much.
     Delay { message: MessageId, by: Span },
-    /// Sends a copy after a message that is on its way.
+    /// Duplicates a message in flight.
     Duplicate { message: MessageId },
-    /// Makes a server's election timer run out now. The election is an ordinary one.
+    /// Fires a server's election timeout now. The election is an ordinary one.
     Nudge { server: ServerId },
-    /// Changes what a server's disk holds under a key, while the server is down. Without a value it
-    /// removes the key. Newer actions are stored in this form too: see [`Action::kind`].
+    /// Sets a key on the disk of a server that is down, or removes the key if `value` is `None`.
+    /// Newer actions are stored in this form too: see [`Action::kind`].
     Edit { server: ServerId, key: String, value: Option<String> },
-    /// Makes clients send requests by themselves at a rate, or no longer.
+    /// Sets the rate at which clients generate requests automatically, or switches that off.
     Load { rate: LoadRate },
-    /// Makes faults come and go by themselves, or no longer, and ends those that did.
+    /// Sets the strength of random fault injection. Switching it off also ends the injected faults.
     Chaos { strength: Chaos },
-    /// The server's disk takes no more: what is being synced is not kept, and the server stops.
+    /// Fills a server's disk: the writes being synced are lost, and the server stops.
     FillDisk { server: ServerId },
-    /// Makes a server lie in one more way; without any, it is honest again.
+    /// Adds one Byzantine behaviour to a server. `None` makes it honest again.
     Lie { server: ServerId, trick: Option<Trick> },
 }
 
 impl Action {
-    /// Whether it changes which messages pass, or how well.
+    /// Whether the action changes the network's connectivity, delays or loss.
     pub fn changes_network(&self) -> bool {
         use ActionKind::{Chaos, Cut, Heal, Isolate, Link, Mend, Network, Partition, Unite};
         matches!(

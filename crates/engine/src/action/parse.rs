@@ -1,4 +1,4 @@
-//! Reads actions from their text: the inverse of `Display`.
+//! Parses actions from their text: the inverse of `Display`.
 
 use super::cursor::Cursor;
 use super::values::{
@@ -9,7 +9,7 @@ use crate::bank::Operation;
 use crate::base::{ClientId, Endpoint, Membership, MessageId, ServerId, Set, Span};
 use crate::channel::{Groups, LinkSettings, Settings};
 
-/// What an action can begin with, for error messages.
+/// The words that can start an action, for error messages.
 pub(crate) const AN_ACTION: &str = "an action: crash, restart, isolate, partition, heal, unite, cut, \
                                     mend, network, link, tamper, pause, resume, clock, \
                                     members, transfer leadership, stop, snapshot, drop, delay, \
@@ -17,14 +17,14 @@ pub(crate) const AN_ACTION: &str = "an action: crash, restart, isolate, partitio
                                     fill disk, lie, or a client and a colon, such as \
                                     'Alice: transfer Bob 4'";
 
-/// What `network` may be followed by.
+/// The settings that `network` accepts, for error messages.
 const NETWORK_SETTINGS: &str = "delay=, loss=, duplication= or corruption=";
 
 const AN_END: &str = "a server or a client";
 const AN_ACCOUNT: &str = "an account, such as Bob";
 const AN_AMOUNT: &str = "an amount in plain digits";
 
-/// Reads an action as it is printed, `partition S1 | S2 S3`, or in the short forms that people
+/// Parses an action as it is printed, `partition S1 | S2 S3`, or in the short forms that people
 /// type, `partition 1;2-3`. Only a world can tell whether the action is possible.
 pub fn parse_action(text: &str) -> Result<Action, TextError> {
     let mut cursor = Cursor::new(1, text);
@@ -33,7 +33,7 @@ pub fn parse_action(text: &str) -> Result<Action, TextError> {
     Ok(action)
 }
 
-/// Reads an action from a line and leaves the rest of the line.
+/// Parses one action and leaves the cursor after it.
 pub(crate) fn action(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let start = cursor.clone();
     match cursor.word(AN_ACTION)?.text {
@@ -90,8 +90,7 @@ pub(crate) fn action(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     }
 }
 
-/// Reads groups with bars between them and blanks between their members, or all in one word, as in
-/// the page's text field.
+/// Parses groups as `S1 | S2 S3`, or as `1;2-3` like the page's text field.
 fn partition(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let (start, rest) = (cursor.at(), cursor.rest());
     if !rest.contains('|') && rest.contains([';', '-']) {
@@ -127,8 +126,7 @@ fn arrow(cursor: &mut Cursor<'_>) -> Result<(), TextError> {
     if cursor.take("→") { Ok(()) } else { cursor.require("->") }
 }
 
-/// The link is like the others again, or has its own delay and loss. Without `loss=` it loses
-/// nothing.
+/// Parses a link's own delay and loss, or `like the others` to remove them. `loss=` defaults to 0.
 fn link_settings(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let (from, to) = link(cursor)?;
     if cursor.take("like") {
@@ -153,7 +151,7 @@ fn link_settings(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     Ok(Action::Link { from, to, settings: Some(LinkSettings { delay_min, delay_max, loss }) })
 }
 
-/// The world checks whether a clock can run at this rate.
+/// Parses a server and a clock rate. The world checks the rate's bounds.
 fn clock(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let server = cursor.server()?;
     let expected = "the clock's rate, such as 105% or 99.5%";
@@ -163,7 +161,8 @@ fn clock(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     Ok(Action::Clock { server, rate })
 }
 
-/// A rate that is not named is 0. The delay must be named, so that nobody changes it by accident.
+/// Parses network settings. Rates default to 0. The delay is required, so that nobody changes it by
+/// accident.
 fn network(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let mut settings = Settings::default();
     let mut has_delay = false;
@@ -181,7 +180,7 @@ fn network(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     Ok(Action::Network { settings })
 }
 
-/// Applies a setting if it is one of the network's; false if it is not.
+/// Applies a network setting. Returns false if the key is not one.
 pub(crate) fn network_setting(
     settings: &mut Settings,
     setting: &Setting<'_>,
@@ -199,7 +198,7 @@ pub(crate) fn network_setting(
     Ok(true)
 }
 
-/// Reads voters, and learners if there are any.
+/// Parses voters and optional learners.
 pub(crate) fn membership(cursor: &mut Cursor<'_>) -> Result<Membership, TextError> {
     let start = cursor.at();
     let voters = servers(cursor)?;
@@ -208,7 +207,7 @@ pub(crate) fn membership(cursor: &mut Cursor<'_>) -> Result<Membership, TextErro
     membership.map_err(|error| cursor.error(start, error.to_string()))
 }
 
-/// Servers in one word, with dashes between them.
+/// Parses a dash-separated list of servers.
 fn servers(cursor: &mut Cursor<'_>) -> Result<Set<ServerId>, TextError> {
     let expected = "servers with dashes between them, such as S1-S2-S4";
     let read = |text: &str| text.split('-').map(|name| ServerId::of_bank(name).ok()).collect();
@@ -218,7 +217,7 @@ fn servers(cursor: &mut Cursor<'_>) -> Result<Set<ServerId>, TextError> {
     Ok(servers)
 }
 
-/// The world checks whether the rate is within bounds.
+/// Parses a load rate. The world checks its bounds.
 fn load(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let expected = "requests a second, such as 20/s or 0.5/s, or 'off'";
     let rate = match cursor.peek() {
@@ -240,7 +239,7 @@ fn chaos(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     Ok(Action::Chaos { strength })
 }
 
-/// One trick more, or none at all.
+/// Parses a server and one Byzantine behaviour, or `off`.
 fn lie(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let server = cursor.server()?;
     let expected = format!("{} or off", Trick::ALL.map(Trick::name).join(", "));
@@ -254,7 +253,7 @@ fn lie(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     Ok(Action::Lie { server, trick })
 }
 
-/// A message by its number, as logs write it: `m12`.
+/// Parses a message id as logs write it: `m12`.
 fn message(cursor: &mut Cursor<'_>) -> Result<MessageId, TextError> {
     let expected = "a message, such as m12";
     let number = cursor.peek().and_then(|word| word.text.strip_prefix('m')?.parse().ok());
@@ -263,7 +262,7 @@ fn message(cursor: &mut Cursor<'_>) -> Result<MessageId, TextError> {
     Ok(MessageId(number))
 }
 
-/// The world checks whether a message can be delayed for so long.
+/// Parses a message and a delay. The world checks the delay's bounds.
 fn delay(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     let message = message(cursor)?;
     Ok(Action::Delay { message, by: duration(cursor)? })
@@ -286,7 +285,7 @@ fn edit(cursor: &mut Cursor<'_>) -> Result<Action, TextError> {
     Ok(Action::Edit { server, key, value })
 }
 
-/// A key on a server's disk; in quotes if it is not one plain word.
+/// Parses a key on a server's disk, which is quoted unless it is one plain word.
 pub(crate) fn key(cursor: &mut Cursor<'_>) -> Result<String, TextError> {
     let expected = "a key on the server's disk, such as block/2";
     match cursor.at_quote() {
@@ -312,7 +311,7 @@ fn submit(client: ClientId, cursor: &mut Cursor<'_>) -> Result<Action, TextError
     Ok(Action::Submit { client, operation, via })
 }
 
-/// An amount may be 0 here: the bank refuses it later.
+/// Parses an amount. It may be 0 here: the bank rejects that later.
 fn amount(cursor: &mut Cursor<'_>) -> Result<u64, TextError> {
     let amount = cursor.peek().and_then(|word| super::values::number(word.text));
     let amount = amount.ok_or_else(|| cursor.unexpected(AN_AMOUNT))?;

@@ -1,5 +1,5 @@
-//! Every action is read back as it was printed. The short forms that people type are understood,
-//! and everything else is refused with its place and with what was expected there.
+//! Tests of the action parser: every action round-trips through its text, the short forms are
+//! accepted, and an error gives its column and the expected input.
 
 use super::*;
 use crate::base::{AccountId, Span};
@@ -26,14 +26,14 @@ fn groups() -> impl Strategy<Value = Groups> {
             members.iter().filter(|(_, group)| **group == wanted).map(|(end, _)| *end).collect()
         };
         let groups = (0..4).map(group).filter(|group| !group.is_empty());
-        Groups::new(groups).expect("nobody is in two of them")
+        Groups::new(groups).expect("the groups are disjoint")
     })
 }
 
-/// A membership at rest: nobody asks for another.
+/// Generates a membership that is not joint, since no action can request a joint one.
 fn membership() -> impl Strategy<Value = Membership> {
     let members = prop::collection::btree_map(server(), any::<bool>(), 1..6);
-    members.prop_filter_map("somebody votes", |members| {
+    members.prop_filter_map("there is a voter", |members| {
         let of = |voting| members.iter().filter(move |(_, votes)| **votes == voting);
         let servers = |voting| of(voting).map(|(server, _)| *server).collect();
         Membership::new(servers(true), servers(false)).ok()
@@ -163,7 +163,7 @@ fn actions_are_read_in_all_their_forms() {
         ("resume s3", "resume S3"),
         ("delay  m12 1500ms", "delay m12 1500ms"),
         ("delay m12 2000ms", "delay m12 2s"),
-        // As runs were written at first.
+        // The form that early run files used.
         ("network delay=1s-5s loss=100000ppm", "network delay=1s-5s loss=10% duplication=0%"),
         ("clock S1 1052500ppm", "clock S1 105.25%"),
         ("clock S1 200%", "clock S1 200%"),
@@ -180,7 +180,7 @@ fn actions_are_read_in_all_their_forms() {
 }
 
 #[test]
-fn errors_point_to_the_place_in_an_action() {
+fn errors_give_the_column_and_the_expected_input() {
     let an_action = |found| format!("expected {AN_ACTION}, found {found}");
     for (text, column, message) in [
         ("", 1, an_action("the end of the line")),
@@ -292,7 +292,7 @@ fn errors_point_to_the_place_in_an_action() {
 
 proptest! {
     #[test]
-    fn every_action_comes_back_from_json(action in any_action()) {
+    fn every_action_round_trips_through_json(action in any_action()) {
         let json = serde_json::to_string(&action).expect("an action can be written as JSON");
         let read = serde_json::from_str::<Action>(&json);
         prop_assert_eq!(read.map_err(|error| error.to_string()), Ok(action), "{}", json);
@@ -351,7 +351,7 @@ fn objects_of_old_run_files_are_read() {
 }
 
 #[test]
-fn json_that_is_no_action_is_refused() {
+fn invalid_action_json_is_rejected() {
     for (json, expected) in [
         (r#""crash""#, "expected a server, S1 to S9"),
         (r#"{"explode":{"server":"S1"}}"#, "unknown variant `explode`"),

@@ -1,4 +1,4 @@
-//! Actions as text: `crash S1`, `Alice: transfer Bob 4 via S2`.
+//! Formats actions as text: `crash S1`, `Alice: transfer Bob 4 via S2`.
 
 use super::{Action, ActionKind};
 use crate::bank::Operation;
@@ -78,7 +78,7 @@ impl fmt::Display for Action {
     }
 }
 
-/// A key on a disk, in quotes unless it is one plain word: anybody may have put any key there.
+/// A disk key, quoted unless it is one plain word, since a user may edit any key.
 struct Key<'a>(&'a str);
 
 impl fmt::Display for Key<'_> {

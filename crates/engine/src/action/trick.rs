@@ -1,27 +1,27 @@
-//! The ways in which a server can lie.
+//! The Byzantine behaviours that a simulated server can be given.
 
 use std::fmt;
 
-/// What a server does that lies. It may do several of these at once.
+/// One behaviour of a lying (Byzantine) server. A server may have several at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Trick {
-    /// As leader, it makes blocks in which others pay, who never wanted to.
+    /// As leader, it mines blocks with payments that no client requested.
     InventPayments,
-    /// As leader, it makes two chains in one term, and shows each to a part of the servers.
+    /// As leader, it builds two chains in one term, and shows each to a subset of the servers.
     TwoChains,
-    /// It votes for whoever asks: twice in a term, and for logs that end below its own.
+    /// It grants every vote request: twice in a term, and for logs that are behind its own.
     VoteForAll,
-    /// It answers for blocks that it does not keep.
+    /// It acknowledges blocks that it does not store.
     ForgetBlocks,
-    /// As candidate, it says that its log is longer than it is. It also forges certificates: of
-    /// its election, and as leader of blocks that are not committed.
+    /// As candidate, it claims a longer log than it has. It also forges certificates: for its
+    /// election, and as leader for blocks that are not committed.
     ClaimMore,
     /// It ignores payments.
     IgnorePayments,
 }
 
 impl Trick {
-    /// All of them, in order.
+    /// All behaviours, in declaration order.
     pub const ALL: [Self; 6] = [
         Self::InventPayments,
         Self::TwoChains,
@@ -31,7 +31,7 @@ impl Trick {
         Self::IgnorePayments,
     ];
 
-    /// The word for it in scenario text.
+    /// Returns the keyword in scenario text.
     pub fn name(self) -> &'static str {
         match self {
             Self::InventPayments => "invent-payments",

@@ -1,11 +1,11 @@
-//! Values as scenarios write them: times, ranges of times, rates, whole numbers.
+//! Parsers for the values in scenario text: durations, ranges of durations, rates and integers.
 
 use super::TextError;
 use super::cursor::Cursor;
 use crate::base::random::{CERTAIN, Ppm};
 use crate::base::{Span, quote};
 
-/// A word of the form `key=value`, and where each half begins in its line, in bytes.
+/// A word of the form `key=value`, with the byte offset of each half in its line.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Setting<'a> {
     pub(crate) key: &'a str,
@@ -15,7 +15,7 @@ pub(crate) struct Setting<'a> {
 }
 
 impl<'a> Setting<'a> {
-    /// Takes the next word of a line.
+    /// Consumes the next word of a line as a setting.
     pub(crate) fn take(cursor: &mut Cursor<'a>) -> Result<Self, TextError> {
         let expected = "a setting such as delay=10ms-30ms";
         let Some((key, value)) = cursor.peek().and_then(|word| word.text.split_once('=')) else {
@@ -25,7 +25,7 @@ impl<'a> Setting<'a> {
         Ok(Self { key, value, key_at: at, value_at: at + key.len() + 1 })
     }
 
-    /// Reads the value with one of the functions below; `expected` says what it should be.
+    /// Parses the value with `reader`. `expected` describes it for the error.
     pub(crate) fn read<T>(
         &self,
         cursor: &Cursor<'_>,
@@ -36,22 +36,22 @@ impl<'a> Setting<'a> {
         reader(self.value).ok_or_else(|| cursor.error(self.value_at, message()))
     }
 
-    /// An error at the key.
+    /// Builds an error that points at the key.
     pub(crate) fn error(&self, cursor: &Cursor<'_>, message: impl Into<String>) -> TextError {
         cursor.error(self.key_at, message)
     }
 }
 
-/// How to write a time.
+/// The description of a duration, for error messages.
 pub(crate) const A_SPAN: &str = "a time such as 2s, 150ms or 75us";
 
-/// How to write a range of times.
+/// The description of a range of durations, for error messages.
 pub(crate) const A_RANGE: &str = "a range of times such as 10ms-30ms";
 
-/// How to write a rate.
+/// The description of a rate, for error messages.
 pub(crate) const A_RATE: &str = "a rate such as 5%, 0.25% or 2500ppm";
 
-/// A time: `2s`, `150ms`, `75us`. The unit is never left out.
+/// Parses a duration: `2s`, `150ms`, `75us`. The unit is required.
 pub(crate) fn span(text: &str) -> Option<Span> {
     let digits = text.find(|c: char| !c.is_ascii_digit())?;
     let factor = match &text[digits..] {
@@ -63,18 +63,18 @@ pub(crate) fn span(text: &str) -> Option<Span> {
     number(&text[..digits])?.checked_mul(factor).map(Span)
 }
 
-/// Two times, `10ms-30ms`, or one that is both.
+/// Parses a range, `10ms-30ms`, or one duration that is both bounds.
 pub(crate) fn span_range(text: &str) -> Option<(Span, Span)> {
     let (least, most) = text.split_once('-').unwrap_or((text, text));
     Some((span(least)?, span(most)?))
 }
 
-/// A chance: `5%`, `0.25%` or `2500ppm`, up to 100%. No finer than a millionth.
+/// Parses a probability: `5%`, `0.25%` or `2500ppm`, up to 100% and no finer than a millionth.
 pub(crate) fn rate(text: &str) -> Option<Ppm> {
     factor(text).filter(|ppm| *ppm <= CERTAIN)
 }
 
-/// A factor, written as a [`rate`] is; it may be above 100%.
+/// Parses a factor, written like a [`rate`] but allowed above 100%.
 pub(crate) fn factor(text: &str) -> Option<Ppm> {
     let ppm = match text.strip_suffix('%') {
         Some(percent) => {
@@ -90,7 +90,7 @@ pub(crate) fn factor(text: &str) -> Option<Ppm> {
     Ppm::try_from(ppm).ok()
 }
 
-/// A number with up to three digits behind the point, in thousandths: `20`, `0.5`.
+/// Parses a number with up to three decimals, such as `20` or `0.5`, into thousandths.
 pub(crate) fn thousandths(text: &str) -> Option<u32> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
     if fraction.is_empty() || fraction.len() > 3 {
@@ -100,7 +100,7 @@ pub(crate) fn thousandths(text: &str) -> Option<u32> {
     u32::try_from(number(whole)?.checked_mul(1000)?.checked_add(fraction)?).ok()
 }
 
-/// A whole number in plain digits.
+/// Parses an integer of plain digits.
 pub(crate) fn number(text: &str) -> Option<u64> {
     let plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     if plain { text.parse().ok() } else { None }

@@ -1,23 +1,23 @@
-//! Bytes as text that links and JSON can hold: base64url (RFC 4648, section 5).
+//! Base64url (RFC 4648, section 5), for binary data in links and JSON.
 
 use base64::DecodeError;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 
-/// Why a text is not base64url.
+/// An error in base64url text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Base64Error {
-    /// It has a letter that base64url does not know.
+    /// The text has a character outside the base64url alphabet.
     Letter(char),
-    /// It does not end with a whole byte.
+    /// The text does not end on a byte boundary.
     Cut,
 }
 
-/// Writes bytes, without padding.
+/// Encodes bytes, without padding.
 pub fn encode(bytes: &[u8]) -> String {
     BASE64_URL_SAFE_NO_PAD.encode(bytes)
 }
 
-/// Reads bytes, with or without padding.
+/// Decodes text, with or without padding.
 pub fn decode(text: &str) -> Result<Vec<u8>, Base64Error> {
     let text = text.trim_end_matches('=');
     BASE64_URL_SAFE_NO_PAD.decode(text).map_err(|error| match error {
@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_come_back() {
+    fn bytes_round_trip() {
         for (bytes, text) in [(&b""[..], ""), (b"f", "Zg"), (b"fo", "Zm8"), (b"foo", "Zm9v")] {
             assert_eq!(encode(bytes), text);
             assert_eq!(decode(text), Ok(bytes.to_vec()));
@@ -44,7 +44,7 @@ mod tests {
     }
 
     #[test]
-    fn other_texts_are_refused() {
+    fn invalid_text_is_rejected() {
         assert_eq!(decode("Zm+v"), Err(Base64Error::Letter('+')));
         assert_eq!(decode("Zm…"), Err(Base64Error::Letter('…')));
         assert_eq!(decode("Zm9vZ"), Err(Base64Error::Cut));

@@ -1,15 +1,15 @@
-//! Whole numbers in JSON that every reader can read exactly.
+//! Serializes `u64` values so that JavaScript reads them without losing precision.
 //!
-//! JavaScript counts exactly only up to [`MAX`]. A larger number is written as a text of its
-//! decimal digits, and a reader takes either form.
+//! JavaScript numbers are exact only up to [`MAX`]. A larger number is written as a decimal string,
+//! and the deserializer accepts either form.
 
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serializer};
 
-/// The largest whole number that JavaScript tells apart from all others.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`.
 pub const MAX: u64 = (1 << 53) - 1;
 
-/// A number as a value of JSON.
+/// Converts a number to JSON: a number up to [`MAX`], a string above it.
 pub fn value(number: u64) -> serde_json::Value {
     match number {
         0..=MAX => number.into(),
@@ -17,7 +17,7 @@ pub fn value(number: u64) -> serde_json::Value {
     }
 }
 
-/// For `#[serde(serialize_with = "…")]`.
+/// Serializes like [`value`], for `#[serde(serialize_with = "…")]`.
 pub fn serialize<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
     match *number {
         0..=MAX => serializer.serialize_u64(*number),

@@ -9,33 +9,34 @@ use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 use std::fmt;
 
-/// Several times what any object of ours has. Each field is compared with all before it.
+/// Several times the field count of our largest object. It bounds the quadratic check for
+/// duplicates.
 const MAX_FIELDS: usize = 64;
 
-/// The fields that are not taken yet, in their original order.
+/// The fields that have not been taken yet, in their original order.
 #[derive(Clone)]
 pub struct Fields<'de>(Vec<(String, &'de RawValue)>);
 
 impl<'de> Fields<'de> {
-    /// A field that must be there.
+    /// Takes a required field.
     pub fn take<T: Deserialize<'de>>(&mut self, name: &str) -> Result<T, String> {
         let value = self.raw(name).ok_or_else(|| missing(name))?;
         read(name, value)
     }
 
-    /// A field that may be left out.
-    pub fn or<T: Deserialize<'de>>(&mut self, name: &str, usual: T) -> Result<T, String> {
-        self.raw(name).map_or(Ok(usual), |value| read(name, value))
+    /// Takes an optional field, or returns the default.
+    pub fn or<T: Deserialize<'de>>(&mut self, name: &str, default: T) -> Result<T, String> {
+        self.raw(name).map_or(Ok(default), |value| read(name, value))
     }
 
-    /// A whole number, written as a number or as a text of its digits: see [`exact`](super::exact).
+    /// Takes an integer written as a number or as a decimal string: see [`exact`](super::exact).
     pub fn whole(&mut self, name: &str) -> Result<u64, String> {
         let value = self.raw(name).ok_or_else(|| missing(name))?;
         let text = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
         read(name, text.unwrap_or(value))
     }
 
-    /// Returns what was read, unless unknown fields are left over.
+    /// Returns the parsed value, or an error if unknown fields are left over.
     pub fn end<T>(&self, read: T) -> Result<T, String> {
         match self.0.first() {
             Some((name, _)) => Err(format!("unknown field `{name}`")),
@@ -43,7 +44,7 @@ impl<'de> Fields<'de> {
         }
     }
 
-    /// Hands all fields to a type's own `Deserialize`.
+    /// Passes all fields to a type's own `Deserialize`.
     pub(crate) fn parse<T: Deserialize<'de>>(self) -> Result<T, serde_json::Error> {
         T::deserialize(MapDeserializer::new(self.0.into_iter()))
     }

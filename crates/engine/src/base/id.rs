@@ -5,10 +5,10 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// The most clients, and so accounts, that a bank may have.
+/// The maximum number of clients, and so of accounts.
 pub const MAX_CLIENTS: u8 = 8;
 
-/// The clients' names, in the order of their ids (the cryptographers' cast).
+/// The clients' names, in the order of their ids.
 const NAMES: [&str; MAX_CLIENTS as usize] =
     ["Alice", "Bob", "Carol", "Dave", "Erin", "Frank", "Grace", "Heidi"];
 
@@ -18,22 +18,22 @@ const NAMES: [&str; MAX_CLIENTS as usize] =
 pub struct AccountId(u8);
 
 impl AccountId {
-    /// The account with this number, if it is between 1 and [`MAX_CLIENTS`].
+    /// Returns the account with this number, if it is between 1 and [`MAX_CLIENTS`].
     pub fn new(number: u8) -> Option<Self> {
         (1..=MAX_CLIENTS).contains(&number).then_some(Self(number))
     }
 
-    /// The first `count` accounts, at most [`MAX_CLIENTS`] of them.
+    /// Returns the first `count` accounts, at most [`MAX_CLIENTS`] of them.
     pub fn first(count: u8) -> impl Iterator<Item = Self> + Clone {
         (1..=count.min(MAX_CLIENTS)).map(Self)
     }
 
-    /// Its number, 1 to [`MAX_CLIENTS`].
+    /// Returns the account's number, 1 to [`MAX_CLIENTS`].
     pub fn number(self) -> u8 {
         self.0
     }
 
-    /// Its owner's name.
+    /// Returns the owner's name.
     pub fn name(self) -> &'static str {
         NAMES[usize::from(self.0 - 1)]
     }
@@ -59,7 +59,7 @@ impl TryFrom<String> for AccountId {
     }
 }
 
-/// Reads a name in any case, or its number.
+/// Parses a name (case-insensitive) or an account number.
 impl FromStr for AccountId {
     type Err = String;
 
@@ -79,22 +79,22 @@ impl FromStr for AccountId {
 pub struct ClientId(AccountId);
 
 impl ClientId {
-    /// The client with this number, if it is between 1 and [`MAX_CLIENTS`].
+    /// Returns the client with this number, if it is between 1 and [`MAX_CLIENTS`].
     pub fn new(number: u8) -> Option<Self> {
         AccountId::new(number).map(Self)
     }
 
-    /// The first `count` clients, at most [`MAX_CLIENTS`] of them.
+    /// Returns the first `count` clients, at most [`MAX_CLIENTS`] of them.
     pub fn first(count: u8) -> impl Iterator<Item = Self> + Clone {
         AccountId::first(count).map(Self)
     }
 
-    /// The account that it owns, and the only one that it may take money from.
+    /// Returns the client's account, the only one that it may pay from.
     pub fn account(self) -> AccountId {
         self.0
     }
 
-    /// Its number, 1 to [`MAX_CLIENTS`].
+    /// Returns the client's number, 1 to [`MAX_CLIENTS`].
     pub fn number(self) -> u8 {
         self.0.number()
     }
@@ -114,12 +114,10 @@ impl FromStr for ClientId {
     }
 }
 
-/// An end of a link: a server or a client.
+/// One end of a network link: a server or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Endpoint {
-    /// A server.
     Server(ServerId),
-    /// A client.
     Client(ClientId),
 }
 
@@ -132,7 +130,7 @@ impl fmt::Display for Endpoint {
     }
 }
 
-/// Reads a server (`S1`, `1`) or a client's name. A bare number is a server.
+/// Parses a server (`S1`, `1`) or a client's name. A bare number is a server.
 impl FromStr for Endpoint {
     type Err = String;
 
@@ -159,7 +157,7 @@ impl<'de> Deserialize<'de> for Endpoint {
     }
 }
 
-/// A message's number, in the order of sending. A duplicate made by the channel has its own.
+/// A message's number, in the order of sending. A duplicate made by the channel gets a new one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct MessageId(pub u64);
@@ -179,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_are_json_strings_that_come_back() {
+    fn ids_round_trip_as_json_strings() {
         let server = ServerId::member(14).unwrap();
         let client = ClientId(AccountId(2));
         assert_eq!(serde_json::to_string(&server).unwrap(), "\"S14\"");

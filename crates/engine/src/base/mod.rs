@@ -1,5 +1,5 @@
-//! What all modules share: the core's ids, time, randomness and memberships, and the bank's own ids
-//! and encodings.
+//! Basic types that all modules share: the Raft core's ids, time, randomness and memberships, plus
+//! the bank's own ids and encodings.
 
 pub mod base64url;
 pub mod exact;

@@ -1,9 +1,9 @@
-//! Texts of others, repeated in messages.
+//! Shortens untrusted text so that an error message can quote it.
 
-/// The longest text that is repeated whole, in letters.
+/// The longest text that is quoted in full, in characters.
 const MAX_QUOTED: usize = 60;
 
-/// A text that somebody else wrote, short enough to be repeated in a message.
+/// Truncates a text to 60 characters, and marks a truncation with an ellipsis.
 pub fn quote(text: &str) -> String {
     match text.char_indices().nth(MAX_QUOTED) {
         Some((end, _)) => format!("{}…", &text[..end]),
@@ -16,7 +16,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_text_is_shortened_between_two_letters() {
+    fn long_text_is_truncated_on_a_character_boundary() {
         let longest = "é".repeat(MAX_QUOTED);
         assert_eq!(quote(&longest), longest);
         assert_eq!(quote(&format!("{longest}x")), format!("{longest}…"));

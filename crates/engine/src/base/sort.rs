@@ -1,4 +1,5 @@
-//! Forwards to the stable sorts of the standard library. New code calls those or `shared_sort`.
+//! Stable sorts that release 0.2.0 exported. They forward to the standard library, and the engine no
+//! longer uses them: new code calls the standard sorts or `shared_sort`.
 
 use std::cmp::Ordering;
 

@@ -1,8 +1,8 @@
-//! The three answers of a check.
+//! The three-valued result of a check: holds, broken or cannot tell.
 
 use serde::Serialize;
 
-/// What a check found. Finding no conflict for lack of evidence is [`Verdict::CannotTell`].
+/// The result of a check. A lack of evidence gives [`Verdict::CannotTell`], never `Holds`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -13,7 +13,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// The exit code of a command whose job is this check.
+    /// Returns the exit code of a command that reports this verdict.
     pub fn exit_code(self) -> u8 {
         match self {
             Self::Holds => 0,

@@ -1,4 +1,4 @@
-//! Released conversions from [`Fields`], forwarded to serde.
+//! The `TryFrom<Fields>` conversions that earlier releases had, now forwarded to serde.
 
 use crate::audit::{Bank, Excerpt};
 use crate::bank::{Recorded, Request, RequestId, Session, Transaction};
