@@ -1,4 +1,8 @@
-//! Released names of `trace`.
+//! Released names of `trace`, and the event text that released seals hash.
+
+pub(crate) mod frozen_text;
+
+use crate::trace::{Envelope, EventId, EventKind, Trace};
 
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `DiskRecord`")]
@@ -9,3 +13,19 @@ pub use crate::trace::Envelope as Passage;
 #[doc(hidden)]
 #[deprecated(since = "0.3.0", note = "renamed to `EventKind`")]
 pub use crate::trace::EventKind as What;
+
+impl EventKind {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `envelope`")]
+    pub fn passage(&self) -> Option<&Envelope> {
+        self.envelope()
+    }
+}
+
+impl Trace {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `starting_after`")]
+    pub fn going_on(capacity: usize, last: EventId) -> Self {
+        Self::starting_after(capacity, last)
+    }
+}

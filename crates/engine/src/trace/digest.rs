@@ -1,28 +1,42 @@
-//! A run as one hash.
+//! Reduces the events of a run to one hash, so that two runs can be compared.
 
-use super::Event;
-use crate::base::{Digest, Hash};
-use std::fmt::Write;
+use super::{Event, encoding};
+use crate::base::{Digest, Hash, Revision};
+use crate::legacy::trace::frozen_text;
 
-/// Hashes the lines of all events. Two runs with the same digest had the same events in the same
+/// The first engine revision whose seals hash event data instead of event text.
+const FIRST_DATA_REVISION: Revision = Revision(3);
+
+/// A running SHA-256 over events. Two runs with the same digest had the same events in the same
 /// order at the same times, whatever machine they ran on.
 #[derive(Clone, Debug, Default)]
 pub struct RunDigest {
     digest: Digest,
-    line: String,
+    hashes_data: bool,
+    /// The bytes of the last event, kept to reuse the allocation.
+    buffer: Vec<u8>,
 }
 
 impl RunDigest {
-    /// A digest of no events.
+    /// Creates an empty digest that hashes events as the seals of revisions 0 to 2 do: by their text
+    /// in release 0.2.0. Use [`RunDigest::for_revision`] to match the seal of any run.
     pub fn new() -> Self {
         Self::default()
     }
 
+    /// Creates an empty digest that hashes events as the seals of this engine revision do.
+    pub fn for_revision(revision: Revision) -> Self {
+        Self { hashes_data: revision >= FIRST_DATA_REVISION, ..Self::default() }
+    }
+
     pub fn add(&mut self, event: &Event) {
-        self.line.clear();
-        let cause = event.cause.map_or(0, |cause| cause.0);
-        writeln!(self.line, "{} {} {event}", event.id.0, cause).expect("a String takes any text");
-        self.digest.bytes(self.line.as_bytes());
+        self.buffer.clear();
+        if self.hashes_data {
+            encoding::write_event(&mut self.buffer, event);
+        } else {
+            frozen_text::write_event(&mut self.buffer, event);
+        }
+        self.digest.bytes(&self.buffer);
     }
 
     pub fn finish(&self) -> Hash {

@@ -1,6 +1,7 @@
-//! Events as lines that any Raft can print, for tools that read those: `000412 VOTE S1 -> S2 term=4`.
+//! Exports events in the log viewer's generic Raft format: `000412 VOTE S1 -> S2 term=4`.
 //!
-//! `docs/log-viewer.md` describes them, and `logs` reads them. Only what concerns Raft has one.
+//! `docs/log-viewer.md` describes the format, and the `logs` crate parses it. Only Raft events have a
+//! line.
 
 use super::{Envelope, Event, EventKind};
 use crate::base::Endpoint;
@@ -8,10 +9,10 @@ use crate::chain::Block;
 use crate::raft::{AppendOutcome, Message};
 use crate::server::{Fact, Packet};
 
-/// The line of an event, if it has one.
+/// Formats an event as a log line, or returns `None` if the format has no line for it.
 pub fn line(event: &Event) -> Option<String> {
     let text = match &event.what {
-        EventKind::Sent(passage) => sent(passage)?,
+        EventKind::Sent(envelope) => sent(envelope)?,
         EventKind::Server(server, fact) => {
             let (kind, fields) = of_fact(fact)?;
             format!("{kind} {server} {fields}")
@@ -53,11 +54,11 @@ fn of_fact(fact: &Fact) -> Option<(&'static str, String)> {
     })
 }
 
-fn sent(passage: &Envelope) -> Option<String> {
-    let (Endpoint::Server(from), Endpoint::Server(to)) = (passage.from, passage.to) else {
+fn sent(envelope: &Envelope) -> Option<String> {
+    let (Endpoint::Server(from), Endpoint::Server(to)) = (envelope.from, envelope.to) else {
         return None;
     };
-    let Packet::Raft(message, _) = &*passage.packet else { return None };
+    let Packet::Raft(message, _) = &*envelope.packet else { return None };
     let (kind, fields) = match message {
         Message::RequestVote(vote) if !vote.pre_vote => {
             let last = vote.last_log;

@@ -1,26 +1,28 @@
-//! What happened in a run. Judges, logs, charts and pictures all read the trace.
+//! The event log of a run, which the checkers, explanations, metrics and views all read.
 //!
-//! The world adds an [`Event`] for everything that happens: a message was sent, arrived or dropped,
-//! a timer ran out, a server voted, a block was mined, appended, committed or applied, a write
-//! became durable, a server crashed, a client was answered. Each event names its cause, so that one
-//! can follow a transfer from the client's click to the reply.
+//! The world records an [`Event`] for everything that happens: a message was sent, arrived or was
+//! dropped, a timer fired, a server voted, a block was mined, appended, committed or applied, a write
+//! became durable, a server crashed, a client got its reply. Each event names its cause, so that a
+//! transfer can be followed from the client's click to the reply.
 //!
-//! Two runs are the same if their events are. A [`RunDigest`] reduces a run to one hash, which
-//! tests compare between machines.
+//! Two runs are the same if their events are. A [`RunDigest`] reduces a run to one hash, which tests
+//! compare between machines and which a shared run carries as its seal (replay checksum).
 //!
 //! # Architecture invariant
 //!
-//! Nothing in the engine reads the trace. It could be discarded at any moment without changing what
-//! happens next. [`Trace`] keeps only the newest events and counts the rest.
+//! No server, client or channel reads the trace; only observers such as `check` and `why` do. It could
+//! be discarded at any moment without changing what the world does next. [`Trace`] keeps only the
+//! newest events and counts the rest.
 
 mod digest;
-mod kept;
+mod disk_record;
+mod encoding;
 mod lines;
 mod ring;
 mod text;
 
 pub use digest::RunDigest;
-pub use kept::DiskRecord;
+pub use disk_record::DiskRecord;
 pub use lines::line;
 pub use ring::Trace;
 
@@ -42,12 +44,12 @@ use std::sync::Arc;
 #[serde(transparent)]
 pub struct EventId(pub u64);
 
-/// Something that happened.
+/// One entry of the trace.
 #[derive(Clone, Debug)]
 pub struct Event {
     pub id: EventId,
     pub at: Time,
-    /// The event that caused it; `None` for timers and for actions from outside.
+    /// The event that caused this one; `None` for timers and for actions from outside.
     pub cause: Option<EventId>,
     pub what: EventKind,
 }
@@ -55,8 +57,8 @@ pub struct Event {
 /// The kinds of events.
 #[derive(Clone, Debug)]
 pub enum EventKind {
-    /// An action was taken: by somebody outside, or by load or chaos. In the latter case, the
-    /// action that switched them on is the cause.
+    /// An action was executed. If load, chaos or a repair generated it, its cause is the action that
+    /// started them.
     Acted(Arc<Action>),
     /// A message left its sender.
     Sent(Envelope),
@@ -65,11 +67,11 @@ pub enum EventKind {
     Duplicated(Envelope),
     /// A message reached its target.
     Arrived(Envelope),
-    /// An attacker altered a message on its way. This is the altered form.
+    /// An attacker altered a message in flight. This is the altered form.
     Tampered(Envelope),
     /// A message was lost.
     Dropped(Envelope, DropReason),
-    /// A timer ran out and had an effect.
+    /// A timer fired and had an effect.
     Timer(Endpoint),
     /// A server did something.
     Server(ServerId, Fact),
@@ -82,46 +84,48 @@ pub enum EventKind {
         server: ServerId,
         /// Writes that reached the disk nevertheless, in order.
         kept: Arc<[DiskRecord]>,
-        /// How many writes were lost.
+        /// The number of writes that were lost.
         lost: usize,
     },
     /// A server stopped by itself, or could not start.
     Stopped(ServerId, StopReason),
 }
 
-/// A message on its way.
+/// A message with its id, sender and receiver.
 #[derive(Clone, Debug)]
 pub struct Envelope {
-    /// The message's number.
     pub message: MessageId,
     pub from: Endpoint,
     pub to: Endpoint,
     pub packet: Arc<Packet>,
 }
 
-/// Why a server stopped by itself.
+/// The reason why a server stopped without crashing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StopReason {
-    /// Its disk had no room for this key. A server stops rather than promise what it cannot keep.
+    /// The disk had no room for this key. A server stops rather than acknowledge what it cannot store.
     DiskFull { key: String },
-    /// The content of its disk is invalid.
+    /// The content of the disk is invalid.
     Unreadable(Unreadable),
-    /// It was a planned stop.
+    /// The server was shut down gracefully.
     Planned,
 }
+
+/// The `key` of a [`StopReason::DiskFull`] if the disk filled up while nothing was being written.
+pub(crate) const NO_PENDING_WRITE: &str = "the next write";
 
 impl fmt::Display for StopReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::DiskFull { key } => write!(f, "disk full: no room for '{key}'"),
-            Self::Unreadable(what) => write!(f, "disk unreadable: {what}"),
+            Self::Unreadable(error) => write!(f, "disk unreadable: {error}"),
             Self::Planned => f.write_str("as planned"),
         }
     }
 }
 
 impl EventKind {
-    /// The server that it is about, if any.
+    /// Returns the server that the event is about, if any.
     pub fn server(&self) -> Option<ServerId> {
         match self {
             Self::Server(server, _)
@@ -140,14 +144,14 @@ impl EventKind {
         }
     }
 
-    /// The message that it is about, if any.
-    pub fn passage(&self) -> Option<&Envelope> {
+    /// Returns the message that the event is about, if any.
+    pub fn envelope(&self) -> Option<&Envelope> {
         match self {
-            Self::Sent(passage)
-            | Self::Duplicated(passage)
-            | Self::Arrived(passage)
-            | Self::Tampered(passage)
-            | Self::Dropped(passage, _) => Some(passage),
+            Self::Sent(envelope)
+            | Self::Duplicated(envelope)
+            | Self::Arrived(envelope)
+            | Self::Tampered(envelope)
+            | Self::Dropped(envelope, _) => Some(envelope),
             _ => None,
         }
     }

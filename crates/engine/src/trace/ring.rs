@@ -1,10 +1,10 @@
-//! The newest events of a run.
+//! A ring buffer of the newest events of a run.
 
 use super::{Event, EventId};
 use crate::base::Time;
 use std::collections::VecDeque;
 
-/// The newest events, up to a bound; older ones are counted and forgotten.
+/// The newest events, up to a bound; older ones are counted and discarded.
 #[derive(Clone, Debug)]
 pub struct Trace {
     events: VecDeque<Event>,
@@ -13,14 +13,14 @@ pub struct Trace {
 }
 
 impl Trace {
-    /// An empty trace that keeps at most `capacity` events, at least one.
+    /// Creates an empty trace that keeps at most `capacity` events, at least one.
     pub fn new(capacity: usize) -> Self {
         assert!(capacity > 0, "a trace keeps at least the last event");
         Self { events: VecDeque::new(), capacity, forgotten: 0 }
     }
 
-    /// An empty trace that continues after an event of a run.
-    pub fn going_on(capacity: usize, last: EventId) -> Self {
+    /// Creates an empty trace that continues after an event of a run.
+    pub fn starting_after(capacity: usize, last: EventId) -> Self {
         Self { forgotten: last.0, ..Self::new(capacity) }
     }
 
@@ -35,41 +35,41 @@ impl Trace {
         self.events.push_back(event);
     }
 
-    /// The event with this number, if it is still kept.
+    /// Returns the event with this id, unless it was discarded.
     pub fn get(&self, id: EventId) -> Option<&Event> {
         let position = id.0.checked_sub(self.forgotten + 1)?;
         self.events.get(usize::try_from(position).ok()?)
     }
 
-    /// The kept events, oldest first.
+    /// Returns the retained events, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Event> + ExactSizeIterator + Clone {
         self.events.iter()
     }
 
-    /// The kept events after the one with this number, oldest first.
+    /// Returns the retained events after the one with this id, oldest first.
     pub fn after(&self, id: EventId) -> impl DoubleEndedIterator<Item = &Event> + Clone {
         let skipped = id.0.saturating_sub(self.forgotten);
         self.events.iter().skip(usize::try_from(skipped).unwrap_or(usize::MAX))
     }
 
-    /// The kept events at this time or later, oldest first.
+    /// Returns the retained events at this time or later, oldest first.
     pub fn since(&self, time: Time) -> impl DoubleEndedIterator<Item = &Event> + Clone {
         let first = self.events.partition_point(|event| event.at < time);
         self.events.range(first..)
     }
 
-    /// The kept events before this time, oldest first.
+    /// Returns the retained events before this time, oldest first.
     pub fn before(&self, time: Time) -> impl DoubleEndedIterator<Item = &Event> + Clone {
         let end = self.events.partition_point(|event| event.at < time);
         self.events.range(..end)
     }
 
-    /// How many events were dropped.
+    /// Returns the number of discarded events.
     pub fn forgotten(&self) -> u64 {
         self.forgotten
     }
 
-    /// The number of the newest event; 0 before the first.
+    /// Returns the id of the newest event, or 0 before the first.
     pub fn last_id(&self) -> EventId {
         EventId(self.forgotten + self.events.len() as u64)
     }
@@ -112,8 +112,8 @@ mod tests {
     }
 
     #[test]
-    fn a_trace_can_begin_in_the_middle_of_a_run() {
-        let mut trace = Trace::going_on(3, EventId(7));
+    fn a_trace_can_start_in_the_middle_of_a_run() {
+        let mut trace = Trace::starting_after(3, EventId(7));
         assert_eq!((trace.last_id(), trace.forgotten()), (EventId(7), 7));
         trace.push(event(8));
         assert!(trace.get(EventId(7)).is_none());

@@ -1,4 +1,7 @@
-//! Events as lines of text, for people to read and for digests.
+//! Formats events as lines of text for people to read.
+//!
+//! No seal hashes this text, so it may be reworded. Seals of old revisions use a frozen copy in
+//! `legacy`.
 
 use super::{Envelope, Event, EventKind};
 use crate::bank::{Operation, Outcome, Reply, Request, Verdict};
@@ -19,11 +22,11 @@ impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Acted(action) => write!(f, "action: {action}"),
-            Self::Sent(passage) => write!(f, "{passage}: sent"),
-            Self::Duplicated(passage) => write!(f, "{passage}: duplicated"),
-            Self::Arrived(passage) => write!(f, "{passage}: arrived"),
-            Self::Tampered(passage) => write!(f, "{passage}: altered by somebody on the way"),
-            Self::Dropped(passage, reason) => write!(f, "{passage}: dropped, {reason}"),
+            Self::Sent(envelope) => write!(f, "{envelope}: sent"),
+            Self::Duplicated(envelope) => write!(f, "{envelope}: duplicated"),
+            Self::Arrived(envelope) => write!(f, "{envelope}: arrived"),
+            Self::Tampered(envelope) => write!(f, "{envelope}: altered by somebody on the way"),
+            Self::Dropped(envelope, reason) => write!(f, "{envelope}: dropped, {reason}"),
             Self::Timer(owner) => write!(f, "{owner} timer"),
             Self::Server(server, fact) => write!(f, "{server} {fact}"),
             Self::Client(client, event) => write!(f, "{client} {event}"),
@@ -70,13 +73,10 @@ fn raft_message(f: &mut fmt::Formatter<'_>, message: &Message<Block>) -> fmt::Re
             write!(f, "{kind} reply term {}: {answer}", reply.term)
         }
         Message::AppendEntries(append) => {
-            let (kind, prev) = if append.is_heartbeat() {
-                ("heartbeat", append.prev_log)
-            } else {
-                ("append", append.prev_log)
-            };
+            let kind = if append.is_heartbeat() { "heartbeat" } else { "append" };
+            let prev = append.prev_log;
             write!(f, "{kind} term {}, after {} of term {}", append.term, prev.index, prev.term)?;
-            append.entries.iter().try_for_each(|block| write!(f, ", {}", Whole(block)))?;
+            append.entries.iter().try_for_each(|block| write!(f, ", {}", FullBlock(block)))?;
             write!(f, ", commit {}, round {}", append.leader_commit, append.round.0)
         }
         Message::AppendEntriesReply(reply) => {
@@ -110,9 +110,9 @@ fn raft_message(f: &mut fmt::Formatter<'_>, message: &Message<Block>) -> fmt::Re
 }
 
 /// A block with its content: `block 2 of term 1, 00a3f2c9 [Alice #1 pays Bob 4]`.
-struct Whole<'a>(&'a Block);
+struct FullBlock<'a>(&'a Block);
 
-impl fmt::Display for Whole<'_> {
+impl fmt::Display for FullBlock<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} [", self.0)?;
         for (position, (transaction, outcome)) in self.0.receipts().enumerate() {
@@ -185,13 +185,13 @@ impl fmt::Display for Fact {
                 write!(f, "began to mine block {height} with {transactions}")
             }
             Self::Mined { block, attempts } => {
-                write!(f, "mined {} in {}", Whole(block), Count(*attempts, "attempt"))
+                write!(f, "mined {} in {}", FullBlock(block), Count(*attempts, "attempt"))
             }
             Self::MiningDropped { height, attempts } => {
                 write!(f, "gave up mining block {height} after {}", Count(*attempts, "attempt"))
             }
             Self::Truncated(from) => write!(f, "dropped its blocks from {from} on"),
-            Self::Appended(block) => write!(f, "appended {}", Whole(block)),
+            Self::Appended(block) => write!(f, "appended {}", FullBlock(block)),
             Self::BlockRefused { from, height, why } => {
                 write!(f, "refused block {height} from {from}: {why}")
             }
@@ -221,7 +221,7 @@ impl fmt::Display for Fact {
     }
 }
 
-/// A number with its noun: `1 attempt`, `2 attempts`.
+/// A number with its noun: `1 attempt`, `2 attempts`. Unlike `raftbank_text::count`, it takes a `u64`.
 struct Count(u64, &'static str);
 
 impl fmt::Display for Count {

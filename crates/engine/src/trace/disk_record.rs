@@ -1,32 +1,32 @@
-//! What is on a server's disk, read from the bytes that were written.
+//! Summarizes a server's disk writes for the trace, by parsing the bytes that were written.
 
 use crate::base::{Hash, Index, ServerId, Term};
 use crate::disk::Write;
 use crate::disk::layout::ServerKey;
 use serde::Deserialize;
 
-/// A durable write, as far as the judges need it: the place and hash of a block, or of a snapshot's
-/// last block.
+/// A durable write, reduced to what the checkers need: the hard state, or the position and hash of a
+/// block or of a snapshot's last block.
 ///
-/// It is read from the bytes, not from what the server meant to write.
+/// It is parsed from the bytes, not taken from what the server meant to write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DiskRecord {
-    /// The term, whom the server voted for in it, and how much is committed.
+    /// The current term, the vote in it, and the commit index.
     State {
         term: Term,
         vote: Option<ServerId>,
-        /// The height and the hash of the last block that is said to be committed.
+        /// The index and hash of the last block that the record calls committed.
         committed: Option<(Index, Hash)>,
     },
     /// A block.
     Block {
-        /// The height in the key.
+        /// The index in the key.
         height: Index,
         term: Term,
-        /// The hash in the text.
+        /// The hash in the stored value.
         hash: Hash,
     },
-    /// The block at this height was removed.
+    /// The block at this index was removed.
     Removed(Index),
     /// A snapshot of all blocks up to this one.
     Snapshot { height: Index, term: Term, hash: Hash },
@@ -53,7 +53,7 @@ struct Committed {
     hash: Hash,
 }
 
-/// The head of a block. The rest is skipped.
+/// The fields of a stored block that identify it. The others are skipped.
 #[derive(Deserialize)]
 struct Head {
     height: Index,
@@ -67,6 +67,7 @@ struct Snapshot {
 }
 
 impl DiskRecord {
+    /// Summarizes one write.
     pub fn of(write: &Write) -> Self {
         let Ok(key) = write.key().parse::<ServerKey>() else { return Self::Other };
         let read = match write {
@@ -83,7 +84,7 @@ impl DiskRecord {
         }
     }
 
-    /// Reads the value of a key on a server's disk. The checksum is not verified.
+    /// Parses the value of a key on a server's disk. The checksum is not verified.
     pub fn read(key: ServerKey, value: &str) -> Option<Self> {
         match key {
             ServerKey::State => {
@@ -101,7 +102,7 @@ impl DiskRecord {
                 let Head { height, term, hash } = record.value.block;
                 Some(Self::Snapshot { height, term, hash })
             }
-            // What it announces follows key by key.
+            // The writes that this record announces follow one by one.
             ServerKey::Change => None,
         }
     }
@@ -117,7 +118,7 @@ mod tests {
     use crate::server::Checkpoint;
 
     #[test]
-    fn the_writes_of_a_server_can_be_read() {
+    fn summarizes_each_kind_of_write() {
         let s1 = ServerId::new(1);
         let opening = AccountId::first(2).map(|account| (account, 10)).collect();
         let ledger = Ledger::open(&opening).unwrap();
