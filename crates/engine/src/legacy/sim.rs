@@ -1,8 +1,15 @@
-//! Released names of `sim`.
+//! Released names of `sim`, and the run formats and behaviour of earlier releases.
 
+pub(crate) mod action_v2;
+mod repair_revision_2;
+
+use crate::base::Time;
 use crate::check::Checkers;
-use crate::sim::Simulation;
-use crate::sim::swarm::{FailureReason, SwarmRun};
+use crate::sim::history::{DroppedBlocks, History, LeaderSpans, Marks, Roles};
+use crate::sim::run::Sealer;
+use crate::sim::swarm::{FailureKind, FailureReason, SwarmRun};
+use crate::sim::{Simulation, World};
+use crate::trace::Event;
 
 pub(crate) mod history {
     #[doc(hidden)]
@@ -56,5 +63,67 @@ impl SwarmRun {
     #[deprecated(since = "0.3.0", note = "renamed to `heal_and_check_liveness`")]
     pub fn make_peace(&mut self) -> Result<(), FailureReason> {
         self.heal_and_check_liveness()
+    }
+}
+
+impl FailureKind {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `is_liveness`")]
+    pub fn needs_peace(self) -> bool {
+        self.is_liveness()
+    }
+}
+
+impl Sealer {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `update`")]
+    pub fn look(&mut self, simulation: &Simulation) {
+        self.update(simulation);
+    }
+}
+
+impl History {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `leader_spans`")]
+    pub fn reigns(&self) -> &LeaderSpans {
+        self.leader_spans()
+    }
+}
+
+impl Marks {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `observe`")]
+    pub fn hear(&mut self, turn: u64, event: &Event) {
+        self.observe(turn, event);
+    }
+
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `observe_findings`")]
+    pub fn judge(&mut self, turn: u64, now: Time, checkers: &Checkers) {
+        self.observe_findings(turn, now, checkers);
+    }
+}
+
+impl LeaderSpans {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `observe`")]
+    pub fn hear(&mut self, event: &Event, world: &World) {
+        self.observe(event, world);
+    }
+}
+
+impl Roles {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `observe`")]
+    pub fn hear(&mut self, event: &Event) {
+        self.observe(event);
+    }
+}
+
+impl DroppedBlocks {
+    #[doc(hidden)]
+    #[deprecated(since = "0.3.0", note = "renamed to `observe`")]
+    pub fn hear(&mut self, turn: u64, event: &Event, world: &World) {
+        self.observe(turn, event, world);
     }
 }

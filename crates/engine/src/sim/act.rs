@@ -1,4 +1,4 @@
-//! Checks actions and carries them out.
+//! Validates actions and executes them on the world.
 
 use super::clock::{RATE_FASTEST, RATE_SLOWEST};
 use super::node::Down;
@@ -9,13 +9,13 @@ use crate::base::random::{Ppm, Rng};
 use crate::base::{ClientId, Endpoint, ServerId};
 use crate::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
 use crate::disk::{DiskError, Write};
-use crate::trace::{DiskRecord, EventId, EventKind, StopReason};
+use crate::trace::{DiskRecord, EventId, EventKind, NO_PENDING_WRITE, StopReason};
 use rand::RngExt;
 use std::sync::Arc;
 
 impl World {
-    /// Carries out an action now and records it. An action that is not possible changes nothing and
-    /// is not recorded.
+    /// Executes an action now and records it. An action that is not possible changes nothing and is
+    /// not recorded.
     pub fn act(&mut self, action: Action) -> Result<(), ActError> {
         self.check(&action)?;
         let stamped = Stamped {
@@ -25,23 +25,23 @@ impl World {
         };
         Arc::make_mut(&mut self.actions).push(stamped);
         let cause = self.record(None, EventKind::Acted(action.clone().into()));
-        self.carry_out_action(&action, cause)?;
-        self.pursue_repairs();
+        self.execute_action(&action, cause)?;
+        self.advance_repairs();
         Ok(())
     }
 
-    /// Carries out an action of load or chaos. It appears in the trace, but not among the run's
-    /// actions, because it follows from the one that switched load or chaos on. Returns false if it
-    /// is not possible now.
-    pub(super) fn act_by_itself(&mut self, action: Action, cause: Option<EventId>) -> bool {
+    /// Executes an action that the world generated itself, for load, chaos or a repair. It appears
+    /// in the trace, but not among the run's actions, because it follows from an earlier one.
+    /// Returns false if it is not possible now.
+    pub(crate) fn act_internally(&mut self, action: Action, cause: Option<EventId>) -> bool {
         if self.check(&action).is_err() {
             return false;
         }
         let cause = self.record(cause, EventKind::Acted(action.clone().into()));
-        self.carry_out_action(&action, cause).is_ok()
+        self.execute_action(&action, cause).is_ok()
     }
 
-    fn carry_out_action(&mut self, action: &Action, cause: EventId) -> Result<(), ActError> {
+    fn execute_action(&mut self, action: &Action, cause: EventId) -> Result<(), ActError> {
         match action.kind() {
             ActionKind::Crash { server } => self.crash(server, cause),
             ActionKind::Restart { server } => self.boot(server, Some(cause)),
@@ -66,14 +66,14 @@ impl World {
             ActionKind::Clock { server, rate } => self.set_clock_rate(server, rate, cause),
             ActionKind::Members { membership } => return self.change_members(membership, cause),
             ActionKind::TransferLeadership { to } => return self.transfer_leadership(to, cause),
-            ActionKind::Stop { server } => self.stop_in_order(server, cause),
+            ActionKind::Stop { server } => self.shut_down(server, cause),
             ActionKind::Snapshot { server } => self.take_snapshot(server, cause),
             ActionKind::Drop { message } => self.drop_message(message, cause),
             ActionKind::Delay { message, by } => self.delay_message(message, by),
             ActionKind::Duplicate { message } => self.duplicate_message(message),
             ActionKind::Nudge { server } => {
                 let now = self.local(server);
-                self.up(server).nudge(now);
+                self.running_server_mut(server).nudge(now);
                 self.after_server(server, Some(cause));
             }
             ActionKind::Load { rate } => self.set_load(rate, cause),
@@ -89,7 +89,7 @@ impl World {
             ActionKind::FillDisk { server } => {
                 let key = match self.nodes[&server].syncing().first() {
                     Some(write) => write.key().to_string(),
-                    None => "the next write".to_owned(),
+                    None => NO_PENDING_WRITE.to_owned(),
                 };
                 self.stop(server, StopReason::DiskFull { key }, Some(cause));
             }
@@ -100,7 +100,7 @@ impl World {
         Ok(())
     }
 
-    /// Whether an action is possible now. Nothing is changed.
+    /// Checks whether an action is possible now, without changing anything.
     pub fn check(&self, action: &Action) -> Result<(), ActError> {
         match action.kind() {
             ActionKind::Crash { server } => self.check_is_up(server, true),
@@ -108,10 +108,10 @@ impl World {
             | ActionKind::FillDisk { server }
             | ActionKind::Pause { server }
             | ActionKind::Stop { server }
-            | ActionKind::Snapshot { server } => self.check_goes_on(server),
+            | ActionKind::Snapshot { server } => self.check_is_running(server),
             ActionKind::Members { membership } => self.check_members(membership),
             ActionKind::TransferLeadership { to } => self.check_transfer(to),
-            ActionKind::Resume { server } => self.check_stands_still(server),
+            ActionKind::Resume { server } => self.check_is_paused(server),
             ActionKind::Restart { server } => self.check_is_up(server, false),
             ActionKind::Repair { server } => self.check_repair(server),
             ActionKind::RepairStep { server, .. } => self.check_is_up(server, false),
@@ -181,13 +181,13 @@ impl World {
         }
     }
 
-    /// Checks that a server can act by itself: that it is up and not paused.
-    fn check_goes_on(&self, id: ServerId) -> Result<(), ActError> {
+    /// Checks that a server is up and not paused.
+    fn check_is_running(&self, id: ServerId) -> Result<(), ActError> {
         self.check_is_up(id, true)?;
         if self.nodes[&id].is_paused() { Err(ActError::IsPaused(id)) } else { Ok(()) }
     }
 
-    fn check_stands_still(&self, id: ServerId) -> Result<(), ActError> {
+    fn check_is_paused(&self, id: ServerId) -> Result<(), ActError> {
         self.check_is_up(id, true)?;
         if self.nodes[&id].is_paused() { Ok(()) } else { Err(ActError::IsNotPaused(id)) }
     }
@@ -202,8 +202,8 @@ impl World {
         if from == to { Err(ActError::NoLink(from)) } else { Ok(()) }
     }
 
-    /// Ends a server at once. Of the writes that were under way to its disk, chance decides how
-    /// many arrived. Those for which nothing waited had not begun.
+    /// Crashes a server. A random prefix of the writes being synced reaches its disk. If nothing
+    /// was waiting for a sync, no write had started and none is kept.
     fn crash(&mut self, id: ServerId, cause: EventId) {
         let node = self.nodes.get_mut(&id).expect("the server was checked");
         let is_waited_for = node.batches.iter().any(|batch| batch.must_sync);
@@ -211,14 +211,14 @@ impl World {
         let staged: Vec<Write> = staged.cloned().collect();
         let keep = draw_up_to(&mut self.crash_rng, staged.len());
         let kept = node.disk.lose_power(keep);
-        node.end_life(Down::Crashed);
+        node.go_down(Down::Crashed);
         self.release_waiting(id);
         let lost = staged.len() - kept;
         let kept = staged.iter().take(kept).map(DiskRecord::of).collect();
         self.record(Some(cause), EventKind::Crashed { server: id, kept, lost });
     }
 
-    /// Sets the rate of a machine's clock. A wake-up that was scheduled at the old rate is void.
+    /// Sets the rate of a machine's clock, and reschedules the wake-up that assumed the old rate.
     fn set_clock_rate(&mut self, id: ServerId, rate: Ppm, cause: EventId) {
         let now = self.schedule.now;
         let node = self.nodes.get_mut(&id).expect("the server was checked");
@@ -242,7 +242,8 @@ impl World {
         Ok(())
     }
 
-    /// Changes keys on a disk at once. While its server is up, they must be keys that it does not write.
+    /// Applies writes to a disk immediately. If its server is up, they must be to keys that it does
+    /// not write.
     pub(super) fn edit(&mut self, id: ServerId, writes: &[Write], cause: EventId) {
         let node = self.nodes.get_mut(&id).expect("the server was checked");
         node.had_state |= node.has_state();
@@ -252,12 +253,12 @@ impl World {
             self.repairs.remove(&id);
             return;
         }
-        self.note_order(id, Some(cause));
+        self.sync_repair_state(id, Some(cause));
     }
 }
 
-/// A random number from 0 to `most`, both included.
+/// Draws a random number in `0..=most`, identically on 32-bit and 64-bit targets.
 fn draw_up_to(rng: &mut Rng, most: usize) -> usize {
     let drawn = rng.random_range(0..=most as u64);
-    usize::try_from(drawn).expect("it is at most a usize")
+    usize::try_from(drawn).expect("the bound is a usize")
 }

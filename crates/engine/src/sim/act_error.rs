@@ -1,4 +1,4 @@
-//! Why an action is refused.
+//! The error for an action that the world rejects.
 
 use super::clock::{RATE_FASTEST, RATE_SLOWEST};
 use crate::action::LoadRate;
@@ -9,7 +9,7 @@ use crate::client::SubmitError;
 use crate::disk::layout::{KEY_LONGEST, VALUE_LONGEST};
 use crate::raft::{ChangeRefused, TransferRefused};
 
-/// Why an action is not possible. Nothing has changed.
+/// The reason why an action is not possible. The world is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ActError {
     /// There is no such server.
@@ -18,7 +18,7 @@ pub enum ActError {
     /// There is no such client.
     #[error("there is no client {0} in this cluster")]
     NoClient(ClientId),
-    /// A link needs two ends.
+    /// Both ends of the link are the same.
     #[error("a link needs two ends, not {0} twice")]
     NoLink(Endpoint),
     /// The action needs a server that is up.
@@ -28,14 +28,14 @@ pub enum ActError {
     #[error("{0} is up; crash it first")]
     IsUp(ServerId),
     /// The action needs a server that is not paused.
-    #[error("{0} stands still; resume it first")]
+    #[error("{0} is paused; resume it first")]
     IsPaused(ServerId),
     /// The action needs a paused server.
-    #[error("{0} does not stand still")]
+    #[error("{0} is not paused")]
     IsNotPaused(ServerId),
     /// The rate is out of bounds for a clock.
     #[error(
-        "a clock runs at {} to {}; it cannot at {rate}",
+        "a clock runs at {} to {}, not at {rate}",
         percent(RATE_SLOWEST), percent(RATE_FASTEST), rate = percent(*.0)
     )]
     Clock(Ppm),
@@ -43,44 +43,44 @@ pub enum ActError {
     #[error("the load is off, or {low} to {high}; it cannot be {0}", low = LoadRate::LOWEST, high = LoadRate::HIGHEST)]
     Load(LoadRate),
     /// The action needs a leader, and there is none.
-    #[error("no server leads at the moment; wait for an election")]
+    #[error("there is no leader at the moment; wait for an election")]
     NoLeader,
-    /// The cluster is still changing to other members, which were asked for before.
+    /// An earlier membership change, to these members, is still in progress.
     #[error("the members are still changing to {0}; wait until that is done")]
     MembersUnderWay(Membership),
-    /// The leader refuses to change the membership.
+    /// The leader rejects the membership change.
     #[error(transparent)]
     Change(ChangeRefused),
-    /// The leader refuses to hand over.
+    /// The leader rejects the leadership transfer.
     #[error(transparent)]
     Transfer(TransferRefused),
     /// The message was never sent.
     #[error("no message m{} was sent yet", .0.0)]
     NoMessage(MessageId),
     /// The message has already arrived or was lost.
-    #[error("message m{} is no longer on its way: it has arrived or was lost", .0.0)]
+    #[error("message m{} is no longer in flight: it has arrived or was lost", .0.0)]
     Gone(MessageId),
-    /// The message has arrived, and waits for a paused server.
-    #[error("message m{id} has come to {1} already, which stands still; it cannot be delayed", id = .0.0)]
+    /// The message has arrived, and is buffered for a paused server.
+    #[error("message m{id} has already reached {1}, which is paused; it cannot be delayed", id = .0.0)]
     Waits(MessageId, ServerId),
     /// The delay is out of bounds.
-    #[error("a message is delayed by {DELAY_SHORTEST} to {DELAY_LONGEST}; it cannot be by {0}")]
+    #[error("a message is delayed by {DELAY_SHORTEST} to {DELAY_LONGEST}, not by {0}")]
     Delay(Span),
     /// The groups do not fit this cluster.
     #[error(transparent)]
     Groups(GroupsError),
     /// The network's settings are out of bounds. This enum is released and cannot grow, so newer
-    /// refusals have this variant too.
+    /// errors use this variant too.
     #[error("{0}")]
     Network(String),
-    /// No disk is edited with so long a key or value.
+    /// The key or value of a disk edit is too long.
     #[error(
         "a key on a disk has at most {KEY_LONGEST} bytes, and its value {} KB",
         VALUE_LONGEST >> 10
     )]
     Edit,
-    /// Without signatures, a lie proves nothing.
-    #[error("where nobody signs, nobody can prove a lie; switch on the rule 'signatures' first")]
+    /// A server can lie only if signatures are on, since nothing could prove the lie otherwise.
+    #[error("a lie cannot be proved without signatures; switch on the rule 'signatures' first")]
     NobodySigns,
     /// The client cannot send this request now.
     #[error(transparent)]
@@ -88,7 +88,7 @@ pub enum ActError {
 }
 
 impl ActError {
-    /// A refusal that has no variant of its own.
+    /// Builds an error that has no variant of its own.
     pub(super) fn other(why: impl Into<String>) -> Self {
         Self::Network(why.into())
     }

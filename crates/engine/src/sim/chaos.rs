@@ -1,13 +1,13 @@
-//! Chaos: random faults that begin and end by themselves.
+//! Chaos: random fault injection during an interactive run.
 //!
-//! While chaos is on, the world takes actions by itself: it slows or cuts a link, divides the
-//! network, crashes or pauses a server. Each is an ordinary [`Action`] with its event in the trace,
-//! caused by the action that switched chaos on. None is among the run's actions, since all follow
-//! from that one. Chaos has a random stream of its own.
+//! While chaos is on, the world generates actions: it slows or cuts a link, partitions the network,
+//! crashes or pauses a server. Each is an ordinary [`Action`] with its event in the trace, caused
+//! by the action that switched chaos on. None is stored among the run's actions, since all follow
+//! from that one. Chaos has its own random stream.
 //!
-//! - **Every fault ends.** Its end is drawn together with its beginning. Switching chaos off, or to
-//!   another strength, ends all faults at once.
-//! - **Chaos undoes only its own faults.** If somebody has restarted the server or changed the
+//! - **Every fault ends.** Its duration is drawn when it begins. Switching chaos off, or to another
+//!   strength, ends all faults at once.
+//! - **Chaos undoes only its own faults.** If the user has restarted the server or changed the
 //!   network in the meantime, that stays as it is.
 //! - **A majority keeps running.** Crashes and pauses leave more than half of the servers up. A
 //!   partition may leave no quorum, but it ends.
@@ -17,7 +17,7 @@
 
 use super::fault;
 use super::node::Down;
-use super::schedule::{Due, Entry, Life, Wake};
+use super::schedule::{Due, Entry, Incarnation, Wake};
 use super::world::World;
 use crate::action::{Action, ActionKind, Chaos};
 use crate::base::random::{CERTAIN, Ppm, Rng, happens, span_between, stream};
@@ -26,20 +26,23 @@ use crate::channel::{DELAY_LONGEST, DELAY_SHORTEST, Groups, LinkSettings, RATE_H
 use crate::trace::EventId;
 use rand::RngExt;
 
-fn manner(strength: Chaos) -> Manner {
+/// Returns the parameters of a strength.
+fn profile(strength: Chaos) -> Profile {
     match strength {
-        Chaos::Off => Manner { pause: (0, 0), lasts: (0, 0), most: 0, kinds: &[] },
-        Chaos::Calm => Manner { pause: (6, 24), lasts: (2, 6), most: 1, kinds: &[Kind::Slow] },
-        Chaos::Lossy => Manner {
-            pause: (2, 6),
-            lasts: (2, 6),
-            most: 3,
+        Chaos::Off => Profile { interval: (0, 0), duration: (0, 0), max_active: 0, kinds: &[] },
+        Chaos::Calm => {
+            Profile { interval: (6, 24), duration: (2, 6), max_active: 1, kinds: &[Kind::Slow] }
+        }
+        Chaos::Lossy => Profile {
+            interval: (2, 6),
+            duration: (2, 6),
+            max_active: 3,
             kinds: &[Kind::Degraded, Kind::Slow, Kind::Slow],
         },
-        Chaos::Hostile => Manner {
-            pause: (1, 5),
-            lasts: (1, 6),
-            most: 4,
+        Chaos::Hostile => Profile {
+            interval: (1, 5),
+            duration: (1, 6),
+            max_active: 4,
             kinds: &[
                 Kind::Partition,
                 Kind::Partition,
@@ -55,19 +58,19 @@ fn manner(strength: Chaos) -> Manner {
     }
 }
 
-/// What a strength means in numbers. Times are in election timeouts.
-struct Manner {
-    /// Between two faults.
-    pause: (u64, u64),
-    /// How long a fault lasts.
-    lasts: (u64, u64),
-    /// The most faults at a time.
-    most: usize,
-    /// What may happen; a likelier kind is listed more than once.
+/// The parameters of one chaos strength. Times are in election timeouts, as a minimum and a random
+/// extra.
+struct Profile {
+    /// The time between two faults.
+    interval: (u64, u64),
+    /// The duration of a fault.
+    duration: (u64, u64),
+    /// The maximum number of simultaneous faults.
+    max_active: usize,
+    /// The faults to draw from. A likelier kind is listed more than once.
     kinds: &'static [Kind],
 }
 
-/// The kinds of faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
     Slow,
@@ -78,7 +81,7 @@ enum Kind {
     Pause,
 }
 
-/// A fault, with what it takes to recognise later whether it is unchanged.
+/// An injected fault, with the data needed to tell later whether it is still in effect.
 #[derive(Clone, Debug)]
 enum Fault {
     Slow(Endpoint, Endpoint, LinkSettings),
@@ -88,32 +91,32 @@ enum Fault {
     },
     Partition(Groups),
     OneWay(Vec<(Endpoint, Endpoint)>),
-    /// The server, and the life after the one that ended.
-    Crash(ServerId, Life),
-    Pause(ServerId, Life),
+    /// The server, and its incarnation number after the crash.
+    Crash(ServerId, Incarnation),
+    Pause(ServerId, Incarnation),
 }
 
-/// A fault, and when it ends.
+/// A fault in effect, and its end time.
 #[derive(Clone, Debug)]
-struct Lasting {
+struct ActiveFault {
     until: Time,
-    /// The event with which it began.
+    /// The event that started the fault.
     began: EventId,
     fault: Fault,
 }
 
-/// The chaos of a world.
+/// The state of a world's fault injection.
 #[derive(Clone, Debug)]
 pub(super) struct ChaosState {
     strength: Chaos,
     rng: Rng,
-    /// What switched it on.
+    /// The event that switched chaos on.
     cause: Option<EventId>,
-    /// When the next fault begins.
+    /// The start time of the next fault.
     next: Time,
-    /// Bounded by the strength's manner.
-    lasting: Vec<Lasting>,
-    /// When something begins or ends.
+    /// The faults in effect, bounded by the strength's profile.
+    active: Vec<ActiveFault>,
+    /// The timer for the next start or end of a fault.
     pub(super) wake: Option<Wake>,
 }
 
@@ -124,21 +127,21 @@ impl ChaosState {
             rng: stream(seed, "chaos"),
             cause: None,
             next: Time::ZERO,
-            lasting: Vec::new(),
+            active: Vec::new(),
             wake: None,
         }
     }
 }
 
 impl World {
-    /// How strong the chaos is.
+    /// Returns the current chaos strength.
     pub fn chaos(&self) -> Chaos {
         self.chaos.strength
     }
 
-    /// The servers that chaos restarts in the next step.
+    /// Returns the servers that chaos restarts in the next step.
     pub(super) fn next_restarts(&mut self) -> Vec<ServerId> {
-        if self.chaos.lasting.is_empty() {
+        if self.chaos.active.is_empty() {
             return Vec::new();
         }
         match self.next_entry().1 {
@@ -147,19 +150,21 @@ impl World {
         }
     }
 
-    /// The servers that chaos restarts if it acts at `time`.
+    /// Returns the servers that chaos would restart if it acted at `time`.
     pub(super) fn restarts_by(&self, time: Time) -> Vec<ServerId> {
-        let due = self.chaos.lasting.iter().filter(|it| it.until <= time);
+        let due = self.chaos.active.iter().filter(|it| it.until <= time);
         let crashed = due.filter_map(|it| match it.fault {
-            Fault::Crash(server, life) if self.is_down_since(server, life) => Some(server),
+            Fault::Crash(server, incarnation) if self.is_down_since(server, incarnation) => {
+                Some(server)
+            }
             _ => None,
         });
         crashed.collect()
     }
 
     pub(super) fn set_chaos(&mut self, strength: Chaos, cause: EventId) {
-        for lasting in std::mem::take(&mut self.chaos.lasting) {
-            self.undo(lasting.fault, cause);
+        for active in std::mem::take(&mut self.chaos.active) {
+            self.undo(active.fault, cause);
         }
         self.chaos.strength = strength;
         self.chaos.cause = Some(cause);
@@ -167,63 +172,63 @@ impl World {
         if strength != Chaos::Off {
             // The first fault comes soon.
             self.chaos.next = self.schedule.now + self.draw_timeouts((0, 2));
-            self.arrange_chaos();
+            self.schedule_chaos();
         }
     }
 
-    fn arrange_chaos(&mut self) {
-        let ends = self.chaos.lasting.iter().map(|lasting| lasting.until);
-        let next = ends.chain([self.chaos.next]).min().expect("something is always to come");
+    fn schedule_chaos(&mut self) {
+        let ends = self.chaos.active.iter().map(|active| active.until);
+        let next = ends.chain([self.chaos.next]).min().expect("the next fault is always scheduled");
         self.chaos.wake = Some(self.schedule.push_tick(next.max(self.schedule.now), Due::Chaos));
     }
 
-    /// Ends the faults that are over, and begins another if it is time.
+    /// Ends the expired faults, and starts a new one if it is due.
     pub(super) fn advance_chaos(&mut self) {
         let now = self.schedule.now;
-        let lasting = std::mem::take(&mut self.chaos.lasting);
-        let (over, lasting): (Vec<_>, Vec<_>) = lasting.into_iter().partition(|it| it.until <= now);
-        self.chaos.lasting = lasting;
-        for Lasting { began, fault, .. } in over {
+        let active = std::mem::take(&mut self.chaos.active);
+        let (over, active): (Vec<_>, Vec<_>) = active.into_iter().partition(|it| it.until <= now);
+        self.chaos.active = active;
+        for ActiveFault { began, fault, .. } in over {
             self.undo(fault, began);
         }
-        let manner = manner(self.chaos.strength);
+        let profile = profile(self.chaos.strength);
         if self.chaos.next <= now {
-            if self.chaos.lasting.len() < manner.most {
-                self.begin_fault(&manner);
+            if self.chaos.active.len() < profile.max_active {
+                self.begin_fault(&profile);
             }
-            self.chaos.next = now + self.draw_timeouts(manner.pause);
+            self.chaos.next = now + self.draw_timeouts(profile.interval);
         }
-        self.arrange_chaos();
+        self.schedule_chaos();
     }
 
-    /// A random span in election timeouts, never zero.
-    fn draw_timeouts(&mut self, (least, most): (u64, u64)) -> Span {
+    /// Draws a nonzero duration from a range given in election timeouts.
+    fn draw_timeouts(&mut self, (least, extra): (u64, u64)) -> Span {
         let unit = self.origin.config.election_timeout_max;
         let least = unit.times(least) + Span::ms(1);
-        span_between(&mut self.chaos.rng, least, least + unit.times(most))
+        span_between(&mut self.chaos.rng, least, least + unit.times(extra))
     }
 
     /// Draws a fault, and begins it if it is possible now.
-    fn begin_fault(&mut self, manner: &Manner) {
-        let kind = manner.kinds[draw(&mut self.chaos.rng, manner.kinds.len())];
-        let until = self.schedule.now + self.draw_timeouts(manner.lasts);
+    fn begin_fault(&mut self, profile: &Profile) {
+        let kind = profile.kinds[draw(&mut self.chaos.rng, profile.kinds.len())];
+        let until = self.schedule.now + self.draw_timeouts(profile.duration);
         let before = self.last_event;
         let fault = match kind {
             Kind::Slow => self.slow_link(),
             Kind::Degraded => self.degrade_network(),
-            Kind::Partition => self.divide(),
+            Kind::Partition => self.partition_network(),
             Kind::OneWay => self.cut_one_way(),
             Kind::Crash => self.take_down(|server| Action::Crash { server }),
             Kind::Pause => self.take_down(|server| Action::Pause { server }),
         };
         if let Some(fault) = fault {
             let began = EventId(before.0 + 1);
-            self.chaos.lasting.push(Lasting { until, began, fault });
+            self.chaos.active.push(ActiveFault { until, began, fault });
         }
     }
 
     fn take_action(&mut self, action: Action) -> bool {
-        self.act_by_itself(action, self.chaos.cause)
+        self.act_internally(action, self.chaos.cause)
     }
 
     fn slow_link(&mut self) -> Option<Fault> {
@@ -250,8 +255,8 @@ impl World {
         let (loss, duplication) =
             (rng.random_range(0..=CERTAIN / 4), rng.random_range(0..=CERTAIN / 4));
         let before = *self.network.channel.settings();
-        let is_degraded = |it: &Lasting| matches!(it.fault, Fault::Degraded { .. });
-        if self.chaos.lasting.iter().any(is_degraded) {
+        let is_degraded = |it: &ActiveFault| matches!(it.fault, Fault::Degraded { .. });
+        if self.chaos.active.iter().any(is_degraded) {
             return None;
         }
         let during = Settings {
@@ -264,7 +269,7 @@ impl World {
         degraded.then_some(Fault::Degraded { before, during })
     }
 
-    fn divide(&mut self) -> Option<Fault> {
+    fn partition_network(&mut self) -> Option<Fault> {
         let groups = fault::divide(&mut self.chaos.rng, self.origin.config.server_ids());
         let groups = Groups::new(groups.into_iter().filter(|group| !group.is_empty())).ok()?;
         if self.network.channel.groups().is_some() {
@@ -285,7 +290,7 @@ impl World {
         (!links.is_empty()).then_some(Fault::OneWay(links))
     }
 
-    /// Crashes or pauses a server, if more than half of all servers run without it.
+    /// Crashes or pauses a random server, provided that a majority keeps running.
     fn take_down(&mut self, action: fn(ServerId) -> Action) -> Option<Fault> {
         let server = self.draw_server();
         let runs = |id: ServerId| {
@@ -302,46 +307,50 @@ impl World {
         if !self.take_action(action) {
             return None;
         }
-        let life = self.nodes[&server].life;
-        Some(if crashes { Fault::Crash(server, life) } else { Fault::Pause(server, life) })
+        let incarnation = self.nodes[&server].incarnation;
+        Some(if crashes {
+            Fault::Crash(server, incarnation)
+        } else {
+            Fault::Pause(server, incarnation)
+        })
     }
 
-    /// Undoes a fault, unless somebody has changed it since.
+    /// Undoes a fault, unless it has been changed since.
     fn undo(&mut self, fault: Fault, cause: EventId) {
         let cause = Some(cause);
         match fault {
             Fault::Slow(from, to, own)
                 if self.network.channel.own_settings(from, to) == Some(own) =>
             {
-                self.act_by_itself(Action::Link { from, to, settings: None }, cause);
+                self.act_internally(Action::Link { from, to, settings: None }, cause);
             }
             Fault::Degraded { before, during } if *self.network.channel.settings() == during => {
-                self.act_by_itself(Action::Network { settings: before }, cause);
+                self.act_internally(Action::Network { settings: before }, cause);
             }
             Fault::Partition(groups) if self.network.channel.groups() == Some(&groups) => {
-                self.act_by_itself(Action::Unite, cause);
+                self.act_internally(Action::Unite, cause);
             }
             Fault::OneWay(links) => {
                 for (from, to) in links {
                     if self.network.channel.is_cut(from, to) {
-                        self.act_by_itself(Action::Mend { from, to }, cause);
+                        self.act_internally(Action::Mend { from, to }, cause);
                     }
                 }
             }
-            Fault::Crash(server, life) if self.is_down_since(server, life) => {
-                self.act_by_itself(Action::Restart { server }, cause);
+            Fault::Crash(server, incarnation) if self.is_down_since(server, incarnation) => {
+                self.act_internally(Action::Restart { server }, cause);
             }
-            Fault::Pause(server, life) if self.nodes[&server].life == life => {
-                self.act_by_itself(Action::Resume { server }, cause);
+            Fault::Pause(server, incarnation) if self.nodes[&server].incarnation == incarnation => {
+                self.act_internally(Action::Resume { server }, cause);
             }
             _ => {}
         }
     }
 
-    /// True if a server has been down since it crashed at the end of the life before this one.
-    fn is_down_since(&self, server: ServerId, life: Life) -> bool {
+    /// Whether a server is still down from the crash that led to incarnation `incarnation`.
+    fn is_down_since(&self, server: ServerId, incarnation: Incarnation) -> bool {
         let node = &self.nodes[&server];
-        node.life == life && node.down() == Some(&Down::Crashed)
+        node.incarnation == incarnation && node.down() == Some(&Down::Crashed)
     }
 
     fn draw_server(&mut self) -> ServerId {
@@ -353,5 +362,5 @@ impl World {
 
 fn draw(rng: &mut Rng, count: usize) -> usize {
     let drawn = rng.random_range(0..count as u64);
-    usize::try_from(drawn).expect("it is below a usize")
+    usize::try_from(drawn).expect("the bound is a usize")
 }

@@ -1,15 +1,15 @@
 //! The clock of one machine, which may run fast or slow.
 //!
-//! A server never sees the world's time. It only knows its own machine's clock, and asks to be
-//! woken by that clock.
+//! A server never sees the world's time. It reads only its own machine's clock, and sets its timers
+//! by that clock.
 //!
 //! # Rounding
 //!
 //! Both times are whole microseconds. [`Clock::local`] rounds down and [`Clock::world`] rounds up,
-//! so that `world(t)` is the *first* moment of the world at which the clock shows `t` or later. A
-//! server that is woken at `world(t)` therefore sees a time of at least `t`: it is never woken too
-//! early, nor repeatedly for a moment that its clock has not reached. A change of the rate
-//! continues from what the clock shows at that moment, so the clock never goes back.
+//! so that `world(t)` is the *first* world time at which the clock shows `t` or later. A server
+//! that is woken at `world(t)` therefore sees a time of at least `t`: it is never woken too early,
+//! nor repeatedly for a time that its clock has not reached. A rate change continues from the
+//! clock's current reading, so the clock never goes back.
 
 use crate::base::random::{CERTAIN, Ppm};
 use crate::base::{Span, Time};
@@ -26,11 +26,11 @@ pub const RATE_FASTEST: Ppm = CERTAIN * 2;
 /// A machine's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clock {
-    /// When the present rate was set, by the world's time.
+    /// The world time at which the current rate was set.
     since: Time,
-    /// What the clock showed then.
+    /// The clock's reading at that time.
     shown: Time,
-    /// How far it advances in a million microseconds.
+    /// Clock microseconds per million world microseconds.
     rate: Ppm,
 }
 
@@ -42,20 +42,20 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// What it shows at a time of the world.
+    /// Converts a world time to the clock's reading.
     pub fn local(&self, world: Time) -> Time {
         let passed = u128::from(world.since(self.since).0) * u128::from(self.rate);
         self.shown + Span(clamp(passed / u128::from(TRUE_RATE)))
     }
 
-    /// The first time of the world at which it shows `local` or later, but not before its rate was
-    /// set.
+    /// Returns the first world time at which the clock shows `local` or later, but not before its
+    /// rate was set.
     pub fn world(&self, local: Time) -> Time {
         let missing = u128::from(local.since(self.shown).0) * u128::from(TRUE_RATE);
         self.since + Span(clamp(missing.div_ceil(u128::from(self.rate))))
     }
 
-    /// Changes its rate from now on.
+    /// Changes the rate from now on.
     ///
     /// # Panics
     /// If the rate is not between [`RATE_SLOWEST`] and [`RATE_FASTEST`].
@@ -68,7 +68,7 @@ impl Clock {
         *self = Self { since: now, shown: self.local(now), rate };
     }
 
-    /// How far it advances in a million microseconds.
+    /// Returns the clock microseconds per million world microseconds.
     pub fn rate(&self) -> Ppm {
         self.rate
     }
@@ -84,7 +84,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_true_clock_shows_the_worlds_time() {
+    fn an_accurate_clock_shows_world_time() {
         let clock = Clock::default();
         for us in [0, 1, 999_999, 1 << 40, u64::MAX] {
             assert_eq!(clock.local(Time(us)), Time(us));
@@ -106,8 +106,8 @@ mod tests {
     }
 
     proptest! {
-        /// However its rate changes, a clock never goes back, and a wake-up comes at the first
-        /// moment that is late enough.
+        /// Under any rate changes, a clock never goes back, and a timer fires at the first world
+        /// time that is late enough.
         #[test]
         fn a_clock_never_goes_back_and_wakes_in_time(
             changes in prop::collection::vec((0..3_000_000_u64, RATE_SLOWEST..=RATE_FASTEST), 1..20),

@@ -1,4 +1,4 @@
-//! What is kept of a cluster beside its disks, and a server's disk as a file that can be audited.
+//! The saved settings of a cluster, and the export of a server's disk as a file for auditing.
 
 use super::{Chaos, Config, Disks, LoadRate, World};
 use crate::audit::Excerpt;
@@ -10,34 +10,32 @@ use crate::server::excerpt_of_disk;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-/// What determines a cluster, and what was switched on in it.
+/// The record saved beside the servers' disks: a cluster's settings, seed, load and chaos.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Cluster {
-    /// The settings.
     pub config: Config,
-    /// The seed.
     pub seed: u64,
-    /// What clients ask by themselves: it goes on after a reload, as the page's switch says.
+    /// The rate of automatic client requests, which continue after a page reload.
     #[serde(default)]
     pub load: LoadRate,
-    /// The faults that come and go by themselves.
+    /// The strength of random fault injection.
     #[serde(default)]
     pub chaos: Chaos,
 }
 
 impl Cluster {
-    /// Of a world.
+    /// Builds the record of a world.
     pub fn of(world: &World) -> Self {
         let (config, seed) = (world.config().clone(), world.seed());
         Self { config, seed, load: world.load(), chaos: world.chaos() }
     }
 }
 
-/// Keys and values of a disk as one JSON object, a line for each, with the cluster that they belong to.
+/// Formats a disk as one JSON object with a line per key, preceded by the cluster's record.
 ///
-/// A value stands there as it is kept, to the letter, so that its checksum can be computed; one that is
-/// no JSON, as a text.
+/// A JSON value is written exactly as it is stored, so that its checksum can be verified. Any other
+/// value is written as a string.
 pub fn disk_file(world: &World, disk: impl IntoIterator<Item = (String, String)>) -> String {
     let as_json = |text: &str| serde_json::to_string(text).expect("a text can be JSON");
     let cluster = (Key::Cluster.to_string(), record::write(&Cluster::of(world)));
@@ -50,7 +48,8 @@ pub fn disk_file(world: &World, disk: impl IntoIterator<Item = (String, String)>
     format!("{{\n{}\n}}\n", lines.join(",\n"))
 }
 
-/// The chain in a file that [`disk_file`] made, with all that its server has signed.
+/// Reads the chain, and everything that its server has signed, from a file that [`disk_file`]
+/// wrote.
 pub fn chain_of_file(text: &str) -> Result<Excerpt, String> {
     let lines: Map<String, Box<RawValue>> = serde_json::from_str(&input::json(text))
         .map_err(|error| format!("it is no receipt, chain or disk: {error}"))?;
@@ -74,8 +73,8 @@ pub fn chain_of_file(text: &str) -> Result<Excerpt, String> {
     chain.ok_or_else(|| "nobody signs in this bank: the rule 'signatures' is off".to_owned())
 }
 
-/// A record with a checksum that fits its text as it is now. Indenting or sorting the file changes
-/// that text, and an audit rests on hashes and signatures, not on checksums.
+/// Recomputes a record's checksum for its current text. Indenting or sorting the file changes that
+/// text, and an audit rests on hashes and signatures, not on checksums.
 fn restore_record(text: &RawValue) -> String {
     #[derive(Deserialize)]
     struct Record {

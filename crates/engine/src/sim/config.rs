@@ -1,4 +1,4 @@
-//! The settings of a run.
+//! The settings of a run, with their defaults and validation.
 
 use super::rule_fields;
 use crate::bank::{Ledger, history};
@@ -13,45 +13,45 @@ use crate::sign::Keyring;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
-/// The settings of a run. Together with the seed and what the disks hold, they determine how it
-/// begins.
+/// The settings of a run. Together with the seed and the disk contents, they determine its initial
+/// state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Config {
-    /// Servers, 1 to 9.
+    /// The number of servers, 1 to 9.
     pub servers: u8,
-    /// How many of the servers, counted from the last, are not members at first. They wait to be
-    /// added.
+    /// The number of servers, counted from the last, that start outside the cluster and can be
+    /// added later.
     pub spares: u8,
-    /// Clients, and so accounts, 1 to 8.
+    /// The number of clients, and so of accounts, 1 to 8.
     pub clients: u8,
     /// The opening balance of each account.
     pub opening_balance: u64,
-    /// Accounts with another opening balance.
+    /// Accounts with a different opening balance.
     pub opening_exceptions: Map<AccountId, u64>,
     /// Payments made before the run, as lines of `from to amount`.
     pub history: String,
     /// Leading zero bits that a block's hash must have, 0 to 24.
     pub difficulty: u8,
-    /// Nonces that a server tries per second of virtual time.
+    /// The mining speed: hashes per second of virtual time.
     pub attempts_per_second: u64,
-    /// Transactions that fit into a block.
+    /// The maximum number of transactions in a block.
     pub block_capacity: u64,
-    /// Requests that may wait at a server.
+    /// The maximum number of requests in a server's mempool.
     pub mempool_capacity: u64,
     pub election_timeout_min: Span,
     pub election_timeout_max: Span,
     /// The time between two heartbeats of an idle leader.
     pub heartbeat_interval: Span,
-    /// How long a client waits before it first resends a request.
+    /// The time after which a client first resends a request.
     pub client_timeout: Span,
-    /// How long a disk takes to make writes durable.
+    /// The time that a disk takes to make writes durable.
     pub disk_sync: Span,
-    /// How much each server's disk can hold, in UTF-16 units of keys and values.
+    /// The capacity of each server's disk, in UTF-16 units of keys and values.
     pub disk_quota: Option<u64>,
-    /// After how many applied blocks a server takes a snapshot and drops the blocks before it.
+    /// The number of applied blocks after which a server takes a snapshot and compacts its log.
     pub compact_after: u64,
-    /// The network at the beginning. It can be changed while the run goes on.
+    /// The initial network settings. Actions can change them during the run.
     pub network: channel::Settings,
     #[serde(flatten, with = "rule_fields")]
     pub rules: Rules,
@@ -63,7 +63,7 @@ pub struct Config {
 pub struct ConfigError {
     /// The name of the field in [`Config`].
     pub field: &'static str,
-    /// What is wrong, and what would be right.
+    /// A description of the problem and of the valid values.
     pub why: String,
 }
 
@@ -95,7 +95,8 @@ impl Default for Config {
 }
 
 impl Config {
-    /// The settings of the original program: three servers, three clients, seconds of delay.
+    /// Returns the settings of the original program: three servers, three clients, seconds of
+    /// delay.
     pub fn original() -> Self {
         Self {
             servers: 3,
@@ -114,7 +115,7 @@ impl Config {
         ServerId::first(self.servers)
     }
 
-    /// How many servers, counted from the first, are members at the beginning.
+    /// Returns the number of servers, counted from the first, that are members initially.
     pub fn members(&self) -> u8 {
         self.servers - self.spares
     }
@@ -123,7 +124,7 @@ impl Config {
         ClientId::first(self.clients)
     }
 
-    /// Every setting that is out of bounds; none if a run can begin.
+    /// Returns an error for each setting that is out of bounds. A run can start if there is none.
     pub fn validate(&self) -> Vec<ConfigError> {
         let mut errors = Vec::new();
         let mut check = |field, value: u64, bounds: RangeInclusive<u64>, unit: &str| {
@@ -152,8 +153,8 @@ impl Config {
         errors
     }
 
-    /// The same for a run that is yet to begin: also what would keep the bank from ever working.
-    /// Runs that others made may have such settings, and open all the same.
+    /// Like [`Config::validate`], but also rejects settings under which the bank could never make
+    /// progress. Use it for new runs: an imported run may have such settings, and still opens.
     pub fn validate_new(&self) -> Vec<ConfigError> {
         let mut errors = self.validate();
         if errors.is_empty() {
@@ -163,8 +164,8 @@ impl Config {
         errors
     }
 
-    /// Whether anybody can be elected before he loses patience: he writes his vote down and asks,
-    /// the others write theirs down and answer.
+    /// Checks that an election can finish within the election timeout. It takes two disk syncs and
+    /// two messages: the candidate stores its vote and asks, and the voters store theirs and reply.
     fn check_election(&self) -> Option<ConfigError> {
         let (sync, delay) = (self.disk_sync, self.network.delay_min);
         let (takes, how) = match self.members() {
@@ -178,31 +179,32 @@ impl Config {
             "nobody could ever be elected: an election takes at least {takes} ({how}). Set it well \
              above that, or make disks and network faster"
         );
-        // Patience is drawn anew each time, and must hardly ever have to be the longest.
-        let is_hopeless = takes.times(20) >= self.election_timeout_max.times(19);
-        is_hopeless.then_some(ConfigError { field: "election_timeout_max", why })
+        // The timeout is drawn anew for each election, and a draw in the top 5% must not be
+        // required.
+        let is_too_slow = takes.times(20) >= self.election_timeout_max.times(19);
+        is_too_slow.then_some(ConfigError { field: "election_timeout_max", why })
     }
 
-    /// Whether a block is mined while somebody still waits for it.
+    /// Checks that mining a block takes less than the longest client timeout, on average.
     fn check_mining(&self) -> Option<ConfigError> {
         let seconds = (1_u64 << self.difficulty) / self.attempts_per_second;
         let why = format!(
-            "a block would take {} on average, at {} tries a second. Set it lower, or let servers \
-             try more",
+            "a block would take {} on average, at {} hashes per second. Lower it, or raise the \
+             hash rate",
             Span::secs(seconds),
             self.attempts_per_second
         );
-        let is_hopeless = Span::secs(seconds) > client::TIMEOUT_LONGEST;
-        is_hopeless.then_some(ConfigError { field: "difficulty", why })
+        let is_too_slow = Span::secs(seconds) > client::TIMEOUT_LONGEST;
+        is_too_slow.then_some(ConfigError { field: "difficulty", why })
     }
 
     fn check_relations(&self, errors: &mut Vec<ConfigError>) {
-        let mut complain = |field, why: String| errors.push(ConfigError { field, why });
+        let mut reject = |field, why: String| errors.push(ConfigError { field, why });
         if let Err(error) = self.rules.revision.check() {
-            complain("revision", error.to_string());
+            reject("revision", error.to_string());
         }
         if self.election_timeout_min > self.election_timeout_max {
-            complain(
+            reject(
                 "election_timeout_max",
                 format!("it must be at least the shortest timeout, {}", self.election_timeout_min),
             );
@@ -213,17 +215,17 @@ impl Config {
                  while they are well",
                 self.election_timeout_min
             );
-            complain("heartbeat_interval", why);
+            reject("heartbeat_interval", why);
         }
         if let Err(why) = self.network.validate() {
-            complain("network", why);
+            reject("network", why);
         }
-        let stranger =
+        let unknown =
             self.opening_exceptions.keys().find(|account| account.number() > self.clients);
-        if let Some(account) = stranger {
-            complain("opening_exceptions", format!("{account} is not among the clients"));
+        if let Some(account) = unknown {
+            reject("opening_exceptions", format!("{account} is not among the clients"));
         } else if let Err(why) = self.opening() {
-            complain("history", why);
+            reject("history", why);
         }
     }
 
@@ -239,7 +241,7 @@ impl Config {
         Ok(if with_sessions { opened } else { opened.without_sessions() })
     }
 
-    /// What every server is given.
+    /// Builds the setup that all servers share.
     ///
     /// # Panics
     /// If the settings are not valid: call [`Config::validate`] first.
@@ -281,8 +283,8 @@ impl Config {
         }
     }
 
-    /// How clients resend: each silence doubles the wait, up to eight times the first wait and
-    /// never beyond the longest that is allowed.
+    /// Returns the clients' retry settings: each timeout doubles the wait, up to eight times the
+    /// first wait and never beyond the allowed maximum.
     pub(super) fn client(&self) -> client::Config {
         client::Config {
             first_timeout: self.client_timeout,
@@ -306,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_times_that_are_valid_begin_a_world() {
+    fn a_world_starts_with_the_longest_valid_times() {
         let longest = Span::secs(600);
         let config = Config {
             election_timeout_min: longest,
@@ -321,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_new_run_needs_settings_with_which_it_can_work() {
+    fn a_new_run_rejects_settings_that_prevent_progress() {
         let usual = Config::default();
         let sync = Span::ms;
         let slow = |ms| {

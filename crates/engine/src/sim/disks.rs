@@ -1,4 +1,4 @@
-//! What all disks hold before a run begins.
+//! The contents of all disks at the start of a run.
 
 use super::{Node, World};
 use crate::base::{ClientId, Map, ServerId};
@@ -20,15 +20,15 @@ pub struct Disks {
 }
 
 impl Disks {
-    /// True if nothing is kept anywhere.
+    /// Whether nothing is stored on any disk.
     pub fn is_empty(&self) -> bool {
         self.servers.values().all(Image::is_empty) && self.clients.is_empty()
     }
 
-    /// Reads what one storage holds for all of them.
+    /// Reads all disks from one shared storage.
     ///
-    /// Keys in other forms are ignored, except under a server's name: that server reports what is
-    /// wrong with them.
+    /// Unknown keys are ignored, except under a server's prefix: that server reports them when it
+    /// recovers.
     pub fn load(storage: &dyn Disk) -> Result<Self, DiskError> {
         let mut disks = Self::default();
         for key in storage.keys()? {
@@ -49,20 +49,19 @@ impl Disks {
     }
 }
 
-/// A client's session that is not there any more.
+/// A client's saved session that is missing or damaged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostSession {
-    /// Whose it was.
     pub client: ClientId,
-    /// What is there in its place, if anything is.
+    /// The damaged record, if there is one.
     pub record: Option<Arc<str>>,
-    /// What is wrong with it.
+    /// A description of the damage.
     pub why: String,
 }
 
 impl Disks {
-    /// Takes out the clients' records that no session can be read from. A bank without them is whole:
-    /// these clients begin new sessions.
+    /// Removes and returns the client sessions that cannot be read. The bank still opens: these
+    /// clients start new sessions.
     pub fn take_lost_sessions(
         &mut self,
         clients: impl Iterator<Item = ClientId>,
@@ -70,7 +69,7 @@ impl Disks {
         let lost = clients.filter_map(|client| {
             let record = self.clients.get(&client).cloned();
             let why = match &record {
-                Some(text) => session(text, client).err()?,
+                Some(text) => session(text, client).err()?.to_string(),
                 None => "it is gone".to_owned(),
             };
             self.clients.remove(&client);
@@ -80,15 +79,25 @@ impl Disks {
     }
 }
 
-/// The session that a client's record holds, or what is wrong with it.
-pub(super) fn session(record: &str, client: ClientId) -> Result<Saved, String> {
-    let saved: Saved = record::read(record).map_err(|error| error.to_string())?;
-    saved.check(client)?;
+/// Parses and validates a client's saved session.
+pub(super) fn session(record: &str, client: ClientId) -> Result<Saved, SessionError> {
+    let saved: Saved = record::read(record)?;
+    saved.check(client).map_err(SessionError::Invalid)?;
     Ok(saved)
 }
 
+/// The reason why a client's saved session cannot be used.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum SessionError {
+    #[error(transparent)]
+    Record(#[from] record::RecordError),
+    /// The record is intact, but [`Saved::check`] rejects it with this message.
+    #[error("{0}")]
+    Invalid(String),
+}
+
 impl World {
-    /// Gives the clients the receipts that a chain on the disks proves. They keep none themselves.
+    /// Rebuilds the clients' receipts from a recovered chain, since clients do not save them.
     pub(super) fn restore_receipts(&mut self) {
         let servers = self.nodes.values().filter_map(Node::server);
         let Some(server) = servers.max_by_key(|server| server.applied()) else { return };
@@ -102,11 +111,11 @@ impl World {
         }
     }
 
-    /// What would be left if everything lost its power now: the durable part of each server's disk,
-    /// and each client's record.
+    /// Returns what a power cut would leave now: the durable part of each server's disk, and each
+    /// client's record.
     pub fn disks(&self) -> Disks {
         let servers = self.nodes().map(|(id, node)| (id, node.disk().image().clone()));
-        let clients = self.clients.iter().map(|(id, desk)| (*id, desk.record.clone()));
+        let clients = self.clients.iter().map(|(id, node)| (*id, node.record.clone()));
         Disks { servers: servers.collect(), clients: clients.collect() }
     }
 }
@@ -142,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn a_damaged_copied_or_removed_session_costs_its_client_alone() {
+    fn a_damaged_copied_or_removed_session_affects_only_its_client() {
         let config = Config { clients: 5, ..Config::default() };
         let world = World::new(config.clone(), 1, Disks::default()).unwrap();
         let [alice, bob, carol, dave, _] =
@@ -158,12 +167,12 @@ mod tests {
         disks.clients.remove(&dave);
         assert!(World::new(config.clone(), 1, disks.clone()).is_err());
         let lost = disks.take_lost_sessions(config.client_ids());
-        let said: Vec<_> =
+        let details: Vec<_> =
             lost.iter().map(|it| (it.client, it.record.as_deref(), it.why.as_str())).collect();
-        assert_eq!(said[0], (bob, Some(&*copied), "it is Alice's, not Bob's"));
-        assert_eq!((said[1].0, said[1].1), (carol, Some("{")));
-        assert!(said[1].2.starts_with("it is not JSON"), "{}", said[1].2);
-        assert_eq!(said[2..], [(dave, None, "it is gone")]);
+        assert_eq!(details[0], (bob, Some(&*copied), "it is Alice's, not Bob's"));
+        assert_eq!((details[1].0, details[1].1), (carol, Some("{")));
+        assert!(details[1].2.starts_with("it is not JSON"), "{}", details[1].2);
+        assert_eq!(details[2..], [(dave, None, "it is gone")]);
         assert!(World::new(config, 1, disks).is_ok(), "the bank opens without them");
     }
 }

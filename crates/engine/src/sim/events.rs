@@ -1,4 +1,5 @@
-//! How the world advances: it carries out what is due, and schedules what follows from it.
+//! The world's event loop: it handles the next scheduled item, and schedules whatever follows from
+//! it.
 
 use super::World;
 use super::network::Flight;
@@ -14,15 +15,15 @@ use crate::trace::{DiskRecord, Envelope, Event, EventId, EventKind, MessageId, S
 use std::sync::Arc;
 
 impl World {
-    /// Carries out the next thing that is due, and moves the clock there. False if nothing is left
-    /// to happen.
+    /// Handles the next scheduled item, and moves the clock to its time. Returns false if nothing
+    /// is scheduled.
     ///
     /// Not every step has an event: a server may be woken and do nothing.
     pub fn step(&mut self) -> bool {
         self.step_by(Time(u64::MAX))
     }
 
-    /// Carries out everything that is due up to `time`, and sets the clock to it.
+    /// Handles everything that is due up to `time`, and sets the clock to it.
     pub fn run_until(&mut self, time: Time) {
         while self.step_by(time) {}
         self.set_clock(time);
@@ -32,7 +33,7 @@ impl World {
     pub(super) fn set_clock(&mut self, time: Time) {
         assert!(
             self.next_due().is_none_or(|due| due >= time || time <= self.schedule.now),
-            "what is due must happen first"
+            "the clock must not skip a scheduled item"
         );
         self.schedule.now = self.schedule.now.max(time);
     }
@@ -46,18 +47,18 @@ impl World {
         let Entry { at, due, .. } = self.take_next(waits);
         self.schedule.now = self.schedule.now.max(at);
         self.schedule.steps += 1;
-        self.happen(due);
-        self.pursue_repairs();
+        self.handle(due);
+        self.advance_repairs();
         true
     }
 
-    /// When the next thing is due.
+    /// Returns the time of the next step.
     pub fn next_due(&mut self) -> Option<Time> {
-        // What was due while its server was paused happens now.
+        // An item that fell due while its server was paused happens now.
         self.next_entry().1.map(|next| next.at.max(self.schedule.now))
     }
 
-    /// If a sync ends next: whose it is, and the writes that will be durable then.
+    /// Returns the server and the writes, if the next step completes a disk sync.
     pub fn next_sync(&mut self) -> Option<(ServerId, Vec<Write>)> {
         match self.next_entry().1?.due {
             Due::Sync(server, _) => Some((server, self.nodes[&server].syncing())),
@@ -65,7 +66,7 @@ impl World {
         }
     }
 
-    fn happen(&mut self, due: Due) {
+    fn handle(&mut self, due: Due) {
         match due {
             Due::Arrival(message) => self.arrive(message),
             Due::Wake(Endpoint::Server(server)) => self.wake_server(server),
@@ -84,19 +85,19 @@ impl World {
 
     fn arrive(&mut self, message: MessageId) {
         let flight = self.network.in_flight.remove(&message).expect("a live arrival is in flight");
-        if let Some(reason) = self.why_dropped(&flight) {
+        if let Some(reason) = self.drop_reason(&flight) {
             self.network.channel.discard(reason);
             let Flight { from, to, packet, cause, .. } = flight;
-            let passage = Envelope { message, from, to, packet };
-            self.record(Some(cause), EventKind::Dropped(passage, reason));
+            let envelope = Envelope { message, from, to, packet };
+            self.record(Some(cause), EventKind::Dropped(envelope, reason));
             return;
         }
         let Flight { from, to, packet, cause, .. } = flight;
-        self.network.channel.arrive(from, to).expect("the link was just seen to be whole");
-        let mut passage = Envelope { message, from, to, packet };
-        let cause = self.tamper(&mut passage, cause);
-        let packet = passage.packet.clone();
-        let cause = self.record(Some(cause), EventKind::Arrived(passage));
+        self.network.channel.arrive(from, to).expect("the link was just checked");
+        let mut envelope = Envelope { message, from, to, packet };
+        let cause = self.tamper(&mut envelope, cause);
+        let packet = envelope.packet.clone();
+        let cause = self.record(Some(cause), EventKind::Arrived(envelope));
         match to {
             Endpoint::Server(server) => {
                 let now = self.local(server);
@@ -117,8 +118,9 @@ impl World {
         }
     }
 
-    /// Why a message does not arrive, in the order of precedence that [`DropReason`] documents.
-    fn why_dropped(&self, flight: &Flight) -> Option<DropReason> {
+    /// Returns the reason why a message is dropped on arrival, in the precedence that
+    /// [`DropReason`] documents.
+    fn drop_reason(&self, flight: &Flight) -> Option<DropReason> {
         if let Err(reason) = self.network.channel.passes(flight.from, flight.to) {
             return Some(reason);
         }
@@ -127,7 +129,7 @@ impl World {
             if node.server().is_none() {
                 return Some(DropReason::TargetDown);
             }
-            // A message for which there is room waits, and is not due.
+            // A message that fits into the paused server's buffer waits there, and never gets here.
             if node.is_paused() {
                 return Some(DropReason::Backlog);
             }
@@ -143,7 +145,7 @@ impl World {
         let output = node.take_output(local);
         let cause =
             (!output.is_empty()).then(|| self.record(None, EventKind::Timer(Endpoint::Server(id))));
-        self.carry_out(id, output, cause);
+        self.execute_output(id, output, cause);
     }
 
     fn wake_client(&mut self, id: ClientId) {
@@ -157,7 +159,7 @@ impl World {
     fn finish_sync(&mut self, id: ServerId) {
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster have disks");
         let writes = node.syncing();
-        let covered = node.syncing.take().expect("a sync that ends was under way");
+        let covered = node.syncing.take().expect("a sync that ends was in progress");
         let kept = |count: usize| writes.iter().take(count).map(DiskRecord::of).collect();
         if let Err(error) = node.disk.sync_first(writes.len()) {
             let cause = node.batches.front().and_then(|batch| batch.cause);
@@ -174,32 +176,33 @@ impl World {
             node.batches.drain(..covered.batches).next_back().expect("a sync covers some batch");
         let cause = self.record(last.cause, EventKind::Persisted(id, kept(writes.len())));
         let now = self.local(id);
-        self.up(id).synced(last.ticket, now);
+        self.running_server_mut(id).synced(last.ticket, now);
         self.after_server(id, Some(cause));
     }
 
-    /// Stops a server that cannot go on. Its writes that are not durable are lost.
+    /// Stops a server that cannot continue. Its writes that are not durable are lost.
     pub(super) fn stop(&mut self, id: ServerId, why: StopReason, cause: Option<EventId>) {
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster stop");
         node.disk.lose_power(0);
-        node.end_life(Down::Stopped(why.clone()));
+        node.go_down(Down::Stopped(why.clone()));
         self.release_waiting(id);
         self.record(cause, EventKind::Stopped(id, why));
     }
 
-    /// Carries out what a server wants after an input.
-    pub(super) fn after_server(&mut self, id: ServerId, cause: Option<EventId>) {
+    /// Takes and executes a server's output after an input.
+    pub(crate) fn after_server(&mut self, id: ServerId, cause: Option<EventId>) {
         let now = self.local(id);
         let output = self.machine(id).take_output(now);
-        self.carry_out(id, output, cause);
+        self.execute_output(id, output, cause);
     }
 
-    fn carry_out(&mut self, id: ServerId, output: Output, cause: Option<EventId>) {
+    fn execute_output(&mut self, id: ServerId, output: Output, cause: Option<EventId>) {
         let cause = self.dispatch(id, output, cause);
-        self.pursue_members(id, cause);
+        self.retry_membership_change(id, cause);
     }
 
-    /// Records, stages and sends a server's output. Returns the cause of what follows from it.
+    /// Records a server's facts, stages its writes and sends its messages. Returns the cause for
+    /// later events.
     pub(super) fn dispatch(
         &mut self,
         id: ServerId,
@@ -216,13 +219,13 @@ impl World {
         for (to, packet) in output.sends {
             self.send(Endpoint::Server(id), to, packet, cause);
         }
-        self.stop_if_done(id, cause);
-        self.arrange(id);
+        self.finish_shutdown(id, cause);
+        self.schedule_server(id);
         cause
     }
 
     /// Schedules the server's next wake-up and the end of its next sync.
-    fn arrange(&mut self, id: ServerId) {
+    fn schedule_server(&mut self, id: ServerId) {
         let (now, disk_sync) = (self.schedule.now, self.disk_sync(id));
         let node = self.nodes.get_mut(&id).expect("only servers of the cluster are woken");
         if let Some(sync) = node.begin_sync() {
@@ -235,11 +238,11 @@ impl World {
         }
     }
 
-    /// Carries out what a client wants after an input.
+    /// Takes and executes a client's output after an input.
     pub(super) fn after_client(&mut self, id: ClientId, cause: Option<EventId>) {
         let node = self.client_node(id);
         let output = node.client.take_output();
-        // The client saves first: it must not use a number that is not saved.
+        // Save before sending: a client must not use a sequence number that is not saved.
         if let Some(saved) = output.save {
             node.record = record::write(&saved).into();
             self.outbox.unsaved.insert(id);
@@ -262,7 +265,7 @@ impl World {
         }
     }
 
-    /// The request as it leaves its client, who signs transfers if that is the rule.
+    /// Adds the client's signature to a transfer, if signatures are on.
     fn signed(&self, request: Request) -> Request {
         let (keys, transfer) = (&self.origin.setup.keys, Transaction::from_request(&request));
         let signature = keys.as_ref().zip(transfer).map(|(keys, transfer)| {
@@ -274,27 +277,27 @@ impl World {
     fn send(&mut self, from: Endpoint, to: Endpoint, packet: Packet, cause: Option<EventId>) {
         let packet = Arc::new(packet);
         let message = self.network.next_message();
-        let passage = Envelope { message, from, to, packet: packet.clone() };
-        let cause = self.record(cause, EventKind::Sent(passage.clone()));
+        let envelope = Envelope { message, from, to, packet: packet.clone() };
+        let cause = self.record(cause, EventKind::Sent(envelope.clone()));
         match self.network.channel.send(from, to, self.schedule.now, &mut self.network.rng) {
             Fate::Dropped(reason) => {
-                self.record(Some(cause), EventKind::Dropped(passage, reason));
+                self.record(Some(cause), EventKind::Dropped(envelope, reason));
             }
             Fate::Arrives { first, again } => {
-                self.take_off(passage.clone(), first, cause);
+                self.put_in_flight(envelope.clone(), first, cause);
                 if let Some(again) = again {
-                    let copy = Envelope { message: self.network.next_message(), ..passage };
+                    let copy = Envelope { message: self.network.next_message(), ..envelope };
                     let cause = self.record(Some(cause), EventKind::Duplicated(copy.clone()));
-                    self.take_off(copy, again, cause);
+                    self.put_in_flight(copy, again, cause);
                 }
             }
         }
     }
 
-    fn take_off(&mut self, passage: Envelope, arrival: Arrival, cause: EventId) {
+    fn put_in_flight(&mut self, envelope: Envelope, arrival: Arrival, cause: EventId) {
         let Arrival { at: arrives_at, corrupted } = arrival;
         assert!(arrives_at.since(self.schedule.now) > Span::ZERO, "every message takes time");
-        let Envelope { message, from, to, packet } = passage;
+        let Envelope { message, from, to, packet } = envelope;
         let flight =
             Flight { from, to, packet, sent_at: self.schedule.now, arrives_at, corrupted, cause };
         self.network.in_flight.insert(message, flight);
@@ -309,8 +312,8 @@ impl World {
         id
     }
 
-    /// The time on a server's own clock.
-    pub(super) fn local(&self, id: ServerId) -> Time {
+    /// Returns the time on a server's own clock.
+    pub(crate) fn local(&self, id: ServerId) -> Time {
         self.nodes[&id].clock.local(self.schedule.now)
     }
 
@@ -318,8 +321,8 @@ impl World {
         self.nodes.get_mut(&id).expect("only servers of the cluster have inputs")
     }
 
-    /// A server that is known to be up.
-    pub(super) fn up(&mut self, id: ServerId) -> &mut Server {
+    /// Returns a server that is known to be up.
+    pub(crate) fn running_server_mut(&mut self, id: ServerId) -> &mut Server {
         self.machine(id).server_mut().expect("only a server that is up has inputs")
     }
 

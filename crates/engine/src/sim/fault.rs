@@ -1,14 +1,14 @@
 //! Random network faults, for the swarm and for [`chaos`](super::chaos).
 //!
-//! These functions only draw; their callers act. A swarm seed stands for the same run only as long
-//! as each fault draws the same numbers in the same order.
+//! These functions only draw a fault; their callers apply it. A swarm seed stands for the same run
+//! only as long as each fault draws the same numbers in the same order.
 
 use crate::base::random::{Ppm, Rng, span_between};
 use crate::base::{Endpoint, ServerId, Span};
 use crate::channel::LinkSettings;
 use rand::RngExt;
 
-/// The most groups of a partition.
+/// The maximum number of groups in a partition.
 pub(super) const GROUPS: usize = 3;
 
 /// Puts each server into one of three groups, or into none. Groups may be empty.
@@ -26,7 +26,8 @@ pub(super) fn divide(
     groups
 }
 
-/// The links (from, to) to cut so that a server hears nobody, or nobody hears it.
+/// Returns the links (from, to) to cut so that a server receives nothing (`deaf`), or sends
+/// nothing.
 pub(super) fn one_way(
     server: ServerId,
     deaf: bool,
@@ -39,8 +40,8 @@ pub(super) fn one_way(
     })
 }
 
-/// A slow, lossy link. Its least delay lies between the two bounds, its longest up to `spread`
-/// above that.
+/// Draws a slow, lossy link. Its minimum delay lies between the two bounds, and its maximum up to
+/// `spread` above that.
 pub(super) fn clogged(
     rng: &mut Rng,
     (least, most): (Span, Span),

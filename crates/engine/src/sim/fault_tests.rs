@@ -1,4 +1,4 @@
-//! Machines that stand still, clocks that drift and blocks that are altered, in whole worlds.
+//! Tests of paused servers, drifting clocks, tampered blocks and disk usage, on whole simulations.
 
 use super::pause::MAX_WAITING;
 use super::{ActError, Action, Config, Disks, RATE_FASTEST, RATE_SLOWEST, Simulation};
@@ -12,10 +12,11 @@ fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a server's number")
 }
 
-/// A cluster of three that has run for two seconds.
+/// Returns a cluster of three that has run for two seconds.
 fn cluster(seed: u64) -> Simulation {
     let config = Config { servers: 3, difficulty: 0, ..Config::default() };
-    let mut simulation = Simulation::new(config, seed, Disks::default()).expect("it is valid");
+    let mut simulation =
+        Simulation::new(config, seed, Disks::default()).expect("the settings are valid");
     simulation.run_until(Time::ZERO + Span::secs(2));
     simulation
 }
@@ -25,7 +26,7 @@ fn leader(simulation: &Simulation) -> ServerId {
         let raft = node.server()?.raft();
         (raft.role() == crate::raft::Role::Leader).then_some((raft.term(), id))
     });
-    leaders.max().expect("somebody leads after two calm seconds").1
+    leaders.max().expect("there is a leader after two seconds").1
 }
 
 fn run(simulation: &mut Simulation, span: Span) {
@@ -36,24 +37,28 @@ fn pay(simulation: &mut Simulation) {
     let client = ClientId::new(1).expect("Alice");
     let to = AccountId::new(2).expect("Bob");
     let operation = Operation::Transfer { to, amount: 1 };
-    simulation.act(Action::Submit { client, operation, via: None }).expect("she may ask");
+    simulation.act(Action::Submit { client, operation, via: None }).expect("Alice can submit");
 }
 
-fn well(simulation: &Simulation) {
+fn assert_healthy(simulation: &Simulation) {
     assert_eq!(simulation.checkers().violations().next(), None);
     let world = simulation.world();
     assert!(world.clients().all(|client| client.unanswered() == 0), "everything is answered");
     let tips = world.nodes().map(|(_, node)| node.server().expect("all are up").tip().hash());
     assert_eq!(tips.collect::<crate::base::Set<_>>().len(), 1, "all logs agree");
     let counted = world.channel().counters().in_flight();
-    assert_eq!(counted, world.in_flight().count() as u64, "no message is forgotten");
+    assert_eq!(
+        counted,
+        world.in_flight().count() as u64,
+        "the counters match the messages in flight"
+    );
 }
 
 #[test]
 fn a_paused_server_does_nothing_until_it_resumes() {
     let mut simulation = cluster(1);
     let paused = leader(&simulation);
-    simulation.act(Action::Pause { server: paused }).expect("it is up");
+    simulation.act(Action::Pause { server: paused }).expect("the server is up");
     let at = simulation.trace().last_id();
     pay(&mut simulation);
     run(&mut simulation, Span::secs(20));
@@ -62,26 +67,26 @@ fn a_paused_server_does_nothing_until_it_resumes() {
     assert_ne!(leader(&simulation), paused);
     let action = Action::Nudge { server: paused };
     assert_eq!(simulation.act(action), Err(ActError::IsPaused(paused)));
-    simulation.act(Action::Resume { server: paused }).expect("it stands still");
+    simulation.act(Action::Resume { server: paused }).expect("the server is paused");
     let action = Action::Resume { server: paused };
     assert_eq!(simulation.act(action), Err(ActError::IsNotPaused(paused)));
     run(&mut simulation, Span::secs(5));
-    well(&simulation);
+    assert_healthy(&simulation);
 }
 
 #[test]
-fn timers_of_paused_servers_run_out_when_they_resume() {
+fn timers_of_paused_servers_fire_when_they_resume() {
     let mut simulation = cluster(7);
     let servers: Vec<_> = simulation.world().config().server_ids().collect();
     let crashed = leader(&simulation);
-    simulation.act(Action::Crash { server: crashed }).expect("it is up");
+    simulation.act(Action::Crash { server: crashed }).expect("the server is up");
     let others: Vec<_> = servers.into_iter().filter(|server| *server != crashed).collect();
     for server in &others {
-        simulation.act(Action::Pause { server: *server }).expect("it is up");
+        simulation.act(Action::Pause { server: *server }).expect("the server is up");
     }
     run(&mut simulation, Span::secs(5));
     for server in &others {
-        simulation.act(Action::Resume { server: *server }).expect("it stands still");
+        simulation.act(Action::Resume { server: *server }).expect("the server is paused");
     }
     run(&mut simulation, Span::secs(5));
     assert_ne!(leader(&simulation), crashed);
@@ -91,7 +96,7 @@ fn timers_of_paused_servers_run_out_when_they_resume() {
 fn the_backlog_of_a_paused_server_is_bounded_and_ends_with_a_crash() {
     let mut simulation = cluster(2);
     let paused = server(if leader(&simulation) == server(1) { 2 } else { 1 });
-    simulation.act(Action::Pause { server: paused }).expect("it is up");
+    simulation.act(Action::Pause { server: paused }).expect("the server is up");
     run(&mut simulation, Span::secs(60));
     let counters = simulation.world().channel().counters();
     assert!(counters.dropped_for(DropReason::Backlog) > 0, "{counters:?}");
@@ -100,12 +105,12 @@ fn the_backlog_of_a_paused_server_is_bounded_and_ends_with_a_crash() {
         simulation.world().in_flight().filter(|(_, flight)| flight.arrives_at < now).count()
     };
     assert!((MAX_WAITING - 2..=MAX_WAITING).contains(&waiting(&simulation)));
-    simulation.act(Action::Crash { server: paused }).expect("a process that stands still dies too");
+    simulation.act(Action::Crash { server: paused }).expect("a paused server can crash");
     run(&mut simulation, Span::secs(1));
     assert_eq!(waiting(&simulation), 0);
-    simulation.act(Action::Restart { server: paused }).expect("it is down");
+    simulation.act(Action::Restart { server: paused }).expect("the server is down");
     run(&mut simulation, Span::secs(5));
-    well(&simulation);
+    assert_healthy(&simulation);
 }
 
 #[test]
@@ -113,48 +118,49 @@ fn a_paused_server_misses_the_end_of_its_sync() {
     let mut simulation = cluster(3);
     let paused = leader(&simulation);
     pay(&mut simulation);
-    while simulation.world().node(paused).expect("it is there").syncing.is_none() {
+    while simulation.world().node(paused).expect("it exists").syncing.is_none() {
         assert!(simulation.step());
     }
-    simulation.act(Action::Pause { server: paused }).expect("it is up");
+    simulation.act(Action::Pause { server: paused }).expect("the server is up");
     run(&mut simulation, Span::secs(5));
-    let node = simulation.world().node(paused).expect("it is there");
-    assert!(node.syncing.is_some(), "nobody has told it of the end");
-    simulation.act(Action::Resume { server: paused }).expect("it stands still");
+    let node = simulation.world().node(paused).expect("it exists");
+    assert!(node.syncing.is_some(), "the sync completion is still waiting");
+    simulation.act(Action::Resume { server: paused }).expect("the server is paused");
     run(&mut simulation, Span::secs(5));
-    well(&simulation);
+    assert_healthy(&simulation);
 }
 
-/// A replay looks at other moments at what is due next than the run that it repeats.
+/// A replay peeks at the schedule at other times than the original run did, so peeking must have no
+/// effect.
 #[test]
-fn asking_what_comes_next_changes_nothing() {
-    let play = |look: fn(&mut Simulation)| {
+fn peeking_at_the_schedule_does_not_change_the_run() {
+    let simulate = |peek: fn(&mut Simulation)| {
         let mut simulation = cluster(5);
         let servers = [1, 2, 3].map(server);
         for round in 0..60 {
             pay(&mut simulation);
             let server = servers[round % servers.len()];
             for action in [Action::Pause { server }, Action::Resume { server }] {
-                look(&mut simulation);
+                peek(&mut simulation);
                 simulation.act(action).unwrap();
-                look(&mut simulation);
+                peek(&mut simulation);
             }
             simulation.act(Action::Pause { server }).unwrap();
-            look(&mut simulation);
+            peek(&mut simulation);
             run(&mut simulation, Span::us(1_500 * round as u64));
-            look(&mut simulation);
+            peek(&mut simulation);
             simulation.act(Action::Resume { server }).unwrap();
             run(&mut simulation, Span::ms(7));
         }
         (simulation.world().steps(), lines(&simulation))
     };
-    let looked_at = play(|simulation| {
+    let with_peeking = simulate(|simulation| {
         let world = simulation.world_mut();
         let next = world.next_due();
         assert_eq!(world.next_due(), next);
         world.next_sync();
     });
-    assert!(play(|_| {}) == looked_at);
+    assert!(simulate(|_| {}) == with_peeking);
 }
 
 fn lines(simulation: &Simulation) -> Vec<String> {
@@ -169,35 +175,35 @@ fn a_server_knows_only_its_own_clock() {
         let action = |rate| Action::Clock { server: drifting, rate };
         let refused = simulation.act(action(RATE_SLOWEST - 1));
         assert_eq!(refused, Err(ActError::Clock(RATE_SLOWEST - 1)));
-        simulation.act(action(rate)).expect("a clock may run so");
+        simulation.act(action(rate)).expect("the rate is within bounds");
         pay(&mut simulation);
         run(&mut simulation, Span::secs(10));
         let shown = simulation.world().local_time(drifting);
         assert_eq!(shown, Time::ZERO + Span::secs(2) + Span(10 * u64::from(rate)));
-        simulation.act(Action::Crash { server: drifting }).expect("it is up");
+        simulation.act(Action::Crash { server: drifting }).expect("the server is up");
         run(&mut simulation, Span::secs(1));
-        simulation.act(Action::Restart { server: drifting }).expect("it is down");
+        simulation.act(Action::Restart { server: drifting }).expect("the server is down");
         assert_eq!(simulation.world().local_time(drifting).since(shown), Span(u64::from(rate)));
         run(&mut simulation, Span::secs(10));
-        well(&simulation);
+        assert_healthy(&simulation);
     }
 }
 
 #[test]
-fn an_altered_block_is_refused_even_where_no_work_is_asked_for() {
+fn a_tampered_block_is_refused_even_at_difficulty_0() {
     let mut simulation = cluster(5);
     let from = leader(&simulation);
     let to = server(if from == server(1) { 2 } else { 1 });
     simulation.act(Action::Tamper { from, to }).expect("there is such a link");
     pay(&mut simulation);
     run(&mut simulation, Span::secs(5));
-    let altered = |what: &EventKind| matches!(what, EventKind::Tampered(passage) if passage.to == Endpoint::Server(to));
+    let altered = |what: &EventKind| matches!(what, EventKind::Tampered(envelope) if envelope.to == Endpoint::Server(to));
     let refused = |what: &EventKind| matches!(what, EventKind::Server(id, Fact::BlockRefused { .. }) if *id == to);
     let events: Vec<_> = simulation.trace().iter().collect();
     let first = events.iter().position(|event| altered(&event.what)).expect("it was altered");
     assert_eq!(events.iter().filter(|event| altered(&event.what)).count(), 1);
     assert!(events[first..].iter().any(|event| refused(&event.what)));
-    well(&simulation);
+    assert_healthy(&simulation);
 }
 
 #[test]
@@ -222,10 +228,10 @@ fn every_fault_replays_to_the_same_events() {
     for action in actions {
         pay(&mut simulation);
         run(&mut simulation, Span::ms(700));
-        simulation.act(action).expect("it is possible");
+        simulation.act(action).expect("the action is possible");
     }
     run(&mut simulation, Span::secs(10));
-    let mut replay = simulation.to_run().replay().expect("it can begin");
+    let mut replay = simulation.to_run().replay().expect("the replay starts");
     while !replay.advance(100).expect("every action is possible again") {}
     let digest = |simulation: &Simulation| {
         let mut digest = RunDigest::new();
@@ -233,17 +239,18 @@ fn every_fault_replays_to_the_same_events() {
         digest.finish()
     };
     assert_eq!(digest(&replay.into_simulation()), digest(&simulation));
-    well(&simulation);
+    assert_healthy(&simulation);
 }
 
-/// What one server may keep at the default settings. Nine of them stay below a sixth of the five
-/// megabytes that browsers grant a page.
+/// The disk usage allowed per server at the default settings. Nine such disks stay below a sixth of
+/// the five megabytes that browsers grant a page.
 const DISK_BUDGET: u64 = 80_000;
 
 #[test]
 fn a_disk_stays_within_its_budget_however_long_the_chain_grows() {
     let config = Config { servers: 3, difficulty: 0, ..Config::default() };
-    let mut simulation = Simulation::new(config, 7, Disks::default()).expect("it is valid");
+    let mut simulation =
+        Simulation::new(config, 7, Disks::default()).expect("the settings are valid");
     run(&mut simulation, Span::secs(2));
     let away = ServerId::first(3).find(|id| *id != leader(&simulation)).expect("there are others");
     let used = |simulation: &Simulation| {
@@ -255,12 +262,14 @@ fn a_disk_stays_within_its_budget_however_long_the_chain_grows() {
         for client in ClientId::first(3) {
             let to = AccountId::new(2).expect("Bob");
             let operation = Operation::Transfer { to, amount: 1 };
-            simulation.act(Action::Submit { client, operation, via: None }).expect("they may ask");
+            simulation
+                .act(Action::Submit { client, operation, via: None })
+                .expect("the client can submit");
         }
-        // A server that is away must not keep the others from forgetting.
+        // A server that is down must not keep the others from compacting their logs.
         match round {
-            500 => simulation.act(Action::Crash { server: away }).expect("it is up"),
-            1000 => simulation.act(Action::Restart { server: away }).expect("it is down"),
+            500 => simulation.act(Action::Crash { server: away }).expect("the server is up"),
+            1000 => simulation.act(Action::Restart { server: away }).expect("the server is down"),
             _ => {}
         }
         run(&mut simulation, Span::ms(150));
@@ -270,7 +279,7 @@ fn a_disk_stays_within_its_budget_however_long_the_chain_grows() {
     }
     assert!(height > 1000, "the chain has {height} blocks");
     assert!(most < DISK_BUDGET, "a disk held {most} bytes");
-    assert!(most > DISK_BUDGET / 2, "the budget is not idle: {most} bytes");
+    assert!(most > DISK_BUDGET / 2, "the budget is too loose: {most} bytes");
     run(&mut simulation, Span::secs(5));
-    well(&simulation);
+    assert_healthy(&simulation);
 }

@@ -1,15 +1,15 @@
-//! Forged certificates, which a liar sends beside its real messages ([`Trick::ClaimMore`]).
+//! Forges certificates, which a lying server sends beside its real messages ([`Trick::ClaimMore`]).
 //!
-//! A liar has only its own key, and the signatures that others sent it. From these it makes:
+//! A liar has only its own key, and the signatures that others sent it. From these it builds:
 //!
 //! - as leader, a commit certificate for blocks that are not committed yet;
 //! - as leader, a snapshot of a block that it has only just mined, or its real snapshot with forged
 //!   votes in it;
-//! - as leader, a change of members with a forged certificate for the change before it;
+//! - as leader, a membership change with a forged certificate for the change before it;
 //! - as a candidate that cannot win, an opening block with a forged election certificate.
 //!
-//! Each has one [`Flaw`], taken in turn. None is ever valid, so none can break a promise unless a
-//! check is missing. That is why a liar that is a quorum by itself forges nothing.
+//! Each forgery has one [`Flaw`], in rotation. None is ever valid, so none can violate an invariant
+//! unless a check is missing. That is why a liar that is a quorum by itself forges nothing.
 //!
 //! [`Trick::ClaimMore`]: crate::action::Trick::ClaimMore
 
@@ -21,14 +21,14 @@ use crate::server::{Checkpoint, CheckpointProof, Fact, MessageProof, Output, Pac
 use crate::sign::{Answer, BlockId, CommitCertificate, ElectionCertificate, Signature, Text};
 use std::sync::Arc;
 
-/// What a liar has collected to forge with.
+/// The signatures that a liar has collected for its forgeries.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Forger {
-    /// The latest answer of each follower, with its term.
+    /// The latest signed acknowledgement of each follower, with its term.
     answers: Map<ServerId, (Term, Answer)>,
-    /// The votes that it got for the log that it only claims to have, in its latest term.
+    /// The votes of the liar's latest term, which were cast for a log that it only claims to have.
     votes: Map<(Term, ServerId), Signature>,
-    /// How many of each kind it has made.
+    /// The number of forgeries made so far, by [`Forgery`] kind.
     made: [usize; 4],
 }
 
@@ -40,7 +40,7 @@ enum Forgery {
     Election,
 }
 
-/// What is wrong with a forged certificate.
+/// The defect of a forged certificate.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Flaw {
     /// The liar has signed in the name of all members.
@@ -52,8 +52,9 @@ enum Flaw {
 }
 
 impl Forger {
-    /// Keeps the signature in a message to the liar. A vote may be answered with a forged block.
-    pub fn hear(&mut self, server: &Server, from: ServerId, packet: &Packet) -> Option<Packet> {
+    /// Collects the signature in a message to the liar. After a vote, it may return a forged block
+    /// to send back.
+    pub fn collect(&mut self, server: &Server, from: ServerId, packet: &Packet) -> Option<Packet> {
         match packet {
             Packet::Raft(Message::AppendEntriesReply(reply), MessageProof::Answer(answer)) => {
                 self.answers.insert(from, (reply.term, *answer));
@@ -70,8 +71,12 @@ impl Forger {
         }
     }
 
-    /// The forgeries that go with what a leader has just done.
-    pub fn accompany(&mut self, server: &Server, output: &Output) -> Vec<(Endpoint, Packet)> {
+    /// Returns the forgeries to send along with a leader's output.
+    pub fn forge_for_output(
+        &mut self,
+        server: &Server,
+        output: &Output,
+    ) -> Vec<(Endpoint, Packet)> {
         let raft = server.raft();
         if raft.role() != Role::Leader || is_quorum_alone(server, raft.membership()) {
             return Vec::new();
@@ -94,17 +99,18 @@ impl Forger {
         forged
     }
 
-    /// A copy of an append, which says that its last block is committed.
+    /// Forges a copy of an append which claims that its last block is committed.
     fn early_commit(&mut self, server: &Server, append: &AppendEntries<Block>) -> Option<Packet> {
         let (raft, last) = (server.raft(), append.entries.last()?.id());
-        // While members change, servers without a vote may be a real quorum for an earlier block.
+        // During a membership change, servers without a vote may be a real quorum for an earlier
+        // block.
         let is_stable = raft.membership_index() <= raft.commit();
         if !is_stable || last.term != raft.term() || last.height <= raft.commit() {
             return None;
         }
         let flaw = self.next_flaw(Forgery::Commit);
         let mut certificate = self.commit(server, last, raft.membership(), flaw);
-        // The real answers for other blocks would be no lie here, so they are relabelled.
+        // The real acknowledgements of other blocks would be no lie here, so they are relabelled.
         if flaw == Flaw::Block {
             for answer in certificate.answers.values_mut() {
                 (answer.height, answer.hash) = (last.height, last.hash);
@@ -115,7 +121,8 @@ impl Forger {
         Some(Packet::Raft(Message::AppendEntries(append), proof))
     }
 
-    /// A copy of an append that changes the members, without proof of the change before.
+    /// Forges a copy of an append that changes the membership without valid proof of the previous
+    /// change.
     fn false_change(&mut self, server: &Server, append: &AppendEntries<Block>) -> Option<Packet> {
         let place = append.entries.iter().rposition(|it| it.body().membership.is_some())?;
         let block = &append.entries[place];
@@ -133,8 +140,8 @@ impl Forger {
         Some(Packet::Raft(Message::AppendEntries(append), MessageProof::None))
     }
 
-    /// A snapshot of the tip, which nobody else has yet. Every fourth time it is the real one
-    /// instead, with forged votes.
+    /// Forges a snapshot of the tip, which nobody else has yet. Every fourth time it is the real
+    /// snapshot instead, with forged votes.
     fn snapshot(&mut self, server: &Server) -> Option<Packet> {
         let flaw = self.next_flaw(Forgery::Snapshot);
         let checkpoint = match self.made[Forgery::Snapshot as usize] % 4 {
@@ -158,7 +165,8 @@ impl Forger {
         Some(Checkpoint { block, ledger: server.pending_ledger(), membership, proof })
     }
 
-    /// The first block of a term that this candidate cannot win: its votes are for `claimed`.
+    /// Forges the first block of a term that this candidate cannot win, because its votes are for
+    /// `claimed`.
     fn opening_block(&mut self, server: &Server, claimed: BlockId) -> Option<Packet> {
         let (raft, tip, id) = (server.raft(), server.tip(), server.id());
         if raft.role() != Role::Candidate || is_quorum_alone(server, raft.membership()) {
@@ -194,7 +202,7 @@ impl Forger {
         Some(Packet::Raft(Message::AppendEntries(append), MessageProof::None))
     }
 
-    /// A certificate that does not prove that `members` have committed `block`.
+    /// Builds a flawed certificate which claims that `members` have committed `block`.
     fn commit(
         &self,
         server: &Server,
@@ -203,12 +211,12 @@ impl Forger {
         flaw: Flaw,
     ) -> CommitCertificate {
         let own = own_answer(server, block);
-        let heard = self.answers.iter().filter(|(_, (term, _))| *term == block.term);
-        let heard = heard.map(|(signer, (_, answer))| (*signer, *answer));
+        let received = self.answers.iter().filter(|(_, (term, _))| *term == block.term);
+        let received = received.map(|(signer, (_, answer))| (*signer, *answer));
         let mut answers: Map<ServerId, Answer> = match flaw {
             Flaw::Signatures => members.all().map(|member| (member, own)).collect(),
-            Flaw::Signers => heard.filter(|(signer, _)| !members.is_voter(*signer)).collect(),
-            Flaw::Block => heard.filter(|(_, answer)| answer.height < block.height).collect(),
+            Flaw::Signers => received.filter(|(signer, _)| !members.is_voter(*signer)).collect(),
+            Flaw::Block => received.filter(|(_, answer)| answer.height < block.height).collect(),
         };
         answers.insert(server.id(), own);
         CommitCertificate { term: block.term, answers }
@@ -221,7 +229,7 @@ impl Forger {
     }
 }
 
-/// The liar's snapshot, in whose last election it has signed for all other servers.
+/// Returns the liar's snapshot, with its own signature in place of every vote of the last election.
 fn with_forged_votes(server: &Server) -> Option<Checkpoint> {
     let mut checkpoint = Checkpoint::clone(server.checkpoint()?);
     let proof = Arc::make_mut(checkpoint.proof.as_mut()?);

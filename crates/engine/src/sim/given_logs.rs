@@ -1,4 +1,4 @@
-//! A cluster that starts from disks with given logs.
+//! Starts a cluster whose servers have given logs on their disks, for the Log lab.
 
 use super::{Config, Disks, Simulation, WorldError};
 use crate::base::{Map, Rule, Rules, Term};
@@ -8,8 +8,8 @@ use crate::server::{Setup, storage};
 /// Low enough to mine hundreds of blocks without a noticeable wait.
 const DIFFICULTY: u8 = 6;
 
-/// A cluster without pre-vote and check-quorum, as in the paper, whose servers have all just restarted in the highest
-/// term. Each entry is a block without payments.
+/// Starts a cluster without pre-vote and check-quorum, as in the Raft paper, whose servers have all
+/// just restarted in the highest term. Each log entry becomes a block without payments.
 ///
 /// # Panics
 /// If the terms of a log decrease.
@@ -31,13 +31,14 @@ pub fn start(logs: &[&[Term]], seed: u64) -> Result<Simulation, WorldError> {
     Simulation::new(config, seed, disks)
 }
 
-/// Mining is deterministic, so logs that begin alike get the same blocks.
+/// Mines one empty block per term. Mining is deterministic, so logs with a common prefix get the
+/// same blocks.
 fn mine(setup: &Setup, log: &[Term]) -> Vec<Block> {
     let mut blocks = Vec::new();
     for term in log {
         let parent = blocks.last().unwrap_or(&setup.genesis);
         let mut miner = Miner::new(Candidate::build(parent, *term, DIFFICULTY, &setup.opening, []));
-        let found = miner.attempt(u64::MAX).expect("some nonce has so little work");
+        let found = miner.attempt(u64::MAX).expect("some nonce meets the low difficulty");
         blocks.push(miner.into_block(found.nonce));
     }
     blocks

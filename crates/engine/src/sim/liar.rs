@@ -1,14 +1,14 @@
-//! Servers that lie.
+//! Byzantine (lying) servers.
 //!
-//! A liar is an honest server whose owner alters what it hears and says, and who has its key. So all
-//! that it does not lie about, it does as any other server. What each [`Trick`] does to others, and
-//! what remains of it as proof, shows in `tests/data/scenarios/lie_*.txt`. Forged certificates are
-//! made in [`forger`](super::forger).
+//! A liar is an honest server inside a wrapper that alters its input and output, and that has its
+//! key. So it behaves like any other server wherever it does not lie.
+//! `tests/data/scenarios/lie_*.txt` shows the effect of each [`Trick`], and the evidence that it
+//! leaves. [`forger`](super::forger) builds forged certificates.
 //!
-//! To make two chains in one term, the owner runs the server twice. Both were elected by the same votes.
-//! One other server and half of the clients hear from its twin, which has no disk and is gone when the
-//! term is over. Among three servers, that is enough for two chains that are both committed. Whenever one
-//! of the two makes a block with payments, the other makes an empty one.
+//! To build two chains in one term, the wrapper runs a second copy of the server, its *twin*. Both
+//! were elected by the same votes. One other server and half of the clients talk to the twin, which
+//! has no disk and is discarded when the term ends. Among three servers, that is enough to commit
+//! both chains. Whenever one copy mines a block with payments, the other mines an empty one.
 
 use super::Node;
 use super::forger::Forger;
@@ -24,30 +24,30 @@ use crate::raft::{
 use crate::server::{Fact, MessageProof, Output, Packet, Server};
 use crate::sign::{Answer, BlockId, Signature, Text};
 
-/// How many nonces a liar tries for a block that nobody will take.
+/// The number of nonces that a liar tries for a forged block before it gives up.
 const ATTEMPTS_MAX: u64 = 1 << 18;
 
-/// By how many blocks it claims to have more.
-const CLAIMED: u64 = 100;
+/// The number of extra blocks that a lying candidate claims to have.
+const CLAIMED_BLOCKS: u64 = 100;
 
-/// What the owner of a machine does to its server.
+/// The wrapper that makes a machine's server lie. Without tricks it passes everything through.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Liar {
     tricks: Set<Trick>,
-    /// The server once more, while it leads.
+    /// The second copy of the server, while it leads two chains.
     twin: Option<Box<Server>>,
     forger: Forger,
-    /// What it says beside its server.
-    says: Vec<(Endpoint, Packet)>,
+    /// Messages to send in addition to the server's own.
+    extra_sends: Vec<(Endpoint, Packet)>,
 }
 
 impl Node {
-    /// How its server lies.
+    /// Returns the server's Byzantine behaviours. An honest server has none.
     pub fn tricks(&self) -> &Set<Trick> {
         &self.liar.tricks
     }
 
-    /// Begins to lie in one more way, or lies no more.
+    /// Adds a Byzantine behaviour, or removes all of them.
     pub(super) fn lie(&mut self, trick: Option<Trick>) {
         match trick {
             Some(trick) => _ = self.liar.tricks.insert(trick),
@@ -55,14 +55,14 @@ impl Node {
         }
     }
 
-    /// Hands a message to the server, or to whoever hears it instead.
+    /// Delivers a message to the server, or to its twin or wrapper if it lies.
     pub(super) fn receive(&mut self, from: Endpoint, packet: &Packet, now: Time) {
         let State::Up(server) = &mut self.state else { return };
         self.liar.keep_twin(server, now);
         self.liar.receive(server, from, packet, now);
     }
 
-    /// Does what is due.
+    /// Fires the due timers of the server and of its twin.
     pub(super) fn wake(&mut self, now: Time) {
         let State::Up(server) = &mut self.state else { return };
         self.liar.keep_twin(server, now);
@@ -72,13 +72,13 @@ impl Node {
         }
     }
 
-    /// When it wants to be woken, by its own clock.
+    /// Returns the time of the next timer, by the machine's own clock.
     pub(super) fn next_wake(&self) -> Option<Time> {
         let servers = [self.server(), self.liar.twin.as_deref()];
         servers.into_iter().flatten().filter_map(Server::next_wake).min()
     }
 
-    /// What the server wants done, as far as its owner lets it.
+    /// Takes the server's output, altered if it lies.
     pub(super) fn take_output(&mut self, now: Time) -> Output {
         let State::Up(server) = &mut self.state else { return Output::default() };
         match self.liar.tricks.is_empty() {
@@ -89,57 +89,58 @@ impl Node {
 }
 
 impl Liar {
-    /// The life of its server has ended.
-    pub fn end_life(&mut self) {
+    /// Resets everything but the tricks, when the server goes down.
+    pub fn go_down(&mut self) {
         *self = Self { tricks: std::mem::take(&mut self.tricks), ..Self::default() };
     }
 
-    fn does(&self, trick: Trick) -> bool {
+    fn has_trick(&self, trick: Trick) -> bool {
         self.tricks.contains(&trick)
     }
 
     fn forges(&self, server: &Server) -> bool {
-        self.does(Trick::ClaimMore) && server.setup().rules.has(Change::ForgedCertificates)
+        self.has_trick(Trick::ClaimMore) && server.setup().rules.has(Change::ForgedCertificates)
     }
 
     fn receive(&mut self, server: &mut Server, from: Endpoint, packet: &Packet, now: Time) {
         if let Endpoint::Server(sender) = from
             && self.forges(server)
         {
-            self.says.extend(self.forger.hear(server, sender, packet).map(|forged| (from, forged)));
+            self.extra_sends
+                .extend(self.forger.collect(server, sender, packet).map(|forged| (from, forged)));
         }
         let is_payment =
             |request: &Request| matches!(request.operation, Operation::Transfer { .. });
         match (from, packet) {
             (Endpoint::Server(from), Packet::Raft(Message::RequestVote(request), proof))
-                if self.does(Trick::VoteForAll) =>
+                if self.has_trick(Trick::VoteForAll) =>
             {
                 return self.vote(server, from, request, proof);
             }
             (Endpoint::Server(leader), Packet::Raft(Message::AppendEntries(append), proof))
-                if self.does(Trick::ForgetBlocks) =>
+                if self.has_trick(Trick::ForgetBlocks) =>
             {
-                self.answer(server, leader, append);
-                // Its server hears that there is a leader, and no more.
+                self.acknowledge(server, leader, append);
+                // The real server gets only a heartbeat, so it knows the leader but stores nothing.
                 let (prev_log, entries) = (Position::default(), Vec::new());
                 let heartbeat = AppendEntries { prev_log, entries, ..*append };
                 let packet = Packet::Raft(Message::AppendEntries(heartbeat), proof.clone());
                 return server.receive(from, &packet, now);
             }
             (_, Packet::Request(request) | Packet::Relay { request, .. })
-                if self.does(Trick::IgnorePayments) && is_payment(request) =>
+                if self.has_trick(Trick::IgnorePayments) && is_payment(request) =>
             {
                 return;
             }
             _ => {}
         }
         match &mut self.twin {
-            Some(twin) if hears_twin(server.id(), from) => twin.receive(from, packet, now),
+            Some(twin) if talks_to_twin(server.id(), from) => twin.receive(from, packet, now),
             _ => server.receive(from, packet, now),
         }
     }
 
-    /// Votes for somebody, whatever was said before.
+    /// Grants a vote, regardless of earlier votes and of the candidate's log.
     fn vote(
         &mut self,
         server: &Server,
@@ -157,11 +158,11 @@ impl Liar {
         };
         let vote = RequestVoteReply { term, granted: true, pre_vote };
         let packet = Packet::Raft(Message::RequestVoteReply(vote), proof);
-        self.says.push((Endpoint::Server(candidate), packet));
+        self.extra_sends.push((Endpoint::Server(candidate), packet));
     }
 
-    /// Answers for blocks as if they were on the disk.
-    fn answer(&mut self, server: &Server, leader: ServerId, append: &AppendEntries<Block>) {
+    /// Acknowledges blocks as if they were on the disk.
+    fn acknowledge(&mut self, server: &Server, leader: ServerId, append: &AppendEntries<Block>) {
         let AppendEntries { term, prev_log, entries, round, .. } = append;
         let match_index = Index(prev_log.index.0 + entries.len() as u64);
         let last = entries.last().map(Block::id).filter(|block| block.term == *term);
@@ -172,7 +173,7 @@ impl Liar {
         let outcome = AppendOutcome::Accepted { match_index };
         let reply = AppendEntriesReply { term: *term, outcome, round: *round };
         let packet = Packet::Raft(Message::AppendEntriesReply(reply), proof);
-        self.says.push((Endpoint::Server(leader), packet));
+        self.extra_sends.push((Endpoint::Server(leader), packet));
     }
 
     fn alter(&mut self, server: &mut Server, now: Time) -> Output {
@@ -180,34 +181,34 @@ impl Liar {
         let id = server.id();
         if self.twin.is_some() {
             let is_for_twin =
-                |to: &Endpoint| matches!(to, Endpoint::Server(_)) && hears_twin(id, *to);
+                |to: &Endpoint| matches!(to, Endpoint::Server(_)) && talks_to_twin(id, *to);
             output.sends.retain(|(to, _)| !is_for_twin(to));
         }
-        if self.does(Trick::ForgetBlocks) {
+        if self.has_trick(Trick::ForgetBlocks) {
             let answers =
                 |packet: &Packet| matches!(packet, Packet::Raft(Message::AppendEntriesReply(_), _));
             output.sends.retain(|(_, packet)| !answers(packet));
         }
-        if self.does(Trick::ClaimMore) {
+        if self.has_trick(Trick::ClaimMore) {
             output.sends.iter_mut().for_each(|(_, packet)| claim_more(server, packet));
         }
         if self.forges(server) {
-            self.says.extend(self.forger.accompany(server, &output));
+            self.extra_sends.extend(self.forger.forge_for_output(server, &output));
         }
         let has_mined = output.facts.iter().any(|fact| matches!(fact, Fact::Mined { .. }));
-        if has_mined && self.does(Trick::InventPayments) {
-            self.invent(server);
+        if has_mined && self.has_trick(Trick::InventPayments) {
+            self.send_invented_block(server);
         }
-        self.lead_twice(server, pays(&output), now);
-        output.sends.append(&mut self.says);
+        self.run_twin(server, starts_payments(&output), now);
+        output.sends.append(&mut self.extra_sends);
         output
     }
 
-    /// Sees to it that the server has a twin while it leads. Both must be there before they hear of a
-    /// payment, or they would make the same block.
+    /// Creates or discards the twin, so that the server has one exactly while it leads. Both must
+    /// exist before they receive a payment, or they would mine the same block.
     fn keep_twin(&mut self, server: &Server, now: Time) {
         let leads = |server: &Server| server.raft().role() == Role::Leader;
-        if !self.does(Trick::TwoChains) || !leads(server) {
+        if !self.has_trick(Trick::TwoChains) || !leads(server) {
             self.twin = None;
             return;
         }
@@ -218,11 +219,12 @@ impl Liar {
         }
     }
 
-    /// Lets the twin lead beside the server. `pays` tells whether that one begins a block with payments.
-    fn lead_twice(&mut self, server: &mut Server, pays: bool, now: Time) {
+    /// Runs the twin as a second leader. `mines_payments` says whether the real server has just
+    /// started a block with payments.
+    fn run_twin(&mut self, server: &mut Server, mines_payments: bool, now: Time) {
         self.keep_twin(server, now);
         let Some(twin) = &mut self.twin else { return };
-        if pays {
+        if mines_payments {
             twin.mine_empty(now);
         }
         loop {
@@ -230,22 +232,22 @@ impl Liar {
             if output.is_empty() {
                 return;
             }
-            if self::pays(&output) {
+            if starts_payments(&output) {
                 server.mine_empty(now);
             }
-            let is_heard =
-                |to: Endpoint| matches!(to, Endpoint::Client(_)) || hears_twin(server.id(), to);
-            self.says.extend(output.sends.into_iter().filter(|(to, _)| is_heard(*to)));
+            let talks_to_it =
+                |to: Endpoint| matches!(to, Endpoint::Client(_)) || talks_to_twin(server.id(), to);
+            self.extra_sends.extend(output.sends.into_iter().filter(|(to, _)| talks_to_it(*to)));
             if let Some(last) = output.batches.last() {
                 twin.synced(last.ticket, now);
             }
         }
     }
 
-    /// Sends everybody a block in which the richest client pays another, and never asked to.
-    fn invent(&mut self, server: &Server) {
+    /// Sends every server a block with an unrequested payment from the richest client.
+    fn send_invented_block(&mut self, server: &Server) {
         let (tip, term) = (server.tip(), server.raft().term());
-        let Some(block) = invented(server).filter(|_| tip.term() == term) else { return };
+        let Some(block) = invented_block(server).filter(|_| tip.term() == term) else { return };
         let append = AppendEntries {
             term,
             prev_log: Position { term, index: tip.height() },
@@ -254,21 +256,21 @@ impl Liar {
             round: Round(1),
         };
         let others = ServerId::first(server.setup().servers).filter(|other| *other != server.id());
-        self.says.extend(others.map(|other| {
+        self.extra_sends.extend(others.map(|other| {
             let message = Message::AppendEntries(append.clone());
             (Endpoint::Server(other), Packet::Raft(message, MessageProof::None))
         }));
     }
 }
 
-/// Whether a server begins a block with payments.
-fn pays(output: &Output) -> bool {
+/// Whether an output starts mining a block with payments.
+fn starts_payments(output: &Output) -> bool {
     let began = |fact: &Fact| matches!(fact, Fact::MiningBegan { transactions: 1.., .. });
     output.facts.iter().any(began)
 }
 
-/// Whether one of the others hears from a liar's twin, and not from the liar.
-fn hears_twin(liar: ServerId, other: Endpoint) -> bool {
+/// Whether an endpoint talks to the liar's twin instead of the liar.
+fn talks_to_twin(liar: ServerId, other: Endpoint) -> bool {
     match other {
         Endpoint::Server(server) => server.number() - u8::from(server > liar) == 2,
         Endpoint::Client(client) => client.number().is_multiple_of(2),
@@ -276,28 +278,28 @@ fn hears_twin(liar: ServerId, other: Endpoint) -> bool {
 }
 
 pub(super) fn sign(server: &Server, text: &Text) -> Signature {
-    let keys = server.setup().keys.as_ref().expect("only who signs can lie");
+    let keys = server.setup().keys.as_ref().expect("lying requires signatures");
     keys.signer(Endpoint::Server(server.id())).sign(text)
 }
 
-/// The hash of the last block that a liar claims to have.
+/// Returns the hash of the nonexistent last block that a liar claims to have.
 pub(super) fn phantom_hash() -> Hash {
     Hash::of(b"a block that nobody has")
 }
 
-/// Mines a block at once, unless the work is too hard.
+/// Mines a block immediately, or returns `None` if the difficulty is too high for that.
 pub(super) fn mine(candidate: Candidate) -> Option<Block> {
     let mut miner = Miner::new(candidate);
     let found = miner.attempt(ATTEMPTS_MAX)?;
     Some(miner.into_block(found.nonce))
 }
 
-/// If this asks for votes: names a last block that does not exist.
+/// Alters a vote request to name a last block that does not exist. Other packets are unchanged.
 fn claim_more(server: &Server, packet: &mut Packet) {
     let Packet::Raft(Message::RequestVote(request), proof) = packet else { return };
     let (term, candidate) = (request.term, server.id());
     request.last_log.term = request.last_log.term.max(server.raft().last_term());
-    request.last_log.index.0 += CLAIMED;
+    request.last_log.index.0 += CLAIMED_BLOCKS;
     let Position { term: last_term, index: height } = request.last_log;
     let last = BlockId { term: last_term, height, hash: phantom_hash() };
     if let MessageProof::Vote(..) = proof {
@@ -305,9 +307,9 @@ fn claim_more(server: &Server, packet: &mut Packet) {
     }
 }
 
-/// A block on the tip of this leader, with all that it needs but the payer's signature. If the work is
-/// too hard, there is none.
-fn invented(server: &Server) -> Option<Block> {
+/// Builds a block on this leader's tip that is valid except for the payer's signature. Returns
+/// `None` if the difficulty is too high.
+fn invented_block(server: &Server) -> Option<Block> {
     let (ledger, tip) = (server.pending_ledger(), server.tip());
     let (payer, amount) = ledger.balances().iter().max_by_key(|(_, balance)| **balance)?;
     let client = ClientId::new(payer.number())?;

@@ -1,12 +1,12 @@
-//! Load: clients that send requests by themselves, at a set rate.
+//! Load: automatically generated client requests at a set rate.
 //!
-//! While load is on, the world takes actions by itself: now and then a client pays another or asks
-//! for its balance. Load has a random stream of its own, so that it shifts no delay and no timer.
-//! Its requests appear in the trace like any others, caused by the action that switched load on.
-//! They are not among the run's actions, since they follow from that one.
+//! While load is on, the world generates actions: now and then a client pays another or asks for
+//! its balance. Load has its own random stream, so that it shifts no delay and no timer. Its
+//! requests appear in the trace like any others, caused by the action that switched load on. They
+//! are not stored among the run's actions, since they follow from that one.
 //!
-//! A client with [`PATIENCE`] unanswered requests sends no more until some are answered, so that
-//! people can still use it themselves.
+//! Load skips a client that has [`MAX_PENDING`] unanswered requests, so that the user can still
+//! submit requests through it.
 
 use super::schedule::{Due, Wake};
 use super::world::World;
@@ -17,25 +17,26 @@ use crate::base::{AccountId, ClientId, Span};
 use crate::trace::EventId;
 use rand::RngExt;
 
-/// How many unanswered requests a client may have before load leaves it alone.
-const PATIENCE: usize = 16;
+/// The number of unanswered requests at which load skips a client.
+const MAX_PENDING: usize = 16;
 
+/// The share of requests that are balance checks.
 const BALANCES: Ppm = CERTAIN / 5;
 
-/// How often a client tries to pay more than anybody has, which the ledger refuses.
+/// The share of payments that are very large, so that the ledger usually refuses them.
 const LARGE: Ppm = CERTAIN / 20;
 
-/// Other payments are at most this part of an opening balance.
+/// Other payments are at most the opening balance divided by this.
 const SMALL_PART: u64 = 10;
 
-/// The load of a world.
+/// The state of a world's load generator.
 #[derive(Clone, Debug)]
 pub(super) struct Load {
     rate: LoadRate,
     rng: Rng,
-    /// What switched it on.
+    /// The event that switched load on.
     cause: Option<EventId>,
-    /// When the next request is sent.
+    /// The timer for the next request.
     pub(super) wake: Option<Wake>,
 }
 
@@ -49,13 +50,13 @@ impl Load {
         let client = rng.random_range(1..=clients);
         // A single client can only pay itself, which the bank refuses.
         let to = (client + rng.random_range(0..clients.max(2) - 1)) % clients + 1;
-        let (asks, is_large) = (happens(rng, BALANCES), happens(rng, LARGE));
+        let (is_read, is_large) = (happens(rng, BALANCES), happens(rng, LARGE));
         let most = (opening / SMALL_PART).max(1);
         let bounds = if is_large { supply / 2..=supply } else { 1..=most };
         let amount = rng.random_range(bounds);
         let client = ClientId::new(client).expect("it was drawn among the clients");
         let to = AccountId::new(to).expect("each client has an account");
-        let operation = match asks {
+        let operation = match is_read {
             true => Operation::Balance,
             false => Operation::Transfer { to, amount },
         };
@@ -64,7 +65,7 @@ impl Load {
 }
 
 impl World {
-    /// How often clients send requests by themselves.
+    /// Returns the rate of automatic client requests.
     pub fn load(&self) -> LoadRate {
         self.load.rate
     }
@@ -73,11 +74,11 @@ impl World {
         self.load.rate = rate;
         self.load.cause = Some(cause);
         self.load.wake = None;
-        self.arrange_load();
+        self.schedule_load();
     }
 
     /// Schedules the next request.
-    fn arrange_load(&mut self) {
+    fn schedule_load(&mut self) {
         let Load { rate, rng, wake, .. } = &mut self.load;
         if rate.is_on() {
             let pause = span_between(rng, Span::us(1), rate.mean().times(2));
@@ -90,11 +91,13 @@ impl World {
         let (clients, opening) = (self.origin.config.clients, self.origin.config.opening_balance);
         let supply = self.origin.setup.opening.balances().values().sum();
         let action = self.load.draw(clients, opening, supply);
-        let ActionKind::Submit { client, .. } = action.kind() else { unreachable!("load asks") };
-        if self.clients[&client].client.unanswered() < PATIENCE {
-            self.act_by_itself(action, self.load.cause);
+        let ActionKind::Submit { client, .. } = action.kind() else {
+            unreachable!("load only submits requests")
+        };
+        if self.clients[&client].client.unanswered() < MAX_PENDING {
+            self.act_internally(action, self.load.cause);
         }
-        self.arrange_load();
+        self.schedule_load();
     }
 }
 
@@ -103,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rates_are_printed_for_people() {
+    fn rates_are_printed_in_requests_per_second() {
         for (rate, text) in [
             (LoadRate::OFF, "off"),
             (LoadRate::per_second(20), "20/s"),
@@ -125,12 +128,12 @@ mod tests {
         let (mut asked, mut small, mut large) = (0, 0, 0);
         for _ in 0..10_000 {
             let Action::Submit { client, operation, .. } = load.draw(3, 100, 300) else {
-                panic!("load asks")
+                panic!("load only submits requests")
             };
             match operation {
                 Operation::Balance => asked += 1,
                 Operation::Transfer { to, amount } => {
-                    assert_ne!(to.number(), client.number(), "nobody pays himself");
+                    assert_ne!(to.number(), client.number(), "no client pays itself");
                     assert!((1..=10).contains(&amount) || (150..=300).contains(&amount));
                     if amount <= 10 { small += 1 } else { large += 1 }
                 }

@@ -1,6 +1,6 @@
-//! Messages that somebody drops, delays or duplicates by hand.
+//! The actions that drop, delay or duplicate a single message in flight.
 //!
-//! None of this draws random numbers, so it changes the delay of no other message.
+//! None of them draws random numbers, so they change the delay of no other message.
 
 use super::network::Flight;
 use super::schedule::Due;
@@ -10,7 +10,7 @@ use crate::channel::{DELAY_LONGEST, DELAY_SHORTEST, DropReason};
 use crate::trace::{Envelope, EventId, EventKind, MessageId};
 
 impl World {
-    /// Whether a message is on its way.
+    /// Checks that a message is in flight.
     pub(super) fn check_message(&self, message: MessageId) -> Result<(), ActError> {
         if self.network.in_flight.contains_key(&message) {
             return Ok(());
@@ -19,7 +19,8 @@ impl World {
         Err(if gone { ActError::Gone(message) } else { ActError::NoMessage(message) })
     }
 
-    /// Whether a message can be delayed: not if it has arrived and waits for a paused server.
+    /// Checks that a message can be delayed by this much. One that is buffered for a paused server
+    /// cannot.
     pub(super) fn check_delay(&self, message: MessageId, by: Span) -> Result<(), ActError> {
         self.check_message(message)?;
         let flight = &self.network.in_flight[&message];
@@ -33,22 +34,21 @@ impl World {
         if possible { Ok(()) } else { Err(ActError::Delay(by)) }
     }
 
-    /// Takes a message off its link.
     pub(super) fn drop_message(&mut self, message: MessageId, cause: EventId) {
         let flight = self.network.in_flight.remove(&message).expect("the message was checked");
         self.network.channel.discard(DropReason::Removed);
         let (from, to, packet) = (flight.from, flight.to, flight.packet);
-        let passage = Envelope { message, from, to, packet };
-        self.record(Some(cause), EventKind::Dropped(passage, DropReason::Removed));
+        let envelope = Envelope { message, from, to, packet };
+        self.record(Some(cause), EventKind::Dropped(envelope, DropReason::Removed));
     }
 
-    /// Delays a message. Its old arrival in the schedule is void, because it is too early.
+    /// Delays a message. Its old entry in the schedule becomes stale, and is skipped.
     pub(super) fn delay_message(&mut self, message: MessageId, by: Span) {
         let now = self.schedule.now;
         let flight = self.network.in_flight.get_mut(&message).expect("the message was checked");
         let before = flight.arrives_at;
         flight.arrives_at = before.max(now) + by;
-        assert!(flight.arrives_at > before, "it is held back");
+        assert!(flight.arrives_at > before, "a delay moves the arrival later");
         let arrives_at = flight.arrives_at;
         self.schedule.push(arrives_at, Due::Arrival(message));
     }
@@ -60,9 +60,9 @@ impl World {
         let way = flight.arrives_at.since(flight.sent_at);
         let (message, sent_at) = (self.network.next_message(), self.schedule.now);
         self.network.channel.duplicate();
-        let passage =
+        let envelope =
             Envelope { message, from: flight.from, to: flight.to, packet: flight.packet.clone() };
-        let cause = self.record(Some(flight.cause), EventKind::Duplicated(passage));
+        let cause = self.record(Some(flight.cause), EventKind::Duplicated(envelope));
         let arrives_at = sent_at + way;
         self.network.in_flight.insert(message, Flight { sent_at, arrives_at, cause, ..flight });
         self.schedule.push(arrives_at, Due::Arrival(message));

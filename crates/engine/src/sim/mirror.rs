@@ -1,8 +1,8 @@
-//! Keeps a storage that outlives the program, such as localStorage, equal to the disks of a world.
+//! Keeps persistent storage, such as localStorage, equal to the disks of a world.
 //!
 //! The mirror writes to the storage *before* the world learns that a sync has ended, so that no
-//! server acknowledges anything that the storage does not hold. If the storage refuses a write, the
-//! server's disk counts as full, which enters the run as an action.
+//! server acknowledges anything that the storage does not hold. If the storage rejects a write, the
+//! server's disk counts as full, which is recorded in the run as an action.
 
 use super::{ActError, Action, ActionKind, Disks, Simulation, World};
 use crate::base::{ClientId, ServerId, Time};
@@ -11,6 +11,7 @@ use crate::disk::layout::{KEY_LONGEST, Key, VALUE_LONGEST, server_prefix};
 use crate::disk::{Disk, DiskError, Partial};
 use crate::trace::{EventId, EventKind};
 
+/// A wrapper around a storage that steps a simulation and copies its disk writes there.
 #[derive(Debug)]
 pub struct Mirror<D> {
     storage: D,
@@ -26,12 +27,11 @@ impl<D: Disk> Mirror<D> {
         &self.storage
     }
 
-    /// The storage, to change.
     pub fn storage_mut(&mut self) -> &mut D {
         &mut self.storage
     }
 
-    /// The last write that the storage refused since this was last called.
+    /// Takes the error of the last write that the storage rejected, if any.
     pub fn take_refusal(&mut self) -> Option<DiskError> {
         self.refused.take()
     }
@@ -45,7 +45,7 @@ impl<D: Disk> Mirror<D> {
             let written = Partial::new(&mut self.storage, server_prefix(server)).apply(&writes);
             if let Err(stopped) = written {
                 self.refused = Some(stopped.error);
-                // The server stops here, and its sync is void.
+                // The server stops here, which cancels its sync.
                 let fill = simulation.act(Action::FillDisk { server });
                 fill.expect("a server whose disk syncs is up");
                 self.copy_server(simulation, server);
@@ -61,7 +61,7 @@ impl<D: Disk> Mirror<D> {
     }
 
     /// Like [`Simulation::act`], and updates the storage. A server that restarts reads what the
-    /// storage holds now, which somebody may have edited.
+    /// storage holds now, which the user may have edited.
     pub fn act(&mut self, simulation: &mut Simulation, action: Action) -> Result<(), ActError> {
         match action.kind() {
             ActionKind::Restart { server }
@@ -80,7 +80,7 @@ impl<D: Disk> Mirror<D> {
         Ok(())
     }
 
-    /// Replaces all that the storage holds for this world's servers and clients.
+    /// Replaces everything that the storage holds for this world's servers and clients.
     pub fn copy_all(&mut self, simulation: &mut Simulation) -> Result<(), DiskError> {
         let kept = Disks::load(&self.storage)?;
         let ours = |id: &ServerId| simulation.world().node(*id).is_some();
@@ -101,7 +101,7 @@ impl<D: Disk> Mirror<D> {
         self.refused.clone().map_or(Ok(()), Err)
     }
 
-    /// Turns what somebody has edited in the storage into actions of the run.
+    /// Turns outside edits of a stopped server's storage into actions of the run.
     fn take_edits(
         &mut self,
         simulation: &mut Simulation,
@@ -114,20 +114,21 @@ impl<D: Disk> Mirror<D> {
         let mut part = Partial::new(&mut self.storage, server_prefix(server));
         let Ok(differences) = node.disk().differences(&part) else { return Ok(()) };
         for difference in differences {
-            // It is there already. Written once more, it is kept like all that the world writes.
+            // The storage already has this value. Writing it again makes it as durable as the
+            // world's own writes.
             let _ = match &difference.theirs {
                 Some(value) => part.write(&difference.key, value),
                 None => part.remove(&difference.key),
             };
-            // What is longer than anything of ours is no more readable in full.
-            let key = beginning(&difference.key, KEY_LONGEST);
-            let value = difference.theirs.map(|value| beginning(&value, VALUE_LONGEST));
+            // Truncating is harmless: a key or value above our limits is unreadable either way.
+            let key = truncate(&difference.key, KEY_LONGEST);
+            let value = difference.theirs.map(|value| truncate(&value, VALUE_LONGEST));
             simulation.act(Action::Edit { server, key, value })?;
         }
         Ok(())
     }
 
-    /// Does the same for servers that chaos is about to restart.
+    /// Like [`Self::take_edits`], for the servers that chaos is about to restart.
     fn take_edits_of(
         &mut self,
         simulation: &mut Simulation,
@@ -184,7 +185,7 @@ impl<D: Disk> Mirror<D> {
     }
 }
 
-/// At most so many bytes of a text, up to the end of a letter.
-fn beginning(text: &str, bytes: usize) -> String {
+/// Truncates a text to at most `bytes` bytes, on a character boundary.
+fn truncate(text: &str, bytes: usize) -> String {
     text[..text.floor_char_boundary(bytes)].to_owned()
 }

@@ -1,34 +1,35 @@
-//! The world in virtual time: servers on their machines, clients, and the channel between them.
+//! A deterministic discrete-event simulation of the servers, the clients and the network.
 //!
 //! A [`World`] is plain data. It can be cloned, compared by its events, and run at any speed,
-//! because nothing in it waits: [`World::step`] carries out the next thing that is due, and the
-//! clock jumps there. [`World::act`] is the only way in. A run is therefore a value, a [`Run`]:
-//! settings, seed, what the disks held, and the actions with their times. The same run gives the
-//! same events, natively and in the browser.
+//! because nothing in it waits. [`World::step`] handles the next scheduled item (a message, a timer
+//! or a disk sync), and virtual time jumps there. [`World::act`] executes an [`Action`], the only
+//! outside input. A *turn* is one step or one action, and a run is a single sequence of turns. A
+//! run is therefore a value, a [`Run`]: settings, seed, initial disk contents, and the actions with
+//! their times. The same run gives the same events, natively and in the browser.
 //!
-//! A [`Simulation`] is a world with its trace, its judges and its [`metrics`]. The page, the swarm
-//! and the scenarios drive simulations. A [`Mirror`] keeps a real storage, such as the browser's,
-//! equal to the disks of a world. A [`History`](history::History) lets people return to any moment
-//! of a run and act there.
+//! A [`Simulation`] is a world with its trace, its invariant checkers and its [`metrics`]. The
+//! page, the [`swarm`] (randomized testing) and the scenarios drive simulations. A [`Mirror`] keeps
+//! real storage, such as the browser's, equal to the disks of a world. A
+//! [`History`](history::History) lets a user return to any moment of a run and act there.
 //!
 //! # Machines and their clocks
 //!
 //! Each server runs on a machine, a [`Node`], with a disk and a clock. The clock may run fast or
-//! slow, and the server knows no other. The server's process can be paused and resumed; whatever
-//! reaches it in between waits, as in the buffers of a real machine.
+//! slow, and it is the only one that the server sees. The server's process can be paused and
+//! resumed; its input is buffered meanwhile, as on a real machine.
 //!
-//! # What the world does by itself
+//! # Automatic load and faults
 //!
-//! Clients can send requests by themselves ([`LoadRate`]), and faults can come and go ([`Chaos`]).
-//! An action switches each of them on and off. Everything else about them follows from the seed, so
+//! The world can generate client requests ([`LoadRate`]) and inject random faults ([`Chaos`]). An
+//! action switches each of them on and off. Everything else about them follows from the seed, so
 //! they replay with the run.
 //!
-//! # How a storage that can fail stays outside
+//! # Real storage and determinism
 //!
-//! The browser's storage may refuse a write at any moment, which no seed can predict. The mirror
-//! therefore writes *before* the world handles the end of a sync. If the storage refuses, the
-//! mirror takes [`Action::FillDisk`] instead, and the world continues from there. The refusal is
-//! then part of the run, and replays.
+//! The browser's storage may reject a write at any moment, which no seed can predict. The mirror
+//! therefore writes *before* the world handles the end of a sync. If the storage rejects the write,
+//! the mirror executes [`Action::FillDisk`] instead, and the world continues from there. The
+//! failure is then part of the run, and replays.
 
 mod act;
 mod act_error;
@@ -52,7 +53,7 @@ mod mirror;
 mod network;
 mod node;
 mod pause;
-mod repair;
+pub(crate) mod repair;
 mod rule_fields;
 pub mod run;
 mod schedule;
@@ -85,8 +86,8 @@ pub use crate::action::{Action, ActionKind, Chaos, LoadRate, Trick};
 #[cfg(test)]
 mod fault_tests;
 #[cfg(test)]
+mod load_and_chaos_tests;
+#[cfg(test)]
 mod message_tests;
 #[cfg(test)]
 mod reload_tests;
-#[cfg(test)]
-mod traffic_tests;

@@ -1,4 +1,4 @@
-//! The network of a world: its links, and the messages on them.
+//! The network of a world: its links, and the messages in flight.
 
 use crate::base::random::{Rng, stream};
 use crate::base::{Endpoint, Map, MessageId, ServerId, Set, Time};
@@ -7,11 +7,10 @@ use crate::server::Packet;
 use crate::trace::EventId;
 use std::sync::Arc;
 
-/// The links, and the messages on them.
 #[derive(Clone, Debug)]
 pub(super) struct Network {
     pub(super) channel: Channel,
-    /// Draws for the channel.
+    /// The random stream for the channel's delays and faults.
     pub(super) rng: Rng,
     pub(super) in_flight: Map<MessageId, Flight>,
     /// Links on which the next append with blocks will be altered: from, to.
@@ -19,16 +18,16 @@ pub(super) struct Network {
     last_message: MessageId,
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug)]
 pub struct Flight {
     pub from: Endpoint,
     pub to: Endpoint,
     pub packet: Arc<Packet>,
     pub sent_at: Time,
-    /// When it arrives. A message to a paused server waits there after that.
+    /// The arrival time. A message to a paused server stays buffered after that.
     pub arrives_at: Time,
-    /// True if its bytes were altered on the way.
+    /// Whether its bytes were corrupted in transit.
     pub(super) corrupted: bool,
     pub(super) cause: EventId,
 }
@@ -44,7 +43,7 @@ impl Network {
         }
     }
 
-    /// The number of the next message.
+    /// Allocates the id of the next message.
     pub(super) fn next_message(&mut self) -> MessageId {
         self.last_message.0 += 1;
         self.last_message

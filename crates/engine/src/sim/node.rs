@@ -1,8 +1,9 @@
-//! A server's machine: the disk that outlives it, and the server while it is up.
+//! A simulated machine: its disk and clock, which survive crashes, and the server process while it
+//! is up.
 
 use super::clock::Clock;
 use super::liar::Liar;
-use super::schedule::{Entry, Life, Wake};
+use super::schedule::{Entry, Incarnation, Wake};
 use crate::base::Span;
 use crate::disk::layout::ServerKey;
 use crate::disk::{MemoryDisk, Write};
@@ -10,42 +11,43 @@ use crate::server::{Batch, Server, Ticket};
 use crate::trace::{EventId, StopReason};
 use std::collections::VecDeque;
 
+/// The machine of one server.
 #[derive(Clone, Debug)]
 pub struct Node {
     pub(super) disk: MemoryDisk,
-    /// True if its disk held a term and a vote before somebody edited it.
+    /// Whether the disk held a term and a vote before it was edited.
     pub(super) had_state: bool,
     /// The time that a sync takes, if it was set for this disk alone.
     pub(super) disk_sync: Option<Span>,
     pub(super) state: State,
-    pub(super) life: Life,
-    /// Its clock, which keeps running while the server is down.
+    pub(super) incarnation: Incarnation,
+    /// The machine's clock, which keeps running while the server is down.
     pub(super) clock: Clock,
-    /// What waits, in its order, while the process is paused; `None` if it is not paused.
+    /// The entries that fell due while the process is paused, in order. `None` if it is not paused.
     pub(super) waiting: Option<Vec<Entry>>,
-    /// True after a planned stop was asked for.
+    /// Whether a graceful shutdown is in progress.
     pub(super) is_stopping: bool,
-    /// What its owner does to make it lie.
+    /// The wrapper that can make the server Byzantine.
     pub(super) liar: Liar,
-    /// Its next wake-up, if the queue knows of one.
+    /// The server's next timer, if one is scheduled.
     pub(super) wake: Option<Wake>,
     /// Batches that are staged on the disk, oldest first.
     pub(super) batches: VecDeque<Staged>,
-    /// The sync under way.
+    /// The sync in progress.
     pub(super) syncing: Option<Sync>,
-    /// How many syncs have begun.
+    /// The number of syncs started.
     pub(super) syncs: SyncNumber,
 }
 
-/// A sync, by its number among those of its disk. One that is over or was given up is void.
+/// The sequence number of a disk's sync. It tells whether a scheduled completion is stale.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct SyncNumber(pub u64);
 
-/// A sync under way.
+/// A sync in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Sync {
     pub(super) number: SyncNumber,
-    /// How many batches it covers, the oldest ones.
+    /// The number of batches that it covers, from the oldest on.
     pub(super) batches: usize,
 }
 
@@ -56,10 +58,10 @@ pub(super) enum State {
     Down(Down),
 }
 
-/// Why a server is down.
+/// The reason why a server is down.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Down {
-    /// Somebody crashed it.
+    /// A crash action took it down.
     Crashed,
     /// It stopped by itself or could not start.
     Stopped(StopReason),
@@ -70,9 +72,9 @@ pub enum Down {
 pub(super) struct Staged {
     pub(super) ticket: Ticket,
     pub(super) writes: usize,
-    /// Whether something waits for it.
+    /// Whether the server is waiting for the batch to be durable.
     pub(super) must_sync: bool,
-    /// The event that led to it.
+    /// The event that led to the batch.
     pub(super) cause: Option<EventId>,
 }
 
@@ -83,7 +85,7 @@ impl Node {
             had_state: false,
             disk_sync: None,
             state: State::Down(Down::Crashed),
-            life: Life::default(),
+            incarnation: Incarnation::default(),
             clock: Clock::default(),
             waiting: None,
             is_stopping: false,
@@ -95,7 +97,7 @@ impl Node {
         }
     }
 
-    /// The server, if it is up.
+    /// Returns the server, if it is up.
     pub fn server(&self) -> Option<&Server> {
         match &self.state {
             State::Up(server) => Some(server),
@@ -103,7 +105,7 @@ impl Node {
         }
     }
 
-    /// Why it is down, if it is.
+    /// Returns the reason why the server is down, if it is.
     pub fn down(&self) -> Option<&Down> {
         match &self.state {
             State::Up(_) => None,
@@ -111,12 +113,11 @@ impl Node {
         }
     }
 
-    /// True if its process is paused.
+    /// Whether the server's process is paused.
     pub fn is_paused(&self) -> bool {
         self.waiting.is_some()
     }
 
-    /// Its machine's clock.
     pub fn clock(&self) -> Clock {
         self.clock
     }
@@ -136,7 +137,7 @@ impl Node {
         }
     }
 
-    /// Gives the disk a batch, which is durable only after a sync.
+    /// Stages a batch on the disk. It is durable only after a sync.
     pub(super) fn stage(&mut self, batch: Batch, cause: Option<EventId>) {
         let Batch { ticket, must_sync, .. } = batch;
         let staged = Staged { ticket, writes: batch.writes.len(), must_sync, cause };
@@ -146,8 +147,8 @@ impl Node {
         assert_eq!(writes, self.disk.staged().len(), "every staged write belongs to a batch");
     }
 
-    /// Begins a sync of all that is staged, if it is time to. A sync for which nothing waits makes
-    /// way for one for which something does, and so never costs anybody time.
+    /// Starts a sync of all staged batches, if one is needed. A sync that the server is not waiting
+    /// for is replaced by one that it is waiting for, and so never adds latency.
     pub(super) fn begin_sync(&mut self) -> Option<SyncNumber> {
         let covered = self.syncing.map_or(0, |sync| sync.batches);
         let is_waited_for = |batch: &Staged| batch.must_sync;
@@ -162,23 +163,23 @@ impl Node {
         Some(self.syncs)
     }
 
-    /// How many writes the current sync covers.
+    /// Returns the number of writes that the current sync covers.
     pub(super) fn syncing_writes(&self) -> usize {
         let batches = self.syncing.map_or(0, |sync| sync.batches);
         self.batches.iter().take(batches).map(|batch| batch.writes).sum()
     }
 
-    /// The writes that the current sync will make durable.
+    /// Returns the writes that the current sync will make durable.
     pub(super) fn syncing(&self) -> Vec<Write> {
         self.disk.staged().take(self.syncing_writes()).cloned().collect()
     }
 
-    /// Ends the life of the server; the disk stays.
-    pub(super) fn end_life(&mut self, why: Down) {
+    /// Ends the server process. The disk stays.
+    pub(super) fn go_down(&mut self, why: Down) {
         self.state = State::Down(why);
-        self.life = self.life.next();
+        self.incarnation = self.incarnation.next();
         self.is_stopping = false;
-        self.liar.end_life();
+        self.liar.go_down();
         self.wake = None;
         self.batches.clear();
         self.syncing = None;

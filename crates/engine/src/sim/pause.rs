@@ -1,52 +1,52 @@
-//! Paused servers.
+//! Pausing and resuming a server's process.
 //!
-//! A paused process (by SIGSTOP, a long garbage collection, or a virtual machine that is migrated)
-//! loses nothing and notices nothing: its timers, its messages and its disk's answers wait, and all
-//! come at once when it resumes. To the others it is as silent as a crashed one, but it still
-//! believes what it believed before.
+//! A paused process (by SIGSTOP, a long garbage collection, or the migration of a virtual machine)
+//! loses nothing and notices nothing: its timers, messages and disk completions wait, and all
+//! arrive at once when it resumes. To the others it is as silent as a crashed one, but it keeps its
+//! stale state.
 //!
-//! Whatever is due at a paused server is set aside, and put back on
-//! [`Action::Resume`](super::Action::Resume). Its buffer for messages is bounded; messages that do
-//! not fit are dropped.
+//! Whatever falls due at a paused server is set aside, and put back on
+//! [`Action::Resume`](super::Action::Resume). Its message buffer is bounded; messages that do not
+//! fit are dropped.
 //!
-//! Asking what comes next sets nothing aside: how often somebody looks must not change what
-//! happens.
+//! Peeking at the next step sets nothing aside, because the number of peeks must not affect the
+//! run.
 
 use super::World;
 use super::schedule::{Due, Entry};
 use crate::base::{Endpoint, ServerId};
 use crate::trace::EventId;
 
-/// How many things can wait for a paused server; further messages are dropped.
+/// The number of entries that can wait for a paused server. Further messages are dropped.
 pub(super) const MAX_WAITING: usize = 512;
 
 impl World {
     /// Pauses a server's process.
     pub(super) fn pause(&mut self, id: ServerId) {
         let node = self.nodes.get_mut(&id).expect("the server was checked");
-        assert!(node.waiting.is_none(), "it does not stand still yet");
+        assert!(node.waiting.is_none(), "the server is not paused yet");
         node.waiting = Some(Vec::new());
     }
 
-    /// Resumes it with everything that waited, in its order.
+    /// Resumes a server, and reschedules everything that waited for it, in order.
     pub(super) fn resume(&mut self, id: ServerId, cause: EventId) {
         self.release_waiting(id);
         self.after_server(id, Some(cause));
     }
 
-    /// Puts what waited for a server back into the queue, to happen now. If the server has gone
-    /// down instead, its timers and syncs are void, and messages find it down.
+    /// Puts the entries that waited for a server back into the queue, due now. If the server has
+    /// gone down instead, its timers and syncs are stale, and its messages are dropped on arrival.
     pub(super) fn release_waiting(&mut self, id: ServerId) {
-        let node = self.nodes.get_mut(&id).expect("only servers of the cluster stand still");
-        // The schedule no longer knows a timer that ran out in the meantime.
+        let node = self.nodes.get_mut(&id).expect("only servers of the cluster are paused");
+        // A timer that expired during the pause is no longer in the schedule.
         node.wake = None;
         for Entry { at, due, .. } in node.waiting.take().unwrap_or_default() {
             self.schedule.push(at.max(self.schedule.now), due);
         }
     }
 
-    /// What happens next, and what is due before it but must wait for a paused server. Void entries
-    /// are dropped from the schedule for good.
+    /// Returns the entries that are due first but must wait for a paused server, and the next entry
+    /// that can run. Stale entries are removed from the schedule.
     pub(super) fn next_entry(&mut self) -> (Vec<(ServerId, Entry)>, Option<Entry>) {
         let mut waits = Vec::new();
         let next = loop {
@@ -63,17 +63,17 @@ impl World {
         (waits, next)
     }
 
-    /// Takes what happens next out of the schedule, and sets aside what must wait.
+    /// Pops the next entry that can run, and sets aside those that must wait.
     pub(super) fn take_next(&mut self, waits: Vec<(ServerId, Entry)>) -> Entry {
         for (server, entry) in waits {
             self.schedule.pop();
             let node = self.nodes.get_mut(&server).expect("a server that waits has a machine");
-            node.waiting.as_mut().expect("it stands still").push(entry);
+            node.waiting.as_mut().expect("the server is paused").push(entry);
         }
-        self.schedule.pop().expect("what happens next was just seen")
+        self.schedule.pop().expect("the next entry was just peeked at")
     }
 
-    /// The paused server that this must wait for, if there is one with room beside what waits
+    /// Returns the paused server that an entry must wait for, if its buffer has room besides
     /// `already`.
     fn waits_at(&self, entry: Entry, already: &[(ServerId, Entry)]) -> Option<ServerId> {
         let server = match entry.due {

@@ -1,4 +1,6 @@
-//! The clock of a world, and what is due when.
+//! Virtual time, and the priority queue of everything that is scheduled in a world.
+//!
+//! Entries are never cancelled. One that has been superseded is *stale*, and the world skips it.
 
 use super::node::SyncNumber;
 use crate::base::{Endpoint, ServerId, Time};
@@ -6,38 +8,37 @@ use crate::trace::MessageId;
 use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 
-/// Something that will happen.
+/// A scheduled item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Due {
     /// A message reaches its target.
     Arrival(MessageId),
-    /// A timer runs out. Void if its owner has set another since.
+    /// A timer fires. Stale if its owner has set another since.
     Wake(Endpoint),
     /// A disk's sync ends.
     Sync(ServerId, SyncNumber),
-    /// Load sends the next request. Void if another time has been set since.
+    /// Load sends the next request. Stale if another time has been set since.
     Load,
-    /// Chaos begins or ends a fault. Void if another time has been set since.
+    /// Chaos starts or ends a fault. Stale if another time has been set since.
     Chaos,
 }
 
-/// Counts the lives of a server: whatever was due in an earlier life is void.
+/// A server's incarnation number, which increases each time that it goes down.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Life(pub u64);
+pub(super) struct Incarnation(pub u64);
 
-impl Life {
-    /// The life after this one.
+impl Incarnation {
     pub(super) fn next(self) -> Self {
         Self(self.0 + 1)
     }
 }
 
-/// Virtual time, and a queue of what is due. Entries for the same time come out in the order in
-/// which they went in.
+/// Virtual time, and the queue of scheduled items. Entries for the same time are first in, first
+/// out.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Schedule {
     pub(super) now: Time,
-    /// How many things have happened, including those without an event.
+    /// The number of steps made, including those without an event.
     pub(super) steps: u64,
     queue: BinaryHeap<Reverse<Entry>>,
     pushed: Order,
@@ -50,11 +51,12 @@ pub(super) struct Entry {
     pub(super) due: Due,
 }
 
-/// An entry's number, in the order of adding. No two are equal.
+/// An entry's unique sequence number, which breaks ties in time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Order(u64);
 
-/// The wake-up that counts. Any earlier one, even for the same time, is void.
+/// A handle to the current timer of some owner. Any earlier timer of that owner is stale, even for
+/// the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Wake {
     pub(super) at: Time,
@@ -62,17 +64,17 @@ pub(super) struct Wake {
 }
 
 impl Schedule {
-    /// Adds something that is due at a time.
+    /// Schedules an item.
     pub(super) fn push(&mut self, at: Time, due: Due) {
         self.add(at, due);
     }
 
-    /// Adds a wake-up.
+    /// Schedules the timer of a server or client.
     pub(super) fn push_wake(&mut self, at: Time, who: Endpoint) -> Wake {
         Wake { at, order: self.add(at, Due::Wake(who)) }
     }
 
-    /// Adds the next request of load, or the next turn of chaos.
+    /// Schedules the timer of load or chaos.
     pub(super) fn push_tick(&mut self, at: Time, due: Due) -> Wake {
         Wake { at, order: self.add(at, due) }
     }
@@ -83,24 +85,24 @@ impl Schedule {
         self.pushed
     }
 
-    /// What is due first.
+    /// Returns the earliest entry.
     pub(super) fn peek(&self) -> Option<Entry> {
         self.queue.peek().map(|Reverse(entry)| *entry)
     }
 
-    /// Takes out what is due first.
+    /// Removes and returns the earliest entry.
     pub(super) fn pop(&mut self) -> Option<Entry> {
         self.queue.pop().map(|Reverse(entry)| entry)
     }
 
-    /// Puts entries back to where they were.
+    /// Puts popped entries back at their original positions.
     pub(super) fn put_back(&mut self, entries: impl IntoIterator<Item = Entry>) {
         self.queue.extend(entries.into_iter().map(Reverse));
     }
 }
 
 impl Entry {
-    /// True if this entry is that very wake-up.
+    /// Whether this entry is the timer that `wake` refers to.
     pub(super) fn is(&self, wake: Option<Wake>) -> bool {
         wake.is_some_and(|wake| wake.order == self.order)
     }
@@ -159,9 +161,9 @@ mod tests {
     fn a_second_wake_up_for_the_same_time_replaces_the_first() {
         let mut schedule = Schedule::default();
         let who = Endpoint::Server(ServerId::new(1).unwrap());
-        let (void, wake) = (schedule.push_wake(Time(3), who), schedule.push_wake(Time(3), who));
+        let (stale, wake) = (schedule.push_wake(Time(3), who), schedule.push_wake(Time(3), who));
         let entry = schedule.pop().unwrap();
-        assert!(entry.is(Some(void)));
+        assert!(entry.is(Some(stale)));
         assert!(!entry.is(Some(wake)));
         assert!(!entry.is(None));
     }

@@ -1,4 +1,4 @@
-//! A world with its trace, its judges and its metrics.
+//! A world together with its observers: the trace, the invariant checkers and the metrics.
 
 use super::metrics::Metrics;
 use super::{ActError, Action, Config, Disks, World, WorldError};
@@ -9,11 +9,11 @@ use crate::server::Setup;
 use crate::trace::Trace;
 use std::sync::Arc;
 
-/// How many events a simulation keeps to look back at.
+/// The number of events that a simulation's trace retains.
 pub const TRACE_CAPACITY: usize = 50_000;
 
-/// A world whose every event is traced and judged. The page, the swarm and the scenarios drive
-/// these.
+/// A world whose every event is traced and checked. The page, the swarm and the scenarios drive
+/// simulations.
 #[derive(Clone, Debug)]
 pub struct Simulation {
     world: World,
@@ -26,7 +26,7 @@ pub struct Simulation {
 }
 
 impl Simulation {
-    /// A world at time 0.
+    /// Creates a simulation at time 0.
     pub fn new(config: Config, seed: u64, disks: Disks) -> Result<Self, WorldError> {
         let world = World::new(config, seed, disks.clone())?;
         let Setup { opening, genesis, membership, work, keys, .. } = world.setup();
@@ -41,11 +41,11 @@ impl Simulation {
         let initial_disks = Arc::new(disks);
         let metrics = Metrics::default();
         let mut simulation = Self { world, trace, checkers, metrics, event_turn: 0, initial_disks };
-        simulation.judge();
+        simulation.observe_events();
         Ok(simulation)
     }
 
-    /// A simulation that goes on from an earlier moment of this one.
+    /// Builds a simulation of the same run from an earlier state's parts.
     pub(super) fn resume(
         &self,
         world: World,
@@ -54,31 +54,31 @@ impl Simulation {
         trace: Trace,
         event_turn: u64,
     ) -> Self {
-        assert_eq!(trace.last_id(), world.last_event, "the trace ends where the world stands");
+        assert_eq!(trace.last_id(), world.last_event, "the trace ends at the world's last event");
         let initial_disks = self.initial_disks.clone();
         Self { world, trace, checkers, metrics, event_turn, initial_disks }
     }
 
-    /// Carries out an action.
+    /// Executes an action.
     pub fn act(&mut self, action: Action) -> Result<(), ActError> {
         let result = self.world.act(action);
-        self.judge();
+        self.observe_events();
         result
     }
 
-    /// Lets the next thing happen. False if nothing is due, ever.
+    /// Makes the next step. Returns false if nothing is scheduled.
     pub fn step(&mut self) -> bool {
         self.step_by(Time(u64::MAX))
     }
 
-    /// Lets the next thing happen if it is due at or before `limit`.
+    /// Makes the next step if it is due at or before `limit`.
     pub fn step_by(&mut self, limit: Time) -> bool {
         let stepped = self.world.step_by(limit);
-        self.judge();
+        self.observe_events();
         stepped
     }
 
-    /// Carries out everything that is due up to `time`, and sets the clock to it.
+    /// Makes all steps that are due up to `time`, and sets the clock to it.
     pub fn run_until(&mut self, time: Time) {
         while self.step_by(time) {}
         self.set_clock(time);
@@ -89,17 +89,16 @@ impl Simulation {
         self.world.set_clock(time);
     }
 
-    /// When the next thing is due.
+    /// Returns the time of the next step.
     pub fn next_due(&mut self) -> Option<Time> {
         self.world.next_due()
     }
 
-    /// What the disks held at the beginning.
+    /// Returns the disk contents at the start of the run.
     pub fn initial_disks(&self) -> &Disks {
         &self.initial_disks
     }
 
-    /// The world, to look at.
     pub fn world(&self) -> &World {
         &self.world
     }
@@ -108,17 +107,17 @@ impl Simulation {
         &self.trace
     }
 
-    /// What the judges say.
+    /// Returns the invariant checkers, with the violations that they have found.
     pub fn checkers(&self) -> &Checkers {
         &self.checkers
     }
 
-    /// Its figures over time.
     pub fn metrics(&self) -> &Metrics {
         &self.metrics
     }
 
-    /// The turn in which the newest event happened. Turns without an event may have followed.
+    /// Returns the turn (the count of steps and actions) in which the newest event happened. Turns
+    /// without an event may have followed.
     pub fn event_turn(&self) -> u64 {
         self.event_turn
     }
@@ -127,7 +126,7 @@ impl Simulation {
         &mut self.world
     }
 
-    fn judge(&mut self) {
+    fn observe_events(&mut self) {
         for event in self.world.drain_events() {
             self.event_turn = self.world.turn();
             self.checkers.observe(&event);

@@ -1,7 +1,7 @@
-//! One server's slow disk.
+//! The action that makes one server's disk slow.
 //!
-//! A server acknowledges nothing before its disk has synced. So a slow follower falls behind, and a slow
-//! leader delays every commit. The speed belongs to the machine, and lasts through restarts.
+//! A server acknowledges nothing before its disk has synced. So a slow follower falls behind, and a
+//! slow leader delays every commit. The speed belongs to the machine, and lasts through restarts.
 
 use super::schedule::Due;
 use super::{ActError, World};
@@ -11,7 +11,7 @@ use crate::base::{ServerId, Span};
 pub(super) const SYNC_LONGEST: Span = Span::secs(10);
 
 impl World {
-    /// The time that a sync of this server's disk takes.
+    /// Returns the time that a sync of this server's disk takes.
     pub fn disk_sync(&self, id: ServerId) -> Span {
         self.node(id).and_then(|node| node.disk_sync).unwrap_or(self.config().disk_sync)
     }
@@ -25,7 +25,8 @@ impl World {
         Ok(())
     }
 
-    /// A sync in progress ends as planned, or after the new time if that comes first.
+    /// Sets a disk's sync time. A sync in progress ends as planned, or after the new time if that
+    /// comes first.
     pub(super) fn set_disk_sync(&mut self, id: ServerId, sync: Span) {
         let node = self.machine(id);
         node.disk_sync = Some(sync);

@@ -1,4 +1,4 @@
-//! An attacker on a link who alters a block.
+//! The `tamper` action: an attacker on a link alters a block in flight.
 
 use super::World;
 use crate::base::Endpoint;
@@ -9,26 +9,26 @@ use crate::trace::{Envelope, EventId, EventKind};
 use std::sync::Arc;
 
 impl World {
-    /// Alters an arriving message if an attacker waits for it on its link, and records that.
-    /// Returns the event that led to the message in its present form.
-    pub(super) fn tamper(&mut self, passage: &mut Envelope, cause: EventId) -> EventId {
-        let (Endpoint::Server(from), Endpoint::Server(to)) = (passage.from, passage.to) else {
+    /// Alters an arriving message if `tamper` is armed on its link, and records that. Returns the
+    /// event that led to the message in its final form.
+    pub(super) fn tamper(&mut self, envelope: &mut Envelope, cause: EventId) -> EventId {
+        let (Endpoint::Server(from), Endpoint::Server(to)) = (envelope.from, envelope.to) else {
             return cause;
         };
         if !self.network.tampers.contains(&(from, to)) {
             return cause;
         }
-        let Some(packet) = altered(&passage.packet) else { return cause };
+        let Some(packet) = altered(&envelope.packet) else { return cause };
         self.network.tampers.remove(&(from, to));
-        passage.packet = Arc::new(packet);
-        self.record(Some(cause), EventKind::Tampered(passage.clone()))
+        envelope.packet = Arc::new(packet);
+        self.record(Some(cause), EventKind::Tampered(envelope.clone()))
     }
 }
 
-/// The message with its last block altered; `None` if it has no blocks.
+/// Returns the message with its last block altered, or `None` if it has no blocks.
 ///
-/// It must be the last block: a later one would no longer link to it, which would give the attack
-/// away.
+/// It must be the last block: a later one would no longer link to it, which would reveal the
+/// attack.
 fn altered(packet: &Packet) -> Option<Packet> {
     let Packet::Raft(message @ Message::AppendEntries(_), proof) = packet else { return None };
     let mut message = message.clone();

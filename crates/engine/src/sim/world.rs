@@ -1,4 +1,5 @@
-//! The world itself: its parts, and how it begins.
+//! The [`World`] struct, its construction from settings and disks, and its accessors. The sibling
+//! modules add its behaviour.
 
 use super::chaos::ChaosState;
 use super::disks::session;
@@ -27,23 +28,24 @@ use std::sync::Arc;
 pub struct World {
     pub(super) origin: Arc<Origin>,
     pub(super) schedule: Schedule,
-    pub(super) nodes: Map<ServerId, Node>,
+    pub(crate) nodes: Map<ServerId, Node>,
     pub(super) clients: Map<ClientId, ClientNode>,
     pub(super) network: Network,
-    /// The members that an administrator has asked for, until the cluster has them.
-    pub(super) wanted_members: Option<Membership>,
-    pub(super) repairs: Map<ServerId, Repair>,
+    /// The membership that an administrator has requested, until the cluster has it.
+    pub(crate) requested_members: Option<Membership>,
+    pub(crate) repairs: Map<ServerId, Repair>,
     pub(super) load: Load,
     pub(super) chaos: ChaosState,
-    /// Draws for what a crash leaves on a disk.
+    /// The random stream that decides which unsynced writes survive a crash.
     pub(super) crash_rng: Rng,
-    /// What was done from outside. It is shared, so that checkpoints can leave it out cheaply.
+    /// The outside actions so far. The list is shared, so that checkpoints can leave it out
+    /// cheaply.
     pub(super) actions: Arc<Vec<Stamped>>,
     pub(super) last_event: EventId,
     pub(super) outbox: Outbox,
 }
 
-/// What a world began with. It never changes.
+/// The immutable inputs of a world.
 #[derive(Debug)]
 pub(super) struct Origin {
     pub(super) config: Config,
@@ -51,7 +53,7 @@ pub(super) struct Origin {
     pub(super) seed: u64,
 }
 
-/// What others have yet to take.
+/// Events and changed client records that the caller has not drained.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outbox {
     pub(super) events: Vec<Event>,
@@ -65,8 +67,8 @@ pub(super) struct ClientNode {
     pub(super) client: Client,
     pub(super) record: Arc<str>,
     pub(super) wake: Option<Wake>,
-    /// The latest receipts that servers gave it, at most [`MAX_FINISHED`]. It has not checked them. In a new
-    /// world, those that the servers' disks still prove.
+    /// The latest receipts from servers, unverified, and at most [`MAX_FINISHED`]. A new world
+    /// starts with those that the servers' disks still prove.
     receipts: Map<RequestId, Arc<Excerpt>>,
 }
 
@@ -81,16 +83,16 @@ impl ClientNode {
     }
 }
 
-/// Why a world cannot begin.
+/// The reason why a world cannot be created.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WorldError {
     /// The settings are out of bounds.
     Config(Vec<super::ConfigError>),
-    /// What is kept for a client cannot be read.
+    /// A client's saved record cannot be read.
     Unreadable {
-        /// The whole key, as it stands in the browser's storage.
+        /// The full key in the browser's storage.
         key: String,
-        /// What is wrong with its value.
+        /// A description of the damage.
         why: String,
     },
 }
@@ -99,7 +101,7 @@ impl fmt::Display for WorldError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Config(errors) => {
-                // A newer engine may have other bounds, so nothing else is worth saying.
+                // A newer engine may have other bounds, so the other errors would mislead.
                 if let Some(newer) = errors.iter().find(|error| error.field == "revision") {
                     return f.write_str(&newer.why);
                 }
@@ -114,9 +116,10 @@ impl fmt::Display for WorldError {
 impl std::error::Error for WorldError {}
 
 impl World {
-    /// A world at time 0: every server recovers from its disk, every client from its record.
+    /// Creates a world at time 0: every server recovers from its disk, every client from its
+    /// record.
     ///
-    /// A server that cannot read its disk stays down and says why. That is no error here.
+    /// A server that cannot read its disk stays down and reports why. That is no error here.
     pub fn new(config: Config, seed: u64, disks: Disks) -> Result<Self, WorldError> {
         let errors = config.validate();
         if !errors.is_empty() {
@@ -128,7 +131,7 @@ impl World {
             nodes: Map::new(),
             clients: Map::new(),
             network: Network::new(config.network, seed),
-            wanted_members: None,
+            requested_members: None,
             repairs: Map::new(),
             load: Load::new(seed),
             chaos: ChaosState::new(seed),
@@ -152,13 +155,14 @@ impl World {
         Ok(world)
     }
 
-    /// What would start from a server's disk now.
+    /// Builds the server that would start from this disk now, without starting it.
     pub(crate) fn recover(&self, id: ServerId) -> Result<Server, Unreadable> {
         let node = &self.nodes[&id];
-        let rng = stream(self.origin.seed, &format!("{id}, life {}", node.life.0));
+        let rng = stream(self.origin.seed, &format!("{id}, life {}", node.incarnation.0));
         let local = node.clock.local(self.schedule.now);
         let setup = &self.origin.setup;
-        // An emptied disk looks like a new one, but whoever restarts the server knows better.
+        // An emptied disk looks like a new one, but the operator who restarts the server knows that
+        // it is not.
         let is_emptied = node.had_state && node.disk.image().is_empty();
         match is_emptied && setup.rules.has(Change::RecordLogEnd) {
             true => Err(Unreadable::missing_state()),
@@ -176,7 +180,7 @@ impl World {
             }
             Err(unreadable) => self.stop(id, StopReason::Unreadable(unreadable), cause),
         }
-        self.note_order(id, cause);
+        self.sync_repair_state(id, cause);
     }
 
     fn add_client(&mut self, id: ClientId, kept: Option<Arc<str>>) -> Result<(), WorldError> {
@@ -185,7 +189,7 @@ impl World {
             WorldError::Unreadable { key, why }
         };
         let saved = match &kept {
-            Some(text) => session(text, id).map_err(unreadable)?,
+            Some(text) => session(text, id).map_err(|error| unreadable(error.to_string()))?,
             None => Saved { client: Some(id), ..Saved::default() },
         };
         let record = kept.unwrap_or_else(|| record::write(&saved).into());
@@ -203,12 +207,12 @@ impl World {
         &self.origin.config
     }
 
-    /// What every server was given at the beginning.
+    /// Returns the setup that all servers share.
     pub fn setup(&self) -> &Setup {
         &self.origin.setup
     }
 
-    /// The number that determines all random draws.
+    /// Returns the seed of all random draws.
     pub fn seed(&self) -> u64 {
         self.origin.seed
     }
@@ -217,7 +221,7 @@ impl World {
         self.schedule.now
     }
 
-    /// The time on a server's own clock, which governs its timers and its mining.
+    /// Returns the time on a server's own clock, which governs its timers and its mining.
     ///
     /// # Panics
     /// If there is no such server.
@@ -225,27 +229,27 @@ impl World {
         self.local(server)
     }
 
-    /// How many things have happened, including those without an event.
+    /// Returns the number of steps made, including those without an event.
     pub fn steps(&self) -> u64 {
         self.schedule.steps
     }
 
-    /// How many turns it has made: steps and actions.
+    /// Returns the number of turns made: steps and actions, counted together.
     pub fn turn(&self) -> u64 {
         self.schedule.steps + self.actions.len() as u64
     }
 
-    /// The machines of the servers.
+    /// Returns the machines of all servers.
     pub fn nodes(&self) -> impl Iterator<Item = (ServerId, &Node)> {
         self.nodes.iter().map(|(id, node)| (*id, node))
     }
 
-    /// The machine of one server.
+    /// Returns the machine of one server.
     pub fn node(&self, id: ServerId) -> Option<&Node> {
         self.nodes.get(&id)
     }
 
-    /// A server, if it is up.
+    /// Returns a server, if it is up.
     pub fn server(&self, id: ServerId) -> Option<&Server> {
         self.node(id)?.server()
     }
@@ -258,12 +262,12 @@ impl World {
         self.clients.get(&id).map(|node| &node.client)
     }
 
-    /// What is kept of a client's session.
+    /// Returns a client's saved session record.
     pub fn client_record(&self, id: ClientId) -> Option<&Arc<str>> {
         self.clients.get(&id).map(|node| &node.record)
     }
 
-    /// The receipts that a client holds.
+    /// Returns the receipts that a client holds.
     pub fn receipts(&self, client: ClientId) -> impl Iterator<Item = (RequestId, &Excerpt)> {
         let node = self.clients.get(&client).into_iter();
         node.flat_map(|node| node.receipts.iter().map(|(request, it)| (*request, &**it)))
@@ -273,44 +277,44 @@ impl World {
         &self.network.channel
     }
 
-    /// Messages in flight, in the order of sending.
+    /// Returns the messages in flight, in the order of sending.
     pub fn in_flight(&self) -> impl Iterator<Item = (MessageId, &Flight)> {
         self.network.in_flight.iter().map(|(id, flight)| (*id, flight))
     }
 
-    /// A message, if it is in flight.
+    /// Returns a message, if it is in flight.
     pub fn flight(&self, message: MessageId) -> Option<&Flight> {
         self.network.in_flight.get(&message)
     }
 
-    /// The actions that were taken from outside, in order.
+    /// Returns the outside actions so far, in order.
     pub fn actions(&self) -> &[Stamped] {
         &self.actions
     }
 
-    /// The events since this was last called.
+    /// Takes the events since the last call.
     pub fn drain_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.outbox.events)
     }
 
-    /// The clients whose record has changed since this was last called.
+    /// Takes the set of clients whose record has changed since the last call.
     pub fn take_unsaved(&mut self) -> Set<ClientId> {
         std::mem::take(&mut self.outbox.unsaved)
     }
 
-    /// A copy of the world without its actions.
+    /// Returns a copy of the world without its list of actions.
     ///
     /// # Panics
-    /// If somebody has yet to take events of it.
+    /// If there are events that have not been drained.
     pub(super) fn without_actions(&self) -> Self {
-        assert!(self.outbox.events.is_empty(), "events are taken before a world is kept");
+        assert!(self.outbox.events.is_empty(), "events are drained before a checkpoint");
         Self { actions: Arc::default(), ..self.clone() }
     }
 
-    /// False if this entry is void. Once void, an entry stays void.
+    /// Whether a scheduled entry is still valid. Once stale, an entry stays stale.
     pub(super) fn is_live(&self, entry: Entry) -> bool {
         match entry.due {
-            // If the message was delayed, its earlier arrival is void.
+            // If the message was delayed, its earlier arrival is stale.
             Due::Arrival(message) => self
                 .network
                 .in_flight

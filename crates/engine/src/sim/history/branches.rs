@@ -1,26 +1,30 @@
-//! The branches of a run: which one is viewed, which one is live, and what can be done to them.
+//! The branches of a run: alternative continuations that are created by acting in its past.
+//!
+//! One branch is *viewed* (shown on the page), one is *live* (its disks are saved in the browser's
+//! storage), and one may be *compared* (shown beside the viewed one).
 
 use super::{History, Moment, Seek, seek::repeat};
 use crate::base::Time;
 use crate::disk::{Disk, DiskError};
-use crate::sim::run::Turned;
+use crate::sim::run::TurnResult;
 use crate::sim::{ActError, Action, Mirror, Simulation};
 use crate::trace::EventId;
 use std::fmt;
 
+/// The maximum number of branches.
 pub const BRANCHES_MAX: usize = 6;
 
 /// The name of the first branch.
 pub const MAIN: &str = "Your bank";
 
-/// The longest name of a branch, in letters.
+/// The maximum length of a branch name, in characters.
 pub const NAME_MAX: usize = 40;
 
-/// Names a branch for as long as it exists.
+/// The id of a branch, stable for as long as it exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BranchId(u32);
 
-/// Where a branch begins.
+/// The point at which a branch leaves its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fork {
     pub parent: BranchId,
@@ -31,17 +35,18 @@ pub struct Fork {
     pub event: EventId,
 }
 
-/// A run that shares its beginning with others.
+/// A run that shares a prefix with the other branches.
 #[derive(Clone, Debug)]
 pub struct Branch {
     id: BranchId,
     name: String,
     fork: Option<Fork>,
     history: History,
-    /// The moment of its past that is viewed; `None` while its end is.
+    /// The past moment being viewed, or `None` while the end is viewed.
     past: Option<Box<Simulation>>,
 }
 
+/// All branches of a run, and which of them are live, viewed and compared.
 #[derive(Clone, Debug)]
 pub struct Branches {
     /// Never empty, in the order of their creation.
@@ -49,11 +54,11 @@ pub struct Branches {
     live: BranchId,
     viewed: BranchId,
     compared: Option<BranchId>,
-    /// How many were ever created.
+    /// The number of branches ever created.
     made: u32,
 }
 
-/// Why something cannot be done to a branch. Nothing has changed.
+/// The error of an operation on a branch. Nothing has changed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BranchError {
     /// The action itself is not possible.
@@ -61,15 +66,15 @@ pub enum BranchError {
     Act(ActError),
     /// There is no room for another branch.
     #[error(
-        "acting in the past begins a branch, and there are {BRANCHES_MAX} already; delete one \
+        "acting in the past creates a branch, and there are {BRANCHES_MAX} already; delete one \
          that is not needed, or go back to now"
     )]
     TooMany,
-    /// There is no such branch any more.
-    #[error("this branch is gone")]
+    /// The branch no longer exists.
+    #[error("this branch no longer exists")]
     Unknown,
-    /// A name must have at least one letter, and not too many.
-    #[error("write a name of 1 to {NAME_MAX} letters")]
+    /// The name is empty, too long, or has a control character.
+    #[error("write a name of 1 to {NAME_MAX} characters")]
     Name,
     /// Another branch has this name.
     #[error("another branch is named '{0}'")]
@@ -79,20 +84,20 @@ pub enum BranchError {
     Itself,
 }
 
-/// Why a branch cannot be removed.
+/// The reason why a branch cannot be removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RemoveError {
-    /// There is no such branch any more.
+    /// The branch no longer exists.
     Unknown,
-    /// It is the live one.
+    /// The branch is the live one.
     Live,
 }
 
 impl fmt::Display for RemoveError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Unknown => "this branch is gone",
-            Self::Live => "the live branch is what the browser keeps; make another live first",
+            Self::Unknown => "this branch no longer exists",
+            Self::Live => "the browser saves the live branch; make another one live first",
         })
     }
 }
@@ -100,7 +105,6 @@ impl fmt::Display for RemoveError {
 impl std::error::Error for RemoveError {}
 
 impl Branch {
-    /// Which it is.
     pub fn id(&self) -> BranchId {
         self.id
     }
@@ -109,7 +113,7 @@ impl Branch {
         &self.name
     }
 
-    /// Where it begins; `None` for the first branch.
+    /// Returns the fork point, or `None` for the first branch.
     pub fn fork(&self) -> Option<Fork> {
         self.fork
     }
@@ -118,17 +122,17 @@ impl Branch {
         &self.history
     }
 
-    /// The moment that is viewed.
+    /// Returns the simulation at the moment being viewed.
     pub fn shown(&self) -> &Simulation {
         self.past.as_deref().unwrap_or(self.history.tip())
     }
 
-    /// True while its past is viewed.
+    /// Whether a past moment is being viewed.
     pub fn looks_back(&self) -> bool {
         self.past.is_some()
     }
 
-    /// Begins to seek a moment of it.
+    /// Starts a seek to a moment of this branch.
     pub fn seek(&self, to: Moment) -> Seek {
         self.history.seek(to, self.past.as_deref())
     }
@@ -140,17 +144,17 @@ impl Branch {
         self.past = (!is_end).then(|| Box::new(moment));
     }
 
-    /// Makes the next turn if it is due at or before `limit`. In its past, that is the turn that
-    /// was made then. `mirror` is given for the live branch.
+    /// Makes the next turn if it is due at or before `limit`. In the past, it replays the recorded
+    /// turn. `mirror` is given for the live branch.
     fn step_by(&mut self, limit: Time, mirror: Option<&mut Mirror<impl Disk>>) -> bool {
         if let Some(past) = &mut self.past {
             let tip = self.history.tip();
             match repeat(past, tip, limit) {
-                Turned::Made => return true,
-                Turned::Later => return false,
-                Turned::End if limit < tip.world().now() => return false,
+                TurnResult::Made => return true,
+                TurnResult::Later => return false,
+                TurnResult::End if limit < tip.world().now() => return false,
                 // The next turn would be a new one.
-                Turned::End => {
+                TurnResult::End => {
                     self.past = None;
                     return true;
                 }
@@ -171,50 +175,48 @@ impl Branch {
 }
 
 impl Branches {
-    /// One branch, which is live and viewed.
+    /// Creates a single branch, which is live and viewed.
     pub fn new(history: History) -> Self {
         let id = BranchId(1);
         let main = Branch { id, name: MAIN.to_owned(), fork: None, history, past: None };
         Self { all: vec![main], live: id, viewed: id, compared: None, made: 1 }
     }
 
-    /// All branches, in the order of their creation.
+    /// Returns all branches, in the order of their creation.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &Branch> {
         self.all.iter()
     }
 
-    /// One of them.
     pub fn get(&self, id: BranchId) -> Option<&Branch> {
         self.all.iter().find(|branch| branch.id == id)
     }
 
-    /// The live branch: the browser's storage holds its disks.
+    /// Returns the live branch, whose disks the browser's storage holds.
     pub fn live(&self) -> &Branch {
         self.get(self.live).expect("the live branch is never removed")
     }
 
-    /// The branch that is viewed.
     pub fn viewed(&self) -> &Branch {
         self.get(self.viewed).expect("another is viewed when this one is removed")
     }
 
-    /// The branch that is shown beside it.
+    /// Returns the branch shown beside the viewed one, if any.
     pub fn compared(&self) -> Option<&Branch> {
         self.get(self.compared?)
     }
 
-    /// The world that is viewed.
+    /// Returns the simulation being viewed.
     pub fn shown(&self) -> &Simulation {
         self.viewed().shown()
     }
 
-    /// True while the end of the live branch is viewed: what is done there is saved.
+    /// Whether the end of the live branch is being viewed, so that actions are saved.
     pub fn is_live_now(&self) -> bool {
         self.viewed == self.live && !self.viewed().looks_back()
     }
 
-    /// Takes an action at the moment that is viewed. In the past, that begins a new branch, which
-    /// is viewed from then on; its number is returned. Only the live branch is saved.
+    /// Executes an action at the moment being viewed. In the past, that creates and views a new
+    /// branch, whose id is returned. Only the live branch is saved.
     pub fn act(
         &mut self,
         action: Action,
@@ -236,7 +238,7 @@ impl Branches {
         Ok(Some(self.begin(history)))
     }
 
-    /// Begins a branch at an earlier moment of the viewed one, without an action, and views it.
+    /// Creates and views a branch at an earlier moment of the viewed one, without an action.
     pub fn branch_from(&mut self, moment: Simulation) -> Result<BranchId, BranchError> {
         if self.all.len() >= BRANCHES_MAX {
             return Err(BranchError::TooMany);
@@ -246,7 +248,7 @@ impl Branches {
         Ok(self.begin(history))
     }
 
-    /// A new branch from the world that is viewed, in which somebody has just acted.
+    /// Adds and views a new branch that forks at the moment being viewed.
     fn begin(&mut self, history: History) -> BranchId {
         let shown = self.shown();
         let (turn, at) = (shown.world().turn(), shown.world().now());
@@ -269,11 +271,11 @@ impl Branches {
     fn free_name(&self) -> String {
         let names = (self.made..).map(|number| format!("Branch {number}"));
         let mut free = names.filter(|name| self.all.iter().all(|branch| branch.name != *name));
-        free.next().expect("there are few branches")
+        free.next().expect("some number is unused")
     }
 
-    /// Makes the next turn of the viewed branch if it is due at or before `limit`: in its past the
-    /// turn that it made then, at its end a new one.
+    /// Makes the next turn of the viewed branch if it is due at or before `limit`: a recorded turn
+    /// in its past, a new one at its end.
     pub fn step_by(&mut self, limit: Time, mirror: &mut Mirror<impl Disk>) -> bool {
         self.step_branch(self.viewed, limit, mirror)
     }
@@ -283,24 +285,24 @@ impl Branches {
         self.viewed_mut().set_clock(time);
     }
 
-    /// Makes a turn of the branch that is shown beside the other; false once both stand at the same
-    /// time.
+    /// Advances the compared branch by one turn towards the viewed branch's time. Returns false
+    /// once it has caught up.
     ///
-    /// Both have one clock: beyond its end, that branch goes on too, and if it is live, it is
-    /// saved.
+    /// The compared branch also runs past its own end, and is saved if it is live.
     pub fn follow(&mut self, mirror: &mut Mirror<impl Disk>) -> bool {
         let (Some(id), now) = (self.compared, self.shown().world().now()) else { return false };
         if self.step_branch(id, now, mirror) {
             return true;
         }
-        let branch = self.get_mut(id).expect("what is compared exists");
+        let branch = self.get_mut(id).expect("the compared branch exists");
         if branch.shown().world().now() < now {
             branch.set_clock(now);
         }
         false
     }
 
-    /// Shows a moment of a branch that a seek has reached. The branch must be shown.
+    /// Shows the moment that a seek has reached. Does nothing unless the branch is viewed or
+    /// compared.
     pub fn look_at(&mut self, id: BranchId, moment: Simulation) {
         if (id == self.viewed || Some(id) == self.compared)
             && let Some(branch) = self.get_mut(id)
@@ -326,8 +328,8 @@ impl Branches {
         Ok(())
     }
 
-    /// Shows a branch beside the viewed one, or none. It stands at its end until a seek brings it
-    /// to the time of the other.
+    /// Shows a branch beside the viewed one, or none. It stays at its end until a seek brings it to
+    /// the viewed branch's time.
     pub fn compare(&mut self, id: Option<BranchId>) -> Result<(), BranchError> {
         if id == Some(self.viewed) {
             return Err(BranchError::Itself);
@@ -355,7 +357,7 @@ impl Branches {
         Ok(())
     }
 
-    /// Removes a branch, and gives it back. Those that left it are said to have left what it left.
+    /// Removes and returns a branch. Its children become children of its parent.
     pub fn remove(&mut self, id: BranchId) -> Result<Branch, RemoveError> {
         let place = self.all.iter().position(|branch| branch.id == id);
         let place = place.ok_or(RemoveError::Unknown)?;
@@ -369,7 +371,8 @@ impl Branches {
         let gone = removed.fork;
         for branch in &mut self.all {
             if let Some(fork) = branch.fork.filter(|fork| fork.parent == id) {
-                // It shares with its new parent what came before the earlier of the two forks.
+                // The child shares with its new parent everything before the earlier of the two
+                // forks.
                 branch.fork = gone.map(|gone| {
                     if gone.turn < fork.turn { gone } else { Fork { parent: gone.parent, ..fork } }
                 });
@@ -381,8 +384,8 @@ impl Branches {
         Ok(removed)
     }
 
-    /// Takes back the branch that was removed last, and views it. That works even if a new branch
-    /// has taken the last place since.
+    /// Restores and views the branch that was removed last. This may exceed [`BRANCHES_MAX`] if a
+    /// branch was created since.
     pub fn restore(&mut self, branch: Branch) {
         self.viewed_mut().past = None;
         self.viewed = branch.id;
@@ -390,7 +393,7 @@ impl Branches {
     }
 
     /// Makes a branch live: from now on the storage holds the disks at its end. If the storage
-    /// refuses them, the branch that was live stays live.
+    /// rejects them, the previous live branch stays live.
     pub fn make_live(
         &mut self,
         id: BranchId,
@@ -428,13 +431,13 @@ impl Branches {
     }
 }
 
-/// Why a branch could not be made live.
+/// The reason why a branch could not be made live.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MakeLiveError {
-    /// There is no such branch any more.
-    #[error("this branch is gone")]
+    /// The branch no longer exists.
+    #[error("this branch no longer exists")]
     Unknown,
-    /// The storage refused some of it.
-    #[error("what is kept is as it was: {0}")]
+    /// The storage rejected a write.
+    #[error("the saved bank is unchanged: {0}")]
     Storage(DiskError),
 }

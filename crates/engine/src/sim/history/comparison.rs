@@ -1,54 +1,48 @@
-//! Two branches side by side: where they stand, and in what they differ.
+//! Summaries of two branches of a run, for showing them side by side.
 
 use crate::base::{AccountId, Index, Map, ServerId, Term, Time};
 use crate::check::Committed;
 use crate::raft::Role;
 use crate::sim::{Node, Simulation};
 
-/// Where a run stands at one moment.
+/// The state of a run at one moment: its leader, committed chain, balances and servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchSummary {
-    /// When.
     pub at: Time,
-    /// Who leads, in which term: of several that believe so, the one of the latest term.
+    /// The leader and its term. Among several leaders, it is the one with the highest term.
     pub leader: Option<(ServerId, Term)>,
-    /// The height of the chain that the servers agree on.
+    /// The index of the last committed block.
     pub committed: Index,
-    /// What the accounts hold by that chain.
+    /// The balances after that block.
     pub balances: Map<AccountId, u64>,
-    /// The servers.
     pub servers: Vec<ServerStanding>,
 }
 
-/// Where a server stands.
+/// The Raft state of one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerStanding {
-    /// Which.
     pub id: ServerId,
-    /// What it is; nothing if it is down.
+    /// The role, or `None` if the server is down.
     pub role: Option<Role>,
-    /// Its term.
     pub term: Term,
-    /// How far it knows the chain to be committed.
+    /// The commit index.
     pub commit: Index,
-    /// Where its log ends.
+    /// The last log index.
     pub last: Index,
 }
 
-/// Two runs at one time.
+/// The summaries of two runs, and their common committed prefix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
-    /// The one.
     pub left: BranchSummary,
-    /// The other.
     pub right: BranchSummary,
-    /// The height up to which the chains that they agree on are the same; nothing if they part
-    /// before what is kept of them.
+    /// The index up to which their committed chains are equal, or `None` if they diverge before the
+    /// blocks that are still retained.
     pub common: Option<Index>,
 }
 
 impl BranchSummary {
-    /// Where this run stands.
+    /// Summarizes the current state of a simulation.
     pub fn of(simulation: &Simulation) -> Self {
         let (world, committed) = (simulation.world(), simulation.checkers().committed());
         let servers: Vec<ServerStanding> =
@@ -76,14 +70,14 @@ fn server(id: ServerId, node: &Node) -> ServerStanding {
 }
 
 impl Comparison {
-    /// Two runs, each as it stands.
+    /// Compares the current states of two simulations.
     pub fn of(left: &Simulation, right: &Simulation) -> Self {
         let common = common(left.checkers().committed(), right.checkers().committed());
         Self { left: BranchSummary::of(left), right: BranchSummary::of(right), common }
     }
 }
 
-/// The height up to which two chains are the same. Where they agree at a height, they agree below.
+/// Finds the last index at which two chains agree. Chains that agree at an index agree below it.
 fn common(left: &Committed, right: &Committed) -> Option<Index> {
     let (low, high) = (left.base().max(right.base()), left.height().min(right.height()));
     let same = |height: u64| left.block(Index(height)) == right.block(Index(height));

@@ -1,15 +1,15 @@
-//! Blocks that some log had, and the chain does not.
+//! Tracks the blocks that were in some server's log but never committed.
 //!
 //! Raft overwrites what a deposed leader could not commit, and a crash loses what no disk had yet.
-//! The engine forgets such blocks, but people who look at the chain want to see where it forked. So
-//! the last of them are kept here, like the [`Marks`](super::Marks), each with its turn, so that a
+//! The engine forgets such blocks, but the page shows where the chain forked. So the latest of them
+//! are kept here, each with its turn (its position among the run's steps and actions), so that a
 //! view of the past shows only what had happened by then.
 //!
 //! # Caveats
 //!
 //! - Nothing is known of a server's blocks from before the history began: a history that begins in
 //!   the middle of a run, as a branch's does, knows only the disk of a server that is down.
-//! - Of the blocks that a server has not applied yet, the newest [`TAIL_MAX`] are followed.
+//! - Only the newest [`TAIL_MAX`] unapplied blocks of each server are tracked.
 
 use crate::base::{Hash, ServerId};
 use crate::chain::Block;
@@ -20,22 +20,23 @@ use crate::sim::World;
 use crate::trace::{Event, EventId, EventKind};
 use std::collections::VecDeque;
 
+/// The number of dropped blocks that are kept.
 pub const DROPPED_MAX: usize = 256;
 
-/// How many unapplied blocks are followed in each server's log.
+/// The number of unapplied blocks tracked in each server's log.
 const TAIL_MAX: usize = 256;
 
-/// How many of the last committed blocks are remembered.
+/// The number of recently committed blocks that are remembered.
 const COMMITTED_MAX: usize = 2_048;
 
-/// Why a server lost a block.
+/// The reason why a server lost a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Loss {
-    /// It conflicted with the leader's log.
+    /// The block conflicted with the leader's log.
     Overwritten,
-    /// It was not on the disk yet when the server went down.
+    /// The block was not on the disk yet when the server went down.
     Crashed,
-    /// A leader's snapshot took its place.
+    /// A leader's snapshot replaced the block.
     Snapshot,
 }
 
@@ -43,23 +44,21 @@ pub enum Loss {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dropped {
     pub block: Block,
-    /// Who had it.
     pub server: ServerId,
-    /// Why it is gone.
     pub why: Loss,
     /// The turn in which it was lost.
     pub turn: u64,
     pub event: EventId,
 }
 
-/// The dropped blocks of one run, in order, and what it takes to notice the next.
+/// The dropped blocks of one run, in order, and the state needed to detect more.
 #[derive(Clone, Debug, Default)]
 pub struct DroppedBlocks {
     kept: VecDeque<Dropped>,
     /// The part of each server's log that is not applied yet.
     tails: Vec<Tail>,
-    /// The blocks that were committed last, and when. A server that loses one of these will get it
-    /// back.
+    /// The recently committed blocks, each with its turn. A server that loses one of these will get
+    /// it back.
     committed: VecDeque<(u64, Hash)>,
 }
 
@@ -70,8 +69,8 @@ struct Tail {
 }
 
 impl DroppedBlocks {
-    /// Records an event of this turn. `world` is as the turn left it.
-    pub fn hear(&mut self, turn: u64, event: &Event, world: &World) {
+    /// Records an event of this turn. `world` is the state after the turn.
+    pub fn observe(&mut self, turn: u64, event: &Event, world: &World) {
         if let EventKind::Server(server, Fact::Applied { block, .. }) = &event.what {
             // A server may report a commit before it reports the blocks that it removed for it.
             let applied = block.height();
@@ -79,7 +78,7 @@ impl DroppedBlocks {
             return self.commit(turn, block);
         }
         let committed = &self.committed;
-        let mut drop = Drop { kept: &mut self.kept, committed, turn, event: event.id };
+        let mut sink = Sink { kept: &mut self.kept, committed, turn, event: event.id };
         match &event.what {
             EventKind::Server(server, fact) => {
                 let tail = tail(&mut self.tails, *server);
@@ -89,14 +88,14 @@ impl DroppedBlocks {
                     }
                     Fact::Appended(block) => tail.push(block.clone()),
                     Fact::Truncated(from) => {
-                        tail.take(|block| block.height() >= *from, Loss::Overwritten, &mut drop);
+                        tail.take(|block| block.height() >= *from, Loss::Overwritten, &mut sink);
                     }
                     Fact::SnapshotInstalled { checkpoint, .. } => {
                         let last = &checkpoint.block;
                         if tail.blocks.contains(last) {
                             tail.blocks.retain(|it| it.height() > last.height());
                         } else {
-                            tail.take(|_| true, Loss::Snapshot, &mut drop);
+                            tail.take(|_| true, Loss::Snapshot, &mut sink);
                         }
                     }
                     _ => {}
@@ -110,7 +109,7 @@ impl DroppedBlocks {
                     let text = disk.and_then(|disk| disk.read(&key).ok().flatten());
                     text.is_some_and(|text| *text == *block.text())
                 };
-                tail.take(|block| !is_kept(block), Loss::Crashed, &mut drop);
+                tail.take(|block| !is_kept(block), Loss::Crashed, &mut sink);
                 tail.blocks.clear();
             }
             _ => {}
@@ -126,12 +125,12 @@ impl DroppedBlocks {
         }
     }
 
-    /// The blocks that were dropped up to a turn, oldest first.
+    /// Returns the blocks that were dropped up to a turn, oldest first.
     pub fn up_to(&self, turn: u64) -> impl Iterator<Item = &Dropped> {
         self.kept.iter().take_while(move |dropped| dropped.turn <= turn)
     }
 
-    /// The record for a branch that begins after a turn, with this world.
+    /// Builds the record for a branch that starts after `turn`, in the state `world`.
     pub(super) fn fork(&self, turn: u64, world: &World) -> Self {
         let tails = world.nodes().filter_map(|(server, node)| {
             let raft = node.server()?.raft();
@@ -156,8 +155,8 @@ fn tail(tails: &mut Vec<Tail>, server: ServerId) -> &mut Tail {
     &mut tails[place]
 }
 
-/// Where what goes is put.
-struct Drop<'a> {
+/// The destination of lost blocks, with the current turn and event.
+struct Sink<'a> {
     kept: &'a mut VecDeque<Dropped>,
     committed: &'a VecDeque<(u64, Hash)>,
     turn: u64,
@@ -172,16 +171,16 @@ impl Tail {
         }
     }
 
-    /// Takes away what goes, and writes it down.
-    fn take(&mut self, goes: impl Fn(&Block) -> bool, why: Loss, drop: &mut Drop) {
-        let (turn, event, server) = (drop.turn, drop.event, self.server);
-        let is_lost = |it: &&Block| !drop.committed.iter().any(|(_, hash)| *hash == it.hash());
-        for block in self.blocks.iter().filter(|block| goes(block)).filter(is_lost) {
-            drop.kept.push_back(Dropped { block: block.clone(), server, why, turn, event });
+    /// Removes the blocks that match `is_removed`, and records the uncommitted ones as dropped.
+    fn take(&mut self, is_removed: impl Fn(&Block) -> bool, why: Loss, sink: &mut Sink) {
+        let (turn, event, server) = (sink.turn, sink.event, self.server);
+        let is_lost = |it: &&Block| !sink.committed.iter().any(|(_, hash)| *hash == it.hash());
+        for block in self.blocks.iter().filter(|block| is_removed(block)).filter(is_lost) {
+            sink.kept.push_back(Dropped { block: block.clone(), server, why, turn, event });
         }
-        self.blocks.retain(|block| !goes(block));
-        let superfluous = drop.kept.len().saturating_sub(DROPPED_MAX);
-        drop.kept.drain(..superfluous);
+        self.blocks.retain(|block| !is_removed(block));
+        let superfluous = sink.kept.len().saturating_sub(DROPPED_MAX);
+        sink.kept.drain(..superfluous);
     }
 }
 

@@ -1,4 +1,5 @@
-//! Every block that counts as dropped was in some log, and is in no chain.
+//! Tests of dropped-block tracking on random runs: a dropped block was never committed, and a
+//! branch inherits those from before its fork.
 
 use super::super::{History, Moment};
 use super::*;
@@ -6,8 +7,8 @@ use crate::sim::Run;
 use crate::sim::swarm::hostile_run;
 
 fn history_of(run: &Run) -> History {
-    let mut replay = History::replay(run.clone()).expect("it can begin");
-    while !replay.advance(10_000).expect("it repeats itself") {}
+    let mut replay = History::replay(run.clone()).expect("the replay starts");
+    while !replay.advance(10_000).expect("the replay is exact") {}
     replay.into_history()
 }
 
@@ -54,7 +55,7 @@ fn a_branch_knows_blocks_that_were_dropped_before_it() {
         let kept: Vec<&Dropped> = branch.dropped().up_to(u64::MAX).collect();
         assert_eq!(before, kept, "seed {seed}");
         for tail in &branch.dropped().tails {
-            let raft = branch.tip().world().server(tail.server).expect("it is up").raft();
+            let raft = branch.tip().world().server(tail.server).expect("the server is up").raft();
             assert!(tail.blocks.iter().all(|block| block.height() > raft.applied()));
             assert_eq!(
                 tail.blocks.back(),

@@ -1,4 +1,8 @@
-//! Marks: moments of a run that are worth returning to.
+//! Marks: bookmarks on the notable events of a run (elections, commits, crashes, network changes,
+//! violations), which the timeline shows and jumps to.
+//!
+//! A mark records its *turn*: the number of steps and actions that the run had made, which is what
+//! a seek takes as its target.
 
 use crate::action::Action;
 use crate::audit::Lie;
@@ -8,10 +12,10 @@ use crate::server::Fact;
 use crate::trace::{Event, EventId, EventKind};
 use std::sync::Arc;
 
-/// The most marks that are kept of a run, not counting what judges found, which is little.
+/// The maximum number of marks of a run, not counting the few violations and proven lies.
 pub const MARKS_MAX: usize = 1_024;
 
-/// The kinds of marks.
+/// The kind of event that a mark refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     /// All blocks up to this one were committed.
@@ -20,29 +24,30 @@ pub enum MarkKind {
     Elected(ServerId, Term),
     /// A server crashed or stopped.
     Crashed(ServerId),
-    /// A server came back.
+    /// A server restarted.
     Recovered(ServerId),
-    /// Somebody, or chaos, changed the network.
+    /// The user or chaos changed the network.
     Network(Arc<Action>),
-    /// A promise was broken.
+    /// An invariant was violated.
     Violated(Property),
     /// Signatures proved that a server lied.
     Convicted(Lie),
 }
 
+/// A bookmark on one notable event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
     pub kind: MarkKind,
-    /// The turn after which it had happened.
+    /// The turn in which the event happened.
     pub turn: u64,
     pub event: EventId,
     pub at: Time,
-    /// In words.
+    /// A description for the user.
     pub words: Arc<str>,
 }
 
 impl Mark {
-    /// True if the judges found it: a broken promise, or a lie.
+    /// Whether the mark is a finding of the checkers: a violation or a proven lie.
     fn is_finding(&self) -> bool {
         matches!(self.kind, MarkKind::Violated(_) | MarkKind::Convicted(_))
     }
@@ -52,15 +57,15 @@ impl Mark {
 #[derive(Clone, Debug, Default)]
 pub struct Marks {
     kept: Vec<Mark>,
-    /// How many of them are findings of the judges.
+    /// The number of marks that are findings of the checkers.
     findings: usize,
-    /// The highest block that any server knew as committed.
+    /// The highest commit index of any server so far.
     committed: Index,
 }
 
 impl Marks {
     /// Records an event of this turn if it is worth a mark.
-    pub fn hear(&mut self, turn: u64, event: &Event) {
+    pub fn observe(&mut self, turn: u64, event: &Event) {
         let Some(kind) = kind(event) else { return };
         let words = match &kind {
             MarkKind::Committed(height) => {
@@ -82,45 +87,51 @@ impl Marks {
         }
     }
 
-    /// Adds a mark for each new finding of the judges by the end of this turn, which was `now`.
-    pub fn judge(&mut self, turn: u64, now: Time, checkers: &Checkers) {
+    /// Adds a mark for each new finding of the checkers. `now` is the time of this turn.
+    pub fn observe_findings(&mut self, turn: u64, now: Time, checkers: &Checkers) {
         let lies = || checkers.trial().into_iter().flat_map(Accountability::lies);
         if checkers.violations().count() + lies().count() == self.findings {
             return;
         }
         for found in checkers.violations() {
             let words = format!("{} is violated", found.property);
-            self.find(turn, found.event, found.at, MarkKind::Violated(found.property), words);
+            self.add_finding(
+                turn,
+                found.event,
+                found.at,
+                MarkKind::Violated(found.property),
+                words,
+            );
         }
         for (event, lie) in lies() {
-            self.find(turn, event, now, MarkKind::Convicted(*lie), lie.to_string());
+            self.add_finding(turn, event, now, MarkKind::Convicted(*lie), lie.to_string());
         }
     }
 
-    fn find(&mut self, turn: u64, event: EventId, at: Time, kind: MarkKind, words: String) {
+    fn add_finding(&mut self, turn: u64, event: EventId, at: Time, kind: MarkKind, words: String) {
         if !self.kept.iter().any(|mark| mark.kind == kind) {
             self.kept.push(Mark { kind, turn, event, at, words: words.into() });
             self.findings += 1;
         }
     }
 
-    /// The marks, oldest first.
+    /// Returns the marks, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Mark> + ExactSizeIterator {
         self.kept.iter()
     }
 
-    /// The first mark after a turn.
+    /// Returns the first mark after a turn.
     pub fn after(&self, turn: u64) -> Option<&Mark> {
         self.kept.get(self.kept.partition_point(|mark| mark.turn <= turn))
     }
 
-    /// The last mark before a turn.
+    /// Returns the last mark before a turn.
     pub fn before(&self, turn: u64) -> Option<&Mark> {
         let place = self.kept.partition_point(|mark| mark.turn < turn);
         self.kept.get(place.checked_sub(1)?)
     }
 
-    /// The marks up to a turn.
+    /// Returns the marks up to a turn, for a branch that forks there.
     pub fn up_to(&self, turn: u64) -> Self {
         let kept: Vec<Mark> =
             self.kept.iter().take_while(|mark| mark.turn <= turn).cloned().collect();
@@ -139,21 +150,21 @@ impl Marks {
         let is_commit = |mark: &&Mark| matches!(mark.kind, MarkKind::Committed(_));
         let commits = self.kept.iter().filter(is_commit).count();
         let only_commits = commits >= MARKS_MAX / 4;
-        let goes = |mark: &Mark| match mark.kind {
+        let is_droppable = |mark: &Mark| match mark.kind {
             MarkKind::Violated(_) | MarkKind::Convicted(_) => false,
             MarkKind::Committed(_) => true,
             _ => !only_commits,
         };
-        let older = self.kept.iter().filter(|mark| goes(mark)).count() / 2;
+        let older = self.kept.iter().filter(|mark| is_droppable(mark)).count() / 2;
         let mut seen = 0;
         self.kept.retain(|mark| {
-            seen += usize::from(goes(mark));
-            !goes(mark) || seen > older || seen % 2 == 0
+            seen += usize::from(is_droppable(mark));
+            !is_droppable(mark) || seen > older || seen % 2 == 0
         });
     }
 }
 
-/// The kind of mark for an event, if it is worth one.
+/// Returns the kind of mark for an event, or `None` if the event is not notable.
 fn kind(event: &Event) -> Option<MarkKind> {
     match &event.what {
         EventKind::Server(server, Fact::BecameLeader(term)) => {
@@ -187,10 +198,10 @@ mod tests {
     }
 
     #[test]
-    fn a_block_is_committed_once() {
+    fn only_the_first_commit_of_a_block_is_marked() {
         let mut marks = Marks::default();
         for (id, number, height) in [(1, 1, 1), (2, 2, 1), (3, 3, 1), (4, 2, 4), (5, 1, 4)] {
-            marks.hear(id, &event(id, server(number, Fact::Committed(Index(height)))));
+            marks.observe(id, &event(id, server(number, Fact::Committed(Index(height)))));
         }
         let words: Vec<&str> = marks.iter().map(|mark| &*mark.words).collect();
         assert_eq!(words, ["block 1 is committed", "blocks 2 to 4 are committed"]);
@@ -209,7 +220,7 @@ mod tests {
                 0 => server(1, Fact::BecameLeader(Term(id / rare))),
                 _ => server(1, Fact::Committed(Index(id))),
             };
-            marks.hear(id, &event(id, what));
+            marks.observe(id, &event(id, what));
             assert!(marks.iter().len() <= MARKS_MAX);
         }
         let elections =
@@ -223,7 +234,7 @@ mod tests {
     fn elections_are_dropped_if_there_are_no_commits() {
         let mut marks = Marks::default();
         for id in 1..=5_000_u64 {
-            marks.hear(id, &event(id, server(1, Fact::BecameLeader(Term(id)))));
+            marks.observe(id, &event(id, server(1, Fact::BecameLeader(Term(id)))));
             assert!(marks.iter().len() <= MARKS_MAX);
         }
         assert_eq!(marks.iter().next_back().unwrap().turn, 5_000);

@@ -1,38 +1,42 @@
-//! The past of a run: any moment of it can be viewed, and people can act there.
+//! Time travel: viewing any past moment of a run, and branching from it.
 //!
-//! A run repeats itself exactly, so its past need not be recorded: it is executed again. Since a
-//! replay from the beginning would take longer and longer, a [`History`] owns the run's simulation
-//! and keeps a [`Checkpoint`] now and then. A [`Seek`] begins at a checkpoint shortly before the
-//! moment that is wanted and replays from there, in portions, so that the page stays responsive.
+//! A run is deterministic, so its past need not be recorded: it is executed again. Since a replay
+//! from the start would take longer and longer, a [`History`] owns the run's simulation and keeps a
+//! [`Checkpoint`] now and then. A [`Seek`] starts at a checkpoint shortly before the target and
+//! replays from there, in slices, so that the page stays responsive.
 //!
-//! # Where a moment is
+//! # Turns and moments
 //!
-//! Several things may happen at one time, so a run is ordered by its *turns*: steps of the world,
-//! and actions. A [`Moment`] is a number of turns, or else a time or an event, whose turn is found
-//! on the way.
+//! Several things may happen at one time, so a run is ordered by *turns*. A turn is one step of the
+//! world (it handles a message, a timer or a disk sync) or one action, and the two are counted
+//! together. A [`Moment`] is a number of turns, or else a time or an event, whose turn is found
+//! during the seek.
 //!
-//! # How much is kept
+//! # Marks
 //!
-//! At most [`CHECKPOINTS_MAX`] checkpoints, however long a run is. When there is one too many, the
-//! one is dropped that leaves the smallest gap. All gaps in the last hour of virtual time
+//! A [`Mark`] is a bookmark on a notable event, such as an election, a commit, a crash or a
+//! violation. The timeline shows the marks and jumps to them. Up to [`MARKS_MAX`] are kept; if
+//! there are too many, commits are dropped first, and violations never. [`DroppedBlocks`] records
+//! the latest blocks that were in some log but never committed.
+//!
+//! # Memory bounds
+//!
+//! There are at most [`CHECKPOINTS_MAX`] checkpoints, however long a run is. When there is one too
+//! many, the one that leaves the smallest gap is dropped. All gaps in the last hour of virtual time
 //! ([`RECENT`]) weigh the same, so every moment there is about equally quick to reach; older gaps
-//! weigh less. Checkpoints share their blocks, but each has its own copy of what the servers hold
-//! *about* them. A seek begins early enough for the trace to have about [`LEAD_IN`] events before
-//! the moment, so that people can read what led to it. [`Marks`] lead to moments that are worth
-//! returning to. Up to [`MARKS_MAX`] are kept; if there are too many, commits are dropped first,
-//! and violations never. [`DroppedBlocks`] are the last blocks that some log had and the chain does
-//! not.
+//! weigh less. Checkpoints share their blocks, but each has its own copy of the servers' other
+//! state. A seek starts early enough for the trace to have about [`LEAD_IN`] events before the
+//! target, so that the user can read what led to it.
 //!
-//! # Acting in the past
+//! # Branches
 //!
-//! [`Branches`] are the runs that came of one, each with its own history, in which what came before
-//! they parted is shared. One is *live*: a storage that outlives the program holds what it holds.
-//! Looking back changes no run, and acting there begins a new branch, in memory.
+//! Acting in the past forks the run. [`Branches`] holds the resulting runs, each with its own
+//! history, which share everything before their fork. One branch is *live*: its disks are mirrored
+//! to persistent storage. The others exist only in memory. Viewing the past changes no run.
 //!
 //! # Caveats
 //!
-//! - If an action is taken at some time, the moment just before it can only be reached as a turn,
-//!   not as a time.
+//! - The moment just before an action can be reached only as a turn, not as a time.
 //! - The checkpoints of one run are bounded, and so is the number of branches, but every long
 //!   branch has its own checkpoints.
 
@@ -63,85 +67,85 @@ pub use seek::{Moment, Seek};
 
 pub use crate::legacy::sim::history::*;
 
-use super::run::{Course, Turned};
+use super::run::{Recording, TurnResult};
 use super::{ActError, Action, Run, RunError, Simulation};
 use crate::base::Time;
 use crate::trace::EventId;
 
-/// A run, and what it takes to return to its past.
+/// A simulation with the checkpoints and indexes needed to revisit its past.
 #[derive(Clone, Debug)]
 pub struct History {
     tip: Simulation,
     checkpoints: Checkpoints,
     marks: Marks,
-    reigns: LeaderSpans,
+    leader_spans: LeaderSpans,
     roles: Roles,
     dropped: DroppedBlocks,
-    /// The last event that was considered for marks.
-    heard: EventId,
+    /// The last event that was added to the marks and the other indexes.
+    last_observed: EventId,
 }
 
 impl History {
-    /// The history of a new run.
+    /// Creates the history of a new run.
     ///
     /// # Panics
-    /// If it has already made a turn.
+    /// If the simulation has already made a turn.
     pub fn new(tip: Simulation) -> Self {
         Self::paced(tip, Pace::USUAL)
     }
 
-    /// The history of a new run, with checkpoints at this pace.
+    /// Creates the history of a new run, with this checkpoint spacing.
     ///
     /// # Panics
-    /// If it has already made a turn.
+    /// If the simulation has already made a turn.
     pub fn paced(tip: Simulation, pace: Pace) -> Self {
         let checkpoints = Checkpoints::new(&tip, pace);
         let mut history = Self {
             tip,
             checkpoints,
             marks: Marks::default(),
-            reigns: LeaderSpans::default(),
+            leader_spans: LeaderSpans::default(),
             roles: Roles::default(),
             dropped: DroppedBlocks::default(),
-            heard: EventId(0),
+            last_observed: EventId(0),
         };
-        history.note();
+        history.record_events();
         history
     }
 
-    /// Begins the replay of a run, with its history.
+    /// Starts a replay of a run that builds its history.
     pub fn replay(run: Run) -> Result<HistoryReplay, RunError> {
         Self::replay_paced(run, Pace::USUAL)
     }
 
-    /// Begins the replay of a run, with checkpoints of its history at this pace.
+    /// Like [`History::replay`], with this checkpoint spacing.
     pub fn replay_paced(run: Run, pace: Pace) -> Result<HistoryReplay, RunError> {
         let run = run.migrated();
         let history = Self::paced(run.begin()?, pace);
         Ok(HistoryReplay { history, run })
     }
 
-    /// The simulation at the end of the run.
+    /// Returns the simulation at the end of the run.
     pub fn tip(&self) -> &Simulation {
         &self.tip
     }
 
-    /// The moments that are worth returning to.
+    /// Returns the bookmarks on the run's notable events.
     pub fn marks(&self) -> &Marks {
         &self.marks
     }
 
-    /// Who led when, and when the network was cut.
-    pub fn reigns(&self) -> &LeaderSpans {
-        &self.reigns
+    /// Returns the periods of each leader, and those in which the network was cut or degraded.
+    pub fn leader_spans(&self) -> &LeaderSpans {
+        &self.leader_spans
     }
 
-    /// What each server was when.
+    /// Returns each server's role over time.
     pub fn roles(&self) -> &Roles {
         &self.roles
     }
 
-    /// Blocks that some log had, and the chain does not.
+    /// Returns the blocks that were in some log but never committed.
     pub fn dropped(&self) -> &DroppedBlocks {
         &self.dropped
     }
@@ -172,15 +176,15 @@ impl History {
     }
 
     /// Lends the simulation to the caller, such as a [`Mirror`](super::Mirror), for one turn, and
-    /// records what came of it.
+    /// records the new events.
     pub fn drive<T>(&mut self, drive: impl FnOnce(&mut Simulation) -> T) -> T {
         let result = drive(&mut self.tip);
-        self.note();
+        self.record_events();
         result
     }
 
-    /// Begins to seek a moment of this run. `shown` is what is viewed now: if it stands in this run
-    /// a little before that moment, it may be nearer than any checkpoint.
+    /// Starts a seek to a moment of this run. `shown` is the simulation being viewed, which is used
+    /// as the starting point if it is nearer to the target than any checkpoint.
     pub fn seek(&self, to: Moment, shown: Option<&Simulation>) -> Seek {
         let checkpoint = self.checkpoints.before(to, &self.tip);
         let nearer = shown.filter(|it| {
@@ -188,8 +192,8 @@ impl History {
                 it.world(),
                 (it.trace().forgotten() == 0 || it.trace().iter().len() as u64 >= LEAD_IN),
             );
-            // The clock of `shown` may have advanced beyond its last turn, so it must stand
-            // strictly before the moment.
+            // The clock of `shown` may have advanced beyond its last turn, so it must be strictly
+            // before the target.
             let before = match to {
                 Moment::Turn(turn) => world.turn() < turn,
                 Moment::Time(time) => world.now() <= time,
@@ -200,43 +204,43 @@ impl History {
         Seek::new(nearer.cloned().unwrap_or_else(|| checkpoint.resume(&self.tip)), to)
     }
 
-    /// The turn at which a seek would begin without `shown`.
+    /// Returns the turn at which a seek would start without `shown`.
     pub fn begins_at(&self, to: Moment) -> u64 {
         self.checkpoints.before(to, &self.tip).turn()
     }
 
-    /// The history of a branch that begins with this simulation.
+    /// Builds the history of a branch that starts with this simulation.
     fn fork(&self, from: Simulation) -> Self {
         let turn = from.world().turn();
         Self {
             checkpoints: self.checkpoints.up_to(turn),
             marks: self.marks.up_to(turn),
-            reigns: self.reigns.up_to(from.world().now()),
+            leader_spans: self.leader_spans.up_to(from.world().now()),
             roles: self.roles.up_to(from.world().now()),
             dropped: self.dropped.fork(turn, from.world()),
-            heard: from.trace().last_id(),
+            last_observed: from.trace().last_id(),
             tip: from,
         }
     }
 
-    fn note(&mut self) {
-        let Self { tip, checkpoints, marks, reigns, roles, dropped, heard } = self;
+    fn record_events(&mut self) {
+        let Self { tip, checkpoints, marks, leader_spans, roles, dropped, last_observed } = self;
         let turn = tip.world().turn();
-        if tip.trace().last_id() > *heard {
-            for event in tip.trace().after(*heard) {
-                marks.hear(turn, event);
-                reigns.hear(event, tip.world());
-                roles.hear(event);
-                dropped.hear(turn, event, tip.world());
+        if tip.trace().last_id() > *last_observed {
+            for event in tip.trace().after(*last_observed) {
+                marks.observe(turn, event);
+                leader_spans.observe(event, tip.world());
+                roles.observe(event);
+                dropped.observe(turn, event, tip.world());
             }
-            *heard = tip.trace().last_id();
-            marks.judge(turn, tip.world().now(), tip.checkers());
+            *last_observed = tip.trace().last_id();
+            marks.observe_findings(turn, tip.world().now(), tip.checkers());
         }
         checkpoints.offer(tip);
     }
 }
 
-/// A run that is being replayed, in portions, with its history.
+/// An incremental replay of a run that builds its history.
 #[derive(Clone, Debug)]
 pub struct HistoryReplay {
     history: History,
@@ -244,13 +248,14 @@ pub struct HistoryReplay {
 }
 
 impl HistoryReplay {
-    /// Goes on by at most this many turns, or up to the next action; true once the end is reached.
+    /// Replays at most `turns` turns, and stops early after an action. Returns true at the end of
+    /// the run.
     pub fn advance(&mut self, turns: u64) -> Result<bool, RunError> {
         let acted = self.history.tip.world().actions().len();
         for _ in 0..turns {
-            let course = Course::of_run(&self.run);
-            let turned = self.history.drive(|tip| course.turn(tip, Time(u64::MAX)))?;
-            if turned == Turned::End {
+            let recording = Recording::of_run(&self.run);
+            let result = self.history.drive(|tip| recording.turn(tip, Time(u64::MAX)))?;
+            if result == TurnResult::End {
                 return Ok(true);
             }
             if self.history.tip.world().actions().len() > acted {
@@ -260,12 +265,12 @@ impl HistoryReplay {
         Ok(false)
     }
 
-    /// How much of the run has been replayed, from 0 to 1.
+    /// Returns the fraction of the run that has been replayed, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        self.run.part_made(&self.history.tip)
+        self.run.fraction_replayed(&self.history.tip)
     }
 
-    /// The run with its history, as far as it has been replayed.
+    /// Returns the history as far as it has been replayed.
     pub fn into_history(self) -> History {
         self.history
     }

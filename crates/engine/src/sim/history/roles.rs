@@ -1,11 +1,11 @@
-//! What each server was when: whether it followed, stood for election, led, was paused or was down.
+//! Records each server's role over time: follower, candidate, leader, paused or down.
 
 use crate::action::ActionKind;
 use crate::base::{MAX_SERVERS, ServerId, Term, Time};
 use crate::server::Fact;
 use crate::trace::{Event, EventKind};
 
-/// The most changes that are kept of one server. If there are more, the older half is dropped.
+/// The maximum number of changes kept per server. If there are more, the older half is dropped.
 pub const CHANGES_MAX: usize = 2_048;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub enum Role {
     Down,
 }
 
-/// From this time on a server had this role.
+/// The role and term that a server had from time `at` on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleChange {
     pub at: Time,
@@ -25,18 +25,18 @@ pub struct RoleChange {
     pub term: Term,
 }
 
-/// The roles of all servers in one run, so that nobody has to search the trace for them.
+/// The role changes of all servers in one run, indexed so that views need not search the trace.
 #[derive(Clone, Debug, Default)]
 pub struct Roles([Vec<RoleChange>; MAX_SERVERS as usize]);
 
 impl Roles {
-    /// The changes of a server, in order.
+    /// Returns the role changes of a server, in order.
     pub fn of(&self, server: ServerId) -> &[RoleChange] {
         &self.0[place(server)]
     }
 
     /// Records an event.
-    pub fn hear(&mut self, event: &Event) {
+    pub fn observe(&mut self, event: &Event) {
         match &event.what {
             EventKind::Server(server, fact) => {
                 let (role, term) = match fact {
@@ -63,7 +63,7 @@ impl Roles {
         }
     }
 
-    /// Those up to a time at which another branch begins.
+    /// Returns the changes up to `time`, for a branch that forks there.
     pub fn up_to(&self, time: Time) -> Self {
         Self(self.0.clone().map(|mut own| {
             own.truncate(own.partition_point(|change| change.at <= time));
@@ -76,7 +76,7 @@ impl Roles {
         self.change(server, RoleChange { at, role, term });
     }
 
-    /// A server that was paused is what it was before.
+    /// Restores the role that a server had before it was paused.
     fn resume(&mut self, server: ServerId, at: Time) {
         if let [.., before, paused] = self.of(server)
             && paused.role == Role::Paused
@@ -87,7 +87,7 @@ impl Roles {
 
     fn change(&mut self, server: ServerId, change: RoleChange) {
         let own = &mut self.0[place(server)];
-        // Of several changes at one time, the last one lasts.
+        // Of several changes at one time, only the last is kept.
         own.pop_if(|last| last.at == change.at);
         if own.last().is_some_and(|last| (last.role, last.term) == (change.role, change.term)) {
             return;
@@ -110,13 +110,13 @@ mod tests {
     use crate::sim::{Action, Config, Disks, Simulation};
 
     #[test]
-    fn roles_are_those_of_the_servers() {
+    fn roles_follow_elections_pauses_and_crashes() {
         let simulation = Simulation::new(Config::default(), 42, Disks::default());
         let mut history = History::new(simulation.expect("the default settings begin a world"));
         history.run_until(Time(2_000_000));
-        let leader = history.tip().world().leaders().next().expect("somebody leads by now").id();
+        let leader = history.tip().world().leaders().next().expect("there is a leader by now").id();
         let acted = |history: &mut History, action: Action, until: u64| {
-            history.act(action).expect("it is possible");
+            history.act(action).expect("the action is possible");
             history.run_until(Time(until));
             let changes = history.roles().of(leader);
             changes.iter().map(|change| change.role).collect::<Vec<_>>()
@@ -138,10 +138,10 @@ mod tests {
     #[test]
     fn a_long_run_keeps_the_newest_changes() {
         let mut roles = Roles::default();
-        let server = ServerId::new(1).expect("it is a number");
+        let server = ServerId::new(1).expect("a valid server number");
         for term in 1..10_000 {
             let what = EventKind::Server(server, Fact::EnteredTerm(Term(term)));
-            roles.hear(&Event { id: Default::default(), at: Time(term), cause: None, what });
+            roles.observe(&Event { id: Default::default(), at: Time(term), cause: None, what });
         }
         let own = roles.of(server);
         assert!(own.len() <= CHANGES_MAX && own.is_sorted_by_key(|change| change.at));

@@ -1,14 +1,14 @@
-//! Replays a run up to a moment, in portions.
+//! Replays a run from a checkpoint to a target moment, in slices.
 
 use crate::base::Time;
 use crate::sim::Simulation;
-use crate::sim::run::{Course, Turned};
+use crate::sim::run::{Recording, TurnResult};
 use crate::trace::EventId;
 
-/// A moment of a run. If the run has not come so far yet, its end is meant.
+/// A point in a run. A point beyond the end of the run means the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Moment {
-    /// After this many turns.
+    /// After this many turns, counting steps and actions together.
     Turn(u64),
     /// At this time, after everything that happened by then.
     Time(Time),
@@ -28,33 +28,33 @@ impl Seek {
         Self { simulation, to }
     }
 
-    /// Advances by at most this many turns; true once it has arrived. `tip` stands later in the
-    /// run.
+    /// Replays at most `turns` turns. Returns true once the target is reached. `tip` is a later
+    /// state of the same run.
     ///
     /// # Panics
-    /// If the run does not repeat itself.
+    /// If the replay diverges from the run.
     pub fn advance(&mut self, tip: &Simulation, turns: u64) -> bool {
         let limit = match self.to {
             Moment::Time(time) => time.min(tip.world().now()),
             Moment::Turn(_) | Moment::Event(_) => Time(u64::MAX),
         };
         for _ in 0..turns {
-            if self.is_there() {
+            if self.has_arrived() {
                 return true;
             }
             match repeat(&mut self.simulation, tip, limit) {
-                Turned::Made => {}
-                Turned::Later => {
+                TurnResult::Made => {}
+                TurnResult::Later => {
                     self.simulation.set_clock(limit);
                     return true;
                 }
-                Turned::End => return true,
+                TurnResult::End => return true,
             }
         }
         false
     }
 
-    fn is_there(&self) -> bool {
+    fn has_arrived(&self) -> bool {
         let world = self.simulation.world();
         match self.to {
             Moment::Turn(turn) => world.turn() >= turn,
@@ -63,20 +63,20 @@ impl Seek {
         }
     }
 
-    /// Where it goes.
+    /// Returns the target.
     pub fn to(&self) -> Moment {
         self.to
     }
 
-    /// The simulation at that moment, once it has arrived.
+    /// Returns the simulation, which is at the target once [`Seek::advance`] has returned true.
     pub fn into_simulation(self) -> Simulation {
         self.simulation
     }
 }
 
-/// Repeats the next turn of a simulation that stands earlier in the run of `tip`, if it is due at
-/// or before `limit`.
-pub(super) fn repeat(simulation: &mut Simulation, tip: &Simulation, limit: Time) -> Turned {
-    let turned = Course::of(tip).turn(simulation, limit);
-    turned.unwrap_or_else(|error| panic!("a run repeats itself, but {error}"))
+/// Replays the next turn of the run of `tip` on an earlier state of it, if that turn is due at or
+/// before `limit`.
+pub(super) fn repeat(simulation: &mut Simulation, tip: &Simulation, limit: Time) -> TurnResult {
+    let result = Recording::of(tip).turn(simulation, limit);
+    result.unwrap_or_else(|error| panic!("a replay diverged from its run: {error}"))
 }

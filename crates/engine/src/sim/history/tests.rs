@@ -1,4 +1,5 @@
-//! Seeking is exact, and branches leave each other alone.
+//! Tests of time travel: a seek reproduces a past state exactly, and branches do not affect each
+//! other.
 
 use super::*;
 use crate::bank::Operation;
@@ -9,100 +10,105 @@ use crate::sim::swarm::hostile_run;
 use crate::sim::{Chaos, Config, Disks, LoadRate, Mirror, Stamped};
 use rand::RngExt;
 
-/// Random runs are short: so that most seeks begin in their middle.
+/// Dense checkpoints, so that most seeks in a short random run start in its middle.
 const PACE: Pace = Pace { between: 200, lead_in: 100 };
 
-/// A world as text, and its actions, which are many, as they are.
-fn all_of(simulation: &Simulation) -> (String, Vec<Stamped>) {
+/// Returns the whole state for comparison: the world as `Debug` text, and its many actions as
+/// values.
+fn full_state(simulation: &Simulation) -> (String, Vec<Stamped>) {
     let mut world = simulation.world().without_actions();
-    // Which clients have been saved is no part of the run.
+    // The set of unsaved clients is not part of the run.
     world.take_unsaved();
     (format!("{world:?}"), simulation.world().actions().to_vec())
 }
 
-fn assert_same(sought: &Simulation, expected: &Simulation, what: &str) {
-    assert_eq!(sought.world().turn(), expected.world().turn(), "{what}");
-    assert_eq!(sought.world().now(), expected.world().now(), "{what}");
-    assert_eq!(sought.event_turn(), expected.event_turn(), "{what}");
-    assert!(all_of(sought) == all_of(expected), "{what}: the worlds differ");
-    assert!(sought.checkers() == expected.checkers(), "{what}: the judges differ");
-    assert!(sought.metrics() == expected.metrics(), "{what}: the figures differ");
-    assert_eq!(sought.trace().last_id(), expected.trace().last_id(), "{what}");
+fn assert_same(sought: &Simulation, expected: &Simulation, label: &str) {
+    assert_eq!(sought.world().turn(), expected.world().turn(), "{label}");
+    assert_eq!(sought.world().now(), expected.world().now(), "{label}");
+    assert_eq!(sought.event_turn(), expected.event_turn(), "{label}");
+    assert!(full_state(sought) == full_state(expected), "{label}: the worlds differ");
+    assert!(sought.checkers() == expected.checkers(), "{label}: the checkers differ");
+    assert!(sought.metrics() == expected.metrics(), "{label}: the metrics differ");
+    assert_eq!(sought.trace().last_id(), expected.trace().last_id(), "{label}");
     let from = EventId(sought.trace().forgotten());
-    // Where a seek begins is an estimate, but a reasonable one.
+    // The starting point of a seek is an estimate, so allow a margin.
     let enough = (PACE.lead_in / 4).min(expected.trace().last_id().0);
-    assert!(sought.trace().last_id().0 - from.0 >= enough, "{what}: what led to it is there");
+    assert!(sought.trace().last_id().0 - from.0 >= enough, "{label}: the lead-in is in the trace");
     let text =
         |it: &Simulation| it.trace().after(from).map(|event| event.to_string()).collect::<Vec<_>>();
-    assert!(text(sought) == text(expected), "{what}: the traces differ");
+    assert!(text(sought) == text(expected), "{label}: the traces differ");
 }
 
 fn history_of(run: &Run) -> History {
-    let mut replay = History::replay_paced(run.clone(), PACE).expect("it can begin");
-    while !replay.advance(10_000).expect("it repeats itself") {}
+    let mut replay = History::replay_paced(run.clone(), PACE).expect("the replay starts");
+    while !replay.advance(10_000).expect("the replay is exact") {}
     replay.into_history()
 }
 
-fn arrive(mut seek: Seek, tip: &Simulation) -> Simulation {
+fn finish_seek(mut seek: Seek, tip: &Simulation) -> Simulation {
     while !seek.advance(tip, 500) {}
     seek.into_simulation()
 }
 
-/// A run under load and chaos.
-fn restless_run(seed: u64) -> Run {
+/// Returns a run under load and chaos.
+fn run_with_chaos(seed: u64) -> Run {
     let config = Config { difficulty: 2, ..Config::default() };
-    let mut simulation = Simulation::new(config, seed, Disks::default()).expect("it is valid");
-    simulation.act(Action::Load { rate: LoadRate::per_second(10) }).expect("it is a rate");
-    simulation.act(Action::Chaos { strength: Chaos::Hostile }).expect("it is a strength");
+    let mut simulation =
+        Simulation::new(config, seed, Disks::default()).expect("the settings are valid");
+    simulation.act(Action::Load { rate: LoadRate::per_second(10) }).expect("the rate is valid");
+    simulation.act(Action::Chaos { strength: Chaos::Hostile }).expect("chaos can always be set");
     simulation.run_until(Time::ZERO + Span::secs(12));
     simulation.to_run()
 }
 
-/// Every moment of a run is found as if the run had stopped there, and from there it continues as
-/// it did.
+/// A seek gives the state that the run had at that moment, and the run continues from there as it
+/// did.
 #[test]
-fn every_moment_is_found_as_it_was() {
+fn a_seek_reproduces_the_past_state() {
     let mut midway = 0;
     let hostile = (0..24).map(|seed| (seed, hostile_run(seed)));
-    let restless = (0..6).map(|seed| (seed, restless_run(seed)));
-    for (seed, run) in hostile.chain(restless) {
+    let chaotic = (0..6).map(|seed| (seed, run_with_chaos(seed)));
+    for (seed, run) in hostile.chain(chaotic) {
         let history = history_of(&run);
         let (tip, turns) = (history.tip(), history.tip().world().turn());
         let mut rng = stream(seed, "moments");
         let mut moments: Vec<u64> = (0..3).map(|_| rng.random_range(0..=turns)).collect();
         moments.sort_unstable();
-        let mut stopped = run.replay().expect("it can begin");
+        let mut stopped = run.replay().expect("the replay starts");
         for turn in moments {
-            let what = format!("seed {seed}, turn {turn} of {turns}");
+            let label = format!("seed {seed}, turn {turn} of {turns}");
             midway += u64::from(history.begins_at(Moment::Turn(turn)) > 0);
             while stopped.simulation().world().turn() < turn {
-                assert!(!stopped.advance(1).expect("it repeats itself"), "{what}");
+                assert!(!stopped.advance(1).expect("the replay is exact"), "{label}");
             }
             let expected = stopped.simulation();
-            let sought = arrive(history.seek(Moment::Turn(turn), None), tip);
-            assert_same(&sought, expected, &what);
+            let sought = finish_seek(history.seek(Moment::Turn(turn), None), tip);
+            assert_same(&sought, expected, &label);
 
             let event = expected.trace().last_id();
-            let sought = arrive(history.seek(Moment::Event(event), None), tip);
-            assert_eq!(sought.world().turn(), expected.event_turn(), "{what}: by its event");
+            let sought = finish_seek(history.seek(Moment::Event(event), None), tip);
+            assert_eq!(sought.world().turn(), expected.event_turn(), "{label}: by its event");
 
             let time = expected.world().now();
-            let sought = arrive(history.seek(Moment::Time(time), None), tip);
-            assert_eq!(sought.world().now(), time, "{what}: by its time");
-            assert!(sought.world().turn() >= turn, "{what}: nothing of that time is missing");
+            let sought = finish_seek(history.seek(Moment::Time(time), None), tip);
+            assert_eq!(sought.world().now(), time, "{label}: by its time");
+            assert!(sought.world().turn() >= turn, "{label}: nothing of that time is missing");
 
             // A seek from `shown` leads to the same moment.
             let later = Moment::Turn((turn + 50).min(turns));
-            let by_way = arrive(history.seek(later, Some(expected)), tip);
-            let straight = arrive(history.seek(later, None), tip);
-            assert!(all_of(&by_way) == all_of(&straight), "{what}: by way of what is shown");
+            let via_shown = finish_seek(history.seek(later, Some(expected)), tip);
+            let straight = finish_seek(history.seek(later, None), tip);
+            assert!(
+                full_state(&via_shown) == full_state(&straight),
+                "{label}: from the shown simulation"
+            );
 
             let mut end = sought;
-            while seek::repeat(&mut end, tip, Time(u64::MAX)) != Turned::End {}
+            while seek::repeat(&mut end, tip, Time(u64::MAX)) != TurnResult::End {}
             end.set_clock(tip.world().now());
-            assert!(all_of(&end) == all_of(tip), "{what}: it goes on as it did");
-            assert!(end.checkers() == tip.checkers(), "{what}: and so do the judges");
-            assert!(end.metrics() == tip.metrics(), "{what}: and the figures");
+            assert!(full_state(&end) == full_state(tip), "{label}: the world at the end");
+            assert!(end.checkers() == tip.checkers(), "{label}: the checkers at the end");
+            assert!(end.metrics() == tip.metrics(), "{label}: the metrics at the end");
         }
     }
     assert!(midway > 30, "only {midway} of these moments were reached from the middle of a run");
@@ -113,15 +119,15 @@ fn a_step_back_undoes_one_event() {
     let run = hostile_run(3);
     let history = history_of(&run);
     let tip = history.tip();
-    let mut at = arrive(history.seek(Moment::Turn(tip.world().turn() / 2), None), tip);
+    let mut at = finish_seek(history.seek(Moment::Turn(tip.world().turn() / 2), None), tip);
     for _ in 0..20 {
         let last = at.trace().last_id();
-        let before = arrive(history.seek(Moment::Turn(at.event_turn() - 1), Some(&at)), tip);
+        let before = finish_seek(history.seek(Moment::Turn(at.event_turn() - 1), Some(&at)), tip);
         assert!(before.trace().last_id() < last);
         let mut again = before.clone();
         while again.trace().last_id() < last {
-            let turned = seek::repeat(&mut again, tip, Time(u64::MAX));
-            assert_eq!(turned, Turned::Made);
+            let result = seek::repeat(&mut again, tip, Time(u64::MAX));
+            assert_eq!(result, TurnResult::Made);
         }
         assert_eq!(again.trace().last_id(), last, "the next event is that one again");
         at = before;
@@ -129,24 +135,24 @@ fn a_step_back_undoes_one_event() {
 }
 
 #[test]
-fn marks_lead_to_what_they_say() {
+fn seeking_a_mark_reaches_its_event() {
     let run = hostile_run(5);
     let history = history_of(&run);
     let crash = history.marks().iter().find(|mark| matches!(mark.kind, MarkKind::Crashed(_)));
     let crash = crash.expect("some server crashes in this run");
-    let there = arrive(history.seek(Moment::Turn(crash.turn), None), history.tip());
+    let there = finish_seek(history.seek(Moment::Turn(crash.turn), None), history.tip());
     assert_eq!(there.world().now(), crash.at);
-    let event = there.trace().get(crash.event).expect("it was a moment ago");
+    let event = there.trace().get(crash.event).expect("the event is still in the trace");
     assert_eq!(event.what.to_string(), *crash.words);
     assert_eq!(there.event_turn(), crash.turn, "nothing has happened since");
-    let before = arrive(history.seek(Moment::Turn(crash.turn - 1), None), history.tip());
+    let before = finish_seek(history.seek(Moment::Turn(crash.turn - 1), None), history.tip());
     assert!(before.trace().get(crash.event).is_none());
 }
 
-/// A bank of three servers after two seconds, saved on a disk.
-fn banks() -> (Branches, Mirror<MemoryDisk>) {
+/// Returns a bank of three servers after two seconds, and the storage that mirrors it.
+fn saved_bank() -> (Branches, Mirror<MemoryDisk>) {
     let config = Config { servers: 3, difficulty: 0, ..Config::default() };
-    let simulation = Simulation::new(config, 7, Disks::default()).expect("it is valid");
+    let simulation = Simulation::new(config, 7, Disks::default()).expect("the settings are valid");
     let mut branches = Branches::new(History::new(simulation));
     let mut mirror = Mirror::new(MemoryDisk::new());
     branches.drive_live(|tip| mirror.copy_all(tip)).expect("there is room");
@@ -167,7 +173,7 @@ fn pay(amount: u64) -> Action {
 
 fn look_at(branches: &mut Branches, to: Moment) {
     let viewed = branches.viewed();
-    let (id, there) = (viewed.id(), arrive(viewed.seek(to), viewed.history().tip()));
+    let (id, there) = (viewed.id(), finish_seek(viewed.seek(to), viewed.history().tip()));
     branches.look_at(id, there);
 }
 
@@ -185,11 +191,11 @@ fn assert_mirrors(mirror: &Mirror<MemoryDisk>, simulation: &Simulation) {
 }
 
 #[test]
-fn looking_back_changes_nothing() {
-    let (mut branches, mut mirror) = banks();
-    branches.act(pay(5), &mut mirror).expect("she may");
+fn viewing_the_past_changes_nothing() {
+    let (mut branches, mut mirror) = saved_bank();
+    branches.act(pay(5), &mut mirror).expect("Alice can submit");
     run(&mut branches, &mut mirror, 1_000);
-    let (kept, end) = (mirror.storage().clone(), all_of(branches.shown()));
+    let (kept, end) = (mirror.storage().clone(), full_state(branches.shown()));
     look_at(&mut branches, Moment::Time(Time(1_500_000)));
     assert!(branches.viewed().looks_back() && !branches.is_live_now());
     assert_eq!(branches.shown().world().now(), Time(1_500_000));
@@ -199,18 +205,18 @@ fn looking_back_changes_nothing() {
     assert!(branches.viewed().looks_back());
     assert_eq!(*mirror.storage(), kept, "the storage has not been touched");
     branches.back_to_now();
-    assert!(all_of(branches.shown()) == end && branches.is_live_now());
+    assert!(full_state(branches.shown()) == end && branches.is_live_now());
     assert_mirrors(&mirror, branches.shown());
 }
 
 /// The storage follows the crashes and restarts of chaos like any others.
 #[test]
 fn the_storage_follows_load_and_chaos() {
-    let (mut branches, mut mirror) = banks();
+    let (mut branches, mut mirror) = saved_bank();
     let rate = LoadRate::per_second(40);
-    branches.act(Action::Load { rate }, &mut mirror).expect("it is a rate");
+    branches.act(Action::Load { rate }, &mut mirror).expect("the rate is valid");
     let strength = Chaos::Hostile;
-    branches.act(Action::Chaos { strength }, &mut mirror).expect("it is a strength");
+    branches.act(Action::Chaos { strength }, &mut mirror).expect("chaos can always be set");
     for _ in 0..3_000 {
         run(&mut branches, &mut mirror, 10);
         assert_mirrors(&mirror, branches.shown());
@@ -220,13 +226,13 @@ fn the_storage_follows_load_and_chaos() {
     assert!(crashed > 3, "{crashed} servers crashed");
 }
 
-/// If somebody edits the disk of a server that chaos has crashed, the server reads the edit when it
+/// If the user edits the disk of a server that chaos has crashed, the server reads the edit when it
 /// restarts.
 #[test]
-fn an_edit_of_the_storage_is_read_when_chaos_lets_a_server_come_back() {
-    let (mut branches, mut mirror) = banks();
+fn a_storage_edit_is_read_when_chaos_restarts_a_server() {
+    let (mut branches, mut mirror) = saved_bank();
     let strength = Chaos::Hostile;
-    branches.act(Action::Chaos { strength }, &mut mirror).expect("it is a strength");
+    branches.act(Action::Chaos { strength }, &mut mirror).expect("chaos can always be set");
     let is_down = |branches: &Branches| {
         let mut nodes = branches.shown().world().nodes();
         nodes.find(|(_, node)| node.server().is_none()).map(|(id, _)| id)
@@ -243,16 +249,16 @@ fn an_edit_of_the_storage_is_read_when_chaos_lets_a_server_come_back() {
     let edited = &branches.shown().world().actions()[1].action;
     assert!(matches!(edited, Action::Edit { server, .. } if *server == id), "{edited}");
     run(&mut branches, &mut mirror, 10);
-    let node = branches.shown().world().node(id).expect("it is one of the cluster's");
+    let node = branches.shown().world().node(id).expect("the server is in the cluster");
     let stopped = format!("{:?}", node.down());
     assert!(stopped.contains("Unreadable"), "{stopped}");
     let again = history_of(&branches.live().history().tip().to_run());
-    assert!(all_of(again.tip()) == all_of(branches.live().history().tip()));
+    assert!(full_state(again.tip()) == full_state(branches.live().history().tip()));
 }
 
 #[test]
 fn a_replay_continues_beyond_the_end_of_the_branch() {
-    let (mut branches, mut mirror) = banks();
+    let (mut branches, mut mirror) = saved_bank();
     look_at(&mut branches, Moment::Time(Time(1_900_000)));
     run(&mut branches, &mut mirror, 500);
     assert!(branches.is_live_now());
@@ -261,42 +267,44 @@ fn a_replay_continues_beyond_the_end_of_the_branch() {
 }
 
 #[test]
-fn acting_in_the_past_begins_a_branch() {
-    let (mut branches, mut mirror) = banks();
-    branches.act(pay(5), &mut mirror).expect("she may");
+fn acting_in_the_past_creates_a_branch() {
+    let (mut branches, mut mirror) = saved_bank();
+    branches.act(pay(5), &mut mirror).expect("Alice can submit");
     run(&mut branches, &mut mirror, 1_000);
     let (kept, end, main) =
-        (mirror.storage().clone(), all_of(branches.shown()), branches.viewed().id());
+        (mirror.storage().clone(), full_state(branches.shown()), branches.viewed().id());
     look_at(&mut branches, Moment::Time(Time(1_500_000)));
     let refused =
         branches.act(Action::Restart { server: ServerId::new(1).expect("S1") }, &mut mirror);
     assert!(matches!(refused, Err(BranchError::Act(_))), "{refused:?}");
-    assert_eq!(branches.iter().len(), 1, "what is not possible begins no branch");
+    assert_eq!(branches.iter().len(), 1, "a rejected action creates no branch");
 
-    let id = branches.act(pay(30), &mut mirror).expect("she may").expect("that is a branch");
+    let id =
+        branches.act(pay(30), &mut mirror).expect("Alice can submit").expect("a branch is created");
     assert_eq!(branches.viewed().id(), id);
     assert_eq!(branches.viewed().name(), "Branch 2");
-    let fork = branches.viewed().fork().expect("it left Main");
+    let fork = branches.viewed().fork().expect("it forked from the first branch");
     assert_eq!((fork.parent, fork.at), (main, Time(1_500_000)));
     run(&mut branches, &mut mirror, 1_500);
     assert_eq!(*mirror.storage(), kept, "only the live branch is kept");
-    assert!(all_of(branches.live().shown()) == end, "Main is as it was");
+    assert!(full_state(branches.live().shown()) == end, "the first branch is unchanged");
 
     // Each branch replays as a run of its own.
     for branch in branches.iter() {
         let again = history_of(&branch.history().tip().to_run());
-        assert!(all_of(again.tip()) == all_of(branch.history().tip()), "{}", branch.name());
+        assert!(full_state(again.tip()) == full_state(branch.history().tip()), "{}", branch.name());
     }
 }
 
 #[test]
 fn the_storage_holds_the_live_branch() {
-    let (mut branches, mut mirror) = banks();
-    branches.act(pay(5), &mut mirror).expect("she may");
+    let (mut branches, mut mirror) = saved_bank();
+    branches.act(pay(5), &mut mirror).expect("Alice can submit");
     run(&mut branches, &mut mirror, 1_000);
     look_at(&mut branches, Moment::Time(Time(1_500_000)));
     let main = branches.live().id();
-    let id = branches.act(pay(30), &mut mirror).expect("she may").expect("that is a branch");
+    let id =
+        branches.act(pay(30), &mut mirror).expect("Alice can submit").expect("a branch is created");
     run(&mut branches, &mut mirror, 1_000);
     branches.make_live(id, &mut mirror).expect("there is room");
     assert!(branches.is_live_now());
@@ -310,19 +318,19 @@ fn the_storage_holds_the_live_branch() {
 }
 
 #[test]
-fn branches_have_names_and_a_bound() {
-    let (mut branches, mut mirror) = banks();
+fn branch_names_are_validated_and_the_count_is_limited() {
+    let (mut branches, mut mirror) = saved_bank();
     let main = branches.live().id();
     for made in 2..=BRANCHES_MAX {
-        branches.view(main).expect("it is there");
+        branches.view(main).expect("it exists");
         look_at(&mut branches, Moment::Time(Time(1_000_000)));
-        branches.act(pay(1), &mut mirror).expect("she may").expect("that is a branch");
+        branches.act(pay(1), &mut mirror).expect("Alice can submit").expect("a branch is created");
         assert_eq!(branches.viewed().name(), format!("Branch {made}"));
     }
-    branches.view(main).expect("it is there");
+    branches.view(main).expect("it exists");
     look_at(&mut branches, Moment::Time(Time(1_000_000)));
     assert_eq!(branches.act(pay(1), &mut mirror), Err(BranchError::TooMany));
-    assert!(branches.viewed().looks_back(), "it is left where it was");
+    assert!(branches.viewed().looks_back(), "the view is unchanged");
 
     let second = branches.iter().nth(1).expect("it was made").id();
     assert_eq!(branches.rename(second, " \n"), Err(BranchError::Name));
@@ -331,40 +339,41 @@ fn branches_have_names_and_a_bound() {
         branches.rename(second, "Your bank"),
         Err(BranchError::NameTaken("Your bank".to_owned()))
     );
-    branches.rename(second, "  Without S1 ").expect("it is free");
-    assert_eq!(branches.get(second).expect("it is there").name(), "Without S1");
+    branches.rename(second, "  Without S1 ").expect("the name is unused");
+    assert_eq!(branches.get(second).expect("it exists").name(), "Without S1");
     branches.remove(second).expect("it is not live");
     assert_eq!(branches.remove(second).err(), Some(RemoveError::Unknown));
-    branches.act(pay(1), &mut mirror).expect("there is room").expect("that is a branch");
+    branches.act(pay(1), &mut mirror).expect("there is room").expect("a branch is created");
     assert_eq!(branches.viewed().name(), format!("Branch {}", BRANCHES_MAX + 1));
 }
 
 #[test]
 fn branches_of_a_removed_branch_pass_to_its_parent() {
-    let (mut branches, mut mirror) = banks();
+    let (mut branches, mut mirror) = saved_bank();
     let main = branches.live().id();
     look_at(&mut branches, Moment::Time(Time(1_000_000)));
-    let second = branches.act(pay(1), &mut mirror).expect("she may").expect("a branch");
+    let second = branches.act(pay(1), &mut mirror).expect("Alice can submit").expect("a branch");
     run(&mut branches, &mut mirror, 500);
     look_at(&mut branches, Moment::Time(Time(1_200_000)));
-    let third = branches.act(pay(2), &mut mirror).expect("she may").expect("a branch");
-    assert_eq!(branches.viewed().fork().expect("it left another").parent, second);
+    let third = branches.act(pay(2), &mut mirror).expect("Alice can submit").expect("a branch");
+    assert_eq!(branches.viewed().fork().expect("it has a parent").parent, second);
     // A branch from a moment before the fork belongs to the parent.
-    branches.view(second).expect("it is there");
+    branches.view(second).expect("it exists");
     look_at(&mut branches, Moment::Time(Time(600_000)));
-    branches.act(pay(3), &mut mirror).expect("she may").expect("a branch");
-    assert_eq!(branches.viewed().fork().expect("it left another").parent, main);
+    branches.act(pay(3), &mut mirror).expect("Alice can submit").expect("a branch");
+    assert_eq!(branches.viewed().fork().expect("it has a parent").parent, main);
 
-    let parted = branches.get(second).expect("it is there").fork().expect("it left Main");
+    let second_fork =
+        branches.get(second).expect("it exists").fork().expect("it forked from the first branch");
     branches.remove(second).expect("it is not live");
-    assert_eq!(branches.get(third).expect("it is there").fork(), Some(parted));
+    assert_eq!(branches.get(third).expect("it exists").fork(), Some(second_fork));
 }
 
 #[test]
 fn the_viewed_branch_can_be_removed_and_restored() {
-    let (mut branches, mut mirror) = banks();
+    let (mut branches, mut mirror) = saved_bank();
     look_at(&mut branches, Moment::Time(Time(1_000_000)));
-    let second = branches.act(pay(1), &mut mirror).expect("she may").expect("a branch");
+    let second = branches.act(pay(1), &mut mirror).expect("Alice can submit").expect("a branch");
     let removed = branches.remove(second).expect("it is not live");
     assert!(branches.is_live_now());
     branches.restore(removed);
@@ -373,14 +382,14 @@ fn the_viewed_branch_can_be_removed_and_restored() {
 
 #[test]
 fn two_branches_share_one_clock() {
-    let (mut branches, mut mirror) = banks();
+    let (mut branches, mut mirror) = saved_bank();
     let main = branches.live().id();
     look_at(&mut branches, Moment::Time(Time(1_000_000)));
-    branches.act(pay(1), &mut mirror).expect("she may").expect("a branch");
-    branches.compare(Some(main)).expect("it is another");
+    branches.act(pay(1), &mut mirror).expect("Alice can submit").expect("a branch");
+    branches.compare(Some(main)).expect("it is not the viewed branch");
     assert_eq!(branches.compare(Some(branches.viewed().id())), Err(BranchError::Itself));
     let compared = branches.compared().expect("it is shown");
-    let there = arrive(compared.seek(Moment::Time(Time(1_000_000))), compared.history().tip());
+    let there = finish_seek(compared.seek(Moment::Time(Time(1_000_000))), compared.history().tip());
     branches.look_at(main, there);
     for _ in 0..15 {
         run(&mut branches, &mut mirror, 100);
@@ -388,7 +397,7 @@ fn two_branches_share_one_clock() {
         let shown = branches.compared().expect("it is shown").shown();
         assert_eq!(shown.world().now(), branches.shown().world().now());
     }
-    // It went beyond its end, and the storage followed.
+    // The compared branch ran past its end, and the storage followed.
     assert_eq!(branches.live().history().tip().world().now(), Time(2_500_000));
     assert_mirrors(&mirror, branches.live().history().tip());
     assert!(mirror.storage().keys().expect("it can be read").len() > 3);

@@ -1,13 +1,13 @@
-//! The metrics of one stretch of time.
+//! The metrics of one time interval.
 
 use super::Histogram;
 use crate::base::{MAX_SERVERS, ServerId, Span, Term};
 use crate::server::PacketKind;
 
-/// A stretch of time.
+/// The counters and gauges of one time interval.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Bucket {
-    /// Response times of the transfers that got into the chain.
+    /// The latencies of the transfers that got into the chain.
     pub latency: Histogram,
     /// New requests.
     pub asked: u32,
@@ -17,13 +17,13 @@ pub struct Bucket {
     pub refused: u32,
     /// Balance checks that were answered.
     pub read: u32,
-    /// The most unanswered requests at a time.
+    /// The highest number of unanswered requests at any time.
     pub waiting: u32,
-    /// The latest term that any server was in.
+    /// The highest term of any server.
     pub term: Term,
     /// The leader at the end.
     pub leader: Option<ServerId>,
-    /// True if there was no leader for a while.
+    /// Whether there was a time without a leader.
     pub leaderless: bool,
     /// Elections that were won.
     pub elections: u32,
@@ -35,17 +35,17 @@ pub struct Bucket {
     pub mined: u32,
     /// The total time that mining took.
     pub mining: Span,
-    /// How many nonces were tried.
+    /// The number of nonces tried.
     pub attempts: u64,
-    /// What each server's disk held at the end, in UTF-16 units.
+    /// Each server's disk usage at the end, in UTF-16 units.
     pub disk: [u32; MAX_SERVERS as usize],
-    /// Everything that was wrong at some time.
+    /// The faults that were present at some time in the interval.
     pub trouble: FaultFlags,
-    /// Everything that was wrong at the end.
-    pub(super) lasting: FaultFlags,
+    /// The faults that were present at its end.
+    pub(super) faults_at_end: FaultFlags,
 }
 
-/// A set of things that can be wrong with the cluster.
+/// A bit set of the kinds of fault that affect the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FaultFlags(pub u8);
 
@@ -54,17 +54,17 @@ impl FaultFlags {
     pub const DOWN: Self = Self(1);
     /// A server is paused.
     pub const PAUSED: Self = Self(2);
-    /// The network is divided, or a link is cut.
+    /// The network is partitioned, or a link is cut.
     pub const CUT: Self = Self(4);
-    /// The network or a link is slower or loses more than at the beginning.
+    /// The network's settings differ from the initial ones, or a link has its own.
     pub const SLOW: Self = Self(8);
 
-    pub fn has(self, what: Self) -> bool {
-        self.0 & what.0 != 0
+    pub fn has(self, flag: Self) -> bool {
+        self.0 & flag.0 != 0
     }
 }
 
-/// The sorts of messages that are counted.
+/// The categories in which messages are counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sort {
     /// Clients' requests, relayed ones included, and the replies.
@@ -73,9 +73,9 @@ pub enum Sort {
     Block,
     /// Heartbeats.
     Heartbeat,
-    /// The answers to appends and heartbeats.
+    /// Acknowledgements of appends and heartbeats.
     Reply,
-    /// Elections: vote requests and their answers, and handovers.
+    /// Vote requests, vote replies and leadership transfers.
     Vote,
     /// Snapshots and read indexes.
     Other,
@@ -85,7 +85,7 @@ impl Sort {
     pub const ALL: [Self; 6] =
         [Self::Client, Self::Block, Self::Heartbeat, Self::Reply, Self::Vote, Self::Other];
 
-    /// Of a kind of message.
+    /// Returns the category of a packet kind.
     pub fn from_packet(kind: PacketKind) -> Self {
         match kind {
             PacketKind::Request | PacketKind::Relay | PacketKind::Reply => Self::Client,
@@ -110,12 +110,12 @@ impl Bucket {
         self.sent[Sort::from_packet(kind) as usize] += 1;
     }
 
-    /// The next bucket, if nothing happens in it.
+    /// Returns the next bucket as it would be if nothing happened in it.
     pub fn following(&self) -> Self {
         self.next(self.waiting)
     }
 
-    /// The next bucket, which begins in the state in which this one ends.
+    /// Returns an empty next bucket, which starts in the state in which this one ends.
     pub(super) fn next(&self, waiting: u32) -> Self {
         Self {
             waiting,
@@ -123,8 +123,8 @@ impl Bucket {
             leader: self.leader,
             leaderless: self.leader.is_none(),
             disk: self.disk,
-            trouble: self.lasting,
-            lasting: self.lasting,
+            trouble: self.faults_at_end,
+            faults_at_end: self.faults_at_end,
             ..Self::default()
         }
     }
@@ -160,6 +160,7 @@ impl Bucket {
         self.term = self.term.max(later.term);
         self.leaderless |= later.leaderless;
         self.trouble.0 |= later.trouble.0;
-        (self.leader, self.disk, self.lasting) = (later.leader, later.disk, later.lasting);
+        (self.leader, self.disk, self.faults_at_end) =
+            (later.leader, later.disk, later.faults_at_end);
     }
 }

@@ -2,13 +2,13 @@
 
 use crate::base::Span;
 
-/// The number of steps from one power of two to the next, as a power of two.
+/// The base-2 logarithm of the number of steps between two powers of two.
 const FINE_BITS: u32 = 3;
 
-/// The shortest duration that is told apart, in microseconds, as a power of two.
+/// The base-2 logarithm of the shortest distinguishable duration, in microseconds.
 const LEAST_BITS: u32 = 8;
 
-/// The longest duration that is told apart, in microseconds, as a power of two: 19 hours.
+/// The base-2 logarithm of the longest distinguishable duration, in microseconds: 19 hours.
 const MOST_BITS: u32 = 36;
 
 /// Counts for each step of the scale.
@@ -21,7 +21,7 @@ pub struct Histogram {
 }
 
 impl Histogram {
-    /// Counts a time.
+    /// Counts a duration.
     pub fn add(&mut self, span: Span) {
         self.count(step(span), 1);
     }
@@ -39,22 +39,22 @@ impl Histogram {
         }
     }
 
-    /// The number of durations that were counted.
+    /// Returns the number of durations that were counted.
     pub fn total(&self) -> u64 {
         self.counted.iter().map(|(_, count)| u64::from(*count)).sum()
     }
 
-    /// A percentile; `None` if nothing was counted. Within a step, durations are assumed to be
-    /// spread evenly.
+    /// Estimates a percentile, or returns `None` if nothing was counted. Within a step, durations
+    /// are assumed to be spread evenly.
     pub fn percentile(&self, percent: u64) -> Option<Span> {
-        // The rank that is wanted, counted from 1.
+        // The 1-based rank of the percentile.
         let rank = (self.total() * percent).div_ceil(100).max(1);
         let mut below = 0;
         for (step, count) in &self.counted {
             let count = u64::from(*count);
             if below + count >= rank {
                 let (low, high) = (least_of(*step), least_of(step + 1));
-                // The middle of its share of the step.
+                // Interpolate to the middle of that rank's share of the step.
                 let part = 2 * (rank - below) - 1;
                 return Some(Span::us(low + (high - low) * part / (2 * count)));
             }
@@ -64,16 +64,16 @@ impl Histogram {
     }
 }
 
-/// The step of a duration.
+/// Returns the step of the scale that contains a duration.
 fn step(span: Span) -> u8 {
     let us = span.0.clamp(1 << LEAST_BITS, (1 << MOST_BITS) - 1);
     let bits = us.ilog2();
     let fine = (us >> (bits - FINE_BITS)) & ((1 << FINE_BITS) - 1);
     let step = u64::from((bits - LEAST_BITS) << FINE_BITS) + fine;
-    u8::try_from(step).expect("there are fewer steps than that")
+    u8::try_from(step).expect("the scale has fewer than 256 steps")
 }
 
-/// The shortest duration of a step, in microseconds.
+/// Returns the shortest duration of a step, in microseconds.
 fn least_of(step: u8) -> u64 {
     let (bits, fine) = (u32::from(step) >> FINE_BITS, u64::from(step) & ((1 << FINE_BITS) - 1));
     ((1 << FINE_BITS) + fine) << (bits + LEAST_BITS - FINE_BITS)
@@ -116,8 +116,8 @@ mod tests {
             sorted.sort_unstable();
             for percent in [1, 50, 95, 99, 100] {
                 let exact = sorted[(times.len() * percent).div_ceil(100) - 1] as f64;
-                let told = both.percentile(percent as u64).expect("some were counted").0 as f64;
-                prop_assert!((told / exact - 1.0).abs() <= 0.125, "{}%: {} for {}", percent, told, exact);
+                let reported = both.percentile(percent as u64).expect("some were counted").0 as f64;
+                prop_assert!((reported / exact - 1.0).abs() <= 0.125, "{}%: {} for {}", percent, reported, exact);
             }
         }
     }

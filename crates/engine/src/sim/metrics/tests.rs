@@ -1,4 +1,5 @@
-//! The metrics agree with a recount of all events.
+//! Tests of the metrics: they agree with an independent recount of all events, and their size is
+//! bounded.
 
 use super::*;
 use crate::base::random::stream;
@@ -7,22 +8,23 @@ use crate::sim::{Action, Chaos, Config, Disks, LoadRate, Run, Simulation};
 use rand::RngExt;
 use std::collections::BTreeMap;
 
-/// A run under load and chaos.
-fn restless(seed: u64, seconds: u64) -> Run {
+/// Returns a run under load and chaos.
+fn run_with_chaos(seed: u64, seconds: u64) -> Run {
     let config = Config { difficulty: 2, ..Config::default() };
-    let mut simulation = Simulation::new(config, seed, Disks::default()).expect("it is valid");
-    simulation.act(Action::Load { rate: LoadRate::per_second(8) }).expect("it is a rate");
-    simulation.act(Action::Chaos { strength: Chaos::Hostile }).expect("it is a strength");
+    let mut simulation =
+        Simulation::new(config, seed, Disks::default()).expect("the settings are valid");
+    simulation.act(Action::Load { rate: LoadRate::per_second(8) }).expect("the rate is valid");
+    simulation.act(Action::Chaos { strength: Chaos::Hostile }).expect("chaos can always be set");
     simulation.run_until(Time::ZERO + Span::secs(seconds));
     simulation.to_run()
 }
 
-/// An event, and how full each disk was after its step.
+/// An event, and each disk's usage after its step.
 type Observed = (Event, Vec<u32>);
 
-/// All events of a run, and its metrics at the end.
+/// Replays a run, and returns all its events and the final simulation.
 fn observe_all(run: Run) -> (Vec<Observed>, Simulation) {
-    let mut replay = run.replay().expect("it can begin");
+    let mut replay = run.replay().expect("the replay starts");
     let (mut observed, mut seen) = (Vec::new(), crate::trace::EventId(0));
     loop {
         let simulation = replay.simulation();
@@ -31,13 +33,13 @@ fn observe_all(run: Run) -> (Vec<Observed>, Simulation) {
         let events = simulation.trace().after(seen).map(|event| (event.clone(), disks.clone()));
         observed.extend(events);
         seen = simulation.trace().last_id();
-        if replay.advance_once().expect("it repeats itself") {
+        if replay.advance_once().expect("the replay is exact") {
             return (observed, replay.into_simulation());
         }
     }
 }
 
-/// Recounts the metrics of a stretch from the events of the stretch and those before it.
+/// Recomputes the bucket of an interval from the events up to its end.
 fn recount(observed: &[Observed], from: Time, to: Time) -> Bucket {
     let mut bucket = Bucket::default();
     let mut waiting: BTreeMap<RequestId, Option<Time>> = BTreeMap::new();
@@ -48,9 +50,10 @@ fn recount(observed: &[Observed], from: Time, to: Time) -> Bucket {
         let inside = event.at >= from;
         let counts = u32::from(inside);
         match &event.what {
-            EventKind::Sent(passage) => {
-                let sort =
-                    Sort::ALL.iter().position(|it| *it == Sort::from_packet(passage.packet.kind()));
+            EventKind::Sent(envelope) => {
+                let sort = Sort::ALL
+                    .iter()
+                    .position(|it| *it == Sort::from_packet(envelope.packet.kind()));
                 bucket.sent[sort.expect("every kind has a sort")] += counts;
             }
             EventKind::Dropped(..) => bucket.dropped += counts,
@@ -108,47 +111,48 @@ fn recount(observed: &[Observed], from: Time, to: Time) -> Bucket {
             }
             _ => {}
         }
-        // Earlier events only determine how the stretch begins.
+        // Earlier events only determine the state at the start of the interval.
         let nobody = leads.is_empty();
         bucket.leaderless = if inside { bucket.leaderless || nobody } else { nobody };
         bucket.leader = leads.iter().max_by_key(|(_, term)| **term).map(|(id, _)| *id);
         let waits = waiting.len() as u32;
         bucket.waiting = if inside { bucket.waiting.max(waits) } else { waits };
-        disks.iter().zip(&mut bucket.disk).for_each(|(used, told)| *told = *used);
+        disks.iter().zip(&mut bucket.disk).for_each(|(used, reported)| *reported = *used);
     }
     bucket
 }
 
-fn assert_recounts(observed: &[Observed], metrics: &Metrics, what: &str) {
+fn assert_recounts(observed: &[Observed], metrics: &Metrics, label: &str) {
     let width = metrics.width();
-    for (at, told) in metrics.buckets().enumerate() {
+    for (at, reported) in metrics.buckets().enumerate() {
         let from = Time::ZERO + width.times(at as u64);
         let mut counted = recount(observed, from, from + width);
-        // Trouble is read from the world, not from the trace.
-        (counted.trouble, counted.lasting) = (told.trouble, told.lasting);
-        assert_eq!(*told, counted, "{what}, bucket {at} of {width}");
+        // Fault flags are read from the world, so they cannot be recounted from the trace.
+        (counted.trouble, counted.faults_at_end) = (reported.trouble, reported.faults_at_end);
+        assert_eq!(*reported, counted, "{label}, bucket {at} of {width}");
     }
 }
 
 #[test]
 fn metrics_agree_with_a_recount() {
-    for (run, what) in [
-        (restless(1, 8), "restless"),
+    for (run, label) in [
+        (run_with_chaos(1, 8), "load and chaos"),
         (hostile_run(2), "hostile 2"),
         (hostile_run(7), "hostile 7"),
-        (restless(2, 70), "coarser by now"),
+        (run_with_chaos(2, 70), "merged buckets"),
     ] {
         let (observed, simulation) = observe_all(run);
         let buckets = simulation.metrics().buckets().len();
         assert!(buckets > 8 && buckets <= BUCKETS_MAX);
-        assert_recounts(&observed, simulation.metrics(), what);
+        assert_recounts(&observed, simulation.metrics(), label);
     }
 }
 
 #[test]
 fn the_size_of_the_metrics_is_bounded() {
     let mut metrics = Metrics::default();
-    let world = Simulation::new(Config::default(), 1, Disks::default()).expect("it is valid");
+    let world =
+        Simulation::new(Config::default(), 1, Disks::default()).expect("the settings are valid");
     let mut rng = stream(1, "a day");
     let mut now = Time::ZERO;
     for id in 1.. {
@@ -169,7 +173,8 @@ fn the_size_of_the_metrics_is_bounded() {
 #[test]
 fn metrics_show_faults_while_they_last() {
     let config = Config { servers: 3, ..Config::default() };
-    let mut simulation = Simulation::new(config, 4, Disks::default()).expect("it is valid");
+    let mut simulation =
+        Simulation::new(config, 4, Disks::default()).expect("the settings are valid");
     let act = |simulation: &mut Simulation, at: u64, text: &str| {
         simulation.run_until(Time::ZERO + Span::ms(at));
         let action = match text {
@@ -178,15 +183,15 @@ fn metrics_show_faults_while_they_last() {
             "isolate" => Action::Isolate { server: ServerId::new(2).expect("S2") },
             _ => Action::Heal,
         };
-        simulation.act(action).expect("it is possible");
+        simulation.act(action).expect("the action is possible");
     };
     act(&mut simulation, 1_010, "crash");
     act(&mut simulation, 1_250, "isolate");
     act(&mut simulation, 1_310, "restart");
     act(&mut simulation, 1_460, "heal");
     simulation.run_until(Time::ZERO + Span::secs(2));
-    let told: Vec<u8> =
+    let reported: Vec<u8> =
         simulation.metrics().buckets().skip(9).take(7).map(|bucket| bucket.trouble.0).collect();
     let (down, cut) = (FaultFlags::DOWN.0, FaultFlags::CUT.0);
-    assert_eq!(told, [0, down, down, down | cut, down | cut, cut, 0]);
+    assert_eq!(reported, [0, down, down, down | cut, down | cut, cut, 0]);
 }

@@ -1,60 +1,64 @@
-//! Repairs a server from the others, as an administrator would. Each step is an action in the trace.
+//! Repairs a server's damaged disk from the other servers, as an administrator would. Each step is
+//! an action in the trace.
 //!
-//! A repair is an [`Order`] on the server's disk, so it goes on after a power cut. This file takes
-//! requests and reports the stage; [`steps`] decides what comes next.
+//! The state of a repair is an [`Order`], a record on the server's disk, so the repair continues after a
+//! power cut. The order also names the *seat* that the server returns to: voter, learner or non-member.
+//! This file takes requests and reports the stage; [`steps`] decides what comes next.
 //!
 //! # Only a confirmed leader counts
 //!
-//! A server that was paused or isolated may still believe that it leads, with old members and an old
-//! log. So the repair acts only on a leader that has committed a block of its own term, and whose term
-//! and committed log a quorum of sound servers has right now ([`World::confirmed_leader`]). As with a
-//! read (dissertation §6.4), that leader knows everything that is committed. The repair decides and
-//! erases in the same instant, so the confirmation cannot go stale in between.
+//! A server that was paused or isolated may still believe that it leads, with old members and an
+//! old log. So the repair acts only on a leader that has committed a block of its own term, and
+//! whose term and committed log a quorum of undamaged servers has right now
+//! ([`World::confirmed_leader`]). As with a read (dissertation §6.4), that leader knows everything
+//! that is committed. The repair decides and erases in the same instant, so the confirmation cannot
+//! go stale in between.
 //!
 //! # A server that has its term and vote
 //!
 //! What cannot be read is removed, and the server starts. It then knows that it lost blocks, and
 //! abstains until a leader has refilled it; the Raft crate's `refill` module says why that is safe.
 //!
-//! Without a confirmed leader nothing is removed, since a damaged block may be the last copy. But if a
-//! running server's log reaches the damaged one's recorded end, the damaged server starts from what it
-//! can read, and may elect that server. The other keys stay until a leader is confirmed, or its log is
-//! complete again.
+//! Without a confirmed leader nothing is removed, since a damaged block may be the last copy. But
+//! if a running server's log reaches the damaged one's recorded end, the damaged server starts from
+//! what it can read, and may elect that server. The other keys stay until a leader is confirmed, or
+//! its log is complete again.
 //!
-//! # A server that lost them
+//! # A server that lost its term and vote
 //!
 //! It may have voted in a term that it no longer knows, or acknowledged any block. So it must not
 //! come back as the same voter:
 //!
-//! 1. The others remove it from the members. That takes a quorum of sound servers; without one the
+//! 1. The others remove it from the cluster. That takes a quorum of undamaged servers; without one the
 //!    repair waits, and the disk stays as it is.
 //! 2. Its disk is emptied. It starts in the highest term that any other disk holds, and votes for
 //!    nobody until it has the leader's log, the removal included.
-//! 3. It joins as a learner, and becomes a voter once it has caught up. One that was no member stays out.
+//! 3. It joins as a learner, and becomes a voter once it has caught up. One that was no member
+//!    stays out.
 //!
-//! Each of these changes one seat of the committed membership. A change that is lost with its leader
-//! is never repeated, but worked out again from what the next leader has committed.
+//! Each of these changes one seat of the committed membership. A change that is lost with its
+//! leader is never repeated, but worked out again from what the next leader has committed.
 //!
 //! The removal is committed by a quorum without it, after the loss. Every election or commit that
-//! it was part of has therefore either ended up in the log of that leader, or can no longer succeed.
-//! Its term makes it refuse older leaders, and abstaining keeps it out of elections among servers
-//! that still count on an older membership. If another disk is in a later term than the leader, that
-//! leader may be deposed; the server then starts one term above all of them, and waits for a block
-//! of that term or a later one.
+//! it was part of has therefore either ended up in the log of that leader, or can no longer
+//! succeed. Its term makes it refuse older leaders, and abstaining keeps it out of elections among
+//! servers that still count on an older membership. If another disk is in a later term than the
+//! leader, that leader may be deposed; the server then starts one term above all of them, and waits
+//! for a block of that term or a later one.
 //!
-//! **Where servers sign**, it always does so, and is never convicted. A voter enters the term of
+//! **With signatures on**, it always does so, and is never convicted. A voter enters the term of
 //! whoever asks for a pre-vote, so a server campaigns at most one term above what a quorum has on
-//! disk. Everything that it signed is thus of its new term or an earlier one. From now on it answers
-//! for no block of an earlier term, and votes only in later ones, for logs that end in its new term
-//! or later. This bound needs the pre-vote rule, and voters that tell the truth about their term.
+//! disk. Everything that it signed is thus of its new term or an earlier one. From now on it
+//! acknowledges no block of an earlier term, and votes only in later ones, for logs that end in its
+//! new term or later. This bound needs the pre-vote rule, and voters that tell the truth about
+//! their term.
 //!
 //! # The administrator's request wins
 //!
-//! A request for other members sets the seat in which each repair ends, and repairs wait until it is
-//! done. A server that cannot vote yet becomes a voter by way of step 3: a quorum that needed its vote
-//! could never elect the leader that refills it.
+//! A requested membership change sets the seat in which each repair ends, and repairs wait until it
+//! is done. A server that cannot vote yet becomes a voter by way of step 3: a quorum that needed
+//! its vote could never elect the leader that refills it.
 
-mod revision_2;
 mod steps;
 
 use super::{ActError, Action, World};
@@ -66,36 +70,36 @@ use crate::server::Server;
 use crate::server::repair::{Damage, awaits_first_log, order_on, writes_for};
 use crate::trace::{EventId, EventKind};
 
-/// A repair that is not complete.
+/// A repair in progress.
 #[derive(Clone, Debug)]
-pub(super) struct Repair {
-    order: Order,
+pub(crate) struct Repair {
+    pub order: Order,
     /// The damage on the disk, until the next step is decided.
-    damage: Option<Damage>,
-    /// The event that asked for it, or that found its order at the start of the run.
-    cause: Option<EventId>,
+    pub damage: Option<Damage>,
+    /// The event that requested the repair, or that found its order at the start of the run.
+    pub cause: Option<EventId>,
 }
 
 /// The stage of a repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RepairStage {
-    /// It waits for a leader with a quorum of sound servers, and the disk is untouched.
+    /// The repair waits for a leader with a quorum of undamaged servers. The disk is untouched.
     NeedsLeader,
     /// The server lost its term and vote, and the others are removing it from the members.
     Leaving,
-    /// It has an empty disk, and is joining or catching up as a learner.
+    /// The server has an empty disk, and is joining or catching up as a learner.
     Learning,
-    /// It has caught up, and is becoming a voter again.
+    /// The server has caught up, and is becoming a voter again.
     Promoting,
 }
 
 impl World {
-    /// The stage of a server's repair, if there is one. A server that only lacks blocks needs
-    /// none once it is up: see [`Raft::is_abstaining`](crate::raft::Raft::is_abstaining).
+    /// Returns the stage of a server's repair, if there is one. A server that only lacks blocks
+    /// needs none once it is up: see [`Raft::is_abstaining`](crate::raft::Raft::is_abstaining).
     pub fn repair_stage(&self, id: ServerId) -> Option<RepairStage> {
         let repair = self.repairs.get(&id)?;
-        let leader = self.leader().map(|leader| self.up_ref(leader));
+        let leader = self.leader().map(|leader| self.running_server(leader));
         let is_voter = leader.is_some_and(|leader| leader.raft().membership().is_voter(id));
         let can_remove =
             || leader.is_some() && !self.has_safe_repair() || self.confirmed_leader().is_some();
@@ -111,13 +115,14 @@ impl World {
         }
     }
 
-    /// True if this run's engine repairs servers, and no request for this one is waiting.
+    /// Whether this run's engine revision supports repairs, and no request for this server is
+    /// waiting.
     pub fn can_repair(&self, id: ServerId) -> bool {
         let is_waiting = self.repairs.get(&id).is_some_and(|it| it.order.step == Step::Requested);
         !is_waiting && self.check_repair(id).is_ok()
     }
 
-    /// The orders of all repairs that are not complete.
+    /// Returns the orders of all repairs in progress.
     pub(super) fn repair_orders(&self) -> impl Iterator<Item = (ServerId, Order)> {
         self.repairs.iter().map(|(id, repair)| (*id, repair.order))
     }
@@ -149,32 +154,34 @@ impl World {
         }
     }
 
-    /// Writes the request to the server's disk. An earlier repair may have removed it from the members.
+    /// Crashes the server and writes the request to its disk. It keeps the seat to return to, since
+    /// an earlier repair may have removed the server from the cluster.
     pub(super) fn request_repair(&mut self, id: ServerId, cause: EventId) {
-        self.act_by_itself(Action::Crash { server: id }, Some(cause));
+        self.act_internally(Action::Crash { server: id }, Some(cause));
         let rejoin = self.repairs.remove(&id).and_then(|repair| repair.order.rejoin);
         self.write_order(id, Some(Order { rejoin, ..Order::REQUEST }), cause);
     }
 
     pub(super) fn cancel_repair(&mut self, id: ServerId, cause: EventId) {
-        // A server that runs beside unreadable keys needs its order to start again.
+        // A server that is running with unreadable keys on its disk needs its order to start again.
         let refill = self.repairs.get(&id).filter(|repair| repair.order.step == Step::Refill);
         self.take_step(id, refill.map(|it| Order { rejoin: None, ..it.order }), Some(cause));
     }
 
-    /// Records a step and carries it out, also while the server is up.
+    /// Records a step and executes it, even while the server is up.
     fn take_step(&mut self, id: ServerId, order: Option<Order>, cause: Option<EventId>) {
         let order = order.or(self.has_only_order(id).then_some(Order::ENDED));
         let event = self.record(cause, EventKind::Acted(Action::set_order(id, order).into()));
         self.write_order(id, order, event);
     }
 
-    /// True if a disk would be empty without its order, and so look like a new one after a power cut.
+    /// Whether a disk would be empty without its order, and so look like a new one after a power
+    /// cut.
     fn has_only_order(&self, id: ServerId) -> bool {
         self.nodes[&id].disk().image().keys().all(|key| &**key == ORDER_KEY)
     }
 
-    /// Replaces the order on a disk, and erases at once what it says.
+    /// Replaces the order on a disk, and immediately erases whatever the order says to erase.
     pub(super) fn write_order(&mut self, id: ServerId, order: Option<Order>, cause: EventId) {
         let image = self.nodes[&id].disk().image();
         let erasure = order.filter(|order| order.step.erases() && self.has_safe_repair());
@@ -184,8 +191,8 @@ impl World {
         self.edit(id, &writes.unwrap_or(vec![write]), cause);
     }
 
-    /// Reads the order of a server whose disk was edited, or that has tried to start.
-    pub(super) fn note_order(&mut self, id: ServerId, cause: Option<EventId>) {
+    /// Updates the repair state from a server's disk, after an edit or an attempt to start.
+    pub(super) fn sync_repair_state(&mut self, id: ServerId, cause: Option<EventId>) {
         let node = &self.nodes[&id];
         let order = order_on(self.setup(), node.disk().image());
         // A server that starts with such an order replaces it by itself.
@@ -202,17 +209,17 @@ impl World {
         self.repairs.extend(order.map(|order| (id, Repair { order, damage, cause })));
     }
 
-    /// Takes the next step of each repair that can go on.
-    pub(super) fn pursue_repairs(&mut self) {
+    /// Takes the next step of each repair that can proceed.
+    pub(super) fn advance_repairs(&mut self) {
         match self.repairs.is_empty() {
             true => {}
-            false if self.has_safe_repair() => self.pursue_repairs_safely(),
-            false => self.pursue_repairs_unchecked(),
+            false if self.has_safe_repair() => self.advance_safe_repairs(),
+            false => self.advance_revision_2_repairs(),
         }
     }
 
-    /// The members to ask the leader for when the administrator wants these: voters that cannot vote
-    /// yet are learners at first. Fails if no voter is left.
+    /// Returns the membership to request first on the way to `wanted`: voters that cannot vote yet
+    /// start as learners. Fails if no voter is left.
     pub(super) fn staged_members(&self, wanted: &Membership) -> Result<Membership, ActError> {
         let mut unready = wanted.voters().iter().filter(|id| self.must_catch_up(**id));
         unready.try_fold(wanted.clone(), |members, id| {
@@ -225,7 +232,7 @@ impl World {
     }
 
     /// Makes every repair end in the seat that the administrator has asked for.
-    pub(super) fn note_wanted_seats(&mut self, wanted: &Membership, cause: EventId) {
+    pub(super) fn update_repair_seats(&mut self, wanted: &Membership, cause: EventId) {
         for id in self.config().server_ids().collect::<Vec<_>>() {
             let (old, seat) = (self.repairs.get(&id).map(|it| it.order), Seat::of(id, wanted));
             let has_seat = old.is_some_and(|order| order.rejoin.is_some());
@@ -239,11 +246,13 @@ impl World {
         }
     }
 
-    /// True if a repair has emptied the server's disk or is about to, and no leader has refilled it.
+    /// Whether a repair has emptied the server's disk or is about to, and no leader has refilled
+    /// it.
     fn must_catch_up(&self, id: ServerId) -> bool {
         let has_seat = self.repairs.get(&id).is_some_and(|repair| repair.order.rejoin.is_some());
-        let is_voter =
-            self.leader().is_some_and(|it| self.up_ref(it).raft().membership().is_voter(id));
+        let is_voter = self
+            .leader()
+            .is_some_and(|it| self.running_server(it).raft().membership().is_voter(id));
         match self.server(id).map(Server::raft) {
             _ if !self.has_safe_repair() || (is_voter && !has_seat) => false,
             Some(raft) => raft.is_abstaining() && raft.vote_threshold().is_none(),
@@ -252,8 +261,9 @@ impl World {
     }
 }
 
-/// True if a server has another block of the same term at some height. Raft would never replace it.
-fn contradicts(blocks: &[Block], server: &Server) -> bool {
+/// Whether a server has a different block with the same index and term. Raft would never replace
+/// it.
+pub(crate) fn contradicts(blocks: &[Block], server: &Server) -> bool {
     blocks.iter().any(|block| {
         let theirs = server.block_at(block.height());
         theirs.is_some_and(|it| it.term() == block.term() && it.hash() != block.hash())

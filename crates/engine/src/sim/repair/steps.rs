@@ -1,4 +1,5 @@
-//! Decides the next step of a repair. The parent module says why each is safe.
+//! Decides the next step of a disk repair. The parent module explains the steps, and why each is
+//! safe.
 
 use super::{Repair, contradicts};
 use crate::base::{Index, Membership, ServerId, Term};
@@ -14,30 +15,30 @@ use crate::trace::EventId;
 /// One step of a repair.
 enum Next {
     /// Replace the order, or end the repair.
-    Note(Option<Order>),
-    /// Carry out this order, and start the server.
+    SetOrder(Option<Order>),
+    /// Execute this order, and start the server.
     Start(Order),
     /// Remove the keys that a running server could not read.
     CleanUp,
-    /// Ask the confirmed leader for its committed members with one seat changed.
-    Ask(ServerId, Membership),
+    /// Ask the confirmed leader for its committed membership with one seat changed.
+    ChangeMembership(ServerId, Membership),
 }
 
 impl World {
-    pub(super) fn pursue_repairs_safely(&mut self) {
+    pub(super) fn advance_safe_repairs(&mut self) {
         for id in self.repairs.keys().copied().collect::<Vec<_>>() {
-            // Every step changes what the next one is, or leaves a leader busy.
+            // The loop ends, because every step changes the next one or leaves a leader busy.
             while let Some(repair) = self.repairs.get(&id) {
                 let (order, cause) = (repair.order, repair.cause);
                 match self.next_step(id, repair) {
-                    Some(Next::Note(order)) => self.take_step(id, order, cause),
+                    Some(Next::SetOrder(order)) => self.take_step(id, order, cause),
                     Some(Next::CleanUp) => self.clean_up(id, order, cause),
                     Some(Next::Start(order)) => {
                         self.take_step(id, Some(order), cause);
-                        self.act_by_itself(Action::Restart { server: id }, cause);
+                        self.act_internally(Action::Restart { server: id }, cause);
                         break;
                     }
-                    Some(Next::Ask(leader, members)) => {
+                    Some(Next::ChangeMembership(leader, members)) => {
                         self.ask_leader(leader, members, cause);
                         break;
                     }
@@ -50,21 +51,21 @@ impl World {
     fn next_step(&self, id: ServerId, repair: &Repair) -> Option<Next> {
         let (order, node) = (repair.order, &self.nodes[&id]);
         match (order.step, node.server(), order.rejoin) {
-            // Somebody has restarted it, and its disk could be read after all.
-            (Step::Requested, Some(_), _) => Some(Next::Note(order.after_start())),
+            // The server was restarted, and its disk was readable after all.
+            (Step::Requested, Some(_), _) => Some(Next::SetOrder(order.after_start())),
             (Step::Requested, None, _) => self.restore_disk(id, order, repair.damage.as_ref()?),
             (Step::Refill, Some(server), _) => {
                 let is_safe = !server.raft().is_abstaining() || self.confirmed_leader().is_some();
                 (is_safe && node.batches.is_empty()).then_some(Next::CleanUp)
             }
             (Step::Rejoin, _, Some(seat)) => self.restore_seat(id, seat),
-            (Step::Rejoin, _, None) => (!self.has_only_order(id)).then_some(Next::Note(None)),
-            // The server carries these out when somebody starts it.
+            (Step::Rejoin, _, None) => (!self.has_only_order(id)).then_some(Next::SetOrder(None)),
+            // The server executes these itself when it is started.
             (Step::Refill | Step::Salvage | Step::Discard | Step::Reset(..), ..) => None,
         }
     }
 
-    /// The next step for a server that is down with a damaged disk.
+    /// Returns the next step for a server that is down with a damaged disk.
     fn restore_disk(&self, id: ServerId, order: Order, damage: &Damage) -> Option<Next> {
         let leader = self.confirmed_leader();
         let step = match (damage, leader) {
@@ -85,29 +86,30 @@ impl World {
         Some(Next::Start(Order { step, ..order }))
     }
 
-    /// True if a server that is up has a log that reaches `end`, and none contradicts these blocks.
+    /// Whether some running server's log reaches `end`, and none contradicts these blocks.
     fn can_refill(&self, blocks: &[Block], end: Position) -> bool {
         let up = self.nodes.values().filter_map(|node| node.server());
-        let mut sound = up.filter(|server| !server.raft().is_abstaining());
-        sound.clone().any(|server| server.raft().log().last() >= end)
-            && !sound.any(|server| contradicts(blocks, server))
+        let mut undamaged = up.filter(|server| !server.raft().is_abstaining());
+        undamaged.clone().any(|server| server.raft().log().last() >= end)
+            && !undamaged.any(|server| contradicts(blocks, server))
     }
 
-    /// The next step for a server that lost its term and vote.
+    /// Returns the next step for a server that lost its term and vote.
     fn remove_and_reset(&self, id: ServerId, order: Order) -> Option<Next> {
         let (leader, members) = self.committed_members()?;
         let seat = Seat::of(id, members);
         Some(match (order.rejoin, seat) {
-            (None, _) => Next::Note(Some(Order { rejoin: Some(seat), ..order })),
+            (None, _) => Next::SetOrder(Some(Order { rejoin: Some(seat), ..order })),
             (_, Seat::Outsider) => {
                 Next::Start(Order { step: self.reset_step(id, leader), ..order })
             }
-            _ => Next::Ask(leader.id(), Seat::Outsider.given_to(id, members)?),
+            _ => Next::ChangeMembership(leader.id(), Seat::Outsider.given_to(id, members)?),
         })
     }
 
-    /// The term in which a removed server begins again, and the log that it must have before it votes.
-    pub(super) fn reset_step(&self, id: ServerId, leader: &Server) -> Step {
+    /// Picks the term in which a removed server restarts, and the log that it must have before it
+    /// votes.
+    pub(crate) fn reset_step(&self, id: ServerId, leader: &Server) -> Step {
         let others = self.nodes().filter(|(other, _)| *other != id);
         let highest = others.filter_map(|(_, node)| term_on(node.disk().image())).max();
         let (term, last) = (leader.raft().term(), leader.raft().last_index());
@@ -118,7 +120,7 @@ impl World {
         }
     }
 
-    /// The next step towards `wanted` for a server whose disk is sound again.
+    /// Returns the next step towards the seat `wanted` for a server whose disk is intact again.
     fn restore_seat(&self, id: ServerId, wanted: Seat) -> Option<Next> {
         let (leader, members) = self.committed_members()?;
         let running = self.server(id).filter(|_| !self.nodes[&id].is_paused());
@@ -127,25 +129,26 @@ impl World {
         });
         let next = match Seat::of(id, members) {
             seat if seat > wanted => wanted,
-            Seat::Outsider if wanted == Seat::Outsider => return Some(Next::Note(None)),
+            Seat::Outsider if wanted == Seat::Outsider => return Some(Next::SetOrder(None)),
             Seat::Outsider => running.map(|_| Seat::Learner)?,
             _ if !has_caught_up => return None,
-            seat if seat == wanted => return Some(Next::Note(None)),
+            seat if seat == wanted => return Some(Next::SetOrder(None)),
             _ => wanted,
         };
-        Some(Next::Ask(leader.id(), next.given_to(id, members)?))
+        Some(Next::ChangeMembership(leader.id(), next.given_to(id, members)?))
     }
 
-    /// The confirmed leader and its members, if they are committed and nobody has asked for others.
+    /// Returns the confirmed leader and its membership, if that is committed and no change is
+    /// pending.
     fn committed_members(&self) -> Option<(&Server, &Membership)> {
-        let leader = self.confirmed_leader().filter(|_| self.wanted_members.is_none())?;
+        let leader = self.confirmed_leader().filter(|_| self.requested_members.is_none())?;
         let members = leader.raft().membership();
         let is_committed = leader.raft().plan_change(members) == Err(ChangeRefused::Unchanged);
         (is_committed && !leader.is_changing_membership()).then_some((leader, members))
     }
 
     fn clean_up(&mut self, id: ServerId, order: Order, cause: Option<EventId>) {
-        let leftovers = self.up_ref(id).leftovers(self.nodes[&id].disk().image());
+        let leftovers = self.running_server(id).leftovers(self.nodes[&id].disk().image());
         let removals: Vec<Write> = leftovers.cloned().map(Write::remove).collect();
         for removal in &removals {
             self.machine(id).disk.apply_one(removal).expect("a removal needs no room");

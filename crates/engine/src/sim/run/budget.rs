@@ -1,33 +1,33 @@
-//! What it may cost to open a run.
+//! Resource limits for replaying an untrusted run.
 //!
-//! Anybody may send one, and a few hundred letters can ask for hours of work and more memory than
-//! there is. The number of steps is bounded before the replay, see [`MAX_STEPS`](super::MAX_STEPS);
-//! what grows on the way is watched here.
+//! A link of a few hundred characters can demand hours of work and more memory than there is. The
+//! number of steps is checked before the replay ([`MAX_STEPS`](super::MAX_STEPS)); this module
+//! limits what grows during it.
 
 use super::RunError;
 use crate::sim::{ActionKind, World};
 
-/// The most that all disks may hold together, in UTF-16 units: three times what a browser keeps.
-/// Logs, ledgers and the judges' copies grow with it.
-const MAX_KEPT: u64 = 16 << 20;
+/// The maximum total size of all disks, in UTF-16 units: three times what a browser stores. Logs,
+/// ledgers and the checkers' copies grow with it.
+const MAX_STORED: u64 = 16 << 20;
 
-/// The most that restarted servers may read from their disks, in the same units.
+/// The maximum total that restarted servers may read from their disks, in the same units.
 const MAX_READ: u64 = 4 << 30;
 
-/// How many steps are made between two looks at the disks.
-const STEPS_A_LOOK: u64 = 1024;
+/// The number of steps between two checks of the disk sizes.
+const CHECK_INTERVAL: u64 = 1024;
 
-/// What a replay has cost so far.
+/// The resources that a replay has used so far.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Budget {
-    /// How many of the world's actions it knows.
+    /// The number of actions already charged.
     actions: usize,
-    /// What restarted servers have read.
+    /// The total that restarted servers have read.
     read: u64,
 }
 
 impl Budget {
-    /// Records a world's last turn.
+    /// Charges a world's last turn, and fails if a limit is exceeded.
     pub fn charge(&mut self, world: &World) -> Result<(), RunError> {
         let acted = world.actions().len() > self.actions;
         if acted {
@@ -37,9 +37,9 @@ impl Budget {
                 self.read += world.node(server).map_or(0, |node| node.disk().used());
             }
         }
-        if acted || world.steps().is_multiple_of(STEPS_A_LOOK) {
+        if acted || world.steps().is_multiple_of(CHECK_INTERVAL) {
             let kept: u64 = world.nodes().map(|(_, node)| node.disk().used()).sum();
-            if kept > MAX_KEPT || self.read > MAX_READ {
+            if kept > MAX_STORED || self.read > MAX_READ {
                 return Err(RunError::TooCostly);
             }
         }
@@ -61,7 +61,7 @@ mod tests {
         Ok(replay)
     }
 
-    /// A server is down, somebody puts this on its disk, and it is asked 300 times to start from it.
+    /// Builds a run that crashes a server, writes this key to its disk, and restarts it 300 times.
     fn restarted_from(key: &str, value: &str) -> Run {
         let server = ServerId::new(1).unwrap();
         let edit = Action::Edit { server, key: key.to_owned(), value: Some(value.to_owned()) };
@@ -73,19 +73,19 @@ mod tests {
     }
 
     #[test]
-    fn nobody_writes_a_key_on_a_disk_that_each_restart_would_repeat() {
+    fn a_huge_disk_edit_cannot_inflate_every_restart_event() {
         let run = restarted_from(&"k".repeat(1 << 20), "");
         assert!(matches!(replay(run), Err(RunError::Action(_, ActError::Edit))));
 
         let longest = restarted_from(&"k".repeat(KEY_LONGEST), &"v".repeat(VALUE_LONGEST));
-        let replay = replay(longest).expect("that much may be written");
-        let told = replay.simulation().trace().iter().map(|event| event.to_string().len());
-        let restarts: usize = told.rev().take(300).sum();
-        assert!(restarts < 300 * 500, "what cannot be read is not repeated in full: {restarts}");
+        let replay = replay(longest).expect("the longest edit is allowed");
+        let lengths = replay.simulation().trace().iter().map(|event| event.to_string().len());
+        let restarts: usize = lengths.rev().take(300).sum();
+        assert!(restarts < 300 * 500, "the errors must truncate the value: {restarts}");
     }
 
     #[test]
-    fn a_run_that_lets_the_disks_grow_without_end_is_given_up() {
+    fn a_run_whose_disks_grow_without_bound_is_aborted() {
         let config = Config { compact_after: 100_000, difficulty: 0, ..Config::default() };
         let mut simulation = Simulation::new(config, 1, Disks::default()).unwrap();
         simulation.act(Action::Load { rate: LoadRate::HIGHEST }).unwrap();

@@ -1,90 +1,89 @@
-//! A run as a link: text in the fragment of an address, `#run=2.…`.
+//! Encodes a run in the fragment of a URL, `#run=2.…`.
 //!
-//! The fragment never leaves the browser, so no server sees it, and none is needed. It holds
-//! `key=value` pairs with `&` between them; `run` is the run as JSON, compressed with raw DEFLATE
-//! (RFC 1951), in base64url (RFC 4648), behind the form's mark `2.`. Links of the first form had no
-//! mark and were not compressed; they are still read.
+//! The fragment never leaves the browser, so sharing needs no web server. The value of `run` is the
+//! link's *code*: the run's JSON, compressed with raw DEFLATE (RFC 1951), in base64url (RFC 4648),
+//! after the format prefix `2.`. Codes of the first format had no prefix and were not compressed;
+//! they are still read.
 //!
-//! A scenario may stand in the run's place. So a lesson's link is the lesson, with all that it says
-//! and asks.
+//! A code may hold scenario text instead of a run, so a link can carry a whole lesson.
 //!
-//! Browsers have their own compression, so the engine's is native only. [`unpack`] and [`pack`] are
-//! for both.
+//! Browsers have their own compression, so the engine's is native only. [`unpack`] and [`pack`]
+//! work on both.
 //!
 //! # Caveats
 //!
-//! - A few hundred letters can inflate to gigabytes. Whoever inflates stops at [`MAX_INFLATED`] and
-//!   refuses the link.
-//! - Some programs cut long addresses. Links of up to [`SHORT`] letters work everywhere that we
+//! - A few hundred characters can inflate to gigabytes. Every decompressor must stop at
+//!   [`MAX_INFLATED`] and reject the link.
+//! - Some programs truncate long URLs. Links of up to [`SHORT`] characters work everywhere that we
 //!   know; beyond [`LONGEST`], use a file.
 
 use super::RunError;
 use crate::base::base64url::{self, Base64Error};
-use crate::input::Kind;
+use crate::input::{Fragment, Kind};
 
-/// The key of the run among the pairs of a fragment.
+/// The fragment key whose value is the run.
 pub const KEY: &str = "run";
 
-/// The length up to which links work everywhere, in letters.
+/// The length up to which links work everywhere, in characters.
 pub const SHORT: usize = 2_000;
 
-/// The longest link that is offered, in letters.
+/// The longest link that the page offers, in characters.
 pub const LONGEST: usize = 30_000;
 
-/// The longest code of a run that is read, in letters. Some were made by hand, longer than the page
-/// offers them.
+/// The longest code that is read, in characters. Some hand-made links are longer than the page
+/// offers.
 const LONGEST_READ: usize = 200_000;
 
 /// The largest text that a link may inflate to, in bytes.
 pub const MAX_INFLATED: usize = 4 << 20;
 
-/// The prefix of the compressed form. Base64url has no full stop.
-const MARK: &str = "2.";
+/// The prefix of the compressed format. Base64url has no full stop.
+const PREFIX: &str = "2.";
 
-/// Whether what a code holds is a scenario, such as a lesson, and not a run's JSON.
+/// Whether the decoded text of a link is a scenario, such as a lesson, and not a run's JSON.
 pub fn is_scenario(text: &str) -> bool {
     Kind::of(text) == Kind::Scenario
 }
 
-/// What a link's code holds.
+/// The payload of a link's code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Packed {
-    /// A text.
+    /// Uncompressed text.
     Plain(String),
-    /// A text, compressed with raw DEFLATE.
+    /// Text compressed with raw DEFLATE.
     Deflated(Vec<u8>),
 }
 
-/// Why a link cannot be read.
+/// The reason why a link cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
-    /// There is no run in it.
+    /// The fragment has no run.
     #[error("there is no '#{KEY}=' in it")]
     NoRun,
-    /// It has a letter that cannot occur in a link.
+    /// The code has a character outside base64url.
     #[error(
         "it has a {0:?}, which no link has. Copy the link again, whole, from where it was made"
     )]
     Letter(char),
-    /// It has an unknown form.
+    /// The code has an unknown format prefix.
     #[error(
-        "it is of form '{0}', which this Raftbank does not know. Open it with a newer one: \
+        "it has format '{0}', which this Raftbank does not know. Open it with a newer one: \
          loading this page again may bring it"
     )]
     Form(String),
-    /// A part of it is missing or altered.
+    /// The code is truncated or corrupted.
     #[error(
         "a part of it is missing or altered. Some programs cut long addresses. Copy it again, \
          whole, from where it was made, or ask for the run as a file"
     )]
     Damaged,
-    /// It is longer than any that Raftbank makes.
+    /// The code is longer than any that Raftbank writes.
     #[error("a run in a link has at most {LONGEST_READ} letters; ask for the run as a file")]
     TooLong,
-    /// It would inflate to more than a run may have.
+    /// The code inflates to more than [`MAX_INFLATED`].
     #[error("it inflates to more than the {} MB that a run in a link may have", MAX_INFLATED >> 20)]
     TooLarge,
-    /// The link is whole, but its content is no run.
+    /// The code is intact, but its content is not a valid run.
     #[error(transparent)]
     Run(RunError),
 }
@@ -95,24 +94,22 @@ impl From<RunError> for LinkError {
     }
 }
 
-/// The value of a key in an address's fragment.
+/// Returns the value of a key in an address's fragment. It is short for [`Fragment::get`].
 pub fn parameter<'a>(address: &'a str, key: &str) -> Option<&'a str> {
-    let (_, fragment) = address.split_once('#')?;
-    let mut pairs = fragment.split('&').filter_map(|pair| pair.split_once('='));
-    pairs.find(|(one, _)| *one == key).map(|(_, value)| value)
+    Fragment::of(address).get(key)
 }
 
-/// The code for a run that was compressed with raw DEFLATE.
+/// Builds the code for data that was compressed with raw DEFLATE.
 pub fn pack(deflated: &[u8]) -> String {
-    format!("{MARK}{}", base64url::encode(deflated))
+    format!("{PREFIX}{}", base64url::encode(deflated))
 }
 
-/// What a code holds.
+/// Decodes a code, without decompressing it.
 pub fn unpack(code: &str) -> Result<Packed, LinkError> {
     if code.len() > LONGEST_READ {
         return Err(LinkError::TooLong);
     }
-    if let Some(code) = code.strip_prefix(MARK) {
+    if let Some(code) = code.strip_prefix(PREFIX) {
         return decode(code).map(Packed::Deflated);
     }
     if let Some((form, _)) = code.split_once('.') {

@@ -1,49 +1,49 @@
-//! A run as a value, to save, send and replay.
+//! A run as a value that can be saved, shared and replayed.
 //!
 //! A [`Run`] holds everything that determines what happens: the settings (including the rules that
-//! are off), the seed, what the disks held, and the actions with their times. It also says how far
-//! the run had come, and may have a name and a [`InitialView`] for its readers. It is written as JSON,
-//! either as a file or compressed into a [`link`]. A [`Replay`] repeats it.
+//! are switched off), the seed, the initial disk contents, and the actions with their times. It
+//! also says where the run ends, and may have a name and an [`InitialView`]. It is written as JSON,
+//! either as a file or compressed into a [`link`]. A [`Replay`] executes it again.
 //!
-//! # What vouches for it
+//! # The seal
 //!
-//! A run may carry a [`ReplayChecksum`], a digest of all its events. It is not computed while a run is under
-//! way, because formatting the events would cost about as much as the events themselves. It comes
-//! from one more replay when somebody shares or exports the run, and whoever opens the run computes
-//! it again while replaying. If the two differ, the run was altered or comes from another version
-//! of the engine: [`Finding`] says which numbers differ, and the replay continues as well as it
-//! can, by the times of the actions alone.
+//! A run may carry a *seal*, a [`ReplayChecksum`] over all its events. It is not computed during
+//! the original run, because hashing the events costs about as much as simulating them. An extra
+//! replay computes it when the run is shared or exported, and the recipient computes it again while
+//! replaying. If the two differ, the run was altered or comes from another version of the engine:
+//! [`Finding`] has both values, and the replay continues as well as it can, by the times of the
+//! actions alone.
 //!
 //! # Versions
 //!
 //! This engine writes version 4, whose settings name the engine's revision and the bank's identity.
 //! It also reads version 3, version 2, in which actions were JSON objects, and version 1, which had
-//! no name, look or seal either. Newer versions and revisions are refused.
+//! no name, initial view or seal either. Newer versions and revisions are rejected.
 //!
 //! # Caveats
 //!
-//! - A seal shows that two engines agree. It does not protect against somebody who alters a run and
+//! - A seal shows that two engines agree. It does not protect against someone who alters a run and
 //!   seals it again: that is simply another run.
-//! - A run is untrusted input, since anybody may send one. Its size, its steps and its texts are
-//!   bounded, its stamps are checked before and during the replay, and its settings when the world
-//!   is set up.
+//! - A run is untrusted input. Its size, steps and texts are bounded, the stamps (time and step
+//!   count) of its actions are checked before and during the replay, and its settings when the
+//!   world is created.
 
 mod budget;
-mod course;
+mod initial_view;
 pub mod link;
-mod look;
+mod recording;
 mod replay;
 mod seal;
 #[cfg(test)]
 mod tests;
 
-pub use look::{InitialView, MAX_CAPTION, Stamp};
+pub use initial_view::{InitialView, MAX_CAPTION, Stamp};
 pub use replay::Replay;
 pub use seal::{Finding, ReplayChecksum, Sealer};
 
 pub use crate::legacy::sim::run::*;
 
-pub(super) use course::{Course, Turned};
+pub(super) use recording::{Recording, TurnResult};
 
 use super::{ActError, Config, Disks, Simulation, Stamped, WorldError};
 use crate::base::{Revision, Time, exact, json};
@@ -51,77 +51,78 @@ use crate::input;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The version in which runs are written.
+/// The format version that is written.
 pub const VERSION: u32 = 4;
 
-/// The oldest version that is read.
+/// The oldest format version that is read.
 const VERSION_OLDEST: u32 = 1;
 
-/// The largest text that is read as a run, in bytes.
+/// The maximum size of a run's JSON, in bytes.
 pub const MAX_TEXT: usize = input::MAX_BYTES;
 
-/// The most steps that are replayed: days of a busy page.
+/// The maximum number of steps that are replayed: days of a busy page.
 pub const MAX_STEPS: u64 = 200_000_000;
 
-/// The longest name, in letters.
+/// The maximum length of a run's name, in characters.
 pub const MAX_NAME: usize = 120;
 
-/// Stands for an unknown end: the run then ends with its last step.
+/// The value of `until` if the end time is unknown: the run then ends with its last step.
 pub const OPEN_END: Time = Time(u64::MAX);
 
 /// The latest time of a run: 285 years. Far beyond it, times would overflow.
 pub const LATEST: Time = Time(1 << 53);
 
-/// Everything that determines a run, and how far it had come.
+/// The inputs that determine a run, and the point at which it ends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Run {
-    /// The version of this form.
+    /// The format version.
     pub version: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The settings, including the rules that are off.
+    /// The settings, including the rules that are switched off.
     pub config: Config,
-    /// The number that determines all random draws.
+    /// The seed of all random draws.
     #[serde(with = "exact")]
     pub seed: u64,
-    /// What the disks held at the beginning.
+    /// The initial disk contents.
     #[serde(default, skip_serializing_if = "Disks::is_empty")]
     pub disks: Disks,
-    /// What was done, in order.
+    /// The actions, in order.
     pub actions: Vec<Stamped>,
-    /// The time at its end.
+    /// The end time.
     pub until: Time,
-    /// How many steps it had made by then.
+    /// The number of steps made by the end.
     pub steps: u64,
-    /// What to look at.
-    #[serde(default, skip_serializing_if = "Look::is_plain")]
+    /// The view to show when the run is opened.
+    #[serde(default, skip_serializing_if = "InitialView::is_plain")]
     pub look: InitialView,
-    /// The digest of its events.
+    /// The checksum of the run's events.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seal: Option<ReplayChecksum>,
 }
 
-/// Why a text is no run, or a run cannot be replayed.
+/// The reason why a run cannot be parsed or replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunError {
-    /// It is too long.
+    /// The text exceeds [`MAX_TEXT`].
     TooLong,
-    /// It does not have the form of a run. This is the parser's message.
+    /// The text is not a run's JSON. This is the parser's message.
     Malformed(String),
-    /// It was written in another version of the form.
+    /// The format version is not supported.
     Version(u32),
-    /// It has too many steps to replay.
+    /// The run exceeds [`MAX_STEPS`].
     TooManySteps(u64),
-    /// Its disks grow beyond what any browser keeps, or are read too often.
+    /// The disks grow beyond what any browser stores, or are read too often.
     TooCostly,
-    /// One of its texts is too long: its name and the limit.
+    /// A text field is too long. These are the field's name and its limit.
     Text(&'static str, usize),
-    /// Its world cannot begin.
+    /// The world cannot be created from the settings and disks.
     World(WorldError),
-    /// The stamps of its actions contradict each other or the run's end.
+    /// The times and step counts of the actions contradict each other or the run's end.
     Stamps,
-    /// An action was not possible: it was made by another version of the engine, or altered.
+    /// An action was not possible, so the run was altered or comes from another version of the
+    /// engine.
     Action(String, ActError),
 }
 
@@ -135,7 +136,7 @@ impl fmt::Display for RunError {
                 "it is written in version {version}, and this Raftbank reads versions up to \
                  {VERSION}. Open it with a newer one: loading this page again may bring it"
             ),
-            Self::Version(version) => write!(f, "there is no version {version} of its form"),
+            Self::Version(version) => write!(f, "there is no format version {version}"),
             Self::TooManySteps(steps) => {
                 write!(f, "it says that it has {steps} steps; at most {MAX_STEPS} are replayed")
             }
@@ -143,7 +144,7 @@ impl fmt::Display for RunError {
                 "it takes more time or memory than a run may: its servers' disks grow too large, \
                  or are read too often",
             ),
-            Self::Text(what, most) => write!(f, "its {what} is longer than {most} letters"),
+            Self::Text(what, most) => write!(f, "its {what} is longer than {most} characters"),
             Self::World(error) => error.fmt(f),
             Self::Stamps => f.write_str(
                 "the times of its actions contradict what happens: it was altered, or exported by \
@@ -181,7 +182,7 @@ impl Run {
         Ok(run.migrated())
     }
 
-    /// The same run in the current version of the format.
+    /// Converts the run to the current format version.
     pub(super) fn migrated(mut self) -> Self {
         if self.version <= 2 {
             self.config.rules.revision = Revision::OLDEST;
@@ -213,13 +214,13 @@ impl Run {
         self.look.check()
     }
 
-    /// As JSON, for a file.
+    /// Serializes the run as JSON.
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("a run can be written as JSON")
     }
 
-    /// Splits a run at a moment: the run up to there, and the later actions. A moment beyond the
-    /// end stands for the end.
+    /// Splits a run into its part before `from` and the later actions. A moment beyond the end
+    /// means the end.
     pub fn split_at(mut self, from: Stamp) -> (Self, Vec<Stamped>) {
         let from = from.min(Stamp { at: self.until, after_steps: self.steps });
         let earlier =
@@ -228,39 +229,39 @@ impl Run {
         (Self { until: from.at, steps: from.after_steps, ..self }, later)
     }
 
-    /// How much of it a simulation has repeated, from 0 to 1.
-    pub(super) fn part_made(&self, simulation: &Simulation) -> f64 {
+    /// Returns the fraction of this run that a simulation has replayed, from 0 to 1.
+    pub(super) fn fraction_replayed(&self, simulation: &Simulation) -> f64 {
         (simulation.world().steps() as f64 / self.steps.max(1) as f64).min(1.0)
     }
 
-    /// A simulation at its beginning.
+    /// Creates a simulation in the run's initial state.
     pub(super) fn begin(&self) -> Result<Simulation, RunError> {
         let Self { config, seed, disks, .. } = self;
         Simulation::new(config.clone(), *seed, disks.clone()).map_err(RunError::World)
     }
 
-    /// Begins the replay.
+    /// Starts a replay.
     pub fn replay(self) -> Result<Replay, RunError> {
         Replay::begin(self, false)
     }
 
-    /// Begins a replay that computes the digest of all events on the way.
+    /// Starts a replay that also computes the seal.
     pub fn replay_sealing(self) -> Result<Replay, RunError> {
         Replay::begin(self, true)
     }
 
-    /// Like [`Run::replay_sealing`], for a run that came from elsewhere.
+    /// Like [`Run::replay_sealing`], for an imported run.
     ///
-    /// Two engines wrote version 3 without naming their revision. If the run does not replay exactly
-    /// on the newer one, the replay starts again on the older one, and keeps that result if it is
-    /// exact.
+    /// Two engines wrote version 3 without naming their revision. If the run does not replay
+    /// exactly on the newer one, the replay starts again on the older one, and keeps that result if
+    /// it is exact.
     pub fn open(self) -> Result<Replay, RunError> {
         self.replay_sealing().map(Replay::with_retry)
     }
 }
 
 impl Simulation {
-    /// The run so far, as a value.
+    /// Returns the run so far, as a value.
     pub fn to_run(&self) -> Run {
         let world = self.world();
         Run {

@@ -1,17 +1,18 @@
-//! Replays a run.
+//! Replays a saved run, optionally computes its seal (replay checksum), and compares that with the
+//! recorded one.
 
 use super::budget::Budget;
 use super::{
-    Course, Finding, InitialView, OPEN_END, ReplayChecksum, Run, RunError, Sealer, Turned,
+    Finding, InitialView, OPEN_END, Recording, ReplayChecksum, Run, RunError, Sealer, TurnResult,
 };
 use crate::base::verdict::Verdict;
 use crate::base::{Revision, Rules, Time};
 use crate::sim::Simulation;
 
-/// How many extra steps a run may take when only its times are followed.
-const STEPS_MORE: u64 = 100_000;
+/// The number of extra steps allowed when a replay follows only the times of the actions.
+const EXTRA_STEPS: u64 = 100_000;
 
-/// A replay in portions, so that the page stays responsive.
+/// An incremental replay, which runs in slices so that the page stays responsive.
 #[derive(Clone, Debug)]
 pub struct Replay {
     simulation: Simulation,
@@ -22,21 +23,21 @@ pub struct Replay {
     retry: Option<Retry>,
 }
 
-/// The second attempt of [`Run::open`].
+/// The second attempt of [`Run::open`], on the oldest engine revision.
 #[derive(Clone, Debug)]
 enum Retry {
-    /// It would use these rules.
+    /// The attempt has not started, and would use these rules.
     Possible(Rules),
-    /// It is running. If it is not exact either, the first attempt counts.
+    /// The attempt is running. If it is not exact either, the first attempt counts.
     Running { first: Box<Replay>, result: Result<bool, RunError> },
 }
 
 /// The state of a replay that follows only the times of the actions.
 #[derive(Clone, Copy, Debug, Default)]
 struct ByTimes {
-    /// How many of the actions have been taken.
+    /// The number of actions tried so far.
     taken: usize,
-    /// How many of them were not possible.
+    /// The number of those that were not possible.
     skipped: u64,
 }
 
@@ -54,7 +55,7 @@ impl Replay {
             budget: Budget::default(),
             retry: None,
         };
-        replay.look();
+        replay.update_seal();
         Ok(replay)
     }
 
@@ -62,16 +63,16 @@ impl Replay {
         Self { retry: self.run.config.rules.for_oldest_engine().map(Retry::Possible), ..self }
     }
 
-    /// Follows only the times of the actions: takes each after everything that is due by its time,
-    /// and skips those that are not possible. This is for runs that this engine cannot repeat
-    /// exactly.
+    /// Makes the replay follow only the times of the actions: it executes each after everything
+    /// that is due by its time, and skips those that are not possible. This is for runs that this
+    /// engine cannot replay exactly.
     pub fn by_times(mut self) -> Self {
         self.by_times = Some(ByTimes::default());
         self
     }
 
-    /// Goes on by at most this many turns, or up to the next action, which may take as long as many
-    /// steps; true once the end is reached.
+    /// Replays at most `turns` turns (steps and actions). It stops early after an action, which may
+    /// cost as much as many steps. Returns true at the end of the run.
     pub fn advance(&mut self, turns: u64) -> Result<bool, RunError> {
         let acted = self.simulation.world().actions().len();
         for _ in 0..turns {
@@ -85,7 +86,7 @@ impl Replay {
         Ok(false)
     }
 
-    /// Makes one step, or takes one action; true once the end is reached.
+    /// Replays one step or one action. Returns true at the end of the run.
     pub fn advance_once(&mut self) -> Result<bool, RunError> {
         let result = self.turn();
         if result == Ok(false) {
@@ -111,15 +112,15 @@ impl Replay {
     fn turn(&mut self) -> Result<bool, RunError> {
         let ended =
             if self.by_times.is_some() { self.follow_times() } else { self.follow_steps()? };
-        self.look();
+        self.update_seal();
         self.budget.charge(self.simulation.world())?;
         Ok(ended)
     }
 
-    /// Makes a turn exactly as it was recorded; true once the end is reached.
+    /// Replays a turn exactly as it was recorded. Returns true at the end of the run.
     fn follow_steps(&mut self) -> Result<bool, RunError> {
-        let turned = Course::of_run(&self.run).turn(&mut self.simulation, Time(u64::MAX));
-        let ended = turned.map(|turned| turned == Turned::End);
+        let result = Recording::of_run(&self.run).turn(&mut self.simulation, Time(u64::MAX));
+        let ended = result.map(|result| result == TurnResult::End);
         let world = self.simulation.world();
         let is_early = self.run.until != OPEN_END && world.now() < self.run.until;
         let has_diverged = ended.as_ref().map_or(true, |ended| *ended && is_early);
@@ -130,15 +131,16 @@ impl Replay {
         ended
     }
 
-    /// Engines before the first release share its revision, but cannot be repeated exactly.
+    /// Whether the run may come from an engine before the first release. Those share its revision,
+    /// but cannot be replayed exactly.
     fn may_predate_revisions(&self) -> bool {
         self.run.config.rules.revision == Revision::OLDEST
     }
 
-    /// Makes a turn by the times alone; true once the end is reached.
+    /// Replays a turn by the action times alone. Returns true at the end of the run.
     fn follow_times(&mut self) -> bool {
         let Some(by_times) = &mut self.by_times else { return true };
-        if self.simulation.world().steps() > self.run.steps.saturating_add(STEPS_MORE) {
+        if self.simulation.world().steps() > self.run.steps.saturating_add(EXTRA_STEPS) {
             return true;
         }
         let next = self.run.actions.get(by_times.taken);
@@ -157,18 +159,18 @@ impl Replay {
         false
     }
 
-    fn look(&mut self) {
+    fn update_seal(&mut self) {
         if let Some(sealer) = &mut self.sealer {
-            sealer.look(&self.simulation);
+            sealer.update(&self.simulation);
         }
     }
 
-    /// The digest of the events so far; `None` if it is not computed.
+    /// Returns the seal of the events so far, or `None` if this replay does not compute one.
     pub fn seal(&self) -> Option<ReplayChecksum> {
         self.sealer.as_ref().map(Sealer::seal)
     }
 
-    /// Compares the run's own seal with what happened here. Call this at the end.
+    /// Compares the run's recorded seal with the computed one. Call this at the end.
     pub fn finding(&self) -> Finding {
         let skipped = self.by_times.map(|by_times| by_times.skipped);
         self.seal().map_or(Finding::Unsealed, |seen| Finding::of(self.run.seal, seen, skipped))
@@ -183,7 +185,7 @@ impl Replay {
         }
     }
 
-    /// What to tell the user if an older engine wrote the run. Call this at the end.
+    /// Returns a note for the user if an older engine wrote the run. Call this at the end.
     pub fn engine_note(&self) -> Option<String> {
         let how = match self.finding() {
             _ if self.run.config.rules.revision == Revision::CURRENT => return None,
@@ -205,17 +207,17 @@ impl Replay {
         &self.run.look
     }
 
-    /// The simulation as far as it has been replayed.
+    /// Returns the simulation as far as it has been replayed.
     pub fn simulation(&self) -> &Simulation {
         &self.simulation
     }
 
-    /// How much of the run has been replayed, from 0 to 1.
+    /// Returns the fraction of the run that has been replayed, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        self.run.part_made(&self.simulation)
+        self.run.fraction_replayed(&self.simulation)
     }
 
-    /// The simulation as far as it has been replayed.
+    /// Returns the simulation as far as it has been replayed.
     pub fn into_simulation(self) -> Simulation {
         self.simulation
     }

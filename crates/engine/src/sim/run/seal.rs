@@ -1,4 +1,5 @@
-//! The digest that vouches for a run.
+//! The seal of a run: a checksum over all its events, which shows whether a replay matches the
+//! original.
 
 use crate::base::Hash;
 use crate::sim::Simulation;
@@ -6,13 +7,13 @@ use crate::trace::{EventId, RunDigest};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The digest of all events of a run. Engines that agree compute the same.
+/// The checksum of all events of a run. Engines that behave the same compute the same one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReplayChecksum {
-    /// How many events there were.
+    /// The number of events.
     pub events: u64,
-    /// The hash of their text.
+    /// The [`RunDigest`] of the events, for the run's engine revision.
     pub hash: Hash,
 }
 
@@ -24,20 +25,20 @@ impl fmt::Display for ReplayChecksum {
     }
 }
 
-/// How a replay compares with the run's seal.
+/// The result of comparing a replay with the run's seal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
     /// The run has no seal.
     Unsealed,
-    /// Every event is as it was.
+    /// The replay had the same events.
     Same(ReplayChecksum),
-    /// The events are others.
+    /// The replay had different events.
     Differs {
-        /// What the run says.
+        /// The seal recorded in the run.
         said: Option<ReplayChecksum>,
-        /// What this replay computed.
+        /// The seal that this replay computed.
         seen: ReplayChecksum,
-        /// How many of its actions were not possible in this replay.
+        /// The number of actions that were not possible in this replay.
         skipped: u64,
     },
 }
@@ -45,32 +46,40 @@ pub enum Finding {
 impl Finding {
     /// Compares a run's seal with the one that a replay computed. `skipped` counts the actions that
     /// were not possible, if only the times were followed.
-    pub fn of(said: Option<ReplayChecksum>, seen: ReplayChecksum, skipped: Option<u64>) -> Self {
-        match (said, skipped) {
+    pub fn of(
+        recorded: Option<ReplayChecksum>,
+        seen: ReplayChecksum,
+        skipped: Option<u64>,
+    ) -> Self {
+        match (recorded, skipped) {
             (None, None) => Self::Unsealed,
-            (Some(said), None) if said == seen => Self::Same(seen),
+            (Some(recorded), None) if recorded == seen => Self::Same(seen),
             (said, skipped) => Self::Differs { said, seen, skipped: skipped.unwrap_or(0) },
         }
     }
 }
 
-/// Computes a seal. It must see every event before the trace forgets it.
+/// Computes the seal of one run. It must see every event before the trace discards it.
 #[derive(Clone, Debug, Default)]
 pub struct Sealer {
-    digest: RunDigest,
+    /// `None` until the first simulation is seen, whose revision decides how events are hashed.
+    digest: Option<RunDigest>,
     seen: EventId,
 }
 
 impl Sealer {
-    /// Adds the events since it last looked.
-    pub fn look(&mut self, simulation: &Simulation) {
+    /// Adds the events since the last call.
+    pub fn update(&mut self, simulation: &Simulation) {
         let trace = simulation.trace();
-        trace.after(self.seen).for_each(|event| self.digest.add(event));
+        let revision = simulation.world().config().rules.revision;
+        let digest = self.digest.get_or_insert_with(|| RunDigest::for_revision(revision));
+        trace.after(self.seen).for_each(|event| digest.add(event));
         self.seen = trace.last_id();
     }
 
-    /// The digest of the events so far.
+    /// Returns the seal of the events so far.
     pub fn seal(&self) -> ReplayChecksum {
-        ReplayChecksum { events: self.seen.0, hash: self.digest.finish() }
+        let hash = self.digest.as_ref().map_or_else(|| Hash::of(&[]), RunDigest::finish);
+        ReplayChecksum { events: self.seen.0, hash }
     }
 }

@@ -1,4 +1,5 @@
-//! Runs are written and read exactly, and whatever is done to their text, nothing panics.
+//! Tests of run files and links: they round-trip exactly, replay to their seals, and no corruption
+//! causes a panic.
 
 use super::link::{self, LinkError, Packed};
 use super::*;
@@ -6,8 +7,8 @@ use crate::base::{Hash, ServerId, Span};
 use crate::sim::{Action, swarm};
 
 fn sealed(run: &Run) -> Run {
-    let mut replay = run.clone().replay_sealing().expect("it can begin");
-    while !replay.advance(10_000).expect("it is exact") {}
+    let mut replay = run.clone().replay_sealing().expect("the replay starts");
+    while !replay.advance(10_000).expect("the replay is exact") {}
     Run { seal: replay.seal(), ..run.clone() }
 }
 
@@ -17,7 +18,7 @@ fn replayed(run: Run) -> Result<Replay, RunError> {
     Ok(replay)
 }
 
-/// A short run in which something happens.
+/// Returns a short run with a crash and a restart.
 fn small() -> Run {
     let mut simulation = Simulation::new(Config::default(), 3, Disks::default()).unwrap();
     simulation.run_until(Time(700_000));
@@ -36,9 +37,9 @@ fn random_runs_survive_files_and_links() {
         let events = simulation.trace().last_id().0;
         assert_eq!(run.seal, Some(ReplayChecksum { events, hash }), "seed {seed}");
 
-        let from_file = Run::from_json(&run.to_json()).expect("what is written can be read");
+        let from_file = Run::from_json(&run.to_json()).expect("the run parses");
         assert_eq!(from_file, run, "seed {seed}");
-        let from_link = link::read(&link::write(&run)).expect("what is written can be read");
+        let from_link = link::read(&link::write(&run)).expect("the run parses");
         assert_eq!(from_link, run, "seed {seed}");
         let replay = replayed(from_link).unwrap_or_else(|error| panic!("seed {seed}: {error}"));
         assert_eq!(replay.finding(), Finding::Same(run.seal.unwrap()), "seed {seed}");
@@ -46,9 +47,9 @@ fn random_runs_survive_files_and_links() {
     }
 }
 
-/// JavaScript would make another seed of 9007199254740993.
+/// JavaScript would round the seed 9007199254740993 to another number.
 #[test]
-fn a_seed_that_javascript_cannot_count_to_is_written_as_text() {
+fn a_seed_above_javascripts_safe_range_is_written_as_a_string() {
     for (seed, written) in [
         (0, "0"),
         ((1 << 53) - 1, "9007199254740991"),
@@ -60,7 +61,7 @@ fn a_seed_that_javascript_cannot_count_to_is_written_as_text() {
         let field = format!(r#""seed":{written},"#);
         assert!(text.contains(&field), "{field}");
         assert_eq!(Run::from_json(&text), Ok(run.clone()));
-        // Either form is read, so files from before open as well.
+        // Either form is read, so older files open too.
         for other in [format!(r#""seed":{seed},"#), format!(r#""seed":"{seed}","#)] {
             assert_eq!(Run::from_json(&text.replace(&field, &other)), Ok(run.clone()));
         }
@@ -74,7 +75,7 @@ fn a_seed_that_javascript_cannot_count_to_is_written_as_text() {
 }
 
 #[test]
-fn the_look_of_a_run_is_saved_and_bounded() {
+fn the_initial_view_is_saved_and_bounded() {
     let look = InitialView {
         from: Some(Stamp::BEGINNING),
         chosen: ServerId::new(3),
@@ -87,23 +88,23 @@ fn the_look_of_a_run_is_saved_and_bounded() {
 
     let named = Run { name: Some("é".repeat(MAX_NAME + 1)), ..run.clone() };
     assert_eq!(Run::from_json(&named.to_json()), Err(RunError::Text("name", MAX_NAME)));
-    let caption = Some("x".repeat(look::MAX_CAPTION + 1));
-    let told = Run { look: InitialView { caption, ..InitialView::default() }, ..run };
-    assert!(matches!(Run::from_json(&told.to_json()), Err(RunError::Text("caption", _))));
+    let caption = Some("x".repeat(MAX_CAPTION + 1));
+    let captioned = Run { look: InitialView { caption, ..InitialView::default() }, ..run };
+    assert!(matches!(Run::from_json(&captioned.to_json()), Err(RunError::Text("caption", _))));
 }
 
 #[test]
-fn a_run_of_another_engine_is_reported_and_shown() {
+fn a_diverging_run_is_reported_and_replays_by_its_times() {
     let run = sealed(&small());
-    let said = run.seal.unwrap();
+    let seal = run.seal.unwrap();
     let hash = Hash::of(b"another engine");
-    let other = Run { seal: Some(ReplayChecksum { hash, ..said }), ..run.clone() };
+    let other = Run { seal: Some(ReplayChecksum { hash, ..seal }), ..run.clone() };
     let replay = replayed(other).unwrap();
     let differs =
-        Finding::Differs { said: Some(ReplayChecksum { hash, ..said }), seen: said, skipped: 0 };
+        Finding::Differs { said: Some(ReplayChecksum { hash, ..seal }), seen: seal, skipped: 0 };
     assert_eq!(replay.finding(), differs);
 
-    // Its steps are not ours: exactly it cannot be repeated, by its times it can.
+    // With other step counts the run cannot be replayed exactly, but it can by its times.
     let mut other = run.clone();
     other.actions[1].after_steps += 3;
     other.steps += 3;
@@ -123,7 +124,7 @@ fn a_run_of_another_engine_is_reported_and_shown() {
 }
 
 #[test]
-fn a_run_without_a_seal_is_what_it_is() {
+fn a_run_without_a_seal_is_reported_as_unsealed() {
     assert_eq!(replayed(small()).unwrap().finding(), Finding::Unsealed);
 }
 
@@ -174,14 +175,14 @@ fn contradictory_stamps_are_refused() {
     assert_eq!(with(&|run| run.actions.swap(0, 1)), Err(RunError::Stamps));
     assert_eq!(with(&|run| run.steps += 1), Err(RunError::Stamps));
     assert_eq!(with(&|run| run.steps = u64::MAX), Err(RunError::TooManySteps(u64::MAX)));
-    // Nobody knows how far the clock came after the last step: then it stops at what is due.
+    // With an unknown end time, the clock stops at the next scheduled item.
     assert_eq!(with(&|run| run.until = OPEN_END), Ok(()));
     assert_eq!(with(&|run| run.until = LATEST), Ok(()));
     assert_eq!(with(&|run| run.until = LATEST + Span(1)), Err(RunError::Stamps));
 }
 
-/// Where no server is up and no client waits, nothing is ever due, and a clock could leap to the
-/// end of all numbers, where no message takes time any more.
+/// With no server up and no client waiting, nothing is ever due. The clock could then jump to
+/// `u64::MAX`, where adding a message delay no longer advances it.
 #[test]
 fn the_clock_of_an_idle_world_is_bounded() {
     let mut simulation = Simulation::new(Config::default(), 3, Disks::default()).unwrap();
@@ -189,17 +190,16 @@ fn the_clock_of_an_idle_world_is_bounded() {
     for server in Config::default().server_ids() {
         simulation.act(Action::Crash { server }).unwrap();
     }
-    let asleep = simulation.to_run();
+    let idle = simulation.to_run();
     let server = ServerId::new(1).unwrap();
-    let restart =
-        |at| Stamped { at, after_steps: asleep.steps, action: Action::Restart { server } };
+    let restart = |at| Stamped { at, after_steps: idle.steps, action: Action::Restart { server } };
     for (until, wakes, right) in [
         (OPEN_END, None, Ok(())),
         (LATEST, Some(LATEST), Ok(())),
         (OPEN_END, Some(LATEST + Span(1)), Err(RunError::Stamps)),
         (OPEN_END, Some(Time(u64::MAX)), Err(RunError::Stamps)),
     ] {
-        let mut run = Run { until, ..asleep.clone() };
+        let mut run = Run { until, ..idle.clone() };
         run.actions.extend(wakes.map(restart));
         for by_times in [false, true] {
             let replay = run.clone().replay().map(|it| if by_times { it.by_times() } else { it });
@@ -207,12 +207,12 @@ fn the_clock_of_an_idle_world_is_bounded() {
                 while !replay.advance(10_000)? {}
                 Ok(replay.into_simulation())
             });
-            // Whoever looks on, finds a world in which things go on.
-            let lives_on = ended.map(|mut simulation| {
+            // The world must still be able to continue after the replay.
+            let result = ended.map(|mut simulation| {
                 let _ = simulation.act(Action::Restart { server });
                 (0..10_000).for_each(|_| _ = simulation.step());
             });
-            assert_eq!(lives_on, right, "{until:?}, {wakes:?}, {by_times}");
+            assert_eq!(result, right, "{until:?}, {wakes:?}, {by_times}");
         }
     }
 }
@@ -226,8 +226,8 @@ fn versions_are_read_up_to_our_own() {
     assert_eq!(Run::from_json(&version("\"version\":1")), Ok(oldest), "the oldest form");
     let newer = Run::from_json(&version("\"version\":5"));
     assert_eq!(newer, Err(RunError::Version(5)));
-    let says = newer.unwrap_err().to_string();
-    assert!(says.contains("version 5") && says.contains("up to 4"), "{says}");
+    let message = newer.unwrap_err().to_string();
+    assert!(message.contains("version 5") && message.contains("up to 4"), "{message}");
     assert_eq!(Run::from_json(&version("\"version\":0")), Err(RunError::Version(0)));
     for wrong in ["\"version\":-1", "\"version\":\"3\"", "\"version\":1e99", "\"versio\":3"] {
         assert!(matches!(Run::from_json(&version(wrong)), Err(RunError::Malformed(_))), "{wrong}");
@@ -244,9 +244,9 @@ fn links_are_found_among_other_parameters() {
 }
 
 #[test]
-fn links_of_the_first_form_are_read() {
+fn uncompressed_links_are_read() {
     let run = small();
-    // What a browser's btoa gives, with the letters that an address takes.
+    // The output of a browser's `btoa`, in the URL-safe alphabet.
     assert_eq!(link::unpack("eyJ2ZXJzaW9uIjo5OX0"), Ok(Packed::Plain("{\"version\":99}".into())));
     assert_eq!(link::read("eyJ2ZXJzaW9uIjo5OX0"), Err(LinkError::Run(RunError::Version(99))));
     let plain = link::pack(run.to_json().as_bytes());
@@ -265,7 +265,7 @@ fn broken_links_are_refused_with_a_reason() {
 }
 
 #[test]
-fn a_link_that_inflates_without_end_is_refused() {
+fn a_decompression_bomb_is_rejected() {
     let bomb = miniz_oxide::deflate::compress_to_vec(&vec![b' '; link::MAX_INFLATED + 1], 10);
     assert!(bomb.len() < 40_000, "{} bytes make too many", bomb.len());
     assert_eq!(link::read(&link::pack(&bomb)), Err(LinkError::TooLarge));
@@ -283,13 +283,14 @@ mod damaged {
     use proptest::prelude::*;
     use std::sync::OnceLock;
 
-    fn whole() -> &'static Run {
-        static WHOLE: OnceLock<Run> = OnceLock::new();
-        WHOLE.get_or_init(|| sealed(&small()))
+    fn original() -> &'static Run {
+        static ORIGINAL: OnceLock<Run> = OnceLock::new();
+        ORIGINAL.get_or_init(|| sealed(&small()))
     }
 
-    /// Reads and replays what may be anything: the same run, another one, or a reason.
-    fn survives(read: Result<Run, LinkError>) {
+    /// Asserts that a corrupted run replays or fails with a real message, and matches no seal but
+    /// the original's.
+    fn assert_handled(read: Result<Run, LinkError>) {
         let result = read.and_then(|run| {
             // A run of millions of steps is refused or replayed, but here it takes too long.
             if run.steps > 50_000 { Ok(None) } else { Ok(Some(replayed(run)?)) }
@@ -298,7 +299,7 @@ mod damaged {
             Ok(None) => {}
             Ok(Some(replay)) => {
                 if let Finding::Same(seal) = replay.finding() {
-                    assert_eq!(Some(seal), whole().seal);
+                    assert_eq!(Some(seal), original().seal);
                 }
             }
             Err(error) => assert!(error.to_string().len() > 20, "{error}"),
@@ -310,12 +311,12 @@ mod damaged {
 
         #[test]
         fn links_never_panic(place in 0.0..1.0_f64, bit in 0..6_u32, cut in 0.0..1.0_f64) {
-            let code = link::write(whole());
+            let code = link::write(original());
             let at = (place * code.len() as f64) as usize;
             let mut flipped = code.clone().into_bytes();
             flipped[at] ^= 1 << bit;
             if let Ok(flipped) = String::from_utf8(flipped) {
-                survives(link::read(&flipped));
+                assert_handled(link::read(&flipped));
             }
             let end = (cut * code.len() as f64) as usize;
             prop_assert!(link::read(&code[..end]).is_err(), "a part is no run");
@@ -324,26 +325,26 @@ mod damaged {
         #[test]
         fn files_never_panic(place in 0.0..1.0_f64, put in "[0-9]{1,20}|[-.,:{}\"a-z\\[\\]]{1,3}",
                              over in 0..3_usize) {
-            let mut text = whole().to_json();
+            let mut text = original().to_json();
             let at = (place * text.len() as f64) as usize;
             let end = (at + over).min(text.len());
             text.replace_range(at..end, &put);
-            survives(Run::from_json(&text).map_err(LinkError::Run));
+            assert_handled(Run::from_json(&text).map_err(LinkError::Run));
         }
 
         #[test]
         fn numbers_never_panic(which in 0..200_usize, put in prop_oneof![
             Just(u64::MAX), Just(0), Just(u64::from(u32::MAX)), any::<u64>(), 0..5_000_000_u64
         ]) {
-            let text = whole().to_json();
+            let text = original().to_json();
             let numbers: Vec<_> = numbers(&text).collect();
             let (from, to) = numbers[which % numbers.len()];
             let text = format!("{}{put}{}", &text[..from], &text[to..]);
-            survives(Run::from_json(&text).map_err(LinkError::Run));
+            assert_handled(Run::from_json(&text).map_err(LinkError::Run));
         }
     }
 
-    /// Where the numbers of a JSON text stand.
+    /// Returns the byte ranges of the numbers in a JSON text.
     fn numbers(text: &str) -> impl Iterator<Item = (usize, usize)> {
         let bytes = text.as_bytes();
         let digit = |at: usize| bytes.get(at).is_some_and(u8::is_ascii_digit);

@@ -1,9 +1,9 @@
-//! Delta debugging: the fewest items of a list that still show something.
+//! Delta debugging: minimizes a list while it still reproduces a failure.
 
-/// Takes items out as long as what remains still passes `shows`, in portions that become finer
-/// (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002). The result
-/// is 1-minimal, that is, no single item can go, unless `shows` gave up before.
-pub fn ddmin<T: Clone>(items: Vec<T>, mut shows: impl FnMut(&[T]) -> bool) -> Vec<T> {
+/// Removes ever smaller chunks of items for as long as `reproduces` holds for the rest (Zeller and
+/// Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002). The result is 1-minimal,
+/// that is, no single item can be removed, unless `reproduces` gave up earlier.
+pub fn ddmin<T: Clone>(items: Vec<T>, mut reproduces: impl FnMut(&[T]) -> bool) -> Vec<T> {
     let mut items = items;
     let mut size = items.len().div_ceil(2);
     while size > 0 && !items.is_empty() {
@@ -12,7 +12,7 @@ pub fn ddmin<T: Clone>(items: Vec<T>, mut shows: impl FnMut(&[T]) -> bool) -> Ve
         while start < items.len() {
             let end = (start + size).min(items.len());
             let rest = [&items[..start], &items[end..]].concat();
-            if shows(&rest) {
+            if reproduces(&rest) {
                 (items, removed) = (rest, true);
             } else {
                 start = end;
@@ -33,7 +33,7 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn it_finds_the_items_that_matter() {
+    fn keeps_only_the_items_that_matter() {
         let mut tries = 0;
         let minimal = ddmin((0..1000).collect(), |items: &[u32]| {
             tries += 1;
@@ -47,17 +47,17 @@ mod tests {
     }
 
     proptest! {
-        /// Nothing can go from what remains, also where one item makes up for another.
+        /// No item can be removed from the result, even if one item can make up for another.
         #[test]
         fn the_result_of_shrinking_is_minimal(items in prop::collection::vec(0..50_u32, 0..60), sum in 0..200_u32) {
-            let shows = |items: &[u32]| items.iter().sum::<u32>() >= sum;
-            prop_assume!(shows(&items));
-            let minimal = ddmin(items, shows);
-            prop_assert!(shows(&minimal));
+            let reproduces = |items: &[u32]| items.iter().sum::<u32>() >= sum;
+            prop_assume!(reproduces(&items));
+            let minimal = ddmin(items, reproduces);
+            prop_assert!(reproduces(&minimal));
             for gone in 0..minimal.len() {
                 let mut less = minimal.clone();
                 less.remove(gone);
-                prop_assert!(!shows(&less));
+                prop_assert!(!reproduces(&less));
             }
         }
     }

@@ -1,35 +1,36 @@
-//! Shrinking: the shortest run that breaks the same promise.
+//! Shrinking: reduces a failing run to a short one that violates the same invariant.
 //!
-//! A run that fails has hundreds of actions, most of which do not matter. [`shrink`] first leaves out
-//! what is large: the disks of a run before, then load, chaos, and every other kind of action, one
-//! kind after the other. It makes the configuration simpler (fewer servers and clients, a better
-//! network, no work, the usual times), takes out actions in portions ([`ddmin()`]), shortens the pauses
-//! between them, and begins again until nothing more can go. Then it rounds the times of what is left. What remains breaks the
-//! *same* promise; a candidate that breaks another one is refused, since that may be another bug.
+//! A failing run has hundreds of actions, most of which do not matter. [`shrink`] first removes the
+//! large parts: the disks from a previous run, then load, chaos, and every other kind of action,
+//! one kind at a time. It simplifies the configuration (fewer servers and clients, a better
+//! network, difficulty 0, default timeouts), removes actions in chunks ([`ddmin()`]), shortens the
+//! pauses between them, and repeats until nothing more can be removed. Then it rounds the remaining
+//! times. The result violates the *same* invariant; a candidate that violates another one is
+//! rejected, since that may be another bug.
 //!
-//! All chance follows from the seed, so a candidate without some action draws other delays after it,
-//! and often loses the way for that reason alone. So all is done again and again: first with the
-//! run's own seed, then with more and more others for each candidate that does not fail with that.
-//! Then actions go in pairs too, since a crash without its restart rarely leads anywhere.
+//! All randomness follows from the seed, so removing an action changes the delays drawn after it,
+//! which alone often hides the failure. So the process is repeated: first with the run's own seed,
+//! then with more and more other seeds for each candidate that passes with that one. Those rounds
+//! also remove actions in pairs, since a crash without its restart rarely leads anywhere.
 //!
-//! # How a candidate is played
+//! # Running a candidate
 //!
-//! A run's actions are stamped with time and steps. Taking one away changes the steps after it,
-//! so candidates are played by time alone: an action comes after everything that was due by its
-//! time, and one that is no longer possible is left out. What really happened is stamped anew,
-//! and that is the [`Run`] that comes out: an ordinary one, which replays exactly.
+//! A run's actions are stamped with a time and a step count. Removing one changes the later step
+//! counts, so candidates are run by time alone: an action comes after everything that was due by
+//! its time, and one that is no longer possible is skipped. The actions that were executed are
+//! stamped anew, so the resulting [`Run`] is an ordinary one, which replays exactly.
 //!
-//! If the engine broke an assertion of its own, a candidate must break one too, whichever it is.
+//! If the failure was an assertion of the engine, a candidate may fail any assertion.
 //!
-//! If the promise is one for a healed world, the actions that healed it must not go, or every run
-//! would be stuck. So only what came before the healing is shrunk, and then the world is healed as the
-//! swarm heals it.
+//! If it was a liveness failure, the actions that healed the world must stay, or every candidate
+//! would be stuck. So only the actions before the healing are shrunk, and then the world is healed
+//! as the swarm heals it.
 //!
 //! # Caveats
 //!
-//! - With another seed than the run's own it may be another error that breaks the promise.
-//! - An action in the midst of several events of one moment comes after all of them. If the run
-//!   does not fail in that way, it is given back as it was.
+//! - With a seed other than the run's own, a different bug may cause the violation.
+//! - An action between several events of one instant moves after all of them. If the run does not
+//!   fail that way, it is returned unchanged.
 
 mod ddmin;
 
@@ -42,16 +43,16 @@ use crate::channel::Settings;
 use crate::server::Setup;
 use std::mem::discriminant;
 
-/// How many candidates are played at the most, unless somebody says otherwise.
+/// The default maximum number of candidates to run.
 pub const EXECUTIONS: u32 = 50_000;
 
-/// How many other seeds a candidate is given, at first and later.
+/// The number of other seeds that a candidate gets in each round.
 const OTHER_SEEDS: [u64; 4] = [0, 4, 32, 256];
 
-/// How many at the most where two actions go at a time: there are many pairs.
+/// The limit on other seeds when removing pairs, because there are many pairs.
 const OTHER_SEEDS_OF_PAIRS: u64 = 4;
 
-/// A run as it is being shrunk.
+/// A candidate: a run whose actions have times but no step counts.
 #[derive(Clone, Debug)]
 struct Case {
     config: Config,
@@ -61,27 +62,27 @@ struct Case {
     until: Time,
 }
 
-/// What came of shrinking.
+/// The result of shrinking.
 #[derive(Clone, Debug)]
 pub struct Shrunk {
     pub run: Run,
-    /// What is wrong in it.
+    /// The failure of the shrunk run.
     pub wrong: FailureReason,
     pub events: u64,
-    /// How many candidates were played.
+    /// The number of candidates that were run.
     pub executions: u32,
 }
 
-/// Makes a failing run as short as `executions` tries allow.
+/// Shrinks a failing run as far as `executions` candidates allow.
 pub fn shrink(failure: &Failure, executions: u32) -> Shrunk {
     let limits = Limits { executions, steps: u64::MAX, steps_per_run: u64::MAX };
     let heal =
-        failure.wrong.kind.needs_peace().then_some(SwarmRun::heal_and_check_liveness as Check);
-    shrink_with(failure, limits, &SIMPLER, |play| play.audit(), heal, &mut |_, _| {})
+        failure.wrong.kind.is_liveness().then_some(SwarmRun::heal_and_check_liveness as Check);
+    shrink_with(failure, limits, &SIMPLER, |driver| driver.audit(), heal, &mut |_, _| {})
 }
 
-/// Shrinks an unsigned run that breaks a safety property, and keeps its settings. After each candidate,
-/// `progress` gets the number of actions that are left and the steps made so far.
+/// Shrinks an unsigned run that violates a safety invariant, and keeps its settings. After each
+/// candidate, `progress` gets the number of actions that are left and the steps made so far.
 pub(super) fn shrink_actions(
     failure: &Failure,
     limits: Limits,
@@ -90,12 +91,12 @@ pub(super) fn shrink_actions(
     shrink_with(failure, limits, &[], |_| Ok(()), None, progress)
 }
 
-/// The most work that shrinking may take.
+/// Limits on the work that shrinking may take.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
-    /// Candidates played.
+    /// The number of candidates.
     pub executions: u32,
-    /// Steps of all candidates together.
+    /// The steps of all candidates together.
     pub steps: u64,
     pub steps_per_run: u64,
 }
@@ -118,10 +119,10 @@ fn shrink_with(
     let actions = run.actions.iter().filter(|action| action.at <= end);
     let mut actions: Vec<_> = actions.map(|it| (it.at, it.action.clone())).collect();
     if healed
-        && let Some(peace) =
+        && let Some(healing) =
             actions.iter().rposition(|(at, action)| *at == end && *action == Action::Heal)
     {
-        actions.truncate(peace);
+        actions.truncate(healing);
     }
     let (config, disks) = (run.config.clone(), run.disks.clone());
     let case = Case { config, seed: run.seed, disks, actions, until: end };
@@ -145,7 +146,7 @@ fn shrink_with(
         other_seeds: 0,
     };
     if let Some(case) = shrinker.try_case(case) {
-        shrinker.minimise(case);
+        shrinker.minimize(case);
     }
     Shrunk { executions: shrinker.executions, ..shrinker.best }
 }
@@ -153,24 +154,24 @@ fn shrink_with(
 struct Shrinker<'a> {
     failure: &'a Failure,
     limits: Limits,
-    /// The ways in which the settings may change.
+    /// The simplifications of the settings to try.
     simpler: &'a [Simplify],
     audit: Check,
     heal: Option<Check>,
     progress: &'a mut dyn FnMut(usize, u64),
-    /// How late a run with another seed may fail: as late as this one did.
+    /// The time at which the original run failed, which bounds candidates with another seed.
     end: Time,
     /// The shortest run so far.
     best: Shrunk,
     /// The work done so far.
     executions: u32,
     steps: u64,
-    /// How many other seeds a candidate is given now.
+    /// The number of other seeds that a candidate gets in the current round.
     other_seeds: u64,
 }
 
 impl Shrinker<'_> {
-    fn minimise(&mut self, mut case: Case) {
+    fn minimize(&mut self, mut case: Case) {
         case = self.no_disks(case);
         for other_seeds in OTHER_SEEDS {
             loop {
@@ -185,7 +186,7 @@ impl Shrinker<'_> {
                     case = self.fewer_pairs(case);
                 }
                 let same = (case.actions.len(), &case.config) == (before.0, &before.1);
-                if same || self.is_spent() {
+                if same || self.is_out_of_budget() {
                     break;
                 }
             }
@@ -194,11 +195,11 @@ impl Shrinker<'_> {
         self.rounder_times(case);
     }
 
-    fn is_spent(&self) -> bool {
+    fn is_out_of_budget(&self) -> bool {
         self.executions >= self.limits.executions || self.steps >= self.limits.steps
     }
 
-    /// Begins with empty disks.
+    /// Tries starting from empty disks.
     fn no_disks(&mut self, case: Case) -> Case {
         if case.disks.is_empty() {
             return case;
@@ -207,17 +208,17 @@ impl Shrinker<'_> {
         self.try_case(candidate).unwrap_or(case)
     }
 
-    /// Leaves out every kind of action that does not matter, what acts by itself first.
+    /// Tries removing all actions of each kind, starting with load and chaos.
     fn fewer_kinds(&mut self, mut case: Case) -> Case {
         // One action of each kind.
         let mut kinds: Vec<Action> = Vec::new();
         let is_alike =
             |one: &Action, other: &Action| discriminant(&one.kind()) == discriminant(&other.kind());
-        let acts_by_itself = |action: &Action| {
+        let is_automatic = |action: &Action| {
             matches!(action.kind(), ActionKind::Load { .. } | ActionKind::Chaos { .. })
         };
         for first in [true, false] {
-            let some = case.actions.iter().filter(|(_, it)| acts_by_itself(it) == first);
+            let some = case.actions.iter().filter(|(_, it)| is_automatic(it) == first);
             for (_, action) in some {
                 if !kinds.iter().any(|kind| is_alike(kind, action)) {
                     kinds.push(action.clone());
@@ -239,7 +240,7 @@ impl Shrinker<'_> {
         ddmin(case.actions, |actions| {
             let candidate = Case { actions: actions.to_vec(), ..best.clone() };
             match self.try_case(candidate) {
-                // Of the end alone is learnt here: the list must stay the one that is divided.
+                // Keep the result here, since `ddmin` must go on dividing its own list.
                 Some(found) => {
                     best = found;
                     true
@@ -250,10 +251,10 @@ impl Shrinker<'_> {
         best
     }
 
-    /// Takes out any two actions at a time.
+    /// Tries removing each pair of actions.
     fn fewer_pairs(&mut self, mut case: Case) -> Case {
         let (mut first, mut second) = (0, 1);
-        while first + 1 < case.actions.len() && !self.is_spent() {
+        while first + 1 < case.actions.len() && !self.is_out_of_budget() {
             if second >= case.actions.len() {
                 (first, second) = (first + 1, first + 2);
                 continue;
@@ -282,8 +283,8 @@ impl Shrinker<'_> {
         case
     }
 
-    /// Halves each long pause for as long as the run still fails. Shorter runs are quicker to watch,
-    /// and to play as candidates.
+    /// Halves each long pause for as long as the run still fails. Shorter runs are quicker to
+    /// watch, and to run as candidates.
     fn shorter_pauses(&mut self, mut case: Case) -> Case {
         let mut position = 0;
         while let Some((at, _)) = case.actions.get(position) {
@@ -292,7 +293,7 @@ impl Shrinker<'_> {
             let mut candidate = Case { until: Time(case.until.0 - cut), ..case.clone() };
             candidate.actions[position..].iter_mut().for_each(|(at, _)| at.0 -= cut);
             let is_long = cut >= case.config.election_timeout_min.0 / 2;
-            match is_long.then(|| self.play(candidate)).flatten() {
+            match is_long.then(|| self.run_candidate(candidate)).flatten() {
                 Some(found) => case = found,
                 None => position += 1,
             }
@@ -314,77 +315,78 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Plays a candidate, with its own seed and then with others: if it breaks the same promise,
-    /// what really happened in it.
+    /// Runs a candidate with its own seed and then with others. If it fails in the same way,
+    /// returns it with only the actions that were executed.
     fn try_case(&mut self, case: Case) -> Option<Case> {
         let mut seeds = 1..=self.other_seeds;
         let later = Case { until: self.end, ..case.clone() };
-        self.play(case).or_else(|| seeds.find_map(|seed| self.play(Case { seed, ..later.clone() })))
+        self.run_candidate(case)
+            .or_else(|| seeds.find_map(|seed| self.run_candidate(Case { seed, ..later.clone() })))
     }
 
-    /// Plays a candidate with its seed.
-    fn play(&mut self, case: Case) -> Option<Case> {
-        if self.is_spent() {
+    /// Runs a candidate with its own seed.
+    fn run_candidate(&mut self, case: Case) -> Option<Case> {
+        if self.is_out_of_budget() {
             return None;
         }
         self.executions += 1;
         let Case { config, seed, disks, actions, until } = case;
         let Failure { run, before, sought, .. } = self.failure;
-        // What the judges before saw binds a world that goes on from the same disks of theirs.
+        // The previous world's checkers apply only to a world that continues from its disks.
         let witness = before.clone().filter(|_| !disks.is_empty());
-        if witness.is_some() && !is_of_one_bank((&config, seed), (&run.config, run.seed)) {
+        if witness.is_some() && !is_same_bank((&config, seed), (&run.config, run.seed)) {
             return None;
         }
         let simulation = Simulation::new(config, seed, disks.clone()).ok()?;
-        let mut play = SwarmRun::new(simulation, false, *sought).with_witness(witness);
-        play.steps_max = self.limits.steps_per_run;
+        let mut driver = SwarmRun::new(simulation, false, *sought).with_witness(witness);
+        driver.steps_max = self.limits.steps_per_run;
         let outcome = guarded(|| {
-            carry_out(&mut play, &actions, until).and_then(|()| (self.audit)(&mut play))
+            execute(&mut driver, &actions, until).and_then(|()| (self.audit)(&mut driver))
         });
-        let hostile = play.simulation.world().actions().len();
+        let hostile = driver.simulation.world().actions().len();
         let outcome = match (outcome, self.heal) {
-            (Ok(()), Some(heal)) => guarded(|| heal(&mut play)),
+            (Ok(()), Some(heal)) => guarded(|| heal(&mut driver)),
             (outcome, _) => outcome,
         };
-        self.steps += play.simulation.world().steps();
+        self.steps += driver.simulation.world().steps();
         (self.progress)(self.best.run.actions.len(), self.steps);
         let wrong = outcome.err().filter(|wrong| wrong.kind == self.failure.wrong.kind)?;
-        let run = play.simulation.to_run();
+        let run = driver.simulation.to_run();
         let done = run.actions.iter().take(hostile).map(|it| (it.at, it.action.clone()));
         let until = if self.heal.is_some() { until } else { run.until };
         let config = run.config.clone();
         let found = Case { config, seed, disks, actions: done.collect(), until };
-        self.best = Shrunk { run, wrong, events: play.events(), executions: 0 };
+        self.best = Shrunk { run, wrong, events: driver.events(), executions: 0 };
         Some(found)
     }
 }
 
-/// True if what one bank keeps can be another's.
-fn is_of_one_bank(one: (&Config, u64), other: (&Config, u64)) -> bool {
+/// Whether two configurations describe the same bank, so that one can start from the other's disks.
+fn is_same_bank(one: (&Config, u64), other: (&Config, u64)) -> bool {
     let [one, other] = [one, other].map(|(config, seed)| config.setup(seed));
     let of =
         |setup: &Setup| (setup.genesis.hash(), setup.membership.clone(), setup.work.difficulty);
     of(&one) == of(&other)
 }
 
-/// Plays actions by their times, up to the first objection.
-fn carry_out(
-    play: &mut SwarmRun,
+/// Executes actions by their times, up to the first failure.
+fn execute(
+    driver: &mut SwarmRun,
     actions: &[(Time, Action)],
     until: Time,
 ) -> Result<(), FailureReason> {
     for (at, action) in actions {
-        play.run_until(*at)?;
-        play.act(action.clone());
-        play.verdict()?;
+        driver.run_until(*at)?;
+        driver.act(action.clone());
+        driver.verdict()?;
     }
-    play.run_until(until)
+    driver.run_until(until)
 }
 
-/// Makes a configuration simpler in one way.
+/// One simplification of a configuration.
 type Simplify = fn(&Config) -> Config;
 
-/// The ways, the most telling first.
+/// All simplifications, the most effective first.
 const SIMPLER: [Simplify; 19] = [
     |config| Config { spares: 0, servers: config.servers - config.spares, ..config.clone() },
     |config| Config { servers: 3.min(config.servers), ..config.clone() },

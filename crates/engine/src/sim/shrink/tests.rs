@@ -1,13 +1,13 @@
-//! A whole run, in which a rule that is off is found out, becomes a short one.
+//! Tests of shrinking, on swarm runs that fail because a safety rule is switched off.
 
 use super::*;
 use crate::base::{Rule, Rules};
 use crate::sim::swarm::{FailureKind, Options, run_with};
 
-/// Executions that do not take long in a test.
+/// A candidate limit that keeps the tests quick.
 const FEW: u32 = 400;
 
-/// The first seed that finds a rule out.
+/// Returns the failure of the first seed that fails with this rule switched off.
 fn failure(rule: Rule) -> Failure {
     let options = Options { rules: Rules::ALL_ON.without(rule), digest: false, sought: None };
     let found = (0..200).find_map(|seed| run_with(seed, &options).err());
@@ -15,7 +15,7 @@ fn failure(rule: Rule) -> Failure {
 }
 
 #[test]
-fn a_shrunk_run_breaks_the_same_promise_and_replays() {
+fn a_shrunk_run_violates_the_same_invariant_and_replays() {
     let failure = failure(Rule::ExactlyOnce);
     let shrunk = shrink(&failure, FEW);
     assert!(shrunk.executions <= FEW);
@@ -23,16 +23,18 @@ fn a_shrunk_run_breaks_the_same_promise_and_replays() {
     assert!(shrunk.run.actions.len() * 2 < failure.run.actions.len());
 
     let again = shrink(&failure, FEW);
-    assert_eq!(again.run, shrunk.run, "shrinking draws nothing");
+    assert_eq!(again.run, shrunk.run, "shrinking is deterministic");
 
-    let mut replay = shrunk.run.clone().replay().expect("it can begin");
-    while !replay.advance(u64::MAX).expect("it is exact") {}
-    let FailureKind::Broken(property) = failure.wrong.kind else { panic!("a judge objects") };
+    let mut replay = shrunk.run.clone().replay().expect("the replay starts");
+    while !replay.advance(u64::MAX).expect("the replay is exact") {}
+    let FailureKind::Broken(property) = failure.wrong.kind else {
+        panic!("a checker reports a violation")
+    };
     let simulation = replay.into_simulation();
     assert!(simulation.checkers().violations().any(|violation| violation.property == property));
 }
 
-/// The engine keeps its assertions, so one is broken here in its stead.
+/// The engine's own assertions never fail, so the test panics in their place.
 #[test]
 fn a_panic_counts_as_a_failure() {
     let wrong = guarded(|| panic!("{} must not be", "this")).unwrap_err();
@@ -43,7 +45,7 @@ fn a_panic_counts_as_a_failure() {
     assert_eq!(guarded(|| Ok(())), Ok(()));
 }
 
-/// What no candidate shows again is given back as it was.
+/// If no candidate reproduces the failure, the run is returned unchanged.
 #[test]
 fn a_run_that_does_not_fail_is_not_shrunk() {
     let mut failure = failure(Rule::ExactlyOnce);

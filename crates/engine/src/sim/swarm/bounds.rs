@@ -1,27 +1,27 @@
-//! How long things may take in a cluster that is well. Everything follows from its settings, so
-//! that a fast cluster is held to more than a slow one.
+//! Time limits for the liveness phase. They are derived from the cluster's settings, so that a fast
+//! cluster has tighter limits than a slow one.
 
 use super::super::Config;
 use crate::base::{Index, Span, Term};
 
-/// What a healed cluster may take.
+/// The inputs from which a healed cluster's time limits are computed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Bounds {
-    /// A message from one server to another, with what has to be durable before it leaves.
+    /// The longest time for a message between servers, including the sync that must precede it.
     trip: Span,
     heartbeat: Span,
     election_timeout: Span,
-    /// What mining a block takes on average.
+    /// The average time to mine a block.
     block: Span,
-    /// Whether heartbeats come in time, so that a leader lasts.
+    /// Whether heartbeats arrive within the election timeout, so that a leader stays in office.
     is_steady: bool,
 }
 
-/// Mining is chance. One block takes longer than this many average ones once in a billion times,
-/// and several take longer than as many more even more rarely.
-const UNLUCKY: u64 = 21;
+/// The margin for bad luck in mining, in average block times. One block exceeds it once in a
+/// billion times, and several blocks exceed their average by that much even more rarely.
+const MINING_MARGIN: u64 = 21;
 
-/// So many elections in a row have no winner less than once in a million times.
+/// The number of elections to allow for. All of them fail less than once in a million times.
 const ELECTIONS: u64 = 20;
 
 impl Bounds {
@@ -30,7 +30,7 @@ impl Bounds {
         let Config { network, disk_sync, heartbeat_interval, .. } = config;
         let silence = *heartbeat_interval + disk_sync.times(2) + network.delay_max;
         Self {
-            // A write may have to wait for the sync that is under way.
+            // A write may have to wait for the sync in progress.
             trip: config.network.delay_max + config.disk_sync.times(2),
             heartbeat: config.heartbeat_interval,
             election_timeout: config.election_timeout_max,
@@ -39,41 +39,43 @@ impl Bounds {
         }
     }
 
-    /// Whether the settings let a leader last. If not, nothing can be said of how long things take.
+    /// Whether the settings let a leader stay in office. If not, no time limit applies.
     pub fn is_steady(&self) -> bool {
         self.is_steady
     }
 
-    /// So many blocks, one after the other.
+    /// Returns the limit for mining `count` blocks in a row.
     fn blocks(&self, count: u64) -> Span {
-        self.block.times(count + UNLUCKY)
+        self.block.times(count + MINING_MARGIN)
     }
 
-    /// The answers to so many requests that come at once, whichever member is asked: to it, to the
-    /// leader, two rounds between the leader and its followers, word of the commit, and back.
+    /// Returns the limit for answering this many simultaneous requests through any member: to that
+    /// member, on to the leader, two replication rounds, the commit notice, and back.
     pub fn answers(&self, requests: u64) -> Span {
         self.trip.times(8) + self.heartbeat.times(2) + self.blocks(requests)
     }
 
-    /// A successor that is told to stand: the word to it, the votes, and its first block.
-    pub fn succession(&self) -> Span {
+    /// Returns the limit for a leadership transfer: the `TimeoutNow`, the votes, and the new
+    /// leader's first block.
+    pub fn transfer(&self) -> Span {
         self.trip.times(6) + self.blocks(1)
     }
 
-    /// An election after the leader has fallen silent. Candidates may get in each other's way.
+    /// Returns the limit for electing a new leader after the old one fails, allowing for split
+    /// votes.
     pub fn election(&self) -> Span {
         (self.election_timeout + self.trip.times(4)).times(ELECTIONS)
     }
 
-    /// Other members: two blocks, perhaps a succession, and a newcomer that may need a message for
-    /// each of its terms, and for every few blocks.
+    /// Returns the limit for a membership change: two blocks, perhaps a leadership transfer, and a
+    /// new member that may need a message for each term and for every few blocks.
     pub fn change(&self, height: Index, term: Term) -> Span {
         let messages = height.0 / 8 + term.0 + 16;
-        self.answers(2) + self.succession() + (self.trip.times(2) + self.heartbeat).times(messages)
+        self.answers(2) + self.transfer() + (self.trip.times(2) + self.heartbeat).times(messages)
     }
 
-    /// Until nothing is left of what is over.
-    pub fn clearance(&self) -> Span {
+    /// Returns the time for messages and requests in flight to drain.
+    pub fn drain_time(&self) -> Span {
         self.trip.times(4) + self.heartbeat.times(2)
     }
 }

@@ -1,7 +1,8 @@
-//! Damaged disks and their repair, in a quarter of the runs in which all safety rules are on.
+//! Swarm faults that damage disks and repair them, in a quarter of the runs in which all safety
+//! rules are on.
 //!
-//! Only damage that a server can notice is drawn: anything else may break any promise. It has random
-//! numbers of its own, so that a seed draws the same faults with and without it.
+//! Only damage that a server can detect is drawn, since anything else may violate any invariant. It
+//! has its own random stream, so that a seed draws the same other faults with and without it.
 
 use super::super::{Action, Config, Down, World};
 use super::{FailureReason, Swarm, SwarmRun};
@@ -12,11 +13,11 @@ use crate::trace::StopReason;
 use rand::RngExt;
 use rand::seq::{IndexedRandom, SliceRandom};
 
-/// The damage of a run.
+/// The state of a run's disk damage.
 #[derive(Clone, Debug)]
 pub(super) struct Damage {
     rng: Rng,
-    /// How many servers may be damaged at once.
+    /// The number of servers that may be damaged at once.
     at_once: usize,
     /// The servers whose disks were damaged, and that have not tried to start since.
     unnoticed: Set<ServerId>,
@@ -36,7 +37,7 @@ impl Damage {
         self.at_once > 0
     }
 
-    /// Edits of a disk that holds these keys.
+    /// Draws the edits that damage a disk with these keys.
     fn edits(&mut self, keys: &[ServerKey], may_lose_state: bool) -> Vec<(String, Option<String>)> {
         let removed = |keys: &[ServerKey]| keys.iter().map(|key| (key.to_string(), None)).collect();
         let has_state = keys.first() == Some(&ServerKey::State);
@@ -59,7 +60,7 @@ impl Damage {
 }
 
 impl Swarm {
-    /// Now and then damages a disk, or asks for a repair or cancels one.
+    /// Occasionally damages a disk, requests a repair, or cancels one.
     pub(super) fn damage(&mut self) -> Result<(), FailureReason> {
         if self.damage.at_once == 0 || !happens(&mut self.damage.rng, CERTAIN / 6) {
             return Ok(());
@@ -68,35 +69,35 @@ impl Swarm {
             return self.damage_behind_a_former_leader();
         }
         self.damage_any();
-        // An administrator may want other members at any stage of a repair.
+        // An administrator may change the membership at any stage of a repair.
         if happens(&mut self.damage.rng, CERTAIN / 4) {
-            self.linger()?;
-            self.reform();
+            self.wait_randomly()?;
+            self.change_membership();
         }
         Ok(())
     }
 
-    /// The leader is paused while the others go on, perhaps with other members. It resumes, still
-    /// believing that it leads, just after disks were damaged.
+    /// Pauses the leader while the others continue, perhaps with a new membership. It resumes as a
+    /// stale leader just after disks were damaged.
     fn damage_behind_a_former_leader(&mut self) -> Result<(), FailureReason> {
-        let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
-        let patience = self.plan.config.election_timeout_max.times(4);
-        let known = self.play.simulation.world().up_ref(former).raft().last_index();
+        let Some(former) = self.driver.simulation.world().leader() else { return Ok(()) };
+        let timeout = self.plan.config.election_timeout_max.times(4);
+        let known = self.driver.simulation.world().running_server(former).raft().last_index();
         self.act(Action::Pause { server: former });
         if happens(&mut self.damage.rng, CERTAIN / 2) {
             self.act(Action::Isolate { server: former });
         }
-        self.wait_for(patience, |world| world.confirmed_leader().is_some());
-        self.reform();
-        self.wait_for(patience, |world| world.wanted_members.is_none());
+        self.wait_for(timeout, |world| world.confirmed_leader().is_some());
+        self.change_membership();
+        self.wait_for(timeout, |world| world.requested_members.is_none());
         let client = self.any_client();
-        self.submit_transfer(client, self.play.simulation.world().leader());
-        self.linger()?;
+        self.submit_transfer(client, self.driver.simulation.world().leader());
+        self.wait_randomly()?;
         let mut others: Vec<ServerId> =
             self.plan.config.server_ids().filter(|id| *id != former).collect();
         others.shuffle(&mut self.damage.rng);
         if self.damage.at_once > 1
-            && !self.liars.are_there()
+            && !self.liars.has_any()
             && happens(&mut self.damage.rng, CERTAIN / 2)
         {
             self.damage_all(&others, known);
@@ -105,11 +106,11 @@ impl Swarm {
             others.into_iter().take(room).for_each(|server| self.damage_disk(server));
         }
         self.act(Action::Resume { server: former });
-        self.play.verdict()
+        self.driver.verdict()
     }
 
-    /// A failure of shared storage: the first server loses its term and vote, and all others their blocks
-    /// above a height.
+    /// Simulates a failure of shared storage: the first server loses its term and vote, and all
+    /// others their blocks above an index.
     fn damage_all(&mut self, servers: &[ServerId], above: Index) {
         servers.iter().for_each(|&server| _ = self.act(Action::Crash { server }));
         for (place, &server) in servers.iter().enumerate() {
@@ -126,18 +127,19 @@ impl Swarm {
         }
     }
 
-    /// The keys on a server's disk, in order.
+    /// Returns the keys on a server's disk, in order.
     fn keys_of(&self, server: ServerId) -> Vec<ServerKey> {
-        let node = self.play.simulation.world().node(server).expect("it is one of the cluster's");
+        let node =
+            self.driver.simulation.world().node(server).expect("the server is in the cluster");
         let mut keys: Vec<ServerKey> =
             node.disk().image().keys().filter_map(|key| key.parse().ok()).collect();
         keys.sort();
         keys
     }
 
-    /// The servers with a damaged disk, whether they have noticed it or not.
+    /// Returns the servers with a damaged disk, whether they have noticed it or not.
     fn damaged_now(&mut self) -> Set<ServerId> {
-        let world = self.play.simulation.world();
+        let world = self.driver.simulation.world();
         self.damage.unnoticed.retain(|id| world.server(*id).is_none());
         let mut damaged = damaged(world);
         damaged.extend(self.damage.unnoticed.iter().copied());
@@ -161,12 +163,13 @@ impl Swarm {
         self.act(Action::Crash { server });
         let keys = self.keys_of(server);
         // Liars may have hidden a term from every other disk.
-        for (key, value) in self.damage.edits(&keys, !self.liars.are_there()) {
+        for (key, value) in self.damage.edits(&keys, !self.liars.has_any()) {
             self.act(Action::Edit { server, key, value });
         }
         self.damage.unnoticed.insert(server);
-        // After a power cut, nothing shows that an empty disk was ever used. So that one is repaired.
-        let node = self.play.simulation.world().node(server).expect("it is one of the cluster's");
+        // After a power cut, nothing shows that an empty disk was ever used, so always repair one.
+        let node =
+            self.driver.simulation.world().node(server).expect("the server is in the cluster");
         if node.disk().image().is_empty() || happens(&mut self.damage.rng, CERTAIN / 3) {
             self.act(Action::repair(server));
         } else if happens(&mut self.damage.rng, CERTAIN / 4 * 3) {
@@ -176,8 +179,8 @@ impl Swarm {
 }
 
 impl SwarmRun {
-    /// Asks for the repair of every server that could not start. False if the sound servers may be
-    /// too few for that, so that the bank is right to stay closed.
+    /// Requests the repair of every server that could not start. Returns false if too few undamaged
+    /// servers may be left for that, so that the bank is right to stay unavailable.
     pub(super) fn repair_all(&mut self) -> bool {
         let world = self.simulation.world();
         let down = damaged(world).into_iter().filter(|id| world.server(*id).is_none());
@@ -186,23 +189,23 @@ impl SwarmRun {
         }
         let world = self.simulation.world();
         let damaged = damaged(world);
-        let sound = world.nodes().filter(|(id, _)| !damaged.contains(id));
-        let memberships = sound.filter_map(|(_, node)| node.server()).flat_map(|server| {
+        let undamaged = world.nodes().filter(|(id, _)| !damaged.contains(id));
+        let memberships = undamaged.filter_map(|(_, node)| node.server()).flat_map(|server| {
             let raft = server.raft();
             [raft.membership(), raft.membership_at(raft.commit()).1]
         });
-        let mut memberships = memberships.chain(&world.wanted_members).peekable();
+        let mut memberships = memberships.chain(&world.requested_members).peekable();
         damaged.is_empty()
             || memberships.peek().is_some()
                 && memberships.all(|members| can_elect(world, members, &damaged))
     }
 }
 
-/// True if some sound voter has a quorum among the sound servers and those that would vote for its log
-/// despite their loss.
+/// Whether some undamaged voter has a quorum among the undamaged servers and those that would vote
+/// for its log despite their loss.
 fn can_elect(world: &World, members: &Membership, damaged: &Set<ServerId>) -> bool {
-    let sound = members.all().filter(|id| members.is_voter(*id) && !damaged.contains(id));
-    let best = sound.filter_map(|id| Some(world.server(id)?.raft().log().last())).max();
+    let undamaged = members.all().filter(|id| members.is_voter(*id) && !damaged.contains(id));
+    let best = undamaged.filter_map(|id| Some(world.server(id)?.raft().log().last())).max();
     let votes_despite_loss = |id| {
         let threshold = world.server(id).and_then(|server| server.raft().vote_threshold());
         threshold.is_some() && threshold <= best
@@ -210,7 +213,7 @@ fn can_elect(world: &World, members: &Membership, damaged: &Set<ServerId>) -> bo
     reached_by_quorum(members, |id| !damaged.contains(&id) || votes_despite_loss(id))
 }
 
-/// The servers that cannot start, abstain or are being repaired.
+/// Returns the servers that cannot start, abstain or are being repaired.
 fn damaged(world: &World) -> Set<ServerId> {
     let damaged = world.nodes().filter(|(id, node)| {
         matches!(node.down(), Some(Down::Stopped(StopReason::Unreadable(_))))

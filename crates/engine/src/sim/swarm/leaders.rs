@@ -1,11 +1,11 @@
-//! Leaders that fall one after the other, each at a bad moment.
+//! Swarm faults that target leaders: successive crashes at critical moments, and stale leaders.
 //!
-//! What the paper's figure 8 shows takes several leaders: one that leaves a block on few servers,
-//! one that does the same in a later term, then the first again, which spreads its old block. That
-//! rarely comes about by chance alone, so this deed lets leaders fall at the two moments that
-//! matter, and lets the one that fell before come back.
+//! Figure 8 of the Raft paper takes several leaders: one that leaves a block on few servers, one
+//! that does the same in a later term, then the first again, which replicates its old block. That
+//! rarely happens by chance, so one fault crashes leaders at the two moments that matter, and
+//! restarts the one that crashed before.
 //!
-//! A leader may also be overtaken while its process stands still, and not know it when it goes on.
+//! A leader may also be replaced while it is paused, and not know that when it resumes.
 
 use super::super::{Action, World};
 use super::{FailureReason, Swarm};
@@ -15,55 +15,55 @@ use crate::raft::Role;
 use crate::server::Server;
 use rand::RngExt;
 
-/// How many election timeouts the deed waits for the next leader.
+/// The number of election timeouts to wait for the next leader.
 const TIMEOUTS_MAX: u64 = 4;
 
 impl Swarm {
-    /// Lets a few leaders fall in a row. Each new one finds the last but one up again.
-    pub(super) fn succession(&mut self) -> Result<(), FailureReason> {
-        let mut fallen: Option<ServerId> = None;
+    /// Crashes a few leaders in a row, restarting the previous one each time.
+    pub(super) fn crash_successive_leaders(&mut self) -> Result<(), FailureReason> {
+        let mut crashed: Option<ServerId> = None;
         for _ in 0..self.rng.random_range(3..=5u32) {
-            let patience = self.plan.config.election_timeout_max.times(TIMEOUTS_MAX);
-            self.wait_for(patience, |world| world.leader().is_some());
-            let Some(leader) = self.play.simulation.world().leader() else { break };
+            let timeout = self.plan.config.election_timeout_max.times(TIMEOUTS_MAX);
+            self.wait_for(timeout, |world| world.leader().is_some());
+            let Some(leader) = self.driver.simulation.world().leader() else { break };
             if happens(&mut self.rng, CERTAIN / 2) {
-                self.fall_alone(leader);
+                self.crash_with_unreplicated_block(leader);
             } else {
-                self.fall_with_nothing_own(leader);
+                self.crash_before_own_block(leader);
             }
-            if let Some(server) = fallen.replace(leader) {
+            if let Some(server) = crashed.replace(leader) {
                 self.act(Action::Restart { server });
             }
-            self.play.verdict()?;
+            self.driver.verdict()?;
         }
         Ok(())
     }
 
-    /// The leader stands still, or hears nobody, until another one has answered a client. Then the
-    /// first is asked.
-    pub(super) fn overtake(&mut self) -> Result<(), FailureReason> {
-        let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
-        let stands_still = happens(&mut self.rng, CERTAIN / 2);
-        let (begin, end) = match stands_still {
+    /// Pauses or isolates the leader until a new one has answered a client, and then sends the old
+    /// one a read.
+    pub(super) fn replace_leader_unnoticed(&mut self) -> Result<(), FailureReason> {
+        let Some(former) = self.driver.simulation.world().leader() else { return Ok(()) };
+        let is_paused = happens(&mut self.rng, CERTAIN / 2);
+        let (begin, end) = match is_paused {
             true => (Action::Pause { server: former }, Action::Resume { server: former }),
             false => (Action::Isolate { server: former }, Action::Heal),
         };
         self.act(begin);
         let next = self.any_server();
-        self.let_lead(next)?;
-        self.inquire_of(former);
-        if !stands_still {
-            self.linger()?;
+        self.elect_and_pay(next)?;
+        self.read_balance_via(former);
+        if !is_paused {
+            self.wait_randomly()?;
         }
         self.act(end);
-        self.play.verdict()
+        self.driver.verdict()
     }
 
-    /// Lets a server win an election, if it can, as soon as nobody sticks to the leader before it;
-    /// and a client have it pay somebody.
-    pub(super) fn let_lead(&mut self, next: ServerId) -> Result<(), FailureReason> {
+    /// Tries to get `next` elected, once the others no longer stick to the old leader, and has a
+    /// client pay through it.
+    pub(super) fn elect_and_pay(&mut self, next: ServerId) -> Result<(), FailureReason> {
         let timeout = self.plan.config.election_timeout_min;
-        self.play.run_until(self.play.now() + timeout)?;
+        self.driver.run_until(self.driver.now() + timeout)?;
         let client = self.any_client();
         self.act(Action::Nudge { server: next });
         self.wait_on(next, |server| server.raft().role() == Role::Leader);
@@ -72,33 +72,33 @@ impl Swarm {
         Ok(())
     }
 
-    /// The leader is cut off and makes blocks that nobody else has. The others go on, and forget
-    /// the blocks that would put that right: what it gets is a snapshot, over a log of its own.
-    pub(super) fn bury(&mut self) -> Result<(), FailureReason> {
-        let Some(former) = self.play.simulation.world().leader() else { return Ok(()) };
+    /// Isolates the leader, which appends blocks that nobody else has. The others continue and
+    /// compact their logs, so that it must then install a snapshot over its conflicting log.
+    pub(super) fn force_snapshot_over_stale_log(&mut self) -> Result<(), FailureReason> {
+        let Some(former) = self.driver.simulation.world().leader() else { return Ok(()) };
         self.act(Action::Isolate { server: former });
         for _ in 0..self.rng.random_range(1..=4u32) {
             let client = self.any_client();
             self.submit_transfer(client, Some(former));
             self.wait_on(former, |server| server.raft().commit() < server.raft().last_index());
         }
-        let patience = self.plan.config.election_timeout_max.times(TIMEOUTS_MAX);
-        self.wait_for(patience, |world| world.leader().is_some_and(|leader| leader != former));
-        let Some(next) = self.play.simulation.world().leader() else { return Ok(()) };
+        let timeout = self.plan.config.election_timeout_max.times(TIMEOUTS_MAX);
+        self.wait_for(timeout, |world| world.leader().is_some_and(|leader| leader != former));
+        let Some(next) = self.driver.simulation.world().leader() else { return Ok(()) };
         for _ in 0..self.rng.random_range(1..=4u32) {
             let client = self.any_client();
             self.submit_transfer(client, Some(next));
-            self.linger()?;
+            self.wait_randomly()?;
         }
         for server in self.plan.config.server_ids().filter(|server| *server != former) {
             self.act(Action::Snapshot { server });
         }
         self.act(Action::Heal);
-        self.play.verdict()
+        self.driver.verdict()
     }
 
-    /// The leader is cut off, makes a block that nobody else has, and crashes.
-    fn fall_alone(&mut self, server: ServerId) {
+    /// Isolates the leader, and crashes it once it has stored a block that nobody else has.
+    fn crash_with_unreplicated_block(&mut self, server: ServerId) {
         self.act(Action::Isolate { server });
         self.wait_on(server, |server| {
             let raft = server.raft();
@@ -109,8 +109,9 @@ impl Swarm {
         self.act(Action::Heal);
     }
 
-    /// The leader crashes when it knows all that it inherited as committed, and has added nothing.
-    fn fall_with_nothing_own(&mut self, server: ServerId) {
+    /// Crashes the leader once it has committed its whole inherited log, but before it has appended
+    /// a block of its own term.
+    fn crash_before_own_block(&mut self, server: ServerId) {
         self.wait_on(server, |server| {
             let raft = server.raft();
             raft.last_term() < raft.term() && raft.commit() == raft.last_index()
@@ -118,15 +119,15 @@ impl Swarm {
         self.act(Action::Crash { server });
     }
 
-    /// Waits for a moment of one server, for about as long as it may lead without being heard.
+    /// Waits for a condition on one server, for about as long as it can lead without a quorum.
     pub(super) fn wait_on(&mut self, id: ServerId, moment: fn(&Server) -> bool) {
-        let patience = self.plan.config.election_timeout_min;
-        self.wait_for(patience, |world| world.server(id).is_none_or(moment));
+        let timeout = self.plan.config.election_timeout_min;
+        self.wait_for(timeout, |world| world.server(id).is_none_or(moment));
     }
 
-    /// Lets events happen until something is so, or for a time.
-    pub(super) fn wait_for(&mut self, patience: Span, done: impl Fn(&World) -> bool) {
-        let limit = self.play.now() + patience;
-        while !done(self.play.simulation.world()) && self.play.step(limit) {}
+    /// Steps the simulation until `done` holds or the timeout has passed.
+    pub(super) fn wait_for(&mut self, timeout: Span, done: impl Fn(&World) -> bool) {
+        let limit = self.driver.now() + timeout;
+        while !done(self.driver.simulation.world()) && self.driver.step(limit) {}
     }
 }

@@ -1,8 +1,9 @@
-//! Liars, in half of the runs in which servers sign: one of the servers, some, or all of them.
+//! Byzantine servers, in half of the swarm runs with signatures: one server, some, or all of them.
 //!
-//! They have random numbers of their own, so that a seed draws the same faults with and without them.
-//! In half of these runs they keep to tricks that cannot break safety, so that every promise must hold.
-//! Such a run ends without peace: nobody can promise that a bank works while its servers lie.
+//! They have their own random stream, so that a seed draws the same faults with and without them.
+//! In half of these runs they use only tricks that cannot violate safety, so that every invariant
+//! must hold. Such a run has no liveness phase, since a bank need not make progress while its
+//! servers lie.
 
 use super::super::{Action, Config, Trick};
 use super::Swarm;
@@ -10,11 +11,12 @@ use crate::base::random::{CERTAIN, Rng, happens, stream};
 use crate::base::{Membership, Rule, ServerId};
 use rand::RngExt;
 
-/// The tricks that honest servers see through. The one that forges certificates is drawn most often.
+/// The tricks that honest servers detect and reject. The one that forges certificates is drawn most
+/// often.
 const HARMLESS: &[Trick] =
     &[Trick::ClaimMore, Trick::ClaimMore, Trick::InventPayments, Trick::IgnorePayments];
 
-/// Who lies in a run.
+/// The lying servers of a run, and the tricks that they may use.
 #[derive(Clone, Debug)]
 pub(super) struct Liars {
     rng: Rng,
@@ -39,18 +41,18 @@ impl Liars {
         Self { rng, servers, tricks: if is_harmless { HARMLESS } else { &Trick::ALL } }
     }
 
-    pub fn are_there(&self) -> bool {
+    pub fn has_any(&self) -> bool {
         !self.servers.is_empty()
     }
 
-    /// Now and then, a liar begins to lie in one more way, or stops. A leader has the most to lie about,
-    /// so it is preferred.
+    /// Occasionally draws a liar and a new trick for it, or none to make it honest. A leader has
+    /// the most to lie about, so it is preferred.
     fn next_lie(&mut self, leader: Option<ServerId>) -> Option<(ServerId, Option<Trick>)> {
-        if !self.are_there() || !happens(&mut self.rng, CERTAIN / 4) {
+        if !self.has_any() || !happens(&mut self.rng, CERTAIN / 4) {
             return None;
         }
-        let is_aimed = happens(&mut self.rng, CERTAIN / 2);
-        let leader = leader.filter(|leader| is_aimed && self.servers.contains(leader));
+        let is_targeted = happens(&mut self.rng, CERTAIN / 2);
+        let leader = leader.filter(|leader| is_targeted && self.servers.contains(leader));
         let mut below = |count: usize| self.rng.random_range(0..count as u64) as usize;
         let (any, trick) = (self.servers[below(self.servers.len())], below(self.tricks.len() + 1));
         Some((leader.unwrap_or(any), self.tricks.get(trick).copied()))
@@ -59,7 +61,7 @@ impl Liars {
 
 impl Swarm {
     pub(super) fn lie(&mut self) {
-        let leader = self.play.simulation.world().leader();
+        let leader = self.driver.simulation.world().leader();
         let Some((server, trick)) = self.liars.next_lie(leader) else { return };
         self.act(Action::Lie { server, trick });
         let leads_and_forges = Some(server) == leader && trick == Some(Trick::ClaimMore);
@@ -68,7 +70,7 @@ impl Swarm {
         }
     }
 
-    /// Asks a leader to make another voter a learner. That gives it two changes of members to forge
+    /// Asks a leader to make another voter a learner. That gives it two membership changes to forge
     /// certificates for, and then real signatures that must not count.
     fn demote_a_voter(&mut self, leader: ServerId) {
         let members = self.members_of(leader);

@@ -1,4 +1,4 @@
-//! What clients ask for; and what happens by itself.
+//! The swarm's client requests, and its switching of automatic load and chaos.
 
 use super::super::{Action, Chaos, LoadRate};
 use super::Swarm;
@@ -7,25 +7,25 @@ use crate::base::random::{CERTAIN, happens};
 use crate::base::{AccountId, ClientId, ServerId};
 use rand::RngExt;
 
-/// Requests that a client leaves unanswered at the most; it waits before it asks more.
+/// The number of unanswered requests at which the swarm skips a client.
 const MAX_UNANSWERED: usize = 8;
 
 impl Swarm {
-    pub(super) fn submit_something(&mut self) {
+    pub(super) fn submit_random(&mut self) {
         let client = self.any_client();
-        let world = self.play.simulation.world();
+        let world = self.driver.simulation.world();
         if world.client(client).map_or(0, |it| it.unanswered()) >= MAX_UNANSWERED {
             return;
         }
-        let (asks, via) = (happens(&mut self.rng, self.plan.reads), self.draw_via());
-        if asks {
+        let (is_read, via) = (happens(&mut self.rng, self.plan.reads), self.draw_via());
+        if is_read {
             self.submit(client, Operation::Balance, via);
         } else {
             self.submit_transfer(client, via);
         }
     }
 
-    /// A transfer of any amount to anybody, to oneself and to strangers now and then.
+    /// Submits a random transfer, which is sometimes to the payer itself or to an unknown account.
     pub(super) fn submit_transfer(&mut self, client: ClientId, via: Option<ServerId>) {
         let accounts = self.plan.config.clients + 1;
         let to = self.rng.random_range(1..=accounts.min(8));
@@ -39,20 +39,20 @@ impl Swarm {
         self.act(Action::Submit { client, operation, via });
     }
 
-    /// Lets clients ask by themselves, or not any more.
+    /// Switches automatic load on or off.
     pub(super) fn load(&mut self) {
         let (on, requests) = (happens(&mut self.rng, CERTAIN / 2), self.rng.random_range(1..=100));
         let rate = if on { LoadRate::per_second(requests) } else { LoadRate::OFF };
         self.act(Action::Load { rate });
     }
 
-    /// Lets faults come and go by themselves, or not any more.
+    /// Sets a random chaos strength.
     pub(super) fn chaos(&mut self) {
         let strength = Chaos::ALL[self.rng.random_range(0..Chaos::ALL.len() as u64) as usize];
         self.act(Action::Chaos { strength });
     }
 
-    /// Whom to ask: mostly that is left to the client.
+    /// Draws the server to send a request to. Usually the client chooses.
     fn draw_via(&mut self) -> Option<ServerId> {
         let chosen = self.any_server();
         happens(&mut self.rng, CERTAIN / 3).then_some(chosen)

@@ -1,4 +1,5 @@
-//! Deeds against machines: crashes at chosen moments, restarts, pauses, clocks.
+//! Swarm faults that target machines: crashes at critical moments, restarts, pauses and clock
+//! drift.
 
 use super::super::{Action, Flight, Node, RATE_FASTEST, RATE_SLOWEST, World};
 use super::{FailureReason, Swarm};
@@ -10,18 +11,18 @@ use crate::server::PacketKind;
 use crate::trace::MessageId;
 use rand::RngExt;
 
-/// How many events a deed waits for its moment.
-const AIM_MAX: u32 = 200;
+/// The number of steps that a targeted crash waits for its moment.
+const TARGET_STEPS_MAX: u32 = 200;
 
-/// How long it waits at the most.
-const AIM_LONGEST: Span = Span::ms(300);
+/// The longest time that it waits.
+const TARGET_WAIT_MAX: Span = Span::ms(300);
 
-/// A state in which a crash may hurt in its own way.
+/// A condition under which crashing a server may expose a particular bug.
 type Moment = fn(&World, ServerId, &Node) -> bool;
 
-/// Between a write and its sync; at work on a block; leading; standing for election; between a
-/// snapshot and its sync; sending one; receiving one; between two memberships; handing over;
-/// between a question to the leader and its answer.
+/// In order: between a write and its sync; mining; leading; in an election; between a snapshot and
+/// its sync; sending one; receiving one; in a joint membership; transferring leadership; waiting
+/// for a read index.
 const MOMENTS: [Moment; 10] = [
     |_, _, node| node.disk().staged().len() > 0,
     |_, _, node| node.server().is_some_and(|server| server.mining().is_some()),
@@ -35,14 +36,13 @@ const MOMENTS: [Moment; 10] = [
     |world, id, _| in_flight(world, PacketKind::ReadIndexReply).any(|(_, it)| is(it.to, id)),
 ];
 
-/// What a snapshot is kept under.
 const SNAPSHOT: ServerKey = ServerKey::Snapshot;
 
 fn role(node: &Node) -> Option<Role> {
     Some(node.server()?.raft().role())
 }
 
-/// The messages of a kind that are on their way.
+/// Returns the messages of one kind that are in flight.
 pub(super) fn in_flight(
     world: &World,
     kind: PacketKind,
@@ -55,63 +55,63 @@ fn is(end: Endpoint, server: ServerId) -> bool {
 }
 
 impl Swarm {
-    /// Crashes any server, or waits for a moment and crashes one that is in it.
+    /// Crashes a random server, or waits for a critical moment and crashes a server that is in it.
     pub(super) fn crash(&mut self) {
-        let (aimed, any) = (happens(&mut self.rng, CERTAIN / 4 * 3), self.any_server());
-        let server = if aimed { self.aim().unwrap_or(any) } else { any };
+        let (is_targeted, any) = (happens(&mut self.rng, CERTAIN / 4 * 3), self.any_server());
+        let server = if is_targeted { self.await_critical_moment().unwrap_or(any) } else { any };
         self.act(Action::Crash { server });
     }
 
-    /// Lets events happen until a server is in a moment that is drawn.
-    fn aim(&mut self) -> Option<ServerId> {
+    /// Draws a critical moment, and steps until some server is in it.
+    fn await_critical_moment(&mut self) -> Option<ServerId> {
         let moment = MOMENTS[self.rng.random_range(0..MOMENTS.len() as u64) as usize];
-        let limit = self.play.now() + AIM_LONGEST;
-        for _ in 0..AIM_MAX {
-            let world = self.play.simulation.world();
+        let limit = self.driver.now() + TARGET_WAIT_MAX;
+        for _ in 0..TARGET_STEPS_MAX {
+            let world = self.driver.simulation.world();
             let found = world
                 .nodes()
                 .find(|(id, node)| node.server().is_some() && moment(world, *id, node));
             if let Some((id, _)) = found {
                 return Some(id);
             }
-            if !self.play.step(limit) {
+            if !self.driver.step(limit) {
                 return None;
             }
         }
         None
     }
 
-    /// Crashes a server and restarts it at once: it comes back within the term.
+    /// Crashes a server and restarts it quickly, so that it comes back within the same term.
     pub(super) fn bounce(&mut self) -> Result<(), FailureReason> {
         let any = self.any_server();
-        let server = self.aim().unwrap_or(any);
+        let server = self.await_critical_moment().unwrap_or(any);
         self.act(Action::Crash { server });
         let pause = span_between(&mut self.rng, Span::ZERO, Span::ms(20));
-        self.play.run_until(self.play.now() + pause)?;
+        self.driver.run_until(self.driver.now() + pause)?;
         self.act(Action::Restart { server });
         Ok(())
     }
 
     /// Crashes all servers at once, or most of them, and restarts them.
     pub(super) fn power_cut(&mut self) -> Result<(), FailureReason> {
-        _ = self.aim();
+        _ = self.await_critical_moment();
         let servers: Vec<ServerId> = self.plan.config.server_ids().collect();
         let spared = happens(&mut self.rng, CERTAIN / 2).then(|| self.any_server());
         for server in servers.iter().copied().filter(|server| Some(*server) != spared) {
             self.act(Action::Crash { server });
         }
         let pause = span_between(&mut self.rng, Span::ZERO, Span::ms(200));
-        self.play.run_until(self.play.now() + pause)?;
+        self.driver.run_until(self.driver.now() + pause)?;
         for server in servers {
             self.act(Action::Restart { server });
         }
         Ok(())
     }
 
-    /// Fills the disk of a server, mostly amid a sync.
+    /// Fills the disk of a server, preferably at a critical moment.
     pub(super) fn fill_disk(&mut self) {
         let any = self.any_server();
-        let server = self.aim().unwrap_or(any);
+        let server = self.await_critical_moment().unwrap_or(any);
         self.act(Action::FillDisk { server });
     }
 
@@ -133,7 +133,7 @@ impl Swarm {
         self.act(Action::Nudge { server });
     }
 
-    /// Mostly a clock drifts a little; now and then it is wild.
+    /// Sets a random clock rate: usually within 5%, sometimes anywhere in the allowed range.
     pub(super) fn drift(&mut self) {
         let (server, wild) = (self.any_server(), happens(&mut self.rng, CERTAIN / 4));
         let bounds = if wild { RATE_SLOWEST..=RATE_FASTEST } else { 950_000..=1_050_000 };
@@ -141,9 +141,9 @@ impl Swarm {
         self.act(Action::Clock { server, rate });
     }
 
-    /// Does something to one of the servers that are in a state, if there is any.
+    /// Applies an action to a random server that satisfies `fits`, if there is one.
     fn one_of(&mut self, fits: impl Fn(&Node) -> bool, action: impl Fn(ServerId) -> Action) {
-        let nodes = self.play.simulation.world().nodes();
+        let nodes = self.driver.simulation.world().nodes();
         let fitting: Vec<_> = nodes.filter(|(_, node)| fits(node)).map(|(id, _)| id).collect();
         if !fitting.is_empty() {
             let chosen = self.rng.random_range(0..fitting.len() as u64) as usize;

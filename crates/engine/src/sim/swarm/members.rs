@@ -1,4 +1,5 @@
-//! Deeds of an administrator: other members, another leader, planned stops, snapshots.
+//! The swarm's administrative actions: membership changes, leadership transfers, graceful shutdowns
+//! and snapshots.
 
 use super::super::Action;
 use super::{FailureReason, Swarm};
@@ -8,16 +9,16 @@ use crate::channel::Groups;
 use rand::RngExt;
 
 impl Swarm {
-    /// Asks for other members.
-    pub(super) fn reform(&mut self) {
+    /// Requests a random membership.
+    pub(super) fn change_membership(&mut self) {
         if let Some((_, membership)) = self.draw_members() {
             self.act(Action::Members { membership });
         }
     }
 
-    /// Asks for other members, and parts those who hear of it from those whose votes counted
-    /// until now. Were there no joint membership, either side might decide without the other.
-    pub(super) fn reform_apart(&mut self) -> Result<(), FailureReason> {
+    /// Requests a random membership, and partitions the servers that learn of it from the old
+    /// voters. Without joint consensus, each side could commit without the other.
+    pub(super) fn change_membership_and_partition(&mut self) -> Result<(), FailureReason> {
         let Some((leader, membership)) = self.draw_members() else { return Ok(()) };
         let asked = Action::Members { membership: membership.clone() };
         if !self.act(asked) {
@@ -34,18 +35,18 @@ impl Swarm {
         if let Ok(groups) = Groups::new([near, far].into_iter().filter(|it| !it.is_empty())) {
             self.act(Action::Partition { groups });
         }
-        self.linger()?;
+        self.wait_randomly()?;
         if let Some(Endpoint::Server(rival)) = rival {
-            self.let_lead(rival)?;
-            self.inquire_of(leader);
+            self.elect_and_pay(rival)?;
+            self.read_balance_via(leader);
         }
-        self.linger()
+        self.wait_randomly()
     }
 
-    /// The leader, and members that it may be asked for. Mostly they resemble those there are;
-    /// often everybody is to vote, or few are.
+    /// Returns the leader and a random membership to request: a variation of the current one, all
+    /// servers, or only a few.
     fn draw_members(&mut self) -> Option<(ServerId, Membership)> {
-        let leader = self.play.simulation.world().leader()?;
+        let leader = self.driver.simulation.world().leader()?;
         let current = self.members_of(leader);
         let shape = self.rng.random_range(0..4u32);
         let (mut voters, mut learners) = (Set::new(), Set::new());
@@ -64,25 +65,25 @@ impl Swarm {
                 learners.insert(server);
             }
         }
-        // Nobody who votes: no such membership is asked for.
+        // A membership without voters is skipped.
         Some((leader, Membership::new(voters, learners).ok()?))
     }
 
     pub(super) fn members_of(&self, server: ServerId) -> Membership {
-        let server = self.play.simulation.world().server(server);
+        let server = self.driver.simulation.world().server(server);
         server.expect("a leader is up").raft().membership().clone()
     }
 
-    /// Asks the leader to hand over to any server.
-    pub(super) fn hand_over(&mut self) {
+    /// Asks the leader to transfer its leadership to a random server.
+    pub(super) fn transfer_leadership(&mut self) {
         let to = self.any_server();
         self.act(Action::TransferLeadership { to });
     }
 
-    /// Lets a server end its work in order, mostly the leader.
+    /// Shuts down a server gracefully, usually the leader.
     pub(super) fn stop(&mut self) {
-        let (any, aimed) = (self.any_server(), happens(&mut self.rng, CERTAIN / 2));
-        let leader = self.play.simulation.world().leader().filter(|_| aimed);
+        let (any, is_targeted) = (self.any_server(), happens(&mut self.rng, CERTAIN / 2));
+        let leader = self.driver.simulation.world().leader().filter(|_| is_targeted);
         self.act(Action::Stop { server: leader.unwrap_or(any) });
     }
 

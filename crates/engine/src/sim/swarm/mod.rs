@@ -1,41 +1,41 @@
-//! Random runs that look for bugs: many faults at once, then peace, then everything must be well.
+//! Swarm testing: seeded random runs that look for bugs in the engine.
 //!
-//! One seed draws a cluster, a network, which kinds of fault there are at all (so that some runs
-//! have only crashes, say, and those in plenty), and then when each strikes. Clients ask all the
-//! while. A run has two phases, as in TigerBeetle's simulator:
+//! One seed draws a cluster, a network, which kinds of fault occur at all (so that some runs have
+//! only crashes, say, but many), and then when each strikes. Clients send requests throughout. A
+//! run has two phases, as in TigerBeetle's simulator:
 //!
-//! 1. **Hostile.** Anything may happen. The judges watch every event: nothing may be *wrong*.
-//!    In a third of all runs everything but the disks is lost at the end of it, those of the clients
-//!    included, and a second hostile phase begins from what they hold ([`reload`]). The same judges
-//!    watch on. Some runs then set up one of the [`races`].
-//! 2. **Healed.** Links are mended, clocks set right, servers restarted, nothing is lost any more.
-//!    Now things must also go *right*, as [`peace`] says: every request is answered, all members of
-//!    the cluster hold the same committed log, and from then on whatever is asked happens as soon as
-//!    the settings allow.
+//! 1. **Safety (the hostile phase).** Any fault may happen, and the checkers verify the invariants
+//!    on every event. In a third of all runs, everything but the disks is lost at its end, clients
+//!    included, and a second hostile phase starts from the disks ([`reload`]) under the same
+//!    checkers. Some runs then set up one of the [`races`].
+//! 2. **Liveness.** Links are restored, clocks corrected, servers restarted, and no message is lost
+//!    any more. The cluster must then recover, as [`liveness`] specifies: every request is
+//!    answered, all members hold the same committed log, and each later request completes as
+//!    quickly as the settings allow.
 //!
-//! Deeds come in families, each in a file: [`load`], [`reads`], [`network`], [`hand`],
-//! [`machines`], [`members`], [`leaders`]. There is one for every action that somebody can take.
-//! Disks are damaged ([`damage`]) or slow ([`slow_disks`]) in some runs. Lies are told in runs of their own ([`liars`]),
-//! and where servers sign, an auditor looks at what is left ([`audit`]). Crashes are aimed: a deed may
-//! wait for the moment between a write and its sync, for a miner at work, or for a snapshot that is
-//! being taken or sent, before it strikes.
+//! The faults are grouped by file: [`load`], [`reads`], [`network`], [`messages`], [`machines`],
+//! [`members`], [`leaders`]. There is one for every action that a user can take. Some runs have
+//! damaged ([`damage`]) or slow ([`slow_disks`]) disks, and some have Byzantine servers
+//! ([`liars`]). With signatures on, the run ends with an [`audit`]. Crashes are targeted: one may
+//! wait for the moment between a write and its sync, for a server that is mining, or for a snapshot
+//! that is being taken or sent.
 //!
-//! What a seed draws depends on the seed alone, never on which rules are on; a failing seed is a
-//! bug report. [`shrink`](super::shrink) makes it short.
+//! The draws depend on the seed alone, never on which rules are on, so a failing seed is a bug
+//! report. [`shrink`](super::shrink) makes it short.
 
 mod audit;
 mod bounds;
 mod damage;
-mod hand;
+mod driver;
 mod leaders;
 mod liars;
+mod liveness;
 mod load;
 mod machines;
 mod members;
+mod messages;
 mod network;
-mod peace;
 mod plan;
-mod play;
 mod races;
 mod reads;
 mod reload;
@@ -43,9 +43,9 @@ pub mod search;
 mod slow_disks;
 mod votes;
 
+pub(super) use driver::guarded;
+pub use driver::{FailureKind, FailureReason, SwarmRun};
 pub use plan::Plan;
-pub(super) use play::guarded;
-pub use play::{FailureKind, FailureReason, SwarmRun};
 
 pub use crate::legacy::sim::swarm::*;
 
@@ -62,49 +62,49 @@ use rand::RngExt;
 /// one from each run's settings.
 pub const PATIENCE: crate::base::Span = crate::base::Span::secs(120);
 
-/// How seeds are run.
+/// The options for running a seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {
     pub rules: Rules,
-    /// Whether the report has the hash of all events, which takes as long as the run itself.
+    /// Whether to compute the hash of all events, which takes as long as the run itself.
     pub digest: bool,
-    /// Ends a run at nothing but this broken promise. Without a rule several promises break, the
-    /// one that the rule is for not always first.
+    /// If set, only a violation of this invariant fails the run. Switching a rule off violates
+    /// several invariants, and the one that the rule protects is not always first.
     pub sought: Option<Property>,
 }
 
-/// What a run that went well did.
+/// The summary of a run that passed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
     pub seed: u64,
-    /// Servers in it.
+    /// The number of servers.
     pub servers: u8,
-    /// Events judged.
+    /// The number of events checked.
     pub events: u64,
     /// Virtual time that passed.
     pub time: Time,
-    /// Height of the agreed chain at the end.
+    /// The index of the last applied block at the end.
     pub height: Index,
     /// Requests that were made in the hostile phase; all of them were answered.
     pub requests: u64,
-    /// Hash of all events, if it was asked for.
+    /// The hash of all events, if [`Options::digest`] was set.
     pub digest: Option<Hash>,
 }
 
-/// What went wrong, and the run that shows it.
+/// A failed run, and the reason.
 #[derive(Clone, Debug)]
 pub struct Failure {
     pub seed: u64,
     pub wrong: FailureReason,
-    /// The run up to there.
+    /// The run up to the failure.
     pub run: Box<Run>,
-    /// When everything was mended, if that had come.
+    /// The start of the liveness phase, if the run got that far.
     pub peace_at: Option<Time>,
-    /// Events up to there.
+    /// The number of events up to the failure.
     pub events: u64,
-    /// The only promise that was looked at, if not all of them were.
+    /// The only invariant that was checked, if not all of them were.
     pub sought: Option<Property>,
-    /// The judges of the world whose disks the run begins with, if it begins with any.
+    /// The checkers of the previous world, if the run starts from that world's disks.
     pub before: Option<Box<Checkers>>,
 }
 
@@ -113,49 +113,49 @@ pub fn run(seed: u64) -> Result<Report, Failure> {
     run_with(seed, &Options { rules: Rules::ALL_ON, digest: true, sought: None })
 }
 
-/// Runs one seed. In one of sixteen, servers and clients sign, unless other rules are switched.
+/// Runs one seed. One seed in sixteen switches signatures on, unless the options change other
+/// rules.
 pub fn run_with(seed: u64, options: &Options) -> Result<Report, Failure> {
     let signs = seed % 16 == 15 && options.rules.are_usual();
     let rules = if signs { options.rules.with(Rule::Signatures) } else { options.rules };
     let mut swarm = Swarm::new(seed, &Options { rules, ..*options });
     let outcome = guarded(|| {
-        swarm.hostile()?;
+        swarm.run_hostile_phase()?;
         swarm.reload()?;
-        if swarm.liars.are_there() {
+        if swarm.liars.has_any() {
             return Ok(());
         }
         swarm.race()?;
-        swarm.play.heal_and_check_liveness()
+        swarm.driver.heal_and_check_liveness()
     });
-    let Swarm { play, plan, requests, before, .. } = swarm;
+    let Swarm { driver, plan, requests, before, .. } = swarm;
     match outcome {
-        Ok(()) => Ok(report(&play, &plan, requests)),
-        Err(wrong) if wrong.kind.needs_peace() && options.sought.is_some() => {
-            Ok(report(&play, &plan, requests))
+        Ok(()) => Ok(report(&driver, &plan, requests)),
+        Err(wrong) if wrong.kind.is_liveness() && options.sought.is_some() => {
+            Ok(report(&driver, &plan, requests))
         }
         Err(wrong) => Err(Failure {
             seed,
             wrong,
-            run: Box::new(play.simulation.to_run()),
-            peace_at: play.peace_at,
-            events: play.events(),
+            run: Box::new(driver.simulation.to_run()),
+            peace_at: driver.healed_at,
+            events: driver.events(),
             sought: options.sought,
             before,
         }),
     }
 }
 
-/// The run that a seed draws without a reload or a race, the healed phase included, whatever the judges say
-/// of it.
+/// Returns the run of a seed with both phases but no reload or race, whether it passes or not.
 pub fn sample(seed: u64, rules: Rules) -> Run {
     let mut swarm = Swarm::new(seed, &Options { rules, digest: false, sought: None });
-    let _ = swarm.hostile().and_then(|()| swarm.play.heal_and_check_liveness());
-    swarm.play.simulation.to_run()
+    let _ = swarm.run_hostile_phase().and_then(|()| swarm.driver.heal_and_check_liveness());
+    swarm.driver.simulation.to_run()
 }
 
-fn report(play: &SwarmRun, plan: &Plan, requests: u64) -> Report {
-    let world = play.simulation.world();
-    let (events, time) = play.in_all();
+fn report(driver: &SwarmRun, plan: &Plan, requests: u64) -> Report {
+    let world = driver.simulation.world();
+    let (events, time) = driver.totals();
     let heights = world.nodes().filter_map(|(_, node)| Some(node.server()?.applied()));
     Report {
         seed: world.seed(),
@@ -164,29 +164,29 @@ fn report(play: &SwarmRun, plan: &Plan, requests: u64) -> Report {
         time: Time::ZERO + time,
         height: heights.max().unwrap_or_default(),
         requests,
-        digest: play.digest(),
+        digest: driver.digest(),
     }
 }
 
-/// The hostile part of the run of a seed, for tests of what runs can do.
+/// Returns the hostile phase of a seed's run, as input for other tests.
 #[cfg(test)]
 pub(in crate::sim) fn hostile_run(seed: u64) -> Run {
     let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
     let mut swarm = Swarm::new(seed, &options);
-    swarm.hostile().expect("the engine keeps its promises");
-    swarm.play.simulation.to_run()
+    swarm.run_hostile_phase().expect("no invariant is violated");
+    swarm.driver.simulation.to_run()
 }
 
-/// A run under way.
+/// The fault injector of one run: the plan, its random streams, and the simulation that it drives.
 struct Swarm {
-    play: SwarmRun,
+    driver: SwarmRun,
     rng: Rng,
     plan: Plan,
     requests: u64,
     liars: Liars,
     damage: Damage,
     slow_disks: Option<Rng>,
-    /// The judges when all power went, if it did.
+    /// The checkers at the time of the reload, if there was one.
     before: Option<Box<Checkers>>,
 }
 
@@ -201,39 +201,39 @@ impl Swarm {
         plan.config.rules = options.rules;
         let simulation = Simulation::new(plan.config.clone(), seed, Disks::default());
         let simulation = simulation.expect("a plan draws valid settings");
-        let play = SwarmRun::new(simulation, options.digest, options.sought);
+        let driver = SwarmRun::new(simulation, options.digest, options.sought);
         let liars = Liars::draw(seed, &plan.config);
         let damage = Damage::draw(seed, &plan.config);
         let slow_disks = slow_disks::draw(seed, &plan.config);
-        Self { play, rng, plan, requests: 0, liars, damage, slow_disks, before: None }
+        Self { driver, rng, plan, requests: 0, liars, damage, slow_disks, before: None }
     }
 
-    /// Does one deed after the other until peace comes.
-    fn hostile(&mut self) -> Result<(), FailureReason> {
-        self.play_deeds(|swarm| {
+    /// Runs the hostile phase: injects one fault after another until the plan's end time.
+    fn run_hostile_phase(&mut self) -> Result<(), FailureReason> {
+        self.inject_faults(|swarm| {
             swarm.lie();
             swarm.change_disk_speed();
             swarm.damage()
         })?;
-        self.play.audit()
+        self.driver.audit()
     }
 
-    fn play_deeds(
+    fn inject_faults(
         &mut self,
         before_each: fn(&mut Self) -> Result<(), FailureReason>,
     ) -> Result<(), FailureReason> {
-        while self.play.now() < self.plan.hostile_until {
+        while self.driver.now() < self.plan.hostile_until {
             let pause = span_between(&mut self.rng, Span::us(1), self.plan.pause_max);
-            self.play.run_until(self.play.now() + pause)?;
+            self.driver.run_until(self.driver.now() + pause)?;
             before_each(self)?;
-            self.deed()?;
+            self.inject_fault()?;
         }
         Ok(())
     }
 
-    fn deed(&mut self) -> Result<(), FailureReason> {
-        match self.plan.deed(&mut self.rng) {
-            FaultKind::Submit => self.submit_something(),
+    fn inject_fault(&mut self) -> Result<(), FailureReason> {
+        match self.plan.draw_fault(&mut self.rng) {
+            FaultKind::Submit => self.submit_random(),
             FaultKind::Crash => self.crash(),
             FaultKind::Bounce => return self.bounce(),
             FaultKind::PowerCut => return self.power_cut(),
@@ -248,33 +248,35 @@ impl Swarm {
             FaultKind::Flap => return self.flap(),
             FaultKind::Cut => self.cut(),
             FaultKind::Heal => _ = self.act(Action::Heal),
-            FaultKind::Clog => self.clog(),
+            FaultKind::DegradeLink => self.degrade_link(),
             FaultKind::Drop => self.drop_message(),
             FaultKind::Tamper => self.tamper(),
-            FaultKind::Network => self.other_network(),
-            FaultKind::Reform => self.reform(),
-            FaultKind::ReformApart => return self.reform_apart(),
-            FaultKind::HandOver => self.hand_over(),
+            FaultKind::Network => self.change_network(),
+            FaultKind::ChangeMembership => self.change_membership(),
+            FaultKind::ChangeMembershipAndPartition => {
+                return self.change_membership_and_partition();
+            }
+            FaultKind::TransferLeadership => self.transfer_leadership(),
             FaultKind::Stop => self.stop(),
             FaultKind::Snapshot => self.snapshot(),
-            FaultKind::Succession => return self.succession(),
-            FaultKind::Overtake => return self.overtake(),
-            FaultKind::Mend => self.mend(),
+            FaultKind::CrashSuccessiveLeaders => return self.crash_successive_leaders(),
+            FaultKind::ReplaceLeaderUnnoticed => return self.replace_leader_unnoticed(),
+            FaultKind::RestoreLink => self.restore_link(),
             FaultKind::Unite => _ = self.act(Action::Unite),
             FaultKind::Delay => self.delay_message(),
             FaultKind::Duplicate => self.duplicate_message(),
             FaultKind::FillDisk => self.fill_disk(),
             FaultKind::Load => self.load(),
             FaultKind::Chaos => self.chaos(),
-            FaultKind::Inquire => self.inquire(),
-            FaultKind::Relive => return self.relive(),
-            FaultKind::Bury => return self.bury(),
+            FaultKind::ReadAllBalances => self.read_all_balances(),
+            FaultKind::RestartDuringRead => return self.restart_during_read(),
+            FaultKind::SnapshotOverStaleLog => return self.force_snapshot_over_stale_log(),
         }
         Ok(())
     }
 
     fn act(&mut self, action: Action) -> bool {
-        self.play.act(action)
+        self.driver.act(action)
     }
 
     fn any_server(&mut self) -> ServerId {
@@ -288,31 +290,30 @@ impl Swarm {
     }
 }
 
-/// A random run that was played to its end, to test with, and the digest of its events.
+/// Returns a finished random run and the digest of its events, as input for other tests.
 #[cfg(test)]
 pub(in crate::sim) fn draw(seed: u64) -> (Simulation, Hash) {
     let options = Options { rules: Rules::ALL_ON, digest: true, sought: None };
     let mut swarm = Swarm::new(seed, &options);
-    let played = swarm.hostile().and_then(|()| swarm.play.heal_and_check_liveness());
-    played.expect("the engine keeps its promises");
-    let digest = swarm.play.digest().expect("it was asked for");
-    (swarm.play.simulation, digest)
+    let played = swarm.run_hostile_phase().and_then(|()| swarm.driver.heal_and_check_liveness());
+    played.expect("no invariant is violated");
+    let digest = swarm.driver.digest().expect("the digest was requested");
+    (swarm.driver.simulation, digest)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// What somebody exports is what everybody else sees, whatever happened in it.
+    /// An exported run replays to the same events, whatever happened in it.
     #[test]
     fn every_run_replays_exactly() {
-        // In run 755 what comes next was looked at between a pause and its end.
+        // Seed 755 peeks at the schedule while a server is paused.
         for seed in (0..100).chain([755]) {
             let (live, _) = draw(seed);
             let live = &live;
-            let run =
-                Run::from_json(&live.to_run().to_json()).expect("what is exported can be read");
-            let mut replay = run.replay().expect("it can begin");
+            let run = Run::from_json(&live.to_run().to_json()).expect("the run parses");
+            let mut replay = run.replay().expect("the replay starts");
             while !replay.advance(1000).unwrap_or_else(|error| panic!("seed {seed}: {error}")) {}
             let again = replay.into_simulation();
             assert_eq!(again.trace().last_id(), live.trace().last_id(), "seed {seed}");
@@ -323,7 +324,7 @@ mod tests {
         }
     }
 
-    /// Plays a run whose servers sign what they say.
+    /// Asserts that a seed passes with signatures on.
     fn pass_signed(seed: u64) {
         let rules = Rules::ALL_ON.with(Rule::Signatures);
         let outcome = run_with(seed, &Options { rules, digest: false, sought: None });
@@ -331,21 +332,22 @@ mod tests {
     }
 
     #[test]
-    fn lies_explain_contradictions_that_outlive_a_power_cut() {
+    fn lies_before_a_reload_excuse_conflicts_after_it() {
         // In run 114 servers lie before the power cut, and contradict each other after it.
         pass_signed(114);
     }
 
     #[test]
-    fn a_cluster_that_was_just_mended_hears_its_leader_before_it_is_examined() {
-        // In run 9511 a follower was asked just before its timer ran out, and forgot the question.
+    fn liveness_checks_wait_for_a_heartbeat_after_healing() {
+        // With seed 9511, a follower got a request just before its election timeout, and dropped
+        // it.
         pass_signed(9511);
     }
 
     #[test]
-    fn leftovers_of_an_earlier_phase_accuse_nobody() {
-        // In the first run, two appends are tampered with after healing. In the others, a repair asks
-        // for the same members as a request that a power cut has lost.
+    fn leftovers_of_an_earlier_phase_cause_no_false_failure() {
+        // In the first run, two appends are tampered with after healing. In the others, a repair
+        // requests the same membership as a request that a power cut has lost.
         for seed in [6_115_956, 6_140_823, 6_150_837, 6_161_447, 6_166_485] {
             let options = Options { rules: Rules::ALL_ON, digest: false, sought: None };
             assert_eq!(run_with(seed, &options).err().map(|it| it.wrong), None, "seed {seed}");
@@ -355,7 +357,7 @@ mod tests {
     #[test]
     fn a_signed_snapshot_reaches_a_follower_in_time() {
         // Leaders of these runs keep hardly any blocks, and their snapshots hold the votes of many
-        // terms. In small parts, one after the other, such a snapshot took too long.
+        // terms. Sent in small parts, one at a time, such a snapshot took too long.
         [3394, 6513].into_iter().for_each(pass_signed);
     }
 }

@@ -1,4 +1,5 @@
-//! Deeds against the network: partitions of every shape, links cut or clogged, blocks altered.
+//! Swarm faults that target the network: partitions of every shape, cut or slow links, and tampered
+//! blocks.
 
 use super::super::{Action, fault};
 use super::plan::draw_network;
@@ -9,7 +10,8 @@ use crate::channel::Groups;
 use rand::RngExt;
 
 impl Swarm {
-    /// Each server goes into one of up to three groups, or into none; now and then a client does.
+    /// Puts each server into one of up to three groups, or into none. Some clients join a group
+    /// too.
     pub(super) fn partition(&mut self) {
         let mut groups = fault::divide(&mut self.rng, self.plan.config.server_ids());
         for client in self.plan.config.client_ids() {
@@ -24,7 +26,7 @@ impl Swarm {
         }
     }
 
-    /// Two halves that only one server sees both of.
+    /// Splits the servers into two halves that only one server connects.
     pub(super) fn bridge(&mut self) {
         let bridge = self.any_server();
         let others = self.plan.config.server_ids().filter(|server| *server != bridge);
@@ -36,7 +38,7 @@ impl Swarm {
         }
     }
 
-    /// A server that hears nobody, or whom nobody hears.
+    /// Cuts all links to a server, or all links from it.
     pub(super) fn one_way(&mut self) {
         let (server, deaf) = (self.any_server(), happens(&mut self.rng, CERTAIN / 2));
         for (from, to) in fault::one_way(server, deaf, self.plan.config.server_ids()) {
@@ -44,29 +46,30 @@ impl Swarm {
         }
     }
 
-    /// Isolates any server, or the one that leads.
+    /// Isolates a random server or a leader.
     pub(super) fn isolate(&mut self) {
         let (any, leader) = (self.any_server(), happens(&mut self.rng, CERTAIN / 2));
-        let server = if leader { self.a_leader().unwrap_or(any) } else { any };
+        let server = if leader { self.any_leader().unwrap_or(any) } else { any };
         self.act(Action::Isolate { server });
     }
 
-    /// A server that comes and goes, a few times.
+    /// Isolates and reconnects a server a few times.
     pub(super) fn flap(&mut self) -> Result<(), FailureReason> {
         let server = self.any_server();
         for _ in 0..self.rng.random_range(2..=4u32) {
             self.act(Action::Isolate { server });
-            self.linger()?;
+            self.wait_randomly()?;
             self.act(Action::Heal);
-            self.linger()?;
+            self.wait_randomly()?;
         }
         Ok(())
     }
 
-    pub(super) fn linger(&mut self) -> Result<(), FailureReason> {
+    /// Lets a random time pass, up to one election timeout.
+    pub(super) fn wait_randomly(&mut self) -> Result<(), FailureReason> {
         let longest = self.plan.config.election_timeout_max;
         let pause = span_between(&mut self.rng, Span::ms(1), longest);
-        self.play.run_until(self.play.now() + pause)
+        self.driver.run_until(self.driver.now() + pause)
     }
 
     pub(super) fn cut(&mut self) {
@@ -74,12 +77,12 @@ impl Swarm {
         self.cut_link(from, to);
     }
 
-    /// Mends one of the links that are cut.
-    pub(super) fn mend(&mut self) {
-        let count = self.play.simulation.world().channel().cuts().count() as u64;
+    /// Restores one of the links that are cut.
+    pub(super) fn restore_link(&mut self) {
+        let count = self.driver.simulation.world().channel().cuts().count() as u64;
         if count > 0 {
             let chosen = self.rng.random_range(0..count) as usize;
-            let cut = self.play.simulation.world().channel().cuts().nth(chosen);
+            let cut = self.driver.simulation.world().channel().cuts().nth(chosen);
             let (from, to) = cut.expect("the number drawn is below the count");
             self.act(Action::Mend { from, to });
         }
@@ -89,8 +92,8 @@ impl Swarm {
         self.act(Action::Cut { from: Endpoint::Server(from), to: Endpoint::Server(to) });
     }
 
-    /// Makes a link slow and lossy, or like the others again.
-    pub(super) fn clog(&mut self) {
+    /// Makes a link slow and lossy, or resets its settings.
+    pub(super) fn degrade_link(&mut self) {
         let (from, to) = (self.any_server(), self.any_server());
         let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
         let bounds = (Span::ms(20), Span::ms(300));
@@ -99,21 +102,21 @@ impl Swarm {
         self.act(Action::Link { from, to, settings });
     }
 
-    /// Lies in wait on a link, mostly one that a leader sends over.
+    /// Tampers with the next append on a link, from a leader if there is one.
     pub(super) fn tamper(&mut self) {
         let (any, to) = (self.any_server(), self.any_server());
-        let from = self.a_leader().unwrap_or(any);
+        let from = self.any_leader().unwrap_or(any);
         self.act(Action::Tamper { from, to });
     }
 
-    pub(super) fn other_network(&mut self) {
+    pub(super) fn change_network(&mut self) {
         let settings = draw_network(&mut self.rng);
         self.act(Action::Network { settings });
     }
 
-    /// A server that believes that it leads.
-    fn a_leader(&self) -> Option<ServerId> {
-        let mut nodes = self.play.simulation.world().nodes();
+    /// Returns any server in the leader role, even a stale or paused one.
+    fn any_leader(&self) -> Option<ServerId> {
+        let mut nodes = self.driver.simulation.world().nodes();
         let leads = nodes.find(|(_, node)| {
             node.server().is_some_and(|it| it.raft().role() == crate::raft::Role::Leader)
         });

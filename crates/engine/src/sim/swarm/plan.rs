@@ -1,4 +1,5 @@
-//! What a seed draws before its run begins.
+//! The plan of a swarm run: the settings and the mix of faults that a seed draws before the run
+//! starts.
 
 use super::super::Config;
 use crate::base::random::{CERTAIN, Ppm, Rng, happens, span_between};
@@ -6,22 +7,23 @@ use crate::base::{MAX_SERVERS, Span, Time};
 use crate::channel::Settings;
 use rand::RngExt;
 
-/// A cluster, its network, and how it will be treated.
+/// A cluster's settings, and the length, pace and mix of its faults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// The settings of the run.
     pub config: Config,
-    /// When peace comes.
+    /// The end of the hostile phase.
     pub hostile_until: Time,
-    /// The longest pause between two deeds.
+    /// The longest pause between two faults.
     pub pause_max: Span,
-    /// How many of the requests are balance checks.
+    /// The share of requests that are balance checks.
     pub(super) reads: Ppm,
-    /// How much of each kind of deed there is, relative to the others. 0: none.
+    /// The relative frequency of each kind of fault. 0 means never.
     weights: [u32; FaultKind::ALL.len()],
 }
 
-/// Something that may happen in the hostile phase.
+/// A kind of fault or input that the swarm injects in the hostile phase. `Swarm::inject_fault` maps
+/// each to its function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum FaultKind {
     Submit,
@@ -39,27 +41,27 @@ pub(super) enum FaultKind {
     Flap,
     Cut,
     Heal,
-    Clog,
+    DegradeLink,
     Drop,
     Tamper,
     Network,
-    Reform,
-    ReformApart,
-    HandOver,
+    ChangeMembership,
+    ChangeMembershipAndPartition,
+    TransferLeadership,
     Stop,
     Snapshot,
-    Succession,
-    Overtake,
-    Mend,
+    CrashSuccessiveLeaders,
+    ReplaceLeaderUnnoticed,
+    RestoreLink,
     Unite,
     Delay,
     Duplicate,
     FillDisk,
     Load,
     Chaos,
-    Inquire,
-    Relive,
-    Bury,
+    ReadAllBalances,
+    RestartDuringRead,
+    SnapshotOverStaleLog,
 }
 
 impl FaultKind {
@@ -79,31 +81,31 @@ impl FaultKind {
         Self::Flap,
         Self::Cut,
         Self::Heal,
-        Self::Clog,
+        Self::DegradeLink,
         Self::Drop,
         Self::Tamper,
         Self::Network,
-        Self::Reform,
-        Self::ReformApart,
-        Self::HandOver,
+        Self::ChangeMembership,
+        Self::ChangeMembershipAndPartition,
+        Self::TransferLeadership,
         Self::Stop,
         Self::Snapshot,
-        Self::Succession,
-        Self::Overtake,
-        Self::Mend,
+        Self::CrashSuccessiveLeaders,
+        Self::ReplaceLeaderUnnoticed,
+        Self::RestoreLink,
         Self::Unite,
         Self::Delay,
         Self::Duplicate,
         Self::FillDisk,
         Self::Load,
         Self::Chaos,
-        Self::Inquire,
-        Self::Relive,
-        Self::Bury,
+        Self::ReadAllBalances,
+        Self::RestartDuringRead,
+        Self::SnapshotOverStaleLog,
     ];
 
-    /// How much of it there is in a run. Each kind of fault is there in two runs of five, in a
-    /// strength of its own; load and the ways back are always there.
+    /// Draws the weight of this kind for one run. Each kind of fault occurs in two runs of five,
+    /// with a random weight; requests, restarts and healing always occur.
     fn draw_weight(self, rng: &mut Rng) -> u32 {
         let (there, strength) = (happens(rng, CERTAIN / 5 * 2), rng.random_range(1..=10));
         match self {
@@ -117,16 +119,16 @@ impl FaultKind {
 }
 
 impl Plan {
-    /// Draws a plan.
+    /// Draws a random plan.
     pub fn draw(rng: &mut Rng) -> Self {
         let network = draw_network(rng);
         let delay = network.delay_max;
         let disk_sync = span_between(rng, Span::us(50), Span::ms(15));
-        // On a whole network heartbeats come in time, or no leader would last.
+        // On a healthy network heartbeats must arrive in time, or no leader would stay in office.
         let needed = delay.times(3) + disk_sync.times(2);
         let election_timeout_min = span_between(rng, Span::ms(50), Span::ms(300)) + needed;
         let (servers, spares) = draw_servers(rng);
-        let (difficulty, attempts_per_second) = draw_work(rng);
+        let (difficulty, attempts_per_second) = draw_mining(rng);
         let config = Config {
             servers,
             spares,
@@ -150,27 +152,27 @@ impl Plan {
             hostile_until: Time::ZERO + span_between(rng, Span::secs(2), Span::secs(12)),
             pause_max: span_between(rng, Span::ms(20), Span::ms(400)),
             reads: rng.random_range(CERTAIN / 10..=CERTAIN / 10 * 7),
-            weights: FaultKind::ALL.map(|deed| deed.draw_weight(rng)),
+            weights: FaultKind::ALL.map(|kind| kind.draw_weight(rng)),
         }
     }
 
-    /// The same plan without these deeds.
-    pub(super) fn without(mut self, deeds: &[FaultKind]) -> Self {
-        for (deed, weight) in FaultKind::ALL.iter().zip(&mut self.weights) {
-            if deeds.contains(deed) {
+    /// Returns the same plan without these kinds of fault.
+    pub(super) fn without(mut self, kinds: &[FaultKind]) -> Self {
+        for (kind, weight) in FaultKind::ALL.iter().zip(&mut self.weights) {
+            if kinds.contains(kind) {
                 *weight = 0;
             }
         }
         self
     }
 
-    /// Draws the next deed.
-    pub(super) fn deed(&self, rng: &mut Rng) -> FaultKind {
+    /// Draws the next fault, by weight.
+    pub(super) fn draw_fault(&self, rng: &mut Rng) -> FaultKind {
         let total: u32 = self.weights.iter().sum();
         let mut drawn = rng.random_range(0..total);
-        for (deed, weight) in FaultKind::ALL.into_iter().zip(self.weights) {
+        for (kind, weight) in FaultKind::ALL.into_iter().zip(self.weights) {
             match drawn.checked_sub(weight) {
-                None => return deed,
+                None => return kind,
                 Some(rest) => drawn = rest,
             }
         }
@@ -178,8 +180,8 @@ impl Plan {
     }
 }
 
-/// Small clusters, in which most of what can go wrong goes wrong sooner, in three runs of four.
-/// In half of all runs some more servers wait until they are made members.
+/// Draws the numbers of servers and spares. Three runs in four have a small cluster, which exposes
+/// most bugs sooner, and half of all runs have spares.
 fn draw_servers(rng: &mut Rng) -> (u8, u8) {
     let (small, servers) = (happens(rng, CERTAIN / 4 * 3), rng.random_range(1..=9));
     let (spared, spares) = (happens(rng, CERTAIN / 2), rng.random_range(1..=2));
@@ -193,16 +195,16 @@ fn draw_servers(rng: &mut Rng) -> (u8, u8) {
     (all, all - members)
 }
 
-/// How hard a block is to mine. In one run of four it takes longer than a message, so that a
-/// leader without a block of its own is seen.
-fn draw_work(rng: &mut Rng) -> (u8, u64) {
+/// Draws the difficulty and the hash rate. In one run of four, mining takes longer than a message,
+/// so that a leader spends time without a block of its own term.
+fn draw_mining(rng: &mut Rng) -> (u8, u64) {
     let slow = happens(rng, CERTAIN / 4);
     let (bits, fast_bits) = (rng.random_range(5..=8), rng.random_range(0..=6));
     let (speed, fast_speed) = (rng.random_range(1_000..=3_000), rng.random_range(1_000..=100_000));
     if slow { (bits, speed) } else { (fast_bits, fast_speed) }
 }
 
-/// In half of all runs snapshots are taken all the time.
+/// Draws the snapshot interval. In half of all runs, snapshots are very frequent.
 fn draw_compact_after(rng: &mut Rng) -> u64 {
     let (often, blocks) = (happens(rng, CERTAIN / 2), rng.random_range(2..=12));
     if often { blocks } else { Config::default().compact_after }

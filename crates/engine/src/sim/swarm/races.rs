@@ -1,7 +1,8 @@
-//! Races that take several faults at exact moments, which chance hardly ever brings together.
+//! Scripted races that need several faults at exact moments, which random injection almost never
+//! produces.
 //!
-//! Each needs a cluster that works. So one run in four is healed after its hostile phase, and then goes
-//! through one of them.
+//! Each needs a working cluster. So one run in four is healed after its hostile phase, and then
+//! goes through one of them.
 
 use super::super::{Action, RATE_SLOWEST, World};
 use super::machines::in_flight;
@@ -13,53 +14,54 @@ use crate::disk::Write;
 use crate::server::{PacketKind, Server};
 use rand::RngExt;
 
-/// How many election timeouts a race waits for each of its preconditions.
+/// The number of election timeouts that a race waits for each of its preconditions.
 const TIMEOUTS_MAX: u64 = 4;
 
 impl Swarm {
-    /// In a third of the runs with sound disks: heals the cluster, and sets up one race around its leader.
+    /// Heals the cluster and sets up one race around its leader, in a third of the runs without
+    /// disk damage.
     pub(super) fn race(&mut self) -> Result<(), FailureReason> {
         if self.damage.is_on() || !happens(&mut self.rng, CERTAIN / 3) {
             return Ok(());
         }
-        self.play.mend();
-        let Some(leader) = self.established_leader() else { return self.play.verdict() };
+        self.driver.heal_all();
+        let Some(leader) = self.established_leader() else { return self.driver.verdict() };
         match self.rng.random_range(0..3u32) {
             0 => self.read_during_round(leader)?,
             1 => self.truncate_during_write(leader)?,
             _ => self.strand_removal(leader)?,
         }
-        self.play.verdict()
+        self.driver.verdict()
     }
 
-    /// The answers to a round of heartbeats are delayed until another leader has committed a transfer.
-    /// A read that reaches the former leader just before them must not be confirmed by them.
+    /// Delays the acknowledgements of a heartbeat round until another leader has committed a
+    /// transfer. They must not confirm a read that reaches the old leader just before them.
     fn read_during_round(&mut self, former: ServerId) -> Result<(), FailureReason> {
         let Some(next) = self.other_voter(former) else { return Ok(()) };
         let config = &self.plan.config;
-        let delay = self.play.simulation.world().channel().settings().delay_max;
-        // At half speed it believes that it leads for two of the longest election timeouts.
-        let release = self.play.now() + Span(config.election_timeout_max.0 / 4 * 7);
-        let answered = self.play.now() + delay.times(2) + config.disk_sync.times(2);
+        let delay = self.driver.simulation.world().channel().settings().delay_max;
+        // With its clock at half speed, it stays leader for two of the longest election timeouts.
+        let release = self.driver.now() + Span(config.election_timeout_max.0 / 4 * 7);
+        let answered = self.driver.now() + delay.times(2) + config.disk_sync.times(2);
         self.act(Action::Clock { server: former, rate: RATE_SLOWEST });
-        self.inquire_of(former);
-        while self.play.step(answered) {
+        self.read_balance_via(former);
+        while self.driver.step(answered) {
             self.delay_answers(former, release);
         }
         self.act(Action::Isolate { server: former });
-        self.let_lead(next)?;
-        self.play.run_until(Time(release.0.saturating_sub(delay.0 + 2)))?;
+        self.elect_and_pay(next)?;
+        self.driver.run_until(Time(release.0.saturating_sub(delay.0 + 2)))?;
         for client in self.plan.config.client_ids() {
             self.submit(client, Operation::Balance, Some(former));
         }
-        self.play.run_until(Time(release.0 - 1))?;
+        self.driver.run_until(Time(release.0 - 1))?;
         self.act(Action::Heal);
-        self.play.run_until(release + delay)
+        self.driver.run_until(release + delay)
     }
 
-    /// Lets the answers to appends that are on their way to a leader arrive no earlier than `until`.
+    /// Delays the append acknowledgements in flight to a leader until `until`.
     fn delay_answers(&mut self, leader: ServerId, until: Time) {
-        let answers = in_flight(self.play.simulation.world(), PacketKind::AppendReply);
+        let answers = in_flight(self.driver.simulation.world(), PacketKind::AppendReply);
         let early = answers
             .filter(|(_, flight)| {
                 flight.to == Endpoint::Server(leader) && flight.arrives_at < until
@@ -70,8 +72,8 @@ impl Swarm {
         }
     }
 
-    /// A leader makes blocks that nobody else gets. The append that replaces them arrives while it
-    /// writes a snapshot. In half of the cases it then crashes while it removes them.
+    /// Makes an isolated leader append blocks, and delivers the append that overwrites them while
+    /// it writes a snapshot. In half of the cases it then crashes while it removes them.
     fn truncate_during_write(&mut self, server: ServerId) -> Result<(), FailureReason> {
         self.act(Action::Isolate { server });
         for ahead in 1..=self.rng.random_range(1..=4u64) {
@@ -89,11 +91,11 @@ impl Swarm {
             appends.filter(|it| it.to == Endpoint::Server(server)).map(|it| it.arrives_at).min()
         };
         self.wait_long(|world| arrival(world).is_some());
-        let Some(arrival) = arrival(self.play.simulation.world()) else { return Ok(()) };
-        self.play.run_until(Time(arrival.0 - 1))?;
+        let Some(arrival) = arrival(self.driver.simulation.world()) else { return Ok(()) };
+        self.driver.run_until(Time(arrival.0 - 1))?;
         self.act(Action::Snapshot { server });
-        self.play.run_until(arrival)?;
-        let mut staged = self.play.simulation.world().nodes[&server].disk().staged();
+        self.driver.run_until(arrival)?;
+        let mut staged = self.driver.simulation.world().nodes[&server].disk().staged();
         let is_removing = staged.any(|write| matches!(write, Write::Remove { .. }));
         drop(staged);
         if is_removing && happens(&mut self.rng, CERTAIN / 2) {
@@ -103,8 +105,9 @@ impl Swarm {
         Ok(())
     }
 
-    /// A leader is cut off when it alone has the block that removes it, and loses its office. If it
-    /// was one of two voters, nobody else can be elected (dissertation, figure 4.6).
+    /// Isolates a leader when it alone has the block that removes it, so that it loses its
+    /// leadership. If it was one of two voters, no other server can be elected (dissertation,
+    /// figure 4.6).
     fn strand_removal(&mut self, server: ServerId) -> Result<(), FailureReason> {
         let Some(other) = self.other_voter(server) else { return Ok(()) };
         if happens(&mut self.rng, CERTAIN / 4 * 3) {
@@ -131,7 +134,8 @@ impl Swarm {
         Ok(())
     }
 
-    /// Waits for a leader that has committed all that it has, and was asked for nothing else.
+    /// Waits for a leader that has committed its whole log, and has no administrative request
+    /// pending.
     fn established_leader(&mut self) -> Option<ServerId> {
         let established = |world: &World| {
             let raft = world.server(world.leader()?)?.raft();
@@ -140,7 +144,7 @@ impl Swarm {
             (is_idle && is_stable).then_some(raft.id())
         };
         self.wait_long(|world| established(world).is_some());
-        established(self.play.simulation.world())
+        established(self.driver.simulation.world())
     }
 
     fn other_voter(&mut self, leader: ServerId) -> Option<ServerId> {

@@ -1,31 +1,32 @@
-//! Searches given settings for a short run that breaks a promise.
+//! Searches for a short run that violates an invariant under given settings.
 //!
 //! The swarm draws a cluster for each seed. A [`search`] keeps the cluster that it is given, and
-//! draws only what happens to it. A run that fails is shrunk without a change of its settings, and
-//! cut off at the broken promise. The result replays from an empty bank.
+//! draws only the faults. A failing run is shrunk without changing its settings, and ends at the
+//! violation. The result replays from an empty bank.
 //!
-//! Without a rule several promises may break. The search looks for the one that the rule defends,
-//! and reports another only if no seed breaks that one.
+//! Switching a rule off may violate several invariants. The search looks for the one that the rule
+//! protects, and reports another only if no seed violates that one.
 //!
-//! Only the hostile phase is played, so only safety is checked. Finding nothing proves nothing.
+//! Only the hostile phase runs, so only safety is checked. Finding nothing proves nothing.
 //!
-//! # What the search changes
+//! # Differences from the swarm
 //!
-//! - **Mining takes fewer hashes, and as long as before.** Difficulty and hash rate are halved
+//! - **Mining takes fewer hashes, but the same time.** Difficulty and hash rate are halved
 //!   together.
-//! - **Nobody signs while runs are tried**, because signing costs most of a run's time. The shrunk
-//!   run is then played with signatures, if the settings have them. If it still fails, that is the
-//!   result. Otherwise the result is unsigned, which its settings show.
+//! - **Signatures are off during the search**, because signing costs most of a run's time. The
+//!   shrunk run is then replayed with signatures, if the settings have them. If it still fails,
+//!   that is the result. Otherwise the result is unsigned, which its settings show.
 //! - **No action changes the network's settings or switches load or chaos on.** The first would
 //!   replace the given settings, and the others would hide many faults behind one action.
-//! - **No server lies, and no disk is damaged.** No rule that can be switched off defends against those.
+//! - **No server lies, and no disk is damaged.** No rule that can be switched off defends against
+//!   those.
 //! - **One run in eight begins with a contested election** ([`votes`](super::votes)), whichever
 //!   rules are off. The swarm gets those from the slow networks and short timeouts that it draws.
 //!
 //! # Bounds
 //!
-//! Runs are as long as the settings are slow. Work is bounded in steps, not by a clock, so the same
-//! settings and seeds give the same result on every machine.
+//! Slower settings get longer runs. Work is bounded in steps, not by a clock, so the same settings
+//! and seeds give the same result on every machine.
 
 use super::plan::FaultKind;
 use super::{Failure, FailureKind, FailureReason, Options, Plan, Swarm, SwarmRun, guarded};
@@ -36,31 +37,32 @@ use crate::sim::shrink::{Limits, shrink_actions};
 use crate::sim::{Config, ConfigError, Replay, Run};
 use std::ops::Range;
 
-/// The most steps of one run: about ten times what the default settings take.
+/// The step limit of one run: about ten times what the default settings take.
 const RUN_STEPS_MAX: u64 = 40_000;
 
-/// The steps for shrinking one failure a little, for finding and comparing failures in all, and
-/// for shrinking the best of them.
+/// The step budgets for quickly shrinking one failure, for finding and comparing failures in total,
+/// and for shrinking the best of them.
 const QUICK_STEPS: u64 = 80_000;
 const COMPARE_STEPS: u64 = 600_000;
 const FINAL_STEPS: u64 = 300_000;
 
-/// With no more actions than these, no other failure is looked for.
+/// A failure with at most this many actions is short enough, so no other is looked for.
 const FEW_ACTIONS: usize = 4;
 
-/// With fewer bits, the time that a block takes would have too few different values.
+/// The lowest difficulty to scale down to. With fewer bits, mining times would have too few
+/// distinct values.
 const DIFFICULTY_MIN: u8 = 4;
 
 /// The lowest hash rate that is valid.
 const ATTEMPTS_PER_SECOND_MIN: u64 = 100;
 
-/// How far a search is.
+/// The progress of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Progress {
-    /// So many runs have been tried without a result.
+    /// This many runs have been tried without a failure.
     Searching { tried: u64 },
-    /// A run has failed. So many of its actions are left after this share of the work allowed.
+    /// A run has failed. It has `actions` left after `percent` of the allowed work.
     Shrinking { actions: usize, percent: u64 },
 }
 
@@ -68,38 +70,38 @@ pub enum Progress {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// How many seeds were tried.
+    /// The number of seeds tried.
     pub tried: u64,
-    /// How many of them reached the limit of steps before their end.
+    /// The number of those that reached the step limit before their end.
     pub cut_short: u64,
     pub found: Option<Found>,
 }
 
-/// A run that breaks a promise.
+/// A run that violates an invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Found {
     /// The seed that failed. The shrunk run may have another one.
     pub seed: u64,
     pub property: Property,
-    /// How many actions it had before it was shrunk.
+    /// The number of actions before shrinking.
     pub actions_before: usize,
-    /// The shrunk run. Its last turn breaks the promise.
+    /// The shrunk run. Its last step or action causes the violation.
     pub run: Run,
 }
 
-/// Why a search has no result.
+/// The reason why a search was aborted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SearchError {
     #[error(transparent)]
     Config(ConfigError),
-    /// A run failed without a broken promise to show, for instance on an assertion.
+    /// A run failed without violating an invariant, for instance on an assertion.
     #[error("seed {seed} met a bug in the engine: {wrong}")]
     Engine { seed: u64, wrong: FailureReason },
 }
 
-/// Tries the seeds in order until a run breaks a promise, and makes a short run of it.
+/// Tries the seeds in order until a run violates an invariant, and shrinks that run.
 pub fn search(
     config: &Config,
     mut seeds: Range<u64>,
@@ -126,23 +128,25 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// The first run that breaks the promise that it looks for, or else the first that broke any.
+    /// Returns the first run that violates the target invariant, or else the first that violated
+    /// any.
     fn first_failure(&mut self, seeds: &mut Range<u64>) -> Result<Option<Failure>, SearchError> {
         let mut other = None;
         for seed in seeds {
             (self.progress)(Progress::Searching { tried: self.tried });
             self.tried += 1;
-            let (failure, play) = self.play(seed, self.sought(seed))?;
+            let (failure, driver) = self.run_seed(seed, self.sought(seed))?;
             if failure.is_some() {
                 return Ok(failure);
             }
-            self.cut_short += u64::from(play.is_out_of_steps());
-            other = other.or(play.simulation.checkers().violations().next().map(|_| seed));
+            self.cut_short += u64::from(driver.is_out_of_steps());
+            other = other.or(driver.simulation.checkers().violations().next().map(|_| seed));
         }
-        other.map_or(Ok(None), |seed| Ok(self.play(seed, None)?.0))
+        other.map_or(Ok(None), |seed| Ok(self.run_seed(seed, None)?.0))
     }
 
-    /// The promise of a rule that is off. Several such rules take turns.
+    /// Returns the invariant that a switched-off rule protects. With several such rules, the seeds
+    /// rotate through them.
     fn sought(&self, seed: u64) -> Option<Property> {
         let defended = self.config.rules.off().filter_map(|rule| match RuleEffect::of(rule) {
             RuleEffect::Safety(property) => Some(property),
@@ -152,37 +156,37 @@ impl Search<'_> {
         seed.checked_rem(defended.len() as u64).map(|turn| defended[turn as usize])
     }
 
-    fn play(
+    fn run_seed(
         &self,
         seed: u64,
         sought: Option<Property>,
     ) -> Result<(Option<Failure>, SwarmRun), SearchError> {
         let options = Options { rules: self.config.rules, digest: false, sought };
         let mut swarm = Swarm::with_plan(seed, &options, |rng| draw_plan(rng, &self.config));
-        swarm.play.steps_max = RUN_STEPS_MAX;
+        swarm.driver.steps_max = RUN_STEPS_MAX;
         let outcome = guarded(|| {
             if happens(&mut swarm.rng, CERTAIN / 8) {
                 swarm.contest_election()?;
             }
-            swarm.play_deeds(|_| Ok(()))?;
-            swarm.play.verdict()
+            swarm.inject_faults(|_| Ok(()))?;
+            swarm.driver.verdict()
         });
-        let play = swarm.play;
+        let driver = swarm.driver;
         let failure = match outcome {
             Err(wrong @ FailureReason { kind: FailureKind::Broken(_), .. }) => {
-                let (run, events) = (Box::new(play.simulation.to_run()), play.events());
+                let (run, events) = (Box::new(driver.simulation.to_run()), driver.events());
                 Some(Failure { seed, wrong, run, peace_at: None, events, sought, before: None })
             }
-            Err(wrong) if !play.is_out_of_steps() => {
+            Err(wrong) if !driver.is_out_of_steps() => {
                 return Err(SearchError::Engine { seed, wrong });
             }
             _ => None,
         };
-        Ok((failure, play))
+        Ok((failure, driver))
     }
 
-    /// Shrinks the first failure and some later ones a little, and the shortest of them in full.
-    /// How short a run gets depends more on the run than on the work spent on it.
+    /// Shrinks the first failure and some later ones briefly, and the shortest of them in full. The
+    /// final length depends more on the run than on the work spent on it.
     fn shortest(
         &mut self,
         first: Failure,
@@ -198,8 +202,8 @@ impl Search<'_> {
             }
             (self.progress)(shrinking(actions, self.steps));
             self.tried += 1;
-            let (failure, play) = self.play(seed, self.sought(seed))?;
-            self.steps += play.simulation.world().steps();
+            let (failure, driver) = self.run_seed(seed, self.sought(seed))?;
+            self.steps += driver.simulation.world().steps();
             let Some(failure) = failure else { continue };
             let before = failure.run.actions.len();
             let shrunk = self.shrink(failure, QUICK_STEPS, actions);
@@ -216,7 +220,8 @@ impl Search<'_> {
         Err(SearchError::Engine { seed, wrong })
     }
 
-    /// Shrinks within so many steps. `best` is the fewest actions that another failure has.
+    /// Shrinks a failure within a step budget. `best` is the fewest actions that another failure
+    /// has.
     fn shrink(&mut self, failure: Failure, steps: u64, best: usize) -> Failure {
         let limits = Limits { executions: u32::MAX, steps, steps_per_run: RUN_STEPS_MAX };
         let before = self.steps;
@@ -232,7 +237,7 @@ fn shrinking(actions: usize, steps: u64) -> Progress {
     Progress::Shrinking { actions, percent: (steps * 100 / (COMPARE_STEPS + FINAL_STEPS)).min(100) }
 }
 
-/// The settings with less hashing and no signatures.
+/// Returns the settings with less hashing and no signatures.
 fn cheaper(config: &Config) -> Config {
     let mut config = Config { rules: config.rules.without(Rule::Signatures), ..config.clone() };
     while config.difficulty > DIFFICULTY_MIN
@@ -258,17 +263,17 @@ fn draw_plan(rng: &mut Rng, config: &Config) -> Plan {
     plan
 }
 
-/// The run up to its violation: with these rules if it fails with them too, or else as it is.
+/// Returns the run up to its violation: with `rules` if it fails with them too, or else unchanged.
 fn with_rules(run: Run, rules: Rules, property: Property) -> Option<Run> {
     let mut signed = run.clone();
     signed.config.rules = rules;
-    // Signed servers repair logs differently, so the promise may break a little later.
+    // Signed servers repair logs differently, so the violation may come a little later.
     signed.until = run.until + run.config.election_timeout_max.times(2);
     up_to_violation(signed.replay().ok()?.by_times(), property)
         .or_else(|| up_to_violation(run.replay().ok()?, property))
 }
 
-/// The run up to the turn that breaks this promise, if one does.
+/// Returns the run up to the turn that violates this invariant, if one does.
 fn up_to_violation(mut replay: Replay, property: Property) -> Option<Run> {
     let mut has_ended = false;
     while !replay.simulation().checkers().violations().any(|it| it.property == property) {

@@ -1,6 +1,6 @@
-//! Slow disks, in a fifth of the runs.
+//! Swarm faults that slow down a disk, in a fifth of the runs.
 //!
-//! They have random numbers of their own, so that a seed draws the same plan with and without them.
+//! They have their own random stream, so that a seed draws the same plan with and without them.
 
 use super::super::{Action, Config};
 use super::Swarm;
@@ -8,21 +8,21 @@ use crate::base::random::{CERTAIN, Rng, happens, span_between, stream};
 use crate::base::{Change, ServerId};
 use rand::RngExt;
 
-/// The random numbers for slow disks, if this run has any. Engines of earlier revisions had none.
+/// Returns the random stream for slow disks, if this run has any. Revisions before 3 have none.
 pub(super) fn draw(seed: u64, config: &Config) -> Option<Rng> {
     let mut rng = stream(seed, "slow disks");
     (config.rules.has(Change::SafeRepair) && happens(&mut rng, CERTAIN / 5)).then_some(rng)
 }
 
 impl Swarm {
-    /// Now and then makes a disk slow, often the leader's, or as fast as the others again.
+    /// Occasionally makes a disk slow, often the leader's, or restores its speed.
     pub(super) fn change_disk_speed(&mut self) {
         let Some(rng) = &mut self.slow_disks else { return };
         if !happens(rng, CERTAIN / 8) {
             return;
         }
         let Config { servers, disk_sync: usual, election_timeout_max, .. } = self.plan.config;
-        let world = self.play.simulation.world();
+        let world = self.driver.simulation.world();
         let slow = world.nodes().map(|(id, _)| id).find(|id| world.disk_sync(*id) != usual);
         let action = match slow.filter(|_| happens(rng, CERTAIN / 2)) {
             Some(server) => Action::disk_sync(server, usual),

@@ -1,7 +1,7 @@
-//! A voter that crashes between two requests for its vote.
+//! A swarm fault that crashes a voter between two requests for its vote.
 //!
-//! By chance alone this takes hundreds of runs where timeouts are long compared with messages, and
-//! the runs that show it are hard to shrink.
+//! Random injection takes hundreds of runs to produce this when timeouts are long compared with
+//! message delays, and those runs are hard to shrink.
 
 use super::super::{Action, World};
 use super::{FailureReason, Swarm};
@@ -10,24 +10,25 @@ use crate::raft::Message;
 use crate::server::Packet;
 
 impl Swarm {
-    /// Two servers ask for votes at once. The first server that grants one crashes and restarts.
-    /// This is for a moment without a leader, such as the beginning of a run.
+    /// Makes two servers start an election at once, then crashes and restarts the first server that
+    /// grants a vote. Use it when there is no leader, such as at the start of a run.
     pub(super) fn contest_election(&mut self) -> Result<(), FailureReason> {
         for server in [self.any_server(), self.any_server()] {
             self.act(Action::Nudge { server });
         }
         self.wait_for(self.plan.config.election_timeout_min, |world| voter(world).is_some());
-        if let Some(server) = voter(self.play.simulation.world()) {
-            // The shrinker plays an action after everything that is due at its time.
-            self.play.run_until(self.play.now())?;
+        if let Some(server) = voter(self.driver.simulation.world()) {
+            // Finish this instant first: the shrinker executes an action after everything that is
+            // due at its time.
+            self.driver.run_until(self.driver.now())?;
             self.act(Action::Crash { server });
             self.act(Action::Restart { server });
         }
-        self.play.verdict()
+        self.driver.verdict()
     }
 }
 
-/// A server whose vote is on its way.
+/// Returns a server whose granted vote is in flight.
 fn voter(world: &World) -> Option<ServerId> {
     world.in_flight().find_map(|(_, flight)| match (flight.from, &*flight.packet) {
         (Endpoint::Server(from), Packet::Raft(Message::RequestVoteReply(reply), _)) => {

@@ -1,4 +1,4 @@
-//! A server's log: in memory while it is up, and otherwise on its disk.
+//! Reads a server's log for display: from memory while it is up, and otherwise from its disk.
 
 use crate::bank::Ledger;
 use crate::base::{Index, ServerId};
@@ -9,22 +9,23 @@ use crate::server::{Checkpoint, Server};
 use crate::sim::{Node, World};
 use std::sync::Arc;
 
+/// A read-only view of one server's log.
 pub struct Log<'a> {
     pub id: ServerId,
     node: &'a Node,
-    /// The height after which it begins.
+    /// The index after which the log begins: the snapshot's last block, or 0.
     pub base: Index,
     pub last: Index,
-    /// What stands for the blocks up to the base.
+    /// The snapshot that replaces the blocks up to `base`.
     checkpoint: Option<Arc<Checkpoint>>,
 }
 
-/// What a log has at a height.
+/// The content of a log at one index.
 pub enum Held {
     Block(Block),
-    /// A text that is no block, and why.
+    /// Stored text that is not a valid block, with the parser's message.
     Damaged(String),
-    /// Nothing any more: a snapshot stands for it.
+    /// The block was compacted into a snapshot.
     Pruned,
     Nothing,
 }
@@ -44,7 +45,7 @@ impl<'a> Log<'a> {
             let (base, last) = (server.base(), server.raft().last_index());
             return Self { id, node, base, last, checkpoint: server.checkpoint().cloned() };
         }
-        let checkpoint = kept_checkpoint(node).map(Arc::new);
+        let checkpoint = stored_checkpoint(node).map(Arc::new);
         let base = checkpoint.as_ref().map_or(Index::ZERO, |kept| kept.height());
         let heights = node.disk().image().keys().filter_map(|key| match key.parse() {
             Ok(ServerKey::Block(height)) => Some(height),
@@ -58,13 +59,13 @@ impl<'a> Log<'a> {
         self.node.server()
     }
 
-    /// Up to where it knows the log to be committed. A disk tells that of a snapshot alone.
+    /// Returns the commit index. For a server that is down, it is the end of the snapshot.
     pub fn commit(&self) -> Index {
         self.server().map_or(self.base, |server| server.raft().commit())
     }
 
-    /// What it has at a height. `like` is a block that probably stands there: what is written down
-    /// as that one is, needs no reading.
+    /// Returns the content at an index. `like` is the block that is probably there: if the stored
+    /// text equals that block's, parsing is skipped.
     pub fn at(&self, height: Index, genesis: &Block, like: Option<&Block>) -> Held {
         if height < self.base {
             return Held::Pruned;
@@ -87,7 +88,7 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Where it begins: the block there, and the accounts after it.
+    /// Returns the block at `base`, and the ledger after it.
     pub fn beginning(&self, world: &World) -> (Block, Ledger) {
         match &self.checkpoint {
             Some(kept) => (kept.block.clone(), kept.ledger.clone()),
@@ -96,7 +97,7 @@ impl<'a> Log<'a> {
     }
 }
 
-fn kept_checkpoint(node: &Node) -> Option<Checkpoint> {
+fn stored_checkpoint(node: &Node) -> Option<Checkpoint> {
     let text = node.disk().read(&ServerKey::Snapshot.to_string()).ok().flatten()?;
     record::read(&text).ok()
 }

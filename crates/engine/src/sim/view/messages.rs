@@ -1,4 +1,4 @@
-//! The messages in flight, for a view.
+//! Converts the messages in flight into the view model that the diagram draws.
 
 use crate::base::Endpoint;
 use crate::raft::{AppendOutcome, Message};
@@ -33,7 +33,9 @@ pub fn message_kind(world: &World, to: Endpoint, from: Endpoint, packet: &Packet
             MessageKind::Entries(part.last.term, part.last.index)
         }
         Packet::Raft(Message::AppendEntriesReply(reply), _) => match reply.outcome {
-            AppendOutcome::Accepted { match_index } if is_news(world, to, from, match_index.0) => {
+            AppendOutcome::Accepted { match_index }
+                if raises_match_index(world, to, from, match_index.0) =>
+            {
                 MessageKind::Stored(reply.term)
             }
             _ => MessageKind::HeartbeatReply,
@@ -52,8 +54,8 @@ pub fn message_kind(world: &World, to: Endpoint, from: Endpoint, packet: &Packet
     }
 }
 
-/// True if a leader learns by an answer that a follower has more than it knew of.
-fn is_news(world: &World, leader: Endpoint, follower: Endpoint, has: u64) -> bool {
+/// Whether an acknowledgement raises the leader's match index for this follower.
+fn raises_match_index(world: &World, leader: Endpoint, follower: Endpoint, has: u64) -> bool {
     let (Endpoint::Server(leader), Endpoint::Server(follower)) = (leader, follower) else {
         return false;
     };

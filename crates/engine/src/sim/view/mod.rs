@@ -1,4 +1,4 @@
-//! A world as a [`ClusterView`].
+//! Converts a simulated world into a [`ClusterView`], the model that the page's diagrams draw.
 
 mod log;
 mod messages;
@@ -16,7 +16,8 @@ use crate::view::{ClusterView, Entry, LinkFault, ServerView, Slot, Status};
 use std::ops::RangeInclusive;
 
 impl World {
-    /// The servers and links. It is cheap, because it leaves entries, disks and messages unknown.
+    /// Returns a view of the servers and links. It is cheap, because it omits log entries, disks
+    /// and messages.
     pub fn view(&self) -> ClusterView {
         let mut view = ClusterView::default();
         view.servers = self.nodes().map(|(id, node)| server(id, node)).collect();
@@ -43,13 +44,15 @@ impl World {
 }
 
 impl Simulation {
-    /// The cluster with its logs and messages. `window` sees how long the logs are, and chooses the indexes to include.
+    /// Returns a view that includes logs and messages. `window` is given the log lengths, and
+    /// chooses the indexes to include.
     pub fn view(&self, window: impl FnOnce(&ClusterView) -> RangeInclusive<u64>) -> ClusterView {
         with_logs(self.world(), Some(self.checkers().committed()), window)
     }
 }
 
-/// Without `committed`, only the servers' own commit indexes say what is committed.
+/// Like [`Simulation::view`], for a bare world. Without `committed`, only the servers' own commit
+/// indexes say what is committed.
 pub fn with_logs(
     world: &World,
     committed: Option<&Committed>,
@@ -80,7 +83,8 @@ pub fn with_logs(
     view
 }
 
-/// [`ClusterView::is_superseded`] for a block. The view holds only the one entry of each log that decides.
+/// Evaluates [`ClusterView::is_superseded`] for a block, on a view that holds only the deciding
+/// entry of each log.
 pub fn is_superseded(world: &World, block: &Block) -> bool {
     let up = || world.nodes().filter_map(|(_, node)| node.server());
     let commit = up().map(|server| server.raft().commit()).max().unwrap_or_default();
@@ -133,7 +137,8 @@ pub fn status(node: &Node) -> Status {
     }
 }
 
-/// The term on a server's disk, even if the record's checksum is wrong. An empty disk is in term 0.
+/// Reads the term on a server's disk, even if the record's checksum is wrong. An empty disk is in
+/// term 0.
 pub fn stored_term(node: &Node) -> Option<Term> {
     let text = node.disk().image().get(ServerKey::State.to_string().as_str());
     let Some(text) = text else { return Some(Term(0)) };

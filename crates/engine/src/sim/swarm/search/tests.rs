@@ -1,3 +1,6 @@
+//! Tests of the failure search: it finds short violations when a safety rule is switched off, keeps
+//! the given settings, and finds nothing otherwise.
+
 use super::*;
 use crate::channel::{DELAY_LONGEST, RATE_HIGHEST, Settings};
 use crate::sim::Simulation;
@@ -18,7 +21,7 @@ fn replay(run: Run) -> Simulation {
 }
 
 #[test]
-fn a_failure_keeps_the_settings_and_ends_at_the_broken_promise() {
+fn a_failure_keeps_the_settings_and_ends_at_the_violation() {
     let usual = without(Rule::ElectionRestriction);
     let config = Config { servers: 4, clients: 2, opening_balance: 7, ..usual };
     let found = find(&config);
@@ -29,11 +32,11 @@ fn a_failure_keeps_the_settings_and_ends_at_the_broken_promise() {
 
     let end = replay(found.run.clone());
     let violation = end.checkers().violations().find(|it| it.property == found.property);
-    assert_eq!(violation.expect("the promise is broken").at, found.run.until);
+    assert_eq!(violation.expect("the invariant is violated").at, found.run.until);
 }
 
 #[test]
-fn a_vote_that_is_not_saved_is_found_out_in_a_few_actions() {
+fn an_unsaved_vote_is_exposed_in_a_few_actions() {
     let outcome = search(&without(Rule::PersistentVote), 0..200, &mut |_| {}).unwrap();
     let found = outcome.found.expect("a contested election finds it");
     assert_eq!(found.property, Property::OneVote);
@@ -76,7 +79,7 @@ fn nothing_is_found_while_the_safety_rules_are_on() {
 }
 
 #[test]
-fn cheaper_blocks_take_as_long() {
+fn scaling_down_the_difficulty_keeps_the_mining_time() {
     for (given, expected) in [
         ((12, 102_400), (4, 400)),
         ((24, 102_400), (14, 100)),

@@ -1,18 +1,18 @@
-//! Peace: everything is mended, and then everything must be well, and soon.
+//! The liveness phase of a swarm run: heals all faults, then requires recovery within time limits.
 //!
-//! First the cluster has to come to itself: every request is answered, and all members hold the
-//! same committed log. That may take a while, since clients have grown patient. From there on
-//! nothing is amiss any more, so that the settings alone say how long things may take
-//! ([`Bounds`]), and the cluster is examined:
+//! First the cluster must recover: every request is answered, and all members hold the same
+//! committed log. That may take a while, since the clients' retry timeouts have grown. From then on
+//! there are no faults, so the settings alone determine the time limits ([`Bounds`]) for these
+//! checks:
 //!
-//! - Whichever member is asked, it answers in time, or has the leader answer.
-//! - What an administrator asks for is accepted, and happens: another leader, other members.
-//! - If the leader crashes, there is another one.
-//! - Every disk says how much is committed.
-//! - Nothing is left over: no server keeps a request that nobody waits for, or anything on its disk
-//!   that is not its log, and what clients have saved is what they know.
+//! - Every member answers a request in time, or has the leader answer it.
+//! - A leadership transfer and a membership change are accepted, and complete.
+//! - If the leader crashes, another one is elected.
+//! - Every disk records the commit index.
+//! - Nothing leaks: no server keeps a request that nobody waits for, no disk holds anything but its
+//!   server's log, and each client's saved record equals its state.
 //!
-//! Nothing is drawn here, so that a shorter run ends in the same way.
+//! Nothing here is random, so that a shrunk run ends in the same way.
 
 use super::super::{Action, Chaos, Config, Down, LoadRate, Node, TRUE_RATE};
 use super::bounds::Bounds;
@@ -25,38 +25,39 @@ use crate::disk::record;
 use crate::server::Server;
 use crate::trace::{DiskRecord, StopReason};
 
-/// How long a healed cluster may take to come to itself.
-const PATIENCE: Span = Span::secs(120);
+/// The time that a healed cluster has to recover.
+const RECOVERY_TIMEOUT: Span = Span::secs(120);
 
-/// How finely that is looked at.
-const GLANCE: Span = Span::ms(50);
+/// The interval at which recovery is checked.
+const POLL_INTERVAL: Span = Span::ms(50);
 
 impl SwarmRun {
-    /// Mends everything, and shows that the cluster then does all that it promised.
+    /// Heals all faults, and checks that the cluster recovers and then works within its time
+    /// limits.
     pub fn heal_and_check_liveness(&mut self) -> Result<(), FailureReason> {
-        self.peace_at = Some(self.now());
-        self.mend();
+        self.healed_at = Some(self.now());
+        self.heal_all();
         if !self.repair_all() {
             return self.run_until(self.now() + self.bounds().election());
         }
         self.wait("every request is answered", Self::all_answered)?;
         self.wait("all members' logs agree and are committed", Self::is_settled)?;
         if self.bounds().is_steady() {
-            self.drop_what_is_late();
-            // Whoever was cut off hears the leader again, before its timer runs out.
-            self.run_until(self.now() + self.bounds().clearance())?;
-            self.ask_everybody()?;
-            self.hand_over()?;
-            self.change_members()?;
-            self.lose_the_leader()?;
+            self.drop_delayed_messages();
+            // Let the servers that were cut off get a heartbeat before their election timeout.
+            self.run_until(self.now() + self.bounds().drain_time())?;
+            self.check_requests()?;
+            self.check_leadership_transfer()?;
+            self.check_membership_change()?;
+            self.check_failover()?;
         }
-        self.wait("the disks say how much is committed", Self::are_commits_recorded)?;
-        self.run_until(self.now() + self.bounds().clearance())?;
-        self.left_over()
+        self.wait("the disks record the commit index", Self::are_commits_recorded)?;
+        self.run_until(self.now() + self.bounds().drain_time())?;
+        self.find_leak()
             .map_or(Ok(()), |why| Err(FailureReason { kind: FailureKind::LeftOver, why }))
     }
 
-    pub(super) fn mend(&mut self) {
+    pub(super) fn heal_all(&mut self) {
         let network = self.config().network;
         let calm = Settings { loss: 0, duplication: 0, corruption: 0, ..network };
         let world = self.simulation.world();
@@ -71,7 +72,7 @@ impl SwarmRun {
         self.act(Action::Network { settings: calm });
         let servers: Vec<ServerId> = self.config().server_ids().collect();
         for server in servers {
-            let node = self.simulation.world().node(server).expect("it is one of the cluster's");
+            let node = self.simulation.world().node(server).expect("the server is in the cluster");
             let (down, paused) = (node.server().is_none(), node.is_paused());
             let rate = node.clock().rate();
             if rate != TRUE_RATE {
@@ -90,9 +91,9 @@ impl SwarmRun {
         }
     }
 
-    /// Takes off their links the messages that somebody has held back for long: what is under way
-    /// from here on is as quick as the network.
-    fn drop_what_is_late(&mut self) {
+    /// Drops the messages that were delayed for long, so that everything in flight from here on has
+    /// the normal network delay.
+    fn drop_delayed_messages(&mut self) {
         let latest = self.now() + self.config().network.delay_max;
         let in_flight = self.simulation.world().in_flight();
         let late = in_flight.filter(|(_, flight)| flight.arrives_at > latest);
@@ -101,9 +102,9 @@ impl SwarmRun {
         }
     }
 
-    /// Every client asks for its balance and pays the next one, each by way of another member, the
-    /// followers first. No more pay at once than a server has room for.
-    fn ask_everybody(&mut self) -> Result<(), FailureReason> {
+    /// Has every client pay the next one and read its balance, each request through another member,
+    /// followers first. The number of transfers is limited to a mempool's capacity.
+    fn check_requests(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let members: Vec<ServerId> = leader.raft().membership().all().collect();
         let first = members.iter().position(|member| *member > leader.id()).unwrap_or(0);
@@ -123,21 +124,22 @@ impl SwarmRun {
         self.settle()
     }
 
-    /// Asks the leader to hand over to the next voter.
-    fn hand_over(&mut self) -> Result<(), FailureReason> {
+    /// Checks a leadership transfer to the next voter.
+    fn check_leadership_transfer(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let voters = leader.raft().membership().voters();
         let mut others = voters.iter().filter(|voter| **voter != leader.id());
         let next = others.clone().find(|voter| **voter > leader.id()).or_else(|| others.next());
         let Some(to) = next.copied() else { return Ok(()) };
-        self.must(Action::TransferLeadership { to })?;
-        let leads = |play: &Self| play.simulation.world().leader() == Some(to);
-        self.within(self.bounds().succession(), &format!("{to} leads, as it was asked to"), leads)?;
+        self.act_or_fail(Action::TransferLeadership { to })?;
+        let leads = |driver: &Self| driver.simulation.world().leader() == Some(to);
+        self.within(self.bounds().transfer(), &format!("{to} leads, as it was asked to"), leads)?;
         self.settle()
     }
 
-    /// Makes all servers voters; or, if they are, takes the leader out.
-    fn change_members(&mut self) -> Result<(), FailureReason> {
+    /// Checks a membership change that makes all servers voters or, if they already are, removes
+    /// the leader.
+    fn check_membership_change(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let (all, id) = (Membership::of(self.config().server_ids()), leader.id());
         let (height, term) = (leader.raft().last_index(), leader.raft().term());
@@ -147,39 +149,39 @@ impl SwarmRun {
             true => Membership::of(others),
             false => all,
         };
-        self.must(Action::Members { membership: membership.clone() })?;
-        let is_so = |play: &Self| {
-            let leader = play.leader();
-            leader.is_some_and(|it| *it.raft().membership() == membership) && play.is_settled()
+        self.act_or_fail(Action::Members { membership: membership.clone() })?;
+        let has_changed = |driver: &Self| {
+            let leader = driver.leader();
+            leader.is_some_and(|it| *it.raft().membership() == membership) && driver.is_settled()
         };
         // A server with an emptied disk joins as a learner first, which may cost an election.
         let staged = self.simulation.world().repair_orders().count() as u64;
         let (change, election) = (self.bounds().change(height, term), self.bounds().election());
         let bound = change + (change + election).times(staged);
-        self.within(bound, &format!("the members are {membership}, as asked"), is_so)
+        self.within(bound, &format!("the members are {membership}, as asked"), has_changed)
     }
 
-    /// Crashes the leader, if the others can do without it.
-    fn lose_the_leader(&mut self) -> Result<(), FailureReason> {
+    /// Crashes the leader and checks that another is elected, if the others form a quorum.
+    fn check_failover(&mut self) -> Result<(), FailureReason> {
         let Some(leader) = self.leader() else { return Ok(()) };
         let server = leader.id();
         if leader.raft().membership().voters().len() > 2 {
             self.act(Action::Crash { server });
-            let leads = |play: &Self| play.simulation.world().leader().is_some();
+            let leads = |driver: &Self| driver.simulation.world().leader().is_some();
             self.within(self.bounds().election(), "there is another leader", leads)?;
             self.act(Action::Restart { server });
         }
         self.wait("all members' logs agree and are committed", Self::is_settled)
     }
 
-    /// Does what must be possible while all is well.
-    fn must(&mut self, action: Action) -> Result<(), FailureReason> {
+    /// Executes an action that a healthy cluster must accept.
+    fn act_or_fail(&mut self, action: Action) -> Result<(), FailureReason> {
         let text = action.to_string();
         self.simulation.act(action).map_err(|why| FailureReason {
             kind: FailureKind::Stuck,
-            why: format!("all is well, yet '{text}' is refused: {why}"),
+            why: format!("a healthy cluster rejected '{text}': {why}"),
         })?;
-        self.note_events();
+        self.observe_events();
         Ok(())
     }
 
@@ -188,41 +190,45 @@ impl SwarmRun {
         self.within(bound, "all members' logs agree and are committed", Self::is_settled)
     }
 
-    /// Goes on until something is so that the settings allow to take so long.
+    /// Steps until `done` holds, and fails as [`FailureKind::Late`] if that takes longer than
+    /// `bound`.
     fn within(
         &mut self,
         bound: Span,
-        what: &str,
+        description: &str,
         done: impl Fn(&Self) -> bool,
     ) -> Result<(), FailureReason> {
         // Healing does not disarm a `tamper`. Each costs one append, which has to be sent again.
         let armed = self.simulation.world().network.tampers.iter().count() as u64;
-        let bound = bound + self.bounds().clearance().times(armed);
+        let bound = bound + self.bounds().drain_time().times(armed);
         let limit = self.now() + bound;
         while !done(self) {
             if !self.step(limit) {
                 self.verdict()?;
-                let why = format!("all is well, yet after {bound} it is still not so that {what}");
+                let why = format!(
+                    "a healthy cluster did not reach this state within {bound}: {description}"
+                );
                 return Err(FailureReason { kind: FailureKind::Late, why });
             }
         }
         self.verdict()
     }
 
-    fn wait(&mut self, what: &str, done: fn(&Self) -> bool) -> Result<(), FailureReason> {
-        let deadline = self.now() + PATIENCE;
+    fn wait(&mut self, description: &str, done: fn(&Self) -> bool) -> Result<(), FailureReason> {
+        let deadline = self.now() + RECOVERY_TIMEOUT;
         while !done(self) {
             if self.now() >= deadline {
-                let why = format!("{PATIENCE} after healing it is still not so that {what}");
+                let why =
+                    format!("not reached within {RECOVERY_TIMEOUT} of healing: {description}");
                 return Err(FailureReason { kind: FailureKind::Stuck, why });
             }
-            self.run_until(self.now() + GLANCE)?;
+            self.run_until(self.now() + POLL_INTERVAL)?;
             self.restart_stopped();
         }
         Ok(())
     }
 
-    /// A server that was asked to stop may do so only after everything was mended.
+    /// Restarts the servers whose graceful shutdown completed only after the healing.
     fn restart_stopped(&mut self) {
         let planned = Down::Stopped(StopReason::Planned);
         let nodes = self.simulation.world().nodes();
@@ -236,10 +242,11 @@ impl SwarmRun {
         self.simulation.world().clients().all(|client| client.unanswered() == 0)
     }
 
-    /// True if a voter leads, and all members follow it and hold what it holds, committed. Who
-    /// leads says who belongs to the cluster. Others may lag as they like.
+    /// Whether a voter leads, and all members of its membership follow it and have applied its
+    /// whole log. Servers outside that membership may lag.
     ///
-    /// A pending stop or membership change would take a server away from the checks that follow.
+    /// A pending shutdown or membership change would take a server away from the checks that
+    /// follow.
     fn is_settled(&self) -> bool {
         let world = self.simulation.world();
         let Some(leader) = self.leader() else { return false };
@@ -258,8 +265,8 @@ impl SwarmRun {
             })
     }
 
-    /// True if every server that has committed all its blocks has that on its disk. Its disk may say
-    /// less only while more blocks are to come.
+    /// Whether every server that has committed all its blocks has that commit index on its disk. A
+    /// disk may lag only while more blocks are to come.
     fn are_commits_recorded(&self) -> bool {
         let is_recorded = |node: &Node| {
             let at_rest =
@@ -270,12 +277,12 @@ impl SwarmRun {
             || self.simulation.world().nodes().all(|(_, node)| is_recorded(node))
     }
 
-    /// What somebody keeps although it is over.
-    fn left_over(&self) -> Option<String> {
+    /// Describes a leaked request, disk key or client record, if there is one.
+    fn find_leak(&self) -> Option<String> {
         let world = self.simulation.world();
         let at_server = world.nodes().find_map(|(id, node)| {
-            let what = kept_by(node.server()?).or_else(|| kept_on_disk(node))?;
-            Some(format!("all is done, yet {id} keeps {what}"))
+            let description = leaked_request(node.server()?).or_else(|| leaked_key(node))?;
+            Some(format!("at the end of the run, {id} still has {description}"))
         });
         let mut clients = world.clients().filter(|client| {
             let record = world.client_record(client.id());
@@ -283,7 +290,7 @@ impl SwarmRun {
         });
         at_server.or_else(|| {
             let client = clients.next()?.id();
-            Some(format!("what is saved for {client} is not what it knows"))
+            Some(format!("the saved record of {client} differs from its state"))
         })
     }
 
@@ -301,18 +308,18 @@ impl SwarmRun {
     }
 }
 
-/// A request that a server still keeps.
-fn kept_by(server: &Server) -> Option<String> {
+/// Describes a request that a server still holds, if there is one.
+fn leaked_request(server: &Server) -> Option<String> {
     let read = server.waiting_reads().next().map(|(_, id)| format!("a balance check, {id}"));
     let is_member = server.raft().membership().all().any(|member| member == server.id());
-    // Who was removed may wait for a leader that never comes.
+    // A removed server may wait for a leader that never comes.
     let mut transfers = server.mempool().iter().filter(|_| is_member);
     let unconfirmed = server.raft().unconfirmed_reads();
     read.or_else(|| transfers.next().map(|request| format!("a request, {}", request.id)))
         .or_else(|| (unconfirmed > 0).then(|| format!("{unconfirmed} reads that wait for a round")))
 }
 
-/// Whether the commit record or the snapshot on a disk says that this height is committed.
+/// Whether the commit record or the snapshot on a disk says that this index is committed.
 fn records_commit(node: &Node, height: Index) -> bool {
     let read = |key: ServerKey| DiskRecord::read(key, node.disk().image().get(&*key.to_string())?);
     let recorded = |key| match read(key) {
@@ -325,24 +332,24 @@ fn records_commit(node: &Node, height: Index) -> bool {
     recorded(ServerKey::State) >= height || recorded(ServerKey::Snapshot) >= height
 }
 
-/// A key on a disk that is not of the server's log, or one that is missing.
-fn kept_on_disk(node: &Node) -> Option<String> {
+/// Describes a key on a disk that does not belong to the server's log, or one that is missing.
+fn leaked_key(node: &Node) -> Option<String> {
     let server = node.server()?;
     let (base, last) = (server.base(), server.raft().last_index());
     let blocks = (base.0 + 1..=last.0).map(|height| ServerKey::Block(Index(height)));
     let snapshot = server.checkpoint().map(|_| ServerKey::Snapshot);
-    // A spare that has never heard from anybody has had nothing to write.
+    // A spare that has never received a message has had nothing to write.
     let state = (server.raft().term() > Term(0)).then_some(ServerKey::State);
     let expected = blocks.chain(snapshot).chain(state).map(|key| key.to_string());
     let expected: Set<String> = expected.collect();
     let found: Set<String> = node.disk().image().keys().map(|key| key.to_string()).collect();
-    let strange = found.difference(&expected).next();
+    let unexpected = found.difference(&expected).next();
     let missing = expected.difference(&found).next();
-    strange
+    unexpected
         .map(|key| format!("'{key}' on its disk, where its log goes from {base} to {last}"))
         .or_else(|| missing.map(|key| format!("no '{key}' on its disk")))
 }
 
 #[cfg(test)]
-#[path = "peace_tests.rs"]
+#[path = "liveness_tests.rs"]
 mod tests;

@@ -1,4 +1,4 @@
-//! Deeds against messages that are on their way: as people do them, one at a time.
+//! Swarm faults that drop, delay or duplicate one message in flight.
 
 use super::super::Action;
 use super::Swarm;
@@ -7,9 +7,9 @@ use crate::base::random::span_between;
 use crate::trace::MessageId;
 use rand::RngExt;
 
-/// The most that a message is held back. What left before an election may so arrive long after it,
-/// and yet everything comes in good time before peace must have set in.
-const HELD_LONGEST: Span = Span::secs(10);
+/// The longest delay. A message sent before an election may arrive long after it, but still well
+/// before the deadline of the liveness phase.
+const DELAY_MAX: Span = Span::secs(10);
 
 impl Swarm {
     pub(super) fn drop_message(&mut self) {
@@ -19,7 +19,7 @@ impl Swarm {
     }
 
     pub(super) fn delay_message(&mut self) {
-        let by = span_between(&mut self.rng, Span::ms(1), HELD_LONGEST);
+        let by = span_between(&mut self.rng, Span::ms(1), DELAY_MAX);
         if let Some(message) = self.any_message() {
             self.act(Action::Delay { message, by });
         }
@@ -32,11 +32,11 @@ impl Swarm {
     }
 
     fn any_message(&mut self) -> Option<MessageId> {
-        let count = self.play.simulation.world().in_flight().count() as u64;
+        let count = self.driver.simulation.world().in_flight().count() as u64;
         if count == 0 {
             return None;
         }
         let chosen = self.rng.random_range(0..count) as usize;
-        self.play.simulation.world().in_flight().nth(chosen).map(|(message, _)| message)
+        self.driver.simulation.world().in_flight().nth(chosen).map(|(message, _)| message)
     }
 }

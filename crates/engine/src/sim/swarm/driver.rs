@@ -1,4 +1,5 @@
-//! A run that is driven and judged: by the swarm as it draws, by the shrinker as it tries again.
+//! Drives a simulation and turns violations, livelocks and panics into failures. The swarm and the
+//! shrinker share it.
 
 use super::super::{Action, Simulation};
 use crate::base::{Span, Time};
@@ -7,43 +8,42 @@ use crate::trace::{EventId, RunDigest};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// So many steps at one time are taken for an endless loop. If nine paused servers resume at once with
-/// all that can wait for them, they make fewer than 5,000.
+/// The number of steps at one instant that counts as a livelock. If nine paused servers resume at
+/// once with full buffers, they make fewer than 5,000.
 const STEPS_AT_ONCE_MAX: u32 = 20_000;
 
-/// What went wrong.
+/// The reason why a swarm run failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailureReason {
-    /// Which promise was broken.
     pub kind: FailureKind,
-    /// How, in one sentence.
+    /// A one-sentence description.
     pub why: String,
 }
 
-/// The promises of a run.
+/// The ways in which a swarm run can fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FailureKind {
-    /// A judge objected.
+    /// A checker found a violation of this invariant.
     Broken(Property),
-    /// What signatures promise did not hold.
+    /// Accountability failed: an honest server was convicted, or a conflict convicted nobody.
     Unjust,
-    /// After healing, something that must happen did not.
+    /// After healing, the cluster did not recover.
     Stuck,
-    /// It did not happen as soon as the settings allow.
+    /// After recovery, an operation took longer than the settings allow.
     Late,
-    /// In the end, somebody keeps what is over.
+    /// At the end, a request, disk key or client record had leaked.
     LeftOver,
-    /// The engine broke one of its own assertions, or goes on without time passing.
+    /// The engine panicked, or made steps without time passing.
     Assertion,
 }
 
 impl FailureKind {
-    /// True if it can be told only of a run that was healed.
-    pub fn needs_peace(self) -> bool {
+    /// Whether only the liveness phase can detect this kind of failure.
+    pub fn is_liveness(self) -> bool {
         matches!(self, Self::Stuck | Self::Late | Self::LeftOver)
     }
 
-    /// Its name for people.
+    /// Returns the name shown to users.
     pub fn name(self) -> &'static str {
         match self {
             Self::Broken(property) => property.name(),
@@ -62,14 +62,13 @@ impl fmt::Display for FailureReason {
     }
 }
 
-/// Does something with a run, and takes a broken assertion of the engine for what is wrong in it:
-/// the actions that led there are in the run by then. Where the program is built so that a panic
-/// ends it, it does.
+/// Calls `run`, and turns a panic of the engine into a failure. The actions that led to it are in
+/// the run by then. In a build with `panic = "abort"`, the process still aborts.
 pub(in crate::sim) fn guarded(
-    what: impl FnOnce() -> Result<(), FailureReason>,
+    run: impl FnOnce() -> Result<(), FailureReason>,
 ) -> Result<(), FailureReason> {
-    // Of a world that broke down, nothing is looked at but what was done to it.
-    catch_unwind(AssertUnwindSafe(what)).unwrap_or_else(|panic| {
+    // After a panic, only the world's list of actions is read, so a broken state does no harm.
+    catch_unwind(AssertUnwindSafe(run)).unwrap_or_else(|panic| {
         let text = panic.downcast_ref::<String>().map(String::as_str);
         let text = text.or_else(|| panic.downcast_ref::<&str>().copied());
         let why = text.unwrap_or("no message").to_owned();
@@ -77,30 +76,32 @@ pub(in crate::sim) fn guarded(
     })
 }
 
-/// A simulation under way.
+/// A simulation that is being driven and checked.
 pub struct SwarmRun {
     pub(in crate::sim) simulation: Simulation,
-    /// The events' hash, if anybody wants it: it costs as much as the run itself.
+    /// The hash of the events, if requested: it costs as much as the run itself.
     digest: Option<RunDigest>,
     seen: EventId,
-    /// How many steps in a row have taken no time.
+    /// The number of consecutive steps that took no time.
     steps_at_once: u32,
-    /// Events and time of the world before, whose disks this one began with.
+    /// The event count and duration of the previous world, whose disks this one started from.
     former: (u64, Span),
-    /// The judges of that world, who judge on: they know what it had promised.
+    /// The previous world's checkers, which keep checking, since they know what it had committed
+    /// and acknowledged.
     witness: Option<Box<Checkers>>,
-    /// The only promise that is looked at, if not all of them are.
+    /// The only invariant that is checked, if not all of them are.
     sought: Option<Property>,
-    /// When everything was mended, if it was.
-    pub(in crate::sim) peace_at: Option<Time>,
-    /// After so many steps the run is given up as [`FailureKind::Stuck`].
+    /// The start of the liveness phase, once it has started.
+    pub(in crate::sim) healed_at: Option<Time>,
+    /// The number of steps after which the run fails as [`FailureKind::Stuck`].
     pub(in crate::sim) steps_max: u64,
 }
 
 impl SwarmRun {
-    /// Begins with a simulation that has run nothing yet.
+    /// Wraps a simulation that has not run yet.
     pub fn new(simulation: Simulation, with_digest: bool, sought: Option<Property>) -> Self {
-        let digest = with_digest.then(RunDigest::new);
+        let revision = simulation.world().config().rules.revision;
+        let digest = with_digest.then(|| RunDigest::for_revision(revision));
         Self {
             simulation,
             digest,
@@ -109,29 +110,29 @@ impl SwarmRun {
             former: (0, Span::ZERO),
             witness: None,
             sought,
-            peace_at: None,
+            healed_at: None,
             steps_max: u64::MAX,
         }
     }
 
-    /// The same, where judges of a world before have something to say.
+    /// Adds the checkers of a previous world, which then check this one too.
     pub fn with_witness(self, witness: Option<Box<Checkers>>) -> Self {
-        let mut play = Self { witness, ..self };
-        play.note_events();
-        play
+        let mut driver = Self { witness, ..self };
+        driver.observe_events();
+        driver
     }
 
-    /// Goes on in another world, which knows of this one what the disks hold.
-    pub(super) fn go_on_in(&mut self, simulation: Simulation) {
-        self.former = self.in_all();
+    /// Continues in a new world that was started from this one's disks.
+    pub(super) fn continue_in(&mut self, simulation: Simulation) {
+        self.former = self.totals();
         self.witness = Some(Box::new(self.simulation.checkers().clone()));
         self.simulation = simulation;
         self.seen = EventId(0);
-        self.note_events();
+        self.observe_events();
     }
 
-    /// True if it matters whether this is broken.
-    fn seeks(&self, property: Property) -> bool {
+    /// Whether a violation of this invariant fails the run.
+    fn is_checked(&self, property: Property) -> bool {
         self.sought.is_none_or(|sought| sought == property)
     }
 
@@ -139,7 +140,7 @@ impl SwarmRun {
         self.simulation.world().now()
     }
 
-    /// Goes on to a time, with every event judged.
+    /// Runs until `time`, and returns the first failure.
     pub fn run_until(&mut self, time: Time) -> Result<(), FailureReason> {
         while self.step(time) {}
         if self.is_out_of_steps() {
@@ -152,14 +153,15 @@ impl SwarmRun {
         self.verdict()
     }
 
-    /// Goes on by one event if one is due by `limit`; false if none is, or if time has stopped passing.
+    /// Makes one step if one is due by `limit`. Returns false if none is, or after a livelock or
+    /// the step limit.
     pub fn step(&mut self, limit: Time) -> bool {
         let before = self.now();
         if self.is_out_of_steps() || self.is_livelocked() || !self.simulation.step_by(limit) {
             return false;
         }
         self.steps_at_once = if self.now() == before { self.steps_at_once + 1 } else { 0 };
-        self.note_events();
+        self.observe_events();
         true
     }
 
@@ -171,22 +173,25 @@ impl SwarmRun {
         self.simulation.world().steps() >= self.steps_max
     }
 
-    /// What signatures proved. Whoever heard the world before knows why there are contradictions in
-    /// this one.
-    pub(super) fn trial(&self) -> Option<&Accountability> {
+    /// Returns the record of proven lies. The previous world's checkers are preferred, since its
+    /// lies explain conflicts in this one.
+    pub(super) fn accountability(&self) -> Option<&Accountability> {
         self.witness.as_deref().unwrap_or(self.simulation.checkers()).trial()
     }
 
-    /// The first objection of the judges, by the order of events, that no lie excuses.
+    /// Returns the earliest violation that no lie excuses, or another failure so far.
     pub fn verdict(&self) -> Result<(), FailureReason> {
         if self.is_livelocked() {
-            let why = format!("time stands still at {} for {STEPS_AT_ONCE_MAX} steps", self.now());
+            let why = format!(
+                "livelock: time did not advance from {} for {STEPS_AT_ONCE_MAX} steps",
+                self.now()
+            );
             return Err(FailureReason { kind: FailureKind::Assertion, why });
         }
-        if let Some(why) = self.trial().and_then(Accountability::broken) {
+        if let Some(why) = self.accountability().and_then(Accountability::broken) {
             return Err(FailureReason { kind: FailureKind::Unjust, why: why.to_owned() });
         }
-        // The judges of this world know nothing of lies in the one before.
+        // This world's checkers know nothing of lies in the previous one.
         let witness = self.witness.as_deref();
         let own = Some(self.simulation.checkers())
             .filter(|_| !witness.is_some_and(Checkers::has_heard_lie));
@@ -194,7 +199,7 @@ impl SwarmRun {
             .into_iter()
             .chain(witness)
             .flat_map(Checkers::unexcused)
-            .filter(|violation| self.seeks(violation.property))
+            .filter(|violation| self.is_checked(violation.property))
             .min_by_key(|violation| violation.event);
         first.map_or(Ok(()), |violation| {
             Err(FailureReason {
@@ -204,14 +209,14 @@ impl SwarmRun {
         })
     }
 
-    /// Acts. What is not possible at the moment is not done; that is no failure.
+    /// Executes an action, and returns whether it was possible. An impossible action is no failure.
     pub fn act(&mut self, action: Action) -> bool {
         let done = self.simulation.act(action).is_ok();
-        self.note_events();
+        self.observe_events();
         done
     }
 
-    pub(super) fn note_events(&mut self) {
+    pub(super) fn observe_events(&mut self) {
         let Self { simulation, digest, witness, seen, .. } = self;
         for event in simulation.trace().after(*seen) {
             if let Some(digest) = digest {
@@ -224,18 +229,18 @@ impl SwarmRun {
         *seen = simulation.trace().last_id();
     }
 
-    /// How many events there were, and how much time passed, worlds before included.
-    pub(super) fn in_all(&self) -> (u64, Span) {
+    /// Returns the event count and the elapsed time, including previous worlds.
+    pub(super) fn totals(&self) -> (u64, Span) {
         let (events, time) = self.former;
         (events + self.seen.0, time + self.now().since(Time::ZERO))
     }
 
-    /// How many events there were.
+    /// Returns the number of events in the current world.
     pub fn events(&self) -> u64 {
         self.seen.0
     }
 
-    /// Their hash, if it was wanted.
+    /// Returns the hash of all events, if it was requested.
     pub fn digest(&self) -> Option<crate::base::Hash> {
         self.digest.as_ref().map(RunDigest::finish)
     }

@@ -1,20 +1,20 @@
-//! The repair of engine revision 2, kept so that its runs replay to their seals.
+//! The disk repair of engine revision 2, kept so that its runs replay to their seals.
 //!
-//! It is unsafe: it takes the membership from any server that believes that it leads, and goes on asking
-//! later leaders for that whole list.
+//! It is unsafe: it takes the membership from any server that believes that it leads, and keeps asking
+//! later leaders for that whole list. `sim::repair` has the current algorithm.
 
-use super::{Repair, contradicts};
 use crate::base::{Membership, ServerId};
 use crate::disk::order::{Order, Seat, Step};
 use crate::raft::ChangeRefused;
 use crate::server::Server;
 use crate::server::repair::Damage;
+use crate::sim::repair::{Repair, contradicts};
 use crate::sim::{Action, World};
 use crate::trace::EventId;
 
 impl World {
-    /// Takes the next step of each repair that can go on.
-    pub(super) fn pursue_repairs_unchecked(&mut self) {
+    /// Takes the next step of each repair that can proceed.
+    pub(crate) fn advance_revision_2_repairs(&mut self) {
         for id in self.repairs.keys().copied().collect::<Vec<_>>() {
             let Repair { order, cause, .. } = self.repairs[&id];
             let actions = match (order.step, order.rejoin) {
@@ -25,15 +25,15 @@ impl World {
             for action in actions {
                 // A disk that has no room for its order ends the repair.
                 if self.repairs.contains_key(&id) {
-                    self.act_by_itself(action, cause);
+                    self.act_internally(action, cause);
                 }
             }
         }
     }
 
-    /// The next actions for a server that is down.
+    /// Returns the next actions for a server that is down.
     fn rebuild(&self, id: ServerId, order: Order) -> Vec<Action> {
-        let leader = self.leader().map(|leader| self.up_ref(leader));
+        let leader = self.leader().map(|leader| self.running_server(leader));
         let step = match (&self.repairs[&id].damage, leader) {
             (Some(Damage::StateLost), Some(leader)) => return self.reset(id, order, leader),
             (Some(Damage::ChainReplaced), Some(_)) => Step::Discard,
@@ -48,7 +48,7 @@ impl World {
         start(id, Order { step, ..order })
     }
 
-    /// The next actions for a server that lost its term and vote.
+    /// Returns the next actions for a server that lost its term and vote.
     fn reset(&self, id: ServerId, order: Order, leader: &Server) -> Vec<Action> {
         let Some(members) = self.settled_members(leader) else { return Vec::new() };
         if members.contains(id) {
@@ -61,10 +61,10 @@ impl World {
         start(id, Order { step, rejoin: order.rejoin.or(Some(Seat::Outsider)) })
     }
 
-    /// The next change of members for a server that is up again. Ends the repair if none is left.
+    /// Returns the next membership change for a server that is up again. Ends the repair if none is left.
     fn rejoin(&mut self, id: ServerId, seat: Seat, cause: Option<EventId>) -> Option<Action> {
         let server = self.server(id).filter(|_| !self.nodes[&id].is_paused())?;
-        let leader = self.up_ref(self.leader()?);
+        let leader = self.running_server(self.leader()?);
         let members = self.settled_members(leader)?;
         let abstains = server.raft().is_abstaining();
         if members.contains(id) {
@@ -79,15 +79,15 @@ impl World {
         }
         self.repairs.remove(&id);
         let now = self.local(id);
-        self.up(id).end_repair(now);
+        self.running_server_mut(id).end_repair(now);
         self.after_server(id, cause);
         None
     }
 
-    /// A leader's members, if it has committed them and nobody has asked for others.
+    /// Returns a leader's membership, if it is committed and no change is pending.
     fn settled_members<'a>(&self, leader: &'a Server) -> Option<&'a Membership> {
         let members = leader.raft().membership();
-        let is_wanted = self.wanted_members.is_none() && !leader.is_changing_membership();
+        let is_wanted = self.requested_members.is_none() && !leader.is_changing_membership();
         let is_committed = leader.raft().plan_change(members) == Err(ChangeRefused::Unchanged);
         (is_wanted && is_committed).then_some(members)
     }
@@ -97,7 +97,7 @@ fn start(server: ServerId, order: Order) -> Vec<Action> {
     vec![Action::set_order(server, Some(order)), Action::Restart { server }]
 }
 
-/// Asks for the same members, but with this seat for one server.
+/// Builds the request for a membership that differs only in one server's seat.
 fn with_seat(members: &Membership, id: ServerId, seat: Seat) -> Option<Action> {
     seat.given_to(id, members).map(|membership| Action::Members { membership })
 }

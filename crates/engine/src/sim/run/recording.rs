@@ -1,69 +1,67 @@
-//! The turns of a run, in order.
+//! Replays a recorded run one turn at a time. A *turn* is one step of the world (a message, a timer
+//! or a disk sync) or one action.
 
 use super::{OPEN_END, Run, RunError};
 use crate::base::{Time, quote};
 use crate::sim::{Simulation, Stamped};
 
-/// How a run went, so that it can be repeated.
-///
-/// A run is a sequence of *turns*: each is a step of the world or an action, and which of the two
-/// comes next follows from the actions' stamps.
+/// A borrowed view of a run's actions and end. Each action's stamp says how many steps precede it,
+/// which fixes the order of all turns.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) struct Course<'a> {
-    /// The actions, in order.
+pub(in crate::sim) struct Recording<'a> {
     pub actions: &'a [Stamped],
     pub until: Time,
-    /// How many steps it had made by then.
+    /// The number of steps made by the end.
     pub steps: u64,
 }
 
-/// The result of an attempt to repeat a turn.
+/// The result of trying to replay a turn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::sim) enum Turned {
-    /// It was made.
+pub(in crate::sim) enum TurnResult {
+    /// The turn was replayed.
     Made,
-    /// It is due after the limit.
+    /// The turn is due after the limit.
     Later,
-    /// There are none left: the simulation stands at the end of the run.
+    /// No turn is left: the simulation is at the end of the run.
     End,
 }
 
-impl<'a> Course<'a> {
-    /// The course of a saved run.
+impl<'a> Recording<'a> {
+    /// Borrows the recording of a saved run.
     pub fn of_run(run: &'a Run) -> Self {
         Self { actions: &run.actions, until: run.until, steps: run.steps }
     }
 
-    /// The course of a simulation so far.
+    /// Borrows the recording of a simulation so far.
     pub fn of(simulation: &'a Simulation) -> Self {
         let world = simulation.world();
         Self { actions: world.actions(), until: world.now(), steps: world.steps() }
     }
 
-    /// Repeats the next turn of a simulation that stands somewhere in this run, if it is due at or
+    /// Replays the next turn on a simulation that is somewhere in this run, if it is due at or
     /// before `limit`.
-    pub fn turn(&self, simulation: &mut Simulation, limit: Time) -> Result<Turned, RunError> {
+    pub fn turn(&self, simulation: &mut Simulation, limit: Time) -> Result<TurnResult, RunError> {
         let world = simulation.world();
         let next = self.actions.get(world.actions().len());
         let (at, after_steps) =
             next.map_or((self.until, self.steps), |next| (next.at, next.after_steps));
         if world.steps() < after_steps {
             return match simulation.step_by(at.min(limit)) {
-                true => Ok(Turned::Made),
-                false if limit < at => Ok(Turned::Later),
+                true => Ok(TurnResult::Made),
+                false if limit < at => Ok(TurnResult::Later),
                 false => Err(RunError::Stamps),
             };
         }
         let due = simulation.world_mut().next_due();
         let Some(next) = next else {
-            // If a run ended in a panic, nobody knows how far its clock had come.
+            // The end time of a run that ended in a panic is unknown.
             let known = if at == OPEN_END { simulation.world().now() } else { at };
             let clock = due.map_or(known, |due| due.min(at)).min(limit);
             simulation.set_clock(clock);
-            return Ok(if clock < at && limit < at { Turned::Later } else { Turned::End });
+            return Ok(if clock < at && limit < at { TurnResult::Later } else { TurnResult::End });
         };
         if at > limit {
-            return Ok(Turned::Later);
+            return Ok(TurnResult::Later);
         }
         if due.is_some_and(|due| due < at) {
             return Err(RunError::Stamps);
@@ -71,6 +69,6 @@ impl<'a> Course<'a> {
         simulation.set_clock(at);
         let repeated = simulation.act(next.action.clone());
         repeated.map_err(|error| RunError::Action(quote(&next.action.to_string()), error))?;
-        Ok(Turned::Made)
+        Ok(TurnResult::Made)
     }
 }

@@ -1,5 +1,5 @@
-//! Load and chaos in whole worlds: what they do, that they end, and that a run with them is a run
-//! like any other.
+//! Tests of automatic load and chaos on whole simulations: they act as specified, end cleanly, and
+//! replay exactly.
 
 use super::swarm::SwarmRun;
 use super::{Action, Chaos, Config, Disks, LoadRate, Run, Simulation, TRUE_RATE};
@@ -11,8 +11,8 @@ use crate::trace::{EventKind, RunDigest};
 use rand::RngExt;
 use std::collections::BTreeMap;
 
-fn begin(config: Config, seed: u64) -> Simulation {
-    Simulation::new(config, seed, Disks::default()).expect("it is valid")
+fn start(config: Config, seed: u64) -> Simulation {
+    Simulation::new(config, seed, Disks::default()).expect("the settings are valid")
 }
 
 fn load(requests: u32) -> Action {
@@ -31,8 +31,8 @@ fn run(simulation: &mut Simulation, span: Span) {
     simulation.run_until(simulation.world().now() + span);
 }
 
-/// How often each action was taken, by its first word, and by whom.
-fn deeds(simulation: &Simulation) -> BTreeMap<String, usize> {
+/// Counts the actions in the trace by their first word.
+fn action_counts(simulation: &Simulation) -> BTreeMap<String, usize> {
     let mut counted = BTreeMap::new();
     for event in simulation.trace().iter() {
         if let EventKind::Acted(action) = &event.what {
@@ -43,25 +43,26 @@ fn deeds(simulation: &Simulation) -> BTreeMap<String, usize> {
     counted
 }
 
-/// Nothing of chaos is left: the network is whole and as it was, and all servers run.
-fn assert_calm(simulation: &Simulation, what: &str) {
+/// Asserts that no fault is left: the network is connected and has its initial settings, and all
+/// servers run.
+fn assert_calm(simulation: &Simulation, label: &str) {
     let world = simulation.world();
     let channel = world.channel();
-    assert!(channel.groups().is_none() && channel.cuts().next().is_none(), "{what}: cut");
-    assert_eq!(*channel.settings(), world.config().network, "{what}");
+    assert!(channel.groups().is_none() && channel.cuts().next().is_none(), "{label}: cut");
+    assert_eq!(*channel.settings(), world.config().network, "{label}");
     for from in world.config().server_ids() {
         for to in world.config().server_ids().filter(|to| *to != from) {
-            assert!(channel.own_settings(end(from), end(to)).is_none(), "{what}: slow");
+            assert!(channel.own_settings(end(from), end(to)).is_none(), "{label}: slow");
         }
-        let node = world.node(from).expect("it is one of the cluster's");
-        assert!(node.server().is_some() && !node.is_paused(), "{what}: {from} does not run");
+        let node = world.node(from).expect("the server is in the cluster");
+        assert!(node.server().is_some() && !node.is_paused(), "{label}: {from} does not run");
         assert_eq!(node.clock().rate(), TRUE_RATE);
     }
 }
 
 #[test]
 fn switched_off_load_and_chaos_change_nothing() {
-    let mut plain = begin(Config::default(), 3);
+    let mut plain = start(Config::default(), 3);
     let mut switched = plain.clone();
     switched.act(load(0)).expect("off is possible");
     switched.act(chaos(Chaos::Off)).expect("off is possible");
@@ -73,16 +74,16 @@ fn switched_off_load_and_chaos_change_nothing() {
 
 #[test]
 fn load_sends_requests_at_its_rate() {
-    let mut simulation = begin(Config::default(), 5);
+    let mut simulation = start(Config::default(), 5);
     run(&mut simulation, Span::secs(2));
-    simulation.act(load(20)).expect("it is a rate");
+    simulation.act(load(20)).expect("the rate is valid");
     let on = simulation.trace().last_id();
     run(&mut simulation, Span::secs(30));
     let (mut asked, mut committed, mut refused, mut read) = (0, 0, 0, 0);
     for event in simulation.trace().iter() {
         match &event.what {
             EventKind::Acted(action) if matches!(**action, Action::Submit { .. }) => {
-                assert_eq!(event.cause, Some(on), "the switch is the cause");
+                assert_eq!(event.cause, Some(on), "the load action is the cause");
             }
             EventKind::Client(_, client::Event::Submitted { .. }) => asked += 1,
             EventKind::Client(_, client::Event::Answered { verdict, .. }) => match verdict {
@@ -107,22 +108,22 @@ fn load_sends_requests_at_its_rate() {
 }
 
 #[test]
-fn load_leaves_clients_alone_that_wait_for_many_answers() {
-    let mut simulation = begin(Config::default(), 5);
+fn load_skips_clients_with_many_unanswered_requests() {
+    let mut simulation = start(Config::default(), 5);
     for server in simulation.world().config().server_ids() {
-        simulation.act(Action::Crash { server }).expect("it is up");
+        simulation.act(Action::Crash { server }).expect("the server is up");
     }
-    simulation.act(load(200)).expect("it is a rate");
+    simulation.act(load(200)).expect("the rate is valid");
     run(&mut simulation, Span::secs(10));
     for client in simulation.world().clients() {
         assert_eq!(client.unanswered(), 16);
-        assert_eq!(client.may_submit(None), Ok(()), "people can still ask");
+        assert_eq!(client.may_submit(None), Ok(()), "the user can still submit");
     }
 }
 
 #[test]
 fn an_invalid_rate_changes_nothing() {
-    let mut simulation = begin(Config::default(), 5);
+    let mut simulation = start(Config::default(), 5);
     for rate in [LoadRate(1), LoadRate(99), LoadRate(200_001), LoadRate(u32::MAX)] {
         let refused = simulation.act(Action::Load { rate });
         assert!(refused.is_err(), "{rate}");
@@ -139,13 +140,13 @@ fn each_strength_has_its_faults_and_undoes_them() {
         (Chaos::Lossy, &["link", "network"], &hostile),
         (Chaos::Hostile, &[&["link", "network"][..], &hostile].concat(), &["heal"]),
     ] {
-        let mut simulation = begin(Config::default(), 11);
-        simulation.act(chaos(strength)).expect("it is a strength");
+        let mut simulation = start(Config::default(), 11);
+        simulation.act(chaos(strength)).expect("chaos can always be set");
         let mut counted: BTreeMap<String, usize> = BTreeMap::new();
         for _ in 0..24 {
             run(&mut simulation, Span::secs(10));
             // The trace keeps more events than there are in ten seconds.
-            deeds(&simulation).into_iter().for_each(|(word, count)| {
+            action_counts(&simulation).into_iter().for_each(|(word, count)| {
                 let most = counted.entry(word).or_default();
                 *most = count.max(*most);
             });
@@ -159,17 +160,17 @@ fn each_strength_has_its_faults_and_undoes_them() {
         assert_calm(&simulation, strength.word());
         let steps = simulation.world().steps();
         run(&mut simulation, Span::secs(10));
-        assert_calm(&simulation, "it stays so");
+        assert_calm(&simulation, "ten seconds later");
         assert!(simulation.world().steps() > steps);
     }
 }
 
 #[test]
 fn chaos_undoes_only_its_own_faults() {
-    let mut simulation = begin(Config::default(), 11);
-    simulation.act(chaos(Chaos::Hostile)).expect("it is a strength");
-    // Whatever chaos does, it finds these, and leaves them.
-    let [one, other] = [1, 2].map(|number| ServerId::new(number).expect("it is"));
+    let mut simulation = start(Config::default(), 11);
+    simulation.act(chaos(Chaos::Hostile)).expect("chaos can always be set");
+    // These faults are the user's, so chaos must leave them in place.
+    let [one, other] = [1, 2].map(|number| ServerId::new(number).expect("a valid server number"));
     let settings = crate::channel::Settings { loss: 1_234, ..simulation.world().config().network };
     let mut kept = 0;
     for round in 0..40 {
@@ -180,14 +181,14 @@ fn chaos_undoes_only_its_own_faults() {
             simulation.act(chaos(Chaos::Off)).expect("off is possible");
             assert_eq!(*simulation.world().channel().settings(), settings);
             kept += usize::from(simulation.world().channel().is_cut(end(one), end(other)));
-            simulation.act(chaos(Chaos::Hostile)).expect("it is a strength");
+            simulation.act(chaos(Chaos::Hostile)).expect("chaos can always be set");
         }
     }
     assert!(kept >= 15, "a cut that chaos had made first is its own; {kept} of 20 stayed");
 }
 
-/// A cluster of any size under any load and any chaos, switched now and then.
-fn restless(seed: u64) -> SwarmRun {
+/// Runs a cluster of random size under random load and chaos, which change a few times.
+fn random_load_and_chaos(seed: u64) -> SwarmRun {
     let mut rng = stream(seed, "restless");
     let servers = rng.random_range(1..=MAX_SERVERS);
     let config = Config {
@@ -198,36 +199,35 @@ fn restless(seed: u64) -> SwarmRun {
         opening_balance: rng.random_range(0..=200),
         ..Config::default()
     };
-    let mut play = SwarmRun::new(begin(config, seed), false, None);
+    let mut driver = SwarmRun::new(start(config, seed), false, None);
     for _ in 0..6 {
         let rate = LoadRate(rng.random_range(100..=40_000));
-        assert!(play.act(Action::Load { rate }), "seed {seed}: {rate}");
+        assert!(driver.act(Action::Load { rate }), "seed {seed}: {rate}");
         let strength = Chaos::ALL[rng.random_range(0..4_usize)];
-        assert!(play.act(chaos(strength)));
-        let until = play.now() + Span::ms(rng.random_range(1..=8_000));
-        play.run_until(until).unwrap_or_else(|wrong| panic!("seed {seed}: {wrong}"));
+        assert!(driver.act(chaos(strength)));
+        let until = driver.now() + Span::ms(rng.random_range(1..=8_000));
+        driver.run_until(until).unwrap_or_else(|reason| panic!("seed {seed}: {reason}"));
     }
-    play
+    driver
 }
 
-/// Whatever is drawn, nothing is wrong, and once all is switched off everything goes right.
+/// No invariant is violated under any load and chaos, and the cluster recovers once they are off.
 #[test]
 fn hostile_runs_are_safe_and_recover() {
     for seed in 0..24 {
-        let mut play = restless(seed);
-        assert!(play.act(chaos(Chaos::Off)));
-        assert_calm(&play.simulation, &format!("seed {seed}"));
-        play.heal_and_check_liveness().unwrap_or_else(|wrong| panic!("seed {seed}: {wrong}"));
+        let mut driver = random_load_and_chaos(seed);
+        assert!(driver.act(chaos(Chaos::Off)));
+        assert_calm(&driver.simulation, &format!("seed {seed}"));
+        driver.heal_and_check_liveness().unwrap_or_else(|reason| panic!("seed {seed}: {reason}"));
     }
 }
 
-/// What is exported is what everybody else sees.
 #[test]
 fn a_run_with_load_and_chaos_replays_exactly() {
     for seed in 0..8 {
-        let live = restless(seed).simulation;
-        let run = Run::from_json(&live.to_run().to_json()).expect("what is exported can be read");
-        let mut replay = run.replay().expect("it can begin");
+        let live = random_load_and_chaos(seed).simulation;
+        let run = Run::from_json(&live.to_run().to_json()).expect("the run parses");
+        let mut replay = run.replay().expect("the replay starts");
         while !replay.advance(1000).unwrap_or_else(|error| panic!("seed {seed}: {error}")) {}
         let again = replay.into_simulation();
         assert_eq!(again.trace().last_id(), live.trace().last_id(), "seed {seed}");
@@ -240,21 +240,22 @@ fn a_run_with_load_and_chaos_replays_exactly() {
     }
 }
 
-/// An hour in which everything happens, under load, and then rest.
+/// An hour of hostile chaos under load, followed by the liveness checks.
 #[test]
 fn an_hour_of_chaos_under_load_is_safe() {
-    let mut play = SwarmRun::new(begin(Config { servers: 3, ..Config::default() }, 1), false, None);
-    assert!(play.act(load(2)) && play.act(chaos(Chaos::Hostile)));
+    let mut driver =
+        SwarmRun::new(start(Config { servers: 3, ..Config::default() }, 1), false, None);
+    assert!(driver.act(load(2)) && driver.act(chaos(Chaos::Hostile)));
     for minute in 1..=60 {
         let until = Time::ZERO + Span::secs(60 * minute);
-        play.run_until(until).unwrap_or_else(|wrong| panic!("minute {minute}: {wrong}"));
+        driver.run_until(until).unwrap_or_else(|reason| panic!("minute {minute}: {reason}"));
     }
-    let committed = |play: &SwarmRun| {
-        let nodes = play.simulation.world().nodes();
+    let committed = |driver: &SwarmRun| {
+        let nodes = driver.simulation.world().nodes();
         nodes.filter_map(|(_, node)| Some(node.server()?.applied().0)).max().unwrap_or(0)
     };
-    assert!(committed(&play) > 1_000, "much was committed: {}", committed(&play));
-    assert!(play.act(chaos(Chaos::Off)));
-    assert_calm(&play.simulation, "after an hour");
-    play.heal_and_check_liveness().unwrap_or_else(|wrong| panic!("{wrong}"));
+    assert!(committed(&driver) > 1_000, "much was committed: {}", committed(&driver));
+    assert!(driver.act(chaos(Chaos::Off)));
+    assert_calm(&driver.simulation, "after an hour");
+    driver.heal_and_check_liveness().unwrap_or_else(|reason| panic!("{reason}"));
 }

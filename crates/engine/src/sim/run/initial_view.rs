@@ -1,37 +1,36 @@
-//! What a shared run shows when it is opened.
+//! The view that a shared run opens with: its starting moment, selected server, speed and caption.
 
 use super::RunError;
 use crate::base::{ServerId, Time};
 use serde::{Deserialize, Serialize};
 
-/// The longest caption, in letters.
+/// The maximum length of a caption, in characters.
 pub const MAX_CAPTION: usize = 400;
 
-/// What to show first. It does not affect what happens.
+/// The view to show when a run is opened. It does not affect the simulation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InitialView {
-    /// Where to begin: the rest of the run is then replayed before the reader's eyes. `None` stands
-    /// for the end.
+    /// The moment at which to open; the rest of the run then plays on screen. `None` means the end.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub from: Option<Stamp>,
     /// The server to inspect.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub chosen: Option<ServerId>,
-    /// How fast time passes, in virtual microseconds for each millisecond.
+    /// The playback speed, in virtual microseconds per real millisecond.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub speed: Option<u64>,
-    /// A caption above it.
+    /// A caption to show above the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub caption: Option<String>,
 }
 
-/// A moment of a run. Several steps may share one time, so their number is part of it.
+/// A moment of a run. Several steps may share one time, so it includes the step count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stamp {
     pub at: Time,
-    /// How many steps had been made.
+    /// The number of steps made before this moment.
     pub after_steps: u64,
 }
 
@@ -41,7 +40,7 @@ impl Stamp {
 }
 
 impl InitialView {
-    /// True if nothing is set.
+    /// Whether nothing is set.
     pub fn is_plain(&self) -> bool {
         *self == Self::default()
     }
