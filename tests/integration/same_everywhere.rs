@@ -1,5 +1,5 @@
-//! The same run gives the same events, byte for byte, on every machine: this test natively, and
-//! its twin `web/same_everywhere.rs` in a browser, compare with the same digests.
+//! Determinism across machines: this native test and its browser twin, `web/same_everywhere.rs`,
+//! compare the same runs with the same pinned digests.
 
 #[path = "../data/golden/digests.rs"]
 mod digests;
@@ -7,27 +7,27 @@ mod digests;
 use raftbank::sim::swarm;
 
 #[test]
-fn a_run_gives_the_digest_that_every_machine_gives() {
-    let mut wrong = Vec::new();
+fn runs_have_their_pinned_digests() {
+    let mut mismatches = Vec::new();
     for (seed, expected) in digests::DIGESTS {
         let report = swarm::run(seed).unwrap_or_else(|failure| panic!("{seed}: {}", failure.wrong));
-        let digest = report.digest.expect("it is asked for").to_string();
+        let digest = report.digest.expect("the digest was requested").to_string();
         if digest != expected {
-            wrong.push(format!("    ({seed}, \"{digest}\"),"));
+            mismatches.push(format!("    ({seed}, \"{digest}\"),"));
         }
     }
-    if digests::restless() != digests::RESTLESS_DIGEST {
-        wrong.push(format!("    restless: \"{}\"", digests::restless()));
+    if digests::chaos_digest() != digests::CHAOS_DIGEST {
+        mismatches.push(format!("    chaos_digest: \"{}\"", digests::chaos_digest()));
     }
-    let wrong = wrong.join("\n");
+    let mismatches = mismatches.join("\n");
     assert!(
-        wrong.is_empty(),
+        mismatches.is_empty(),
         "the engine's behaviour changed; if it was meant to, put these into \
-         tests/data/golden/digests.rs:\n{wrong}"
+         tests/data/golden/digests.rs:\n{mismatches}"
     );
 }
 
 #[test]
-fn a_seed_gives_the_signatures_that_every_machine_gives() {
+fn a_seed_gives_its_pinned_signature() {
     assert_eq!(digests::signature(), digests::SIGNATURE);
 }

@@ -1,21 +1,23 @@
-//! Digests of runs of the swarm, by seed, and of a run under load and chaos. They change only when
-//! the engine's behaviour does, or the words in which its events are told.
+//! Pinned digests of a few swarm runs and of one run under load and chaos, and a pinned signature.
+//!
+//! The native and the browser test both compare with them. The digests hash event data on the current
+//! engine revision, so they change when the engine's behaviour does, but not with its wording.
 
 use raftbank::base::{Endpoint, Hash, Index, ServerId, Term};
 use raftbank::scenario::{Scenario, prepare_exactly};
 use raftbank::sign::{BlockId, Keyring, Signer, Text, Verifier};
 
-/// Seed, and the digest of all events of its run.
+/// Swarm seeds, each with the digest of all events of its run.
 pub const DIGESTS: [(u64, &str); 4] = [
-    (1, "105fd5d3f150c42a9c724ace71c2b90041a2f5db3c903c22bd3f4afc4086b7bd"),
-    (6, "b95750290de9fd21b823065d5b1fce685eada30db5f06eedc7c4cce14fb233da"),
-    (10, "089fbf8afbbc5564019bed850645c5f0d83506c2b86cd4c8cdae9a62da95c239"),
-    (37, "caf6b18465dfee909458aa1a0dd0740022fbba40bcd27db00a1108459fc2c3ff"),
+    (1, "cd78fd8d7f827e3ca121c063f8f6c99185a14e9e2bda7348f65d84522270a5e5"),
+    (6, "297c5018097f68bd0a7750c2b822751652a82f8a7bededc67ecc6660c8597d39"),
+    (10, "04900df87a7ae9d9db6065aef748d60e4bb9a3b3e76a58ee5bba081434e47ca6"),
+    (37, "4ff1f0e18908c3b3d5ed53188e8ffcbd84876b88f890075cc07874afcf2957ed"),
 ];
 
-/// A run in which clients ask and faults come and go by themselves.
-const RESTLESS: &str = "\
-# What is switched on is part of the run.
+/// A scenario with automatic load and chaos.
+const CHAOS: &str = "\
+# Load and chaos are part of the run.
 cluster servers=5 seed=9
 load 20/s
 run 4s
@@ -29,24 +31,23 @@ run 5s
 check
 ";
 
-/// The digest of all its events.
-pub const RESTLESS_DIGEST: &str =
-    "ec3475c6938832a972ea8ad2f98cac9b44f12225789ace0238dcfe95d0163e23";
+/// The digest of all events of that scenario.
+pub const CHAOS_DIGEST: &str = "f16274fcfe206da0332002e349a4a6e73c8bc6deff71e424407dc50403301a49";
 
-/// The same, computed here.
-pub fn restless() -> String {
-    let scenario = Scenario::parse(RESTLESS).expect("it can be read");
-    let run = prepare_exactly(&scenario).expect("it goes well").run;
-    let mut replay = run.replay_sealing().expect("it can begin");
-    while !replay.advance(1000).expect("it repeats itself") {}
-    replay.seal().expect("it was asked for").hash.to_string()
+/// Computes the digest of that scenario on this machine.
+pub fn chaos_digest() -> String {
+    let scenario = Scenario::parse(CHAOS).expect("the scenario parses");
+    let run = prepare_exactly(&scenario).expect("the scenario passes").run;
+    let mut replay = run.replay_sealing().expect("the replay starts");
+    while !replay.advance(1000).expect("the replay is exact") {}
+    replay.seal().expect("the digest was requested").hash.to_string()
 }
 
 /// The signature of S1 for a vote, with the keys of seed 1.
 pub const SIGNATURE: &str =
     "ZVnym_N11jit5QSKKFIzjogf-i2_-R1KMT1FK_PSXRnNORGLQ1omj11hyMDEmTcJ2Islm_lRwBWFOvBHT_oLBg";
 
-/// The same, computed here.
+/// Computes that signature on this machine.
 pub fn signature() -> String {
     let [s1, s2] = [1, 2].map(|number| ServerId::new(number).expect("a server"));
     let last = BlockId { term: Term(1), height: Index(4), hash: Hash::of(b"a block") };
