@@ -1,15 +1,13 @@
-//! CheckQuorum: leaders step down without a quorum, and voters stay loyal to a leader that they
-//! hear (dissertation §6.2 and §4.2.3).
+//! CheckQuorum and leader stickiness (dissertation §6.2 and §4.2.3).
 //!
 //! A leader without a quorum can commit nothing and only keeps clients waiting, so it steps down
-//! when no quorum has answered within the longest election timeout. In turn, a voter that has heard
-//! from its leader within the least election timeout votes for nobody else: otherwise, a server
-//! that was cut off, or removed without knowing it, could depose the leader again and again. The
-//! two rules belong together: voters may only be loyal to a leader that still has a quorum.
+//! when no quorum has replied within the maximum election timeout. In turn, a voter that has heard
+//! from its leader within the minimum election timeout rejects vote requests. Otherwise a server
+//! that was partitioned, or removed without knowing it, could depose the leader repeatedly. The two
+//! rules belong together: stickiness is only acceptable for a leader that still has a quorum.
 //!
-//! A loyal voter still answers every message of a lower term with its own term. So a server whose
-//! term is ahead makes the leader step down by its answers, and is stuck for no longer than a
-//! heartbeat.
+//! A sticky voter still replies to every request of a lower term with its own term. So a server
+//! whose term is ahead makes the leader step down, and is stuck for at most one heartbeat.
 
 use super::{Entry, Leader, Raft, State, Timer};
 use crate::base::{Rule, Time, reached_by_quorum};
@@ -19,8 +17,8 @@ impl<E: Entry> Raft<E> {
         self.config.rules.is_on(Rule::CheckQuorum)
     }
 
-    /// True if this server votes for nobody because it has heard from a leader recently, or leads
-    /// itself and has heard from a quorum.
+    /// Whether this server rejects vote requests because it has recently heard from its leader or,
+    /// as leader, from a quorum.
     pub(super) fn sticks_to_leader(&self, now: Time) -> bool {
         let heard = match &self.state {
             State::Follower(follower) if follower.leader.is_some() => follower.heard,
@@ -30,7 +28,7 @@ impl<E: Entry> Raft<E> {
         self.checks_quorum() && now < heard + self.config.election_timeout_min
     }
 
-    /// If this server leads: the latest time since which a quorum has answered. It counts itself.
+    /// Returns the latest time since which a quorum, counting the leader itself, has replied.
     fn quorum_heard(&self, leader: &Leader<E>, now: Time) -> Time {
         let heard = |server| match leader.progress.get(&server) {
             Some(progress) => progress.heard(),
@@ -40,7 +38,7 @@ impl<E: Entry> Raft<E> {
         reached_by_quorum(self.memberships.latest(), heard)
     }
 
-    /// If this server leads and the check is due: steps down unless a quorum has answered.
+    /// Makes a leader step down if the check is due and no quorum has replied in time.
     pub(super) fn check_quorum(&mut self, now: Time) {
         let State::Leader(leader) = &self.state else { return };
         if now < leader.quorum_timer.deadline {

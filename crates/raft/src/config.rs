@@ -2,37 +2,41 @@
 
 use crate::base::{Membership, Rules, ServerId, Span};
 
-/// The settings of one server's Raft. They do not change while it runs.
+/// The settings of one server. They do not change while it runs.
+///
+/// Start from [`Config::new`], change the fields that you need, and check the result with
+/// [`Config::validate`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// This server. It need not be a member: one that is not yet waits to be made one.
+    /// This server's id. If it is not a member yet, it waits to be added.
     pub id: ServerId,
-    /// Who belongs to the cluster before the first entry of the log. Entries may change it.
+    /// The membership before the first log entry. Entries may change it.
     pub membership: Membership,
-    /// The rules that are on. Switching one off shows what it is for.
+    /// The protocol rules that are on. Keep the default unless you are studying Raft.
     pub rules: Rules,
-    /// The least time without a message from a leader after which a server stands for election.
+    /// The minimum time without a message from a leader before a server starts an election.
     pub election_timeout_min: Span,
-    /// The most. Each wait is drawn anew from between the two, so that split votes are rare and
-    /// do not repeat themselves (paper §5.2).
+    /// The maximum election timeout. Each timeout is drawn at random between the two, so that split
+    /// votes are rare and do not repeat (paper §5.2).
     pub election_timeout_max: Span,
     /// The time between a leader's heartbeats. It should be well below the election timeout.
     pub heartbeat_interval: Span,
-    /// The most entries that one append carries.
+    /// The maximum number of entries in one append.
     pub max_append_entries: usize,
-    /// The most bytes of entries that one append carries, by [`Entry::size`](super::Entry::size);
-    /// but one entry always travels, however large.
+    /// The maximum total [`Entry::size`](super::Entry::size) of one append. A single larger entry
+    /// is still sent.
     pub max_append_bytes: usize,
-    /// The most appends, or parts of a snapshot, that are on their way to one follower, unanswered.
+    /// The maximum number of unacknowledged appends or snapshot chunks for each follower.
     pub max_inflight_appends: usize,
-    /// The most bytes of a snapshot that one message carries.
+    /// The maximum number of snapshot bytes in one message.
     pub snapshot_chunk_bytes: usize,
 }
 
 impl Config {
-    /// The settings that fit a network with a one-way delay of 10 to 30 ms.
+    /// Returns defaults for a network with a one-way delay of 10 to 30 ms.
     ///
-    /// The paper's 150 to 300 ms (§9.3) suit a delay of 15 ms; ours are twice that.
+    /// The paper's election timeout of 150 to 300 ms (§9.3) suits a delay of 15 ms. Ours is twice
+    /// that.
     pub fn new(id: ServerId, membership: Membership) -> Self {
         Self {
             id,
@@ -48,8 +52,6 @@ impl Config {
         }
     }
 
-    /// # Panics
-    /// If a setting makes no sense. People's input is checked where it is entered.
     pub(super) fn assert_sensible(&self) {
         assert!(!self.membership.is_joint(), "a cluster does not begin amid a change");
         assert!(self.election_timeout_min > Span::ZERO, "an election timeout must take time");

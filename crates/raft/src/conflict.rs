@@ -1,20 +1,20 @@
-//! Backtracking by whole terms (paper §5.3, at the end), as the oldest engine revision does it.
+//! Log backtracking by whole terms (end of paper §5.3), which only engine revision 0 uses.
 
 use super::{Entry, Log, Position};
 use crate::base::{Index, Term};
 use serde::{Deserialize, Serialize};
 
-/// Where a follower's log differs from what the leader expected.
+/// The point at which a follower's log differs from the leader's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conflict {
-    /// The term of the follower's entry at that place, or nothing if its log ends before.
+    /// The term of the follower's entry at the rejected index, or `None` if its log is shorter.
     pub term: Option<Term>,
-    /// The first index of that term in the follower's log, or the place after its end.
+    /// The first index of that term in the follower's log, or the index after its last entry.
     pub index: Index,
 }
 
 impl Conflict {
-    /// The conflict of a follower's log that does not match at `rejected`.
+    /// Describes the conflict of a follower's log that does not match at `rejected`.
     pub(super) fn find<E: Entry>(log: &Log<E>, rejected: Index) -> Self {
         let term = log.term_at(rejected);
         let base = log.base().index;
@@ -23,7 +23,7 @@ impl Conflict {
         Self { term, index: Index(base.0 + before as u64).next() }
     }
 
-    /// The index after which a leader with this log sends next.
+    /// Returns the `prev_log` index that a leader with this log tries next.
     pub(super) fn retry_after<E: Entry>(self, log: &Log<E>, rejected: Index) -> Index {
         let shared = self.term.and_then(|term| {
             let last = log.last_match(Position { term, index: rejected });
@@ -33,7 +33,8 @@ impl Conflict {
         shared.unwrap_or(before(self.index)).min(before(rejected))
     }
 
-    /// As a rejection carries it. No entry has term 0, so that stands for a missing entry.
+    /// Encodes the conflict for a rejection. No entry has term 0, so that stands for a missing
+    /// entry.
     pub(super) fn to_hint(self) -> Position {
         Position { term: self.term.unwrap_or_default(), index: self.index }
     }

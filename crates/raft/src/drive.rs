@@ -1,4 +1,5 @@
-//! The output of the core: [`Ready`]s are taken, and what they held back is released.
+//! The core's output: builds each [`Ready`], and releases its messages, entries and reads once the
+//! caller has persisted it.
 
 use super::read::ReadId;
 use super::ready::{Held, Outbox, Ready};
@@ -8,7 +9,7 @@ use crate::base::{Change, Index, Time};
 use std::mem;
 
 impl<E: Entry> Raft<E> {
-    /// What there is to do since the last Ready, if anything.
+    /// Returns the work that has accumulated since the last `Ready`, if any.
     #[must_use = "what is taken must be done"]
     pub fn take_ready(&mut self) -> Option<Ready<E>> {
         self.lead();
@@ -27,8 +28,8 @@ impl<E: Entry> Raft<E> {
         Some(Ready { writes, held: Held { number, messages } })
     }
 
-    /// Has the disk told how far the log is committed: along with what is written anyway, or once
-    /// there is nothing more to come. What counts is what is on the disk already.
+    /// Records the commit index in the hard state, either along with another write or once the
+    /// whole log is committed. Only entries that are already durable count.
     fn note_commit(&mut self) {
         let known = self.commit.min(self.durable());
         let is_at_rest = known == self.last_index();
@@ -37,11 +38,11 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Call this when the writes that came with `held`, and those of all earlier Readys, are
-    /// durable. It releases what waited for them. There may be another Ready afterwards.
+    /// Reports that the writes of `held`'s `Ready`, and of all earlier ones, are durable. Returns
+    /// the output that waited for them. Call [`Raft::take_ready`] again afterwards.
     ///
     /// # Panics
-    /// If Readys are reported out of order, or twice.
+    /// If a `Ready` is reported out of order, or twice.
     pub fn persisted(&mut self, held: Held<E>, now: Time) -> Outbox<E> {
         self.durability.persisted(held.number);
         self.count_own_vote(now);
@@ -57,7 +58,7 @@ impl<E: Entry> Raft<E> {
         outbox
     }
 
-    /// A leader's snapshot may be restored once it is durable here.
+    /// Releases a snapshot received from the leader, once it is durable.
     fn release_snapshot(&mut self) -> Option<Snapshot> {
         let base = self.log.base().index;
         if base <= self.applied || self.durable() < base {
@@ -67,7 +68,7 @@ impl<E: Entry> Raft<E> {
         self.snapshot.clone()
     }
 
-    /// Committed entries may be applied once they are durable here too.
+    /// Releases the committed entries that are durable on this server.
     fn release_committed(&mut self) -> Vec<(Index, E)> {
         let first = self.applied.0 + 1;
         let entries = self.log.between(self.applied, self.releasable());
@@ -77,7 +78,7 @@ impl<E: Entry> Raft<E> {
         committed
     }
 
-    /// A confirmed read may be answered once everything that it must see is applied.
+    /// Releases the confirmed reads whose read index is applied.
     fn release_reads(&mut self) -> Vec<(ReadId, Index)> {
         if self.confirmed_reads.is_empty() {
             return Vec::new();
@@ -89,7 +90,7 @@ impl<E: Entry> Raft<E> {
         reads
     }
 
-    /// How far entries may be applied.
+    /// Returns the last index that may be applied.
     fn releasable(&self) -> Index {
         self.commit.min(self.durable())
     }

@@ -1,4 +1,4 @@
-//! Tracks what the disk holds, and what it was given to write.
+//! Tracks which state is durable, and which writes the caller is still persisting.
 
 use super::Entry;
 use super::log::{Log, Position};
@@ -7,36 +7,36 @@ use super::snapshot::Snapshot;
 use crate::base::Index;
 use std::collections::VecDeque;
 
-/// What the disk holds, and what it was given to write.
+/// The progress of this server's writes.
 #[derive(Clone, Debug)]
 pub(super) struct Durability {
-    /// What is durable.
+    /// The hard state on disk.
     hard_state: HardState,
     last_index: Index,
-    /// What is durable once all outstanding Readys are.
+    /// The hard state on disk once every outstanding `Ready` is persisted.
     given_hard_state: HardState,
     given_last_index: Index,
-    /// The lowest index truncated since the last Ready, if the disk was given an entry there.
+    /// The lowest index truncated since the last `Ready`, if an entry was submitted at that index.
     truncate_from: Option<Index>,
-    /// The snapshot has changed since the last Ready.
+    /// Whether the snapshot has changed since the last `Ready`.
     snapshot_is_new: bool,
-    /// Readys taken and not persisted yet, the oldest first.
+    /// Each `Ready` that was taken and is not persisted yet, oldest first.
     outstanding: VecDeque<Outstanding>,
     next_number: u64,
 }
 
-/// A Ready that was taken and is not persisted yet.
+/// A `Ready` that was taken and is not persisted yet.
 #[derive(Clone, Copy, Debug)]
 struct Outstanding {
     number: u64,
     hard_state: HardState,
-    /// How far the log in memory is durable once this Ready is. A later truncation lowers it:
-    /// entries written behind it are not those that the log has there now.
+    /// The durable index once this `Ready` is persisted. A later truncation lowers it, because the
+    /// entries written above that point are no longer the ones in the log.
     last_index: Index,
 }
 
 impl Durability {
-    /// All of `hard_state` and the log up to `last_index` is on the disk.
+    /// Starts with `hard_state` and the log up to `last_index` on disk.
     pub fn new(hard_state: HardState, last_index: Index) -> Self {
         Self {
             hard_state,
@@ -50,22 +50,22 @@ impl Durability {
         }
     }
 
-    /// The durable hard state.
+    /// Returns the durable hard state.
     pub fn hard_state(&self) -> HardState {
         self.hard_state
     }
 
-    /// The last entry of the log in memory that is durable with all before it.
+    /// Returns the index up to which the in-memory log is durable.
     pub fn last_index(&self) -> Index {
         self.last_index
     }
 
-    /// True if some Ready is not persisted yet.
+    /// Whether some `Ready` is not persisted yet.
     pub fn is_waiting(&self) -> bool {
         !self.outstanding.is_empty()
     }
 
-    /// The log in memory lost the entry at `from` and all after it.
+    /// Records that the in-memory log was truncated from `from` on.
     pub fn truncated(&mut self, from: Index) {
         let kept = from.previous().expect("there is no entry at index 0");
         self.last_index = self.last_index.min(kept);
@@ -79,13 +79,13 @@ impl Durability {
         }
     }
 
-    /// The log was compacted to a snapshot of what is durable here anyway.
+    /// Records that already durable entries were compacted into a snapshot.
     pub fn compacted(&mut self) {
         self.snapshot_is_new = true;
     }
 
-    /// The whole log made way for a leader's snapshot that ends at `last`. What the disk has above
-    /// what is `applied` says nothing any more, until the snapshot is durable too.
+    /// Records that a leader's snapshot ending at `last` replaced the whole log. Entries above
+    /// `applied` no longer count as durable until the snapshot is.
     pub fn restarted_after(&mut self, last: Position, applied: Index) {
         self.last_index = self.last_index.min(applied);
         for ready in &mut self.outstanding {
@@ -95,8 +95,7 @@ impl Durability {
         self.snapshot_is_new = true;
     }
 
-    /// True if there is something that the disk has not been given yet, and that somebody waits
-    /// for.
+    /// Whether there are unsubmitted writes that must be synced before messages are sent.
     pub fn must_sync(&self, hard_state: HardState, last_index: Index) -> bool {
         hard_state.promises_other_than(&self.given_hard_state)
             || last_index != self.given_last_index
@@ -104,12 +103,12 @@ impl Durability {
             || self.snapshot_is_new
     }
 
-    /// True if there is something that the disk has not been given yet.
+    /// Whether there are any unsubmitted writes.
     pub fn has_unwritten(&self, hard_state: HardState, last_index: Index) -> bool {
         hard_state != self.given_hard_state || self.must_sync(hard_state, last_index)
     }
 
-    /// What the disk has not been given yet.
+    /// Returns the writes that have not been submitted yet.
     pub fn unwritten<E: Entry>(
         &self,
         hard_state: HardState,
@@ -128,7 +127,7 @@ impl Durability {
         }
     }
 
-    /// Gives the disk everything up to now, as a Ready with the number that is returned.
+    /// Marks all writes so far as submitted, and returns the number of their `Ready`.
     pub fn give(&mut self, hard_state: HardState, last_index: Index) -> u64 {
         let number = self.next_number;
         self.next_number += 1;
@@ -140,10 +139,10 @@ impl Durability {
         number
     }
 
-    /// The Ready with this number is durable.
+    /// Records that the `Ready` with this number is durable.
     ///
     /// # Panics
-    /// If an earlier one is not, or this one was reported before.
+    /// If an earlier one is outstanding, or this one was already reported.
     pub fn persisted(&mut self, number: u64) {
         let ready = self.outstanding.pop_front().expect("no Ready is outstanding");
         assert!(ready.number == number, "Readys must be persisted in order, each once");
@@ -158,7 +157,7 @@ mod tests {
     use crate::base::Term;
     use crate::log::tests::TermOnly;
 
-    /// A log of three entries of term 1, all durable, and a busy disk.
+    /// A follower that starts with three durable entries of term 1.
     struct Follower {
         log: Log<TermOnly>,
         durability: Durability,
@@ -172,7 +171,7 @@ mod tests {
             Self { durability: Durability::new(hard_state, Index(3)), log, hard_state }
         }
 
-        /// Everything from `from` on makes way for entries of `term`.
+        /// Replaces the log from `from` on with `count` entries of `term`.
         fn replace(&mut self, from: u64, term: u64, count: usize) {
             if Index(from) <= self.log.last_index() {
                 self.log.truncate(Index(from));
@@ -183,7 +182,7 @@ mod tests {
             }
         }
 
-        /// What the disk would be told now: from where to truncate, and what to append.
+        /// Returns the pending truncation index and the pending entries, as (index, term).
         fn unwritten(&self) -> (Option<u64>, Vec<(u64, u64)>) {
             let writes = self.durability.unwritten(self.hard_state, None, &self.log);
             let append = writes.append.iter().map(|(index, entry)| (index.0, entry.0.0));

@@ -1,10 +1,9 @@
-//! Elections: who leads, in which term (paper §5.2 and §5.4.1), and the question before one
-//! (PreVote, dissertation §9.6).
+//! Leader election (paper §5.2 and §5.4.1) with pre-vote (dissertation §9.6).
 //!
-//! When its election timer runs out, a server first asks whether it would win: it becomes a
-//! pre-candidate. That binds nobody, and no term changes. So a server that was cut off, or whose
-//! log is behind, does not raise its term in the meantime, and deposes nobody when it returns. Only
-//! a server that is promised a quorum enters the next term and becomes a candidate.
+//! On an election timeout, a server first becomes a pre-candidate and asks whether it would win. A
+//! pre-vote binds nobody and starts no new term. So a server that is partitioned, or whose log is
+//! behind, does not inflate its term and does not depose the leader when it returns. Only a server
+//! that wins the pre-vote increments its term and becomes a candidate.
 
 use super::config::Config;
 use super::message::{MAX_TERM, Message, RequestVote, RequestVoteReply, Round};
@@ -16,7 +15,7 @@ use crate::base::{Change, Map, Rule, ServerId, Term, Time, reached_by_quorum};
 use std::mem;
 
 impl<E: Entry> Raft<E> {
-    /// Campaigns, if this server may lead.
+    /// Starts a pre-vote or an election, if this server may campaign.
     pub(super) fn begin_election(&mut self, now: Time) {
         if !self.may_campaign() {
             self.rearm_election_timer(now);
@@ -27,7 +26,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Asks whether it would win an election.
+    /// Becomes a pre-candidate and requests pre-votes.
     fn ask_before_standing(&mut self, now: Time) {
         let election_timer = self.draw_election_timer(now);
         let votes = Map::from([(self.config.id, true)]);
@@ -36,20 +35,18 @@ impl<E: Entry> Raft<E> {
         self.count_votes(now);
     }
 
-    /// True if a voter enters the current term of whoever asks for a pre-vote. Then nobody signs a
-    /// vote more than one term above what a quorum has on disk, which bounds what a server may have
-    /// signed before it lost its own disk.
     pub(super) fn pre_vote_raises_term(&self) -> bool {
         let rules = self.config.rules;
         rules.is_on(Rule::Signatures) && rules.has(Change::PreVoteRaisesTerm)
     }
 
-    /// Stands for election in a new term.
+    /// Starts an election in a new term.
     ///
-    /// Its own vote counts once it is durable, like any other; the requests leave then too.
+    /// The candidate's own vote counts only once it is durable. The vote requests are sent then
+    /// too.
     pub(super) fn stand_for_election(&mut self, transfer: bool, now: Time) {
         if self.term() >= MAX_TERM {
-            // A correct cluster never reaches this term. All that is left is to wait.
+            // A correct cluster never reaches this term. The server can only wait.
             self.follow(None, now);
             self.rearm_election_timer(now);
             return;
@@ -72,8 +69,7 @@ impl<E: Entry> Raft<E> {
         self.messages.extend(others.map(|voter| (voter, Message::RequestVote(request))));
     }
 
-    /// A candidate of the current term asks for this server's vote; or one of the current term or
-    /// a later one asks whether it would get it.
+    /// Handles a vote request of the current term, or a pre-vote request of this or a later term.
     pub(super) fn handle_request_vote(&mut self, from: ServerId, request: RequestVote, now: Time) {
         let free = request.pre_vote || self.hard_state.vote.is_none_or(|vote| vote == from);
         let up_to_date = request.last_log >= self.log.last()
@@ -98,7 +94,7 @@ impl<E: Entry> Raft<E> {
         self.messages.push((to, Message::RequestVoteReply(reply)));
     }
 
-    /// A voter answers, in the current term.
+    /// Handles a vote reply of the current term.
     pub(super) fn handle_request_vote_reply(
         &mut self,
         from: ServerId,
@@ -110,15 +106,16 @@ impl<E: Entry> Raft<E> {
             State::Candidate(asking) => (asking, !reply.pre_vote),
             State::Follower(_) | State::Leader(_) => return,
         };
-        // Requests leave with the candidate's own vote. No answer to one can come before.
+        // Requests are only sent once the candidate's own vote counts, so an earlier reply is
+        // bogus.
         if is_asked && asking.votes.contains_key(&self.config.id) {
             asking.votes.entry(from).or_insert(reply.granted);
             self.count_votes(now);
         }
     }
 
-    /// The candidate's own vote counts once it is durable. If it counted before, a crash could
-    /// make the server forget that it had led this term, and lead it again with other entries.
+    /// Counts the candidate's own vote once it is durable. If it counted earlier, a crash could
+    /// make the server forget that it had led this term, and lead it again with different entries.
     pub(super) fn count_own_vote(&mut self, now: Time) {
         let State::Candidate(candidate) = &mut self.state else { return };
         if !self.hard_state.promises_other_than(&self.durability.hard_state()) {
@@ -127,8 +124,8 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Goes on if a quorum says yes: from the question to the election, from there to the lead.
-    /// Only a voter's first answer counts.
+    /// Advances from pre-candidate to candidate, or from candidate to leader, if a quorum has
+    /// granted its vote.
     fn count_votes(&mut self, now: Time) {
         let won = |asking: &Asking| {
             let says_yes = |voter| asking.votes.get(&voter) == Some(&true);
@@ -141,8 +138,8 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Becomes leader. It knows nothing about the followers yet, so it probes each of them, which
-    /// also announces the new leader.
+    /// Becomes leader. Each follower starts in the probe state, and the first probe announces the
+    /// new leader.
     fn become_leader(&mut self, now: Time) {
         assert!(matches!(self.state, State::Candidate(_)), "only a candidate wins an election");
         if self.config.rules.all_on() {
@@ -164,7 +161,7 @@ impl<E: Entry> Raft<E> {
         self.follow_membership();
     }
 
-    /// Enters a later term as a follower.
+    /// Adopts a later term and steps down.
     pub(super) fn enter_term(&mut self, term: Term, now: Time) {
         assert!(term > self.term(), "terms never go back");
         self.hard_state = HardState { term, vote: None, ..self.hard_state };
@@ -175,15 +172,15 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Follows `leader`, if one is known. The election timer runs on; a leader, who has none,
-    /// starts it.
+    /// Becomes a follower of `leader`, if one is known. A running election timer keeps running, and
+    /// a former leader starts one.
     pub(super) fn follow(&mut self, leader: Option<ServerId>, now: Time) {
         let timer = self.state.election_timer();
         let election_timer = timer.unwrap_or_else(|| self.draw_election_timer(now));
         self.become_other(State::Follower(Follower::of(leader, election_timer, now)));
     }
 
-    /// Changes the role. Reads in progress are lost.
+    /// Changes the role, and aborts the unconfirmed reads.
     fn become_other(&mut self, state: State<E>) {
         match mem::replace(&mut self.state, state) {
             State::Leader(deposed) => self.aborted_reads.extend(deposed.reads.abort()),
@@ -194,8 +191,8 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Recognises the sender of an append or a snapshot in the current term as its leader. False
-    /// if that cannot be, because the term has another.
+    /// Accepts the sender of an append or a snapshot as the leader of the current term. Returns
+    /// false if the term already has another leader.
     pub(super) fn recognise(&mut self, from: ServerId, round: Round, now: Time) -> bool {
         match &mut self.state {
             State::Leader(_) => return false,
@@ -220,7 +217,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// An election timer that starts now, with a random patience.
+    /// Creates an election timer that starts now, with a random timeout.
     pub(super) fn draw_election_timer(&mut self, now: Time) -> Timer {
         let Config { election_timeout_min: min, election_timeout_max: max, .. } = self.config;
         Timer::new(now, span_between(&mut self.rng, min, max))

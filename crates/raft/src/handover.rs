@@ -1,42 +1,43 @@
-//! Leadership transfer to any voter that answers, for a leader that is about to stop.
+//! Leadership transfer to any live voter, for a leader that is about to shut down.
 //!
-//! What a leader remembers of its followers does not tell which of them is alive: in an idle cluster
-//! a dead follower's log is as complete as any, and one that has just crashed was heard of a moment
-//! ago. So the leader asks. It begins a round of heartbeats and goes on working. The first voter that
-//! answers this round, and has all that the log held when the handover began, is up, reachable in both
-//! directions, and near. To that one it transfers its leadership (`transfer`).
+//! Replication progress does not show which followers are alive: in an idle cluster a dead
+//! follower's log is as complete as any, and one that has just crashed replied a moment ago. So the
+//! leader starts a heartbeat round and keeps working. The first voter that acknowledges this round,
+//! and has every entry from before the handover, is running, reachable in both directions, and
+//! close. The leader transfers leadership to it (see `transfer`).
 //!
-//! The successor's vote request ends the term, and with it the handover. If that is overdue, the
-//! leader turns to the first other voter that answers a new round. It does not turn earlier, since two
-//! successors could split the vote.
+//! The successor's vote request ends the term, and with it the handover. If that request is
+//! overdue, the leader switches to the first other voter that acknowledges a new round. It does not
+//! switch earlier, because two successors could split the vote.
 //!
-//! The leader cannot know whether its successor reaches the other voters, or survives its own
-//! election. If not, an ordinary election follows.
+//! The leader cannot know whether its successor reaches the other voters, or survives the election.
+//! If not, an ordinary election follows.
 
 use super::message::Round;
 use super::{Entry, Raft, State};
 use crate::base::{Index, ServerId, Span, Time};
 
-/// For how many of the longest election timeouts a leader looks for a successor.
+/// The time limit of a handover, in maximum election timeouts.
 const ELECTION_TIMEOUTS: u64 = 2;
 
-/// The search for a successor.
+/// The state of a leader's search for a successor.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Handover {
     began: Time,
-    /// A successor must have the log up to here.
+    /// The match index that a successor must have reached.
     index: Index,
-    /// It must have answered this round, or a later one.
+    /// The earliest round that a successor must have acknowledged.
     round: Round,
-    /// How long the first answer took.
+    /// The time that the first acknowledgement took.
     round_trip: Option<Span>,
 }
 
 impl<E: Entry> Raft<E> {
-    /// A leader hands over to the first voter that answers it and is up to date, and to another one
-    /// if that does not take over. It stops looking after twice the longest election timeout.
+    /// Transfers leadership to the first up-to-date voter that replies, and to another if that one
+    /// does not take over. Gives up after twice the maximum election timeout.
     ///
-    /// Nothing happens if this server does not lead, is the only voter, or is looking already.
+    /// Does nothing if this server is not the leader, is the only voter, or is already handing
+    /// over.
     pub fn hand_over(&mut self, now: Time) {
         let has_other_voter = self.membership().voters().iter().any(|voter| *voter != self.id());
         let index = self.last_index();
@@ -48,13 +49,13 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// True if this server leads, and is looking for a successor or waiting for one to take over.
+    /// Whether this leader is looking for a successor or waiting for one to take over.
     pub fn is_handing_over(&self) -> bool {
         let State::Leader(leader) = &self.state else { return false };
         leader.handover.is_some() || leader.transfer.is_some()
     }
 
-    /// `from` has answered. Makes it the successor, if it qualifies and one is needed.
+    /// Makes `from`, which has just replied, the successor if it qualifies and one is needed.
     pub(super) fn continue_handover(&mut self, from: ServerId, now: Time) {
         let State::Leader(leader) = &mut self.state else { return };
         let Some(handover) = &mut leader.handover else { return };
@@ -66,7 +67,7 @@ impl<E: Entry> Raft<E> {
         if !is_voter || !is_ready || leader.transfer.is_some_and(|transfer| transfer.to == from) {
             return;
         }
-        // Only the first answer to a round counts, so that a distant voter is the last choice.
+        // Only the first reply to a round counts, so that a distant voter is the last choice.
         handover.round = leader.round.next();
         let round_trip = *handover.round_trip.get_or_insert(now.since(handover.began));
         let timeout = round_trip.times(2) + self.config.heartbeat_interval;
@@ -75,7 +76,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Stops looking for a successor if the time is up. A transfer under way has its own timer.
+    /// Ends the search for a successor if it has timed out. A running transfer has its own timer.
     pub(super) fn expire_handover(&mut self, now: Time) {
         let State::Leader(leader) = &mut self.state else { return };
         let timeout = self.config.election_timeout_max.times(ELECTION_TIMEOUTS);

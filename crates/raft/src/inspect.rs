@@ -9,7 +9,7 @@ use crate::base::{Index, Map, Membership, ServerId, Term};
 static NO_VOTES: Map<ServerId, bool> = Map::new();
 
 impl<E: Entry> Raft<E> {
-    /// This server.
+    /// Returns this server's id.
     pub fn id(&self) -> ServerId {
         self.config.id
     }
@@ -18,7 +18,7 @@ impl<E: Entry> Raft<E> {
         &self.config
     }
 
-    /// What this server is in the current term.
+    /// Returns this server's role in the current term.
     pub fn role(&self) -> Role {
         match self.state {
             State::Follower(_) => Role::Follower,
@@ -28,22 +28,22 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// The latest term that it has seen. It may not be durable yet.
+    /// Returns the current term, which may not be durable yet.
     pub fn term(&self) -> Term {
         self.hard_state.term
     }
 
-    /// The vote in this term. It may not be durable yet.
+    /// Returns the vote in the current term, which may not be durable yet.
     pub fn vote(&self) -> Option<ServerId> {
         self.hard_state.vote
     }
 
-    /// The hard state as it is on the disk.
+    /// Returns the hard state that is on disk.
     pub fn durable_hard_state(&self) -> HardState {
         self.durability.hard_state()
     }
 
-    /// The leader of this term as far as this server knows.
+    /// Returns the leader of the current term, if known.
     pub fn leader(&self) -> Option<ServerId> {
         match &self.state {
             State::Follower(follower) => follower.leader,
@@ -52,59 +52,59 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// How far this server knows the log to be committed.
+    /// Returns the commit index.
     pub fn commit(&self) -> Index {
         self.commit
     }
 
-    /// How far committed entries have been given out to be applied.
+    /// Returns the last index that was released to be applied.
     pub fn applied(&self) -> Index {
         self.applied
     }
 
-    /// How far the log is durable here.
+    /// Returns the index up to which the log is durable.
     pub fn durable(&self) -> Index {
         self.durability.last_index()
     }
 
-    /// Where the log ends, durable or not.
+    /// Returns the index of the last entry, durable or not.
     pub fn last_index(&self) -> Index {
         self.log.last_index()
     }
 
-    /// The term of the log's last entry, or 0.
+    /// Returns the term of the last entry, or 0.
     pub fn last_term(&self) -> Term {
         self.log.last_term()
     }
 
-    /// The log, durable or not.
+    /// Returns the log, including entries that are not durable yet.
     pub fn log(&self) -> &Log<E> {
         &self.log
     }
 
-    /// The snapshot that stands for what comes before the log. It ends at the log's base.
+    /// Returns the latest snapshot, which ends at the log's base.
     pub fn snapshot(&self) -> Option<&Snapshot> {
         self.snapshot.as_ref()
     }
 
-    /// The membership in force: the latest in the log, committed or not (dissertation §4.1).
+    /// Returns the current membership: the latest in the log, committed or not (dissertation §4.1).
     pub fn membership(&self) -> &Membership {
         self.memberships.latest()
     }
 
-    /// The membership in force at a place of the log, and where it begins: at its entry, or at the
-    /// log's base if that is later.
+    /// Returns the membership in effect at an index, and the index at which it began. For a
+    /// membership that came from a snapshot, that is the snapshot's last index.
     pub fn membership_at(&self, place: Index) -> (Index, &Membership) {
         self.memberships.at(place)
     }
 
-    /// Where in the log the membership in force begins: at its entry, which may be compacted away.
-    /// From a snapshot on, at the log's base if it is older.
+    /// Returns the index of the entry that set the current membership, which may be compacted. For
+    /// a membership that came from a snapshot, returns the snapshot's last index.
     pub fn membership_index(&self) -> Index {
         self.memberships.latest_index()
     }
 
-    /// What a leader knows about a follower.
+    /// Returns a follower's replication progress, if this server is the leader.
     pub fn progress(&self, peer: ServerId) -> Option<&Progress> {
         match &self.state {
             State::Leader(leader) => leader.progress.get(&peer),
@@ -112,8 +112,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// If this server stands for election, or asks whether to: the answers so far, true for a
-    /// vote that it has, or would have.
+    /// Returns the replies so far in this server's election or pre-vote: true for a granted vote.
     pub fn votes(&self) -> &Map<ServerId, bool> {
         match &self.state {
             State::PreCandidate(asking) | State::Candidate(asking) => &asking.votes,
@@ -121,13 +120,12 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// When it will want to lead unless it hears from a leader. Leaders have no such timer, nor
-    /// have those who do not vote.
+    /// Returns the election timer. Leaders and servers that cannot campaign have none.
     pub fn election_timer(&self) -> Option<Timer> {
         self.state.election_timer().filter(|_| self.may_campaign())
     }
 
-    /// When it will send heartbeats again. Only leaders have such a timer.
+    /// Returns a leader's heartbeat timer.
     pub fn heartbeat_timer(&self) -> Option<Timer> {
         match &self.state {
             State::Leader(leader) => Some(leader.heartbeat_timer),
@@ -135,7 +133,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// When a leader will look whether a quorum still answers it.
+    /// Returns a leader's CheckQuorum timer.
     pub fn quorum_timer(&self) -> Option<Timer> {
         match &self.state {
             State::Leader(leader) => Some(leader.quorum_timer),
@@ -143,7 +141,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// When a leader will give up handing over, if it is about to.
+    /// Returns the timer after which a leader abandons its leadership transfer.
     pub fn transfer_timer(&self) -> Option<Timer> {
         match &self.state {
             State::Leader(leader) => leader.transfer.map(|transfer| transfer.timer),
@@ -151,7 +149,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// A leader's newest round of heartbeats.
+    /// Returns a leader's latest heartbeat round.
     pub fn round(&self) -> Option<Round> {
         match &self.state {
             State::Leader(leader) => Some(leader.round),
@@ -159,7 +157,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// The state of a read that this server has accepted; `None` if there is no such read.
+    /// Returns the stage of a read that this server accepted, or `None` if it is not pending.
     pub fn read_stage(&self, id: ReadId) -> Option<ReadStage> {
         let confirmed = self.confirmed_reads.iter().find(|(read, _)| *read == id);
         if let Some((_, index)) = confirmed {
@@ -175,7 +173,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// If this server leads: how far a read that this follower has passed on has come here.
+    /// Returns the stage of a read that `follower` forwarded to this leader.
     pub fn read_stage_of(&self, follower: ServerId, id: ReadId) -> Option<ReadStage> {
         match &self.state {
             State::Leader(leader) => leader.reads.stage_of_other(follower, id),
@@ -183,7 +181,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// How many reads this server has taken or passed on that are not confirmed yet.
+    /// Counts the reads that this server has accepted or forwarded and that are not confirmed yet.
     pub fn unconfirmed_reads(&self) -> usize {
         match &self.state {
             State::Leader(leader) => leader.reads.len(),

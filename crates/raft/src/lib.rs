@@ -139,70 +139,70 @@ use refill::Loss;
 use snapshot::Incoming;
 use transfer::Transfer;
 
-/// What Raft must know of a log entry. Cloning should be cheap.
+/// A log entry, as far as Raft needs to know it. Cloning should be cheap.
 pub trait Entry: Clone {
-    /// The term in which a leader made it, from 1 on.
+    /// Returns the term of the leader that created the entry, which is at least 1.
     fn term(&self) -> Term;
 
-    /// About how many bytes it takes in a message.
+    /// Returns the entry's approximate size in a message, in bytes.
     fn size(&self) -> usize;
 
-    /// The membership that is in force from this entry on, if it changes it.
+    /// Returns the new membership if this entry changes it.
     fn membership(&self) -> Option<&Membership>;
 }
 
-/// One server's part in the cluster's consensus.
+/// One Raft server, as a state machine without I/O.
 #[derive(Clone, Debug)]
 pub struct Raft<E> {
     config: Config,
     rng: Rng,
     incarnation: Incarnation,
     hard_state: HardState,
-    /// What stands for the entries up to the log's base.
+    /// The snapshot that replaces the entries up to the log's base.
     snapshot: Option<Snapshot>,
     log: Log<E>,
     memberships: Memberships,
-    /// How far the log is known to be committed.
+    /// The commit index.
     commit: Index,
-    /// How far it has been given out to be applied.
+    /// The last index that was handed to the caller to apply.
     applied: Index,
     state: State<E>,
-    /// A leader's snapshot, as far as it is here.
+    /// A snapshot that is being received from the leader.
     incoming: Option<Incoming>,
     durability: Durability,
-    /// The loss of entries that it started with, until it is refilled.
+    /// Entries lost before this start, until a leader has replaced them.
     loss: Option<Loss>,
-    /// Messages since the last Ready.
+    /// Messages queued since the last `Ready`.
     messages: Vec<(ServerId, Message<E>)>,
-    /// Reads that are confirmed, each with the index that it must see, not given out yet.
+    /// Confirmed reads that are not released yet, each with its read index.
     confirmed_reads: Vec<(ReadId, Index)>,
-    /// Reads that were lost with leadership, not given out yet.
+    /// Reads aborted by a change of leader that are not released yet.
     aborted_reads: Vec<ReadId>,
 }
 
-/// What a server is in a term.
+/// A server's role in the current term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// It answers leaders and candidates.
+    /// Responds to leaders and candidates.
     Follower,
-    /// It asks whether it would win an election.
+    /// Runs a pre-vote to find out whether it could win an election.
     PreCandidate,
-    /// It asks for votes.
+    /// Requests votes.
     Candidate,
-    /// It makes entries and sends them.
+    /// Appends entries and replicates them.
     Leader,
 }
 
-/// A deadline, and since when it has been running.
+/// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
-    /// When it was started.
+    /// The time at which it was started.
     pub armed: Time,
-    /// When it runs out.
+    /// The time at which it expires.
     pub deadline: Time,
 }
 
-/// What a server knows beyond its log, by role.
+/// Role-specific volatile state.
 #[derive(Clone, Debug)]
 enum State<E> {
     Follower(Follower),
@@ -213,47 +213,47 @@ enum State<E> {
 
 #[derive(Clone, Debug)]
 struct Follower {
-    /// The leader of this term, once it has been heard of.
+    /// The leader of this term, once known.
     leader: Option<ServerId>,
     election_timer: Timer,
-    /// When it was last heard of.
+    /// The time of the leader's last message.
     heard: Time,
-    /// How far this log is known to be the leader's.
+    /// The last index at which this log is known to match the leader's.
     matched: Index,
-    /// The leader's newest round that is known.
+    /// The leader's latest known heartbeat round.
     round: Round,
-    /// Reads that were passed on to it and are not confirmed.
+    /// Unconfirmed reads that were forwarded to the leader.
     reads: Vec<PassedOn>,
 }
 
 #[derive(Clone, Debug)]
 struct Asking {
-    /// Each voter's first answer.
+    /// Each voter's first reply.
     votes: Map<ServerId, bool>,
-    /// When to try again.
+    /// Starts the next attempt when it expires.
     election_timer: Timer,
 }
 
 #[derive(Clone, Debug)]
 struct Leader<E> {
-    /// All others that belong to the cluster.
+    /// Replication progress of every other member.
     progress: Map<ServerId, Progress>,
     heartbeat_timer: Timer,
-    /// The heartbeat timer has run out since the last Ready.
+    /// Whether a heartbeat round is to start with the next `Ready`.
     heartbeat_due: bool,
-    /// When to look whether a quorum still answers.
+    /// Schedules the next CheckQuorum.
     quorum_timer: Timer,
-    /// The newest round.
+    /// The latest heartbeat round.
     round: Round,
     reads: Reads,
     transfer: Option<Transfer>,
     handover: Option<Handover>,
-    /// The log with some compacted entries before it, while a follower needs those.
+    /// The log extended backwards by compacted entries, while a follower needs them.
     retained: Option<Log<E>>,
 }
 
 impl Follower {
-    /// One that knows nothing of its leader yet.
+    /// Creates the state of a follower that has not matched any of the leader's log yet.
     fn of(leader: Option<ServerId>, election_timer: Timer, now: Time) -> Self {
         let (matched, round, reads) = (Index::ZERO, Round(0), Vec::new());
         Self { leader, election_timer, heard: now, matched, round, reads }
@@ -271,17 +271,18 @@ impl<E> State<E> {
 }
 
 impl<E: Entry> Raft<E> {
-    /// A server that starts, for the first time or after a crash, from what is on its disk: the
-    /// hard state, the snapshot if there is one, and the log that follows it. It starts as a
-    /// follower. What the snapshot stands for is applied already; what else is committed, it gives
-    /// out again, as far as the hard state says so, and the rest once it has learned it again.
+    /// Starts a server from its persisted state: the hard state, the snapshot if any, and the
+    /// entries after it. [`Raft::try_new`] does the same, but returns an error on bad input.
     ///
-    /// `rng` must be another one in each life of a server.
+    /// The server starts as a follower. The snapshot counts as applied. Committed entries after it
+    /// are released again: up to the stored commit index at once, and the rest when the server
+    /// learns that they are committed.
+    ///
+    /// `rng` must be seeded differently on each start.
     ///
     /// # Panics
-    /// If the configuration makes no sense, if terms fall along the log or begin below 1, or if
-    /// the log is of later terms than the hard state. A disk that may have been tampered with
-    /// must be checked before.
+    /// If the configuration is unusable, if the log's terms decrease or start below 1, or if the
+    /// log has a later term than the hard state.
     pub fn new(
         config: Config,
         hard_state: HardState,
@@ -324,8 +325,9 @@ impl<E: Entry> Raft<E> {
         raft
     }
 
-    /// A message has come. One that no correct server could have sent does nothing. Who is not
-    /// in the membership is heard all the same: it may know of a later one (dissertation §4.1).
+    /// Handles a message. One that no correct server could have sent is ignored. Messages from
+    /// servers outside the membership are handled, since the sender may know a later membership
+    /// (dissertation §4.1).
     pub fn step(&mut self, from: ServerId, message: Message<E>, now: Time) {
         if from == self.config.id || !message.is_well_formed() {
             return;
@@ -364,7 +366,7 @@ impl<E: Entry> Raft<E> {
         self.assert_consistent();
     }
 
-    /// Time has passed: does what is due by `now`. Coming too early is harmless.
+    /// Fires the timers that are due by `now`. Calling it early is harmless.
     pub fn wake(&mut self, now: Time) {
         self.check_quorum(now);
         self.expire_handover(now);
@@ -387,7 +389,8 @@ impl<E: Entry> Raft<E> {
         self.assert_consistent();
     }
 
-    /// When [`Raft::wake`] is due next. Never for those that only learn.
+    /// Returns the time at which to call [`Raft::wake`] next. `None` on a server that cannot
+    /// campaign, such as a learner.
     pub fn next_wake(&self) -> Option<Time> {
         let timers = [
             self.election_timer(),
@@ -398,15 +401,18 @@ impl<E: Entry> Raft<E> {
         timers.into_iter().flatten().map(|timer| timer.deadline).min()
     }
 
-    /// A leader adds an entry to the log and says where. It is committed when it comes out of
-    /// [`Outbox::committed`], if ever: another leader may replace it.
+    /// Appends an entry to the leader's log and returns its index. The entry is committed once it
+    /// appears in [`Outbox::committed`]; until then another leader may overwrite it.
+    ///
+    /// This does not limit the number of uncommitted entries. [`Raft::try_propose`] does, and never
+    /// panics.
     ///
     /// # Errors
-    /// If this server does not lead or is about to hand over, or if the entry changes the
-    /// membership in another way than [`Raft::plan_change`] or [`Raft::due_membership`] says.
+    /// If this server is not the leader or is transferring leadership, or if the entry carries a
+    /// membership that neither [`Raft::plan_change`] nor [`Raft::due_membership`] would return.
     ///
     /// # Panics
-    /// If the entry is not of the current term.
+    /// If the entry's term is not the current term.
     pub fn propose(&mut self, entry: E) -> Result<Index, ProposeError> {
         if self.role() != Role::Leader {
             return Err(NotLeader { leader: self.leader() }.into());
@@ -427,8 +433,8 @@ impl<E: Entry> Raft<E> {
         Ok(index)
     }
 
-    /// A nudge from outside: the election timer runs out now. A leader just goes on, and who does
-    /// not vote goes on waiting.
+    /// Forces an election timeout now. It has no effect on a leader, and a server that cannot
+    /// campaign only restarts its timer.
     pub fn campaign(&mut self, now: Time) {
         if self.role() != Role::Leader {
             self.begin_election(now);
@@ -436,7 +442,7 @@ impl<E: Entry> Raft<E> {
         self.assert_consistent();
     }
 
-    /// Answers one who does not know yet that its term is over. Late replies need no answer.
+    /// Tells the sender of a request from an earlier term about the current term.
     fn answer_former_term(&mut self, from: ServerId, message: &Message<E>) {
         match message {
             Message::RequestVote(request) => self.answer_request_vote(from, *request, false),
@@ -447,8 +453,7 @@ impl<E: Entry> Raft<E> {
                 self.messages.push((from, Message::AppendEntriesReply(reply)));
             }
             Message::InstallSnapshot(part) => self.answer_install_snapshot(from, part, 0),
-            // A former leader's successor learns of the later term by itself, and so does a
-            // follower of one.
+            // These senders learn the new term from other messages.
             Message::TimeoutNow(_) | Message::ReadIndex(_) => {}
             Message::RequestVoteReply(_)
             | Message::AppendEntriesReply(_)
@@ -457,7 +462,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// What must hold between any two inputs.
+    /// Asserts the invariants that hold between any two inputs.
     fn assert_consistent(&self) {
         assert!(self.commit <= self.last_index(), "what is committed is in the log");
         assert!(self.applied <= self.commit, "only what is committed is applied");

@@ -1,38 +1,38 @@
-//! The log in memory: entries by index, and where two logs part.
+//! The in-memory log: entries by index, and the search for the point where two logs diverge.
 
 use super::Entry;
 use super::message::{MAX_INDEX, MAX_TERM};
 use crate::base::{Index, Term};
 use serde::{Deserialize, Serialize};
 
-/// The index and term of a log entry. Two logs that share an entry are equal up to it (Log
+/// The index and term of a log entry. Two logs that share a position are identical up to it (Log
 /// Matching, paper §5.3).
 ///
-/// The order is the one in which a voter compares logs: the later term first, then the longer log
-/// (paper §5.4.1).
+/// Positions are ordered as a voter compares logs: by term, then by index (paper §5.4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Position {
     /// The entry's term; 0 at index 0.
     pub term: Term,
-    /// The entry's index, or 0 for the place before the first.
+    /// The entry's index, or 0 for the position before the first entry.
     pub index: Index,
 }
 
 impl Position {
-    /// True if a snapshot may end here: it replaces something, and leaves room to count on.
+    /// Whether a snapshot may end here: it covers an entry, and later terms and indexes cannot
+    /// overflow.
     pub fn may_end_snapshot(self) -> bool {
         let (index, term) = (Index(1)..=MAX_INDEX, Term(1)..=MAX_TERM);
         index.contains(&self.index) && term.contains(&self.term)
     }
 
-    /// False if no log of a server in `term` can have this place.
+    /// Whether the log of a server in `term` can contain this position.
     pub(super) fn is_possible_in(self, term: Term) -> bool {
         self.term <= term && (self.index == Index::ZERO) == (self.term == Term(0))
     }
 }
 
-/// A log from its base on: the place before the first entry that it holds. That is where the
-/// snapshot ends that replaces the entries before, or 0 if there is none.
+/// The log entries after a base position. The base is the end of the latest snapshot, or index 0 if
+/// there is none.
 #[derive(Clone, Debug)]
 pub struct Log<E> {
     entries: Vec<E>,
@@ -40,29 +40,29 @@ pub struct Log<E> {
 }
 
 impl<E: Entry> Log<E> {
-    /// The log with these entries, which follow `base`.
+    /// Creates a log of the entries that follow `base`.
     pub(super) fn new(base: Position, entries: Vec<E>) -> Self {
         Self { entries, base }
     }
 
-    /// The place before the first entry that is here.
+    /// Returns the position just before the first stored entry.
     pub fn base(&self) -> Position {
         self.base
     }
 
-    /// True if terms begin at 1 and never fall along it.
+    /// Whether the terms start at 1 or more and never decrease.
     pub(super) fn is_in_order(&self) -> bool {
         let least = self.base.term.max(Term(1));
         let above_base = self.entries.first().is_none_or(|entry| entry.term() >= least);
         above_base && self.entries.is_sorted_by_key(Entry::term)
     }
 
-    /// The entry at `index`.
+    /// Returns the entry at `index`, unless it is compacted or beyond the end.
     pub fn get(&self, index: Index) -> Option<&E> {
         self.entries.get(self.offset(index)?)
     }
 
-    /// The term of the entry at `index`; at the base, the term there.
+    /// Returns the term at `index`, which may be the base.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.base.index {
             return Some(self.base.term);
@@ -70,13 +70,13 @@ impl<E: Entry> Log<E> {
         self.get(index).map(Entry::term)
     }
 
-    /// The place at `index`, if it is known.
+    /// Returns the position at `index`, which may be the base.
     pub fn position_at(&self, index: Index) -> Option<Position> {
         self.term_at(index).map(|term| Position { term, index })
     }
 
-    /// Where the entries of `term` begin, or the base if that is of this term already. Nothing if
-    /// there are none. No entry is of a later term.
+    /// Returns the first index of `term`, or the base if that is already in `term`. The log must
+    /// have no later term.
     pub(super) fn begin_of(&self, term: Term) -> Option<Index> {
         if self.base.term == term {
             return Some(self.base.index);
@@ -85,29 +85,29 @@ impl<E: Entry> Log<E> {
         (before < self.entries.len()).then(|| Index(self.base.index.0 + 1 + before as u64))
     }
 
-    /// The index of the last entry, or the base's.
+    /// Returns the index of the last entry, or of the base if there is none.
     pub fn last_index(&self) -> Index {
         Index(self.base.index.0 + self.entries.len() as u64)
     }
 
-    /// The term of the last entry, or the base's.
+    /// Returns the term of the last entry, or of the base if there is none.
     pub fn last_term(&self) -> Term {
         self.entries.last().map_or(self.base.term, Entry::term)
     }
 
-    /// Where the log ends.
+    /// Returns the position of the last entry, or the base if there is none.
     pub fn last(&self) -> Position {
         Position { term: self.last_term(), index: self.last_index() }
     }
 
-    /// The entries after `after`, up to and with `last`, as far as the log has them.
+    /// Returns the stored entries with an index above `after` and up to `last`.
     pub fn between(&self, after: Index, last: Index) -> &[E] {
         let first = self.count_up_to(after);
         let end = self.count_up_to(last);
         self.entries.get(first..end).unwrap_or_default()
     }
 
-    /// All entries with their indexes, the first first.
+    /// Iterates over the entries and their indexes, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (Index, &E)> + ExactSizeIterator {
         let first = self.base.index.0 + 1;
         self.entries
@@ -116,7 +116,7 @@ impl<E: Entry> Log<E> {
             .map(move |(offset, entry)| (Index(first + offset as u64), entry))
     }
 
-    /// Adds an entry at the end and says where.
+    /// Appends an entry and returns its index.
     pub(super) fn push(&mut self, entry: E) -> Index {
         assert!(entry.term() > Term(0), "terms of entries begin at 1");
         self.entries.push(entry);
@@ -133,7 +133,7 @@ impl<E: Entry> Log<E> {
         self.entries.truncate(offset);
     }
 
-    /// Forgets the entries up to `base`, which a snapshot replaces.
+    /// Discards the entries up to `base`, which a snapshot replaces.
     ///
     /// # Panics
     /// If there is no entry at `base`.
@@ -143,43 +143,42 @@ impl<E: Entry> Log<E> {
         self.base = Position { term, index: base };
     }
 
-    /// Forgets all entries for a snapshot that ends at `base`.
+    /// Discards all entries in favour of a snapshot that ends at `base`.
     pub(super) fn restart_after(&mut self, base: Position) {
         self.entries.clear();
         self.base = base;
     }
 
-    /// True if this log has the same entry at `place`, as far as can be told: what lies before the
-    /// base is committed, and so the same everywhere.
+    /// Whether this log has the entry at `position`. Indexes before the base count as matching,
+    /// since committed entries are the same everywhere.
     pub(super) fn agrees_at(&self, place: Position) -> bool {
         place.index < self.base.index || self.term_at(place.index) == Some(place.term)
     }
 
-    /// The last place at which this log, a follower's, can match a leader's that has `place`.
-    /// Nothing if it has the same entry there.
+    /// Checks a follower's log against the leader's `position`. Returns `None` if they match there,
+    /// and otherwise the last position at which they can match.
     pub(super) fn conflict_with(&self, place: Position) -> Option<Position> {
         (!self.agrees_at(place)).then(|| self.last_match(place))
     }
 
-    /// Where this log, a leader's, should be tried next against a follower that refused what
-    /// follows `rejected`, and can match it at `last_match` at best: the new place after which to
-    /// send. It is always before `rejected`.
+    /// Returns the `prev_log` index that a leader tries next, after a follower rejected the index
+    /// `rejected` with the hint `last_match`. The result is always below `rejected`.
     ///
     /// # Panics
-    /// If `rejected` is 0, where nothing can conflict.
+    /// If `rejected` is 0, where logs cannot conflict.
     pub(super) fn last_agreement(&self, rejected: Index, last_match: Position) -> Index {
         let before = rejected.previous().expect("all logs agree at index 0");
         let limit = Position { index: last_match.index.min(before), ..last_match };
         if limit.index < self.base.index || limit.term < self.base.term {
-            // The follower lacks entries that are gone from here.
+            // The follower needs entries that this log has compacted.
             return limit.index.min(self.base.index.previous().unwrap_or_default());
         }
         self.last_match(limit).index
     }
 
-    /// The last place at which this log can match another one that has `other`. Terms never fall
-    /// along a log, so both the index and the term there are no higher than the other's. That
-    /// skips all terms that only one of the two logs has (paper §5.3, at the end).
+    /// Returns the last position at which this log can match one that contains `other`. Terms never
+    /// decrease, so neither its index nor its term exceeds `other`'s. This skips every term that
+    /// only one of the logs has (end of paper §5.3).
     pub(super) fn last_match(&self, other: Position) -> Position {
         let within = &self.entries[..self.count_up_to(other.index)];
         let count = within.partition_point(|entry| entry.term() <= other.term);
@@ -187,20 +186,20 @@ impl<E: Entry> Log<E> {
         Position { term, index: Index(self.base.index.0 + count as u64) }
     }
 
-    /// How many of `entries`, which follow `previous`, this log already has. `previous` is not
-    /// before the base.
+    /// Counts the leading `entries` that this log already has. They follow `previous`, which must
+    /// not be before the base.
     pub(super) fn count_known(&self, previous: Index, entries: &[E]) -> usize {
         let own = self.between(previous, self.last_index());
         own.iter().zip(entries).take_while(|(own, other)| own.term() == other.term()).count()
     }
 
-    /// How many entries stand at or before `index`.
+    /// Counts the stored entries at or before `index`.
     fn count_up_to(&self, index: Index) -> usize {
         let count = index.0.saturating_sub(self.base.index.0);
         usize::try_from(count).map_or(self.entries.len(), |count| count.min(self.entries.len()))
     }
 
-    /// Where `index` lies in `entries`, or would lie; nothing at or below the base.
+    /// Converts an index to an offset in `entries`. Returns `None` at or below the base.
     fn offset(&self, index: Index) -> Option<usize> {
         usize::try_from(index.0.checked_sub(self.base.index.0 + 1)?).ok()
     }
@@ -211,7 +210,7 @@ pub(super) mod tests {
     use super::*;
     use crate::base::Membership;
 
-    /// An entry that is nothing but its term.
+    /// A test entry that has only a term.
     #[derive(Clone, Debug, PartialEq)]
     pub struct TermOnly(pub Term);
 
@@ -237,8 +236,7 @@ pub(super) mod tests {
         Position { term: Term(term), index: Index(index) }
     }
 
-    /// The places after which a leader tries to append, one message each, until the follower
-    /// agrees.
+    /// Returns each `prev_log` index that the leader tries until the follower accepts.
     fn tries(leader: &Log<TermOnly>, follower: &Log<TermOnly>) -> Vec<u64> {
         let mut place = leader.last();
         let mut tries = vec![place.index.0];
@@ -251,7 +249,7 @@ pub(super) mod tests {
         tries
     }
 
-    /// The paper's figure 7: what followers may look like when a leader of term 8 takes over.
+    /// The paper's figure 7: possible follower logs when the leader of term 8 takes over.
     #[test]
     fn figure_7_back_up() {
         let leader = log(&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);

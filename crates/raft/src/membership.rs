@@ -1,15 +1,14 @@
-//! The members of the cluster at each place in the log, and how they change (paper §6; dissertation
-//! §4).
+//! Membership changes by joint consensus (paper §6; dissertation §4).
 //!
-//! A membership is in force on a server as soon as its entry stands in the log there, committed or
-//! not; if the entry makes way, the former membership is back. A change of voters goes through a
-//! joint membership, in which both the old and the new majority are needed, so that the two can
-//! never decide apart; learners come and go in one step.
+//! A server uses a membership as soon as its entry is in the log, committed or not. If the entry is
+//! truncated, the previous membership applies again. A change of voters goes through a joint
+//! membership, which needs both the old and the new majority, so that the two can never decide
+//! independently. Learners are added and removed in one step.
 //!
-//! One change is made at a time, and only once the leader has committed an entry of its own term.
-//! Else a leader could count on a membership whose predecessor's change it cannot see, and two
-//! majorities without a server in common could form. So of the memberships in a log, at most the
-//! last is not committed, and only the last two ever matter.
+//! Only one change runs at a time, and only after the leader has committed an entry of its own
+//! term. Otherwise a leader could miss a predecessor's pending change, and two disjoint majorities
+//! could form. So at most the last membership in a log is uncommitted, and only the last two
+//! matter.
 
 use super::log::Log;
 use super::message::{AppendEntries, Message};
@@ -17,15 +16,15 @@ use super::progress::Progress;
 use super::{ChangeRefused, Entry, NotLeader, Raft, Role, State};
 use crate::base::{Index, Membership, Rule, ServerId, Time};
 
-/// The memberships that a log has had, from its base on. There is always at least one.
+/// The memberships in a log, from its base on. There is always at least one.
 #[derive(Clone, Debug)]
 pub(super) struct Memberships {
-    /// The first is the one in force at the log's base; each other begins with the entry there.
+    /// Each membership with the index at which it begins. The first is in effect at the log's base.
     places: Vec<(Index, Membership)>,
 }
 
 impl Memberships {
-    /// The memberships of a log that begins with `first` in force.
+    /// Collects the memberships of a log that has `first` in effect at its base.
     pub fn new<E: Entry>(first: Membership, log: &Log<E>) -> Self {
         let mut memberships = Self { places: vec![(log.base().index, first)] };
         for (index, entry) in log.iter() {
@@ -34,49 +33,49 @@ impl Memberships {
         memberships
     }
 
-    /// An entry is in the log now.
+    /// Records the membership of a newly appended entry, if it has one.
     pub fn note<E: Entry>(&mut self, index: Index, entry: &E) {
         if let Some(membership) = entry.membership() {
             self.places.push((index, membership.clone()));
         }
     }
 
-    /// The log lost the entry at `from` and all after it.
+    /// Drops the memberships of the entries from `from` on.
     pub fn truncate(&mut self, from: Index) {
         let keep = self.places.partition_point(|(index, _)| *index < from);
         self.places.truncate(keep.max(1));
     }
 
-    /// The log begins after `base` from now on.
+    /// Drops the memberships that were superseded at or before `base`.
     pub fn compact(&mut self, base: Index) {
         let settled = self.places.partition_point(|(index, _)| *index <= base);
         self.places.drain(..settled.saturating_sub(1));
     }
 
-    /// The one in force at a place of the log, and where it begins.
+    /// Returns the membership in effect at an index, and the index at which it began.
     pub fn at(&self, place: Index) -> (Index, &Membership) {
         let count = self.places.partition_point(|(index, _)| *index <= place);
         let (begin, membership) = &self.places[count.saturating_sub(1)];
         (*begin, membership)
     }
 
-    /// The one in force.
+    /// Returns the current membership.
     pub fn latest(&self) -> &Membership {
         &self.last().1
     }
 
-    /// Where the one in force begins.
+    /// Returns the index at which the current membership began.
     pub fn latest_index(&self) -> Index {
         self.last().0
     }
 
-    /// All of them, each with the place where it begins.
+    /// Iterates over the memberships and their first indexes, latest first.
     pub fn latest_first(&self) -> impl Iterator<Item = &(Index, Membership)> {
         self.places.iter().rev()
     }
 
-    /// Those that the cluster may count on, seen from a server that knows `commit` committed: the
-    /// latest, and the one before it while the latest is not committed.
+    /// Iterates over the memberships that may be in effect: the latest and, while that is above
+    /// `commit`, the one before it.
     pub fn in_question(&self, commit: Index) -> impl Iterator<Item = &Membership> {
         let count = if self.latest_index() > commit { 2 } else { 1 };
         self.places.iter().rev().take(count).map(|(_, membership)| membership)
@@ -88,11 +87,11 @@ impl Memberships {
 }
 
 impl<E: Entry> Raft<E> {
-    /// What the next entry must carry to bring the membership to `target`: the target itself, or
-    /// if voters change, the joint membership on the way to it.
+    /// Returns the membership that the next entry must carry in order to reach `target`: the target
+    /// itself or, if the voters change, the joint membership that leads to it.
     ///
     /// # Errors
-    /// If the membership cannot be changed to it now.
+    /// If the membership cannot be changed to `target` now.
     pub fn plan_change(&self, target: &Membership) -> Result<Membership, ChangeRefused> {
         let current = self.membership();
         let latest = self.memberships.latest_index();
@@ -116,8 +115,8 @@ impl<E: Entry> Raft<E> {
         Ok(if in_one_step { target.clone() } else { current.joint_with(target) })
     }
 
-    /// If this server leads, and a joint membership is committed: the one that completes the
-    /// change. The caller is to propose an entry with it now.
+    /// Returns the membership that completes a change, once this leader has committed the joint
+    /// membership. The caller must then propose an entry that carries it.
     pub fn due_membership(&self) -> Option<Membership> {
         let current = self.membership();
         let due = self.role() == Role::Leader
@@ -127,7 +126,7 @@ impl<E: Entry> Raft<E> {
         due.then(|| current.settled())
     }
 
-    /// An entry that is proposed would change the membership: is it the next step?
+    /// Checks that a proposed membership is a valid next step.
     pub(super) fn check_change(&self, proposed: &Membership) -> Result<(), ChangeRefused> {
         if self.due_membership().as_ref() == Some(proposed) {
             return Ok(());
@@ -136,18 +135,17 @@ impl<E: Entry> Raft<E> {
         if planned == *proposed { Ok(()) } else { Err(ChangeRefused::NotTheNextStep) }
     }
 
-    /// True if this server may be needed as leader: it votes in the latest membership, or in the
-    /// one before it while the latest is not known to be committed.
+    /// Whether this server may start an election: it is a voter in the latest membership, or in the
+    /// previous one while the latest is not known to be committed.
     ///
-    /// A server that is being removed must be able to lead until its removal is committed: nobody
-    /// else may have the entry that removes it (dissertation §4.2.2 and figure 4.6).
+    /// A server that is being removed must be able to lead until its removal is committed, because
+    /// it may hold the only copy of that entry (dissertation §4.2.2 and figure 4.6).
     pub(super) fn may_campaign(&self) -> bool {
         let mut in_question = self.memberships.in_question(self.commit);
         !self.is_abstaining() && in_question.any(|members| members.is_voter(self.config.id))
     }
 
-    /// If this server leads: replicates to the new members from now on, and sends a last message to
-    /// those that leave.
+    /// Makes a leader start replicating to new members, and send a final message to removed ones.
     pub(super) fn follow_membership(&mut self) {
         let last_index = self.last_index();
         let State::Leader(leader) = &mut self.state else { return };
@@ -170,8 +168,8 @@ impl<E: Entry> Raft<E> {
         self.give_up_lost_transfer();
     }
 
-    /// Tells one that leaves the cluster that this is committed, so that it waits in silence from
-    /// then on. If the message is lost, it stands for election now and then, in vain.
+    /// Tells a peer that the latest membership is committed, so that a removed server stops
+    /// campaigning. If the message is lost, that server keeps campaigning without success.
     pub(super) fn say_farewell(&mut self, peer: ServerId) {
         let State::Leader(leader) = &self.state else { return };
         let index = self.memberships.latest_index();
@@ -186,8 +184,8 @@ impl<E: Entry> Raft<E> {
         self.messages.push((peer, Message::AppendEntries(farewell)));
     }
 
-    /// If this server leads and the latest membership, committed now, has it as a voter no more:
-    /// its work is done (dissertation §4.2.2).
+    /// Makes a leader step down once a membership in which it does not vote is committed
+    /// (dissertation §4.2.2).
     pub(super) fn leave_if_removed(&mut self, now: Time) {
         let is_settled = self.memberships.latest_index() <= self.commit;
         if self.role() != Role::Leader || !is_settled || self.membership().is_voter(self.config.id)

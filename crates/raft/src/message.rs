@@ -1,7 +1,7 @@
 //! The messages between servers: the paper's RPCs and their replies.
 //!
-//! Messages may be lost, duplicated, delayed or reordered without harm. Their sender and receiver
-//! are on the envelope.
+//! Messages may be lost, duplicated, delayed or reordered without harm. They do not name their
+//! sender or receiver; the transport does.
 
 use super::Entry;
 use super::log::Position;
@@ -10,189 +10,186 @@ use crate::base::{Index, Membership, Term};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// No term that a message may carry is above this one, so that counting up never overflows.
+/// The highest term that a message may carry, so that incrementing a term never overflows.
 pub(super) const MAX_TERM: Term = Term(u64::MAX / 2);
 
-/// No place that a message may speak of is above this one, for the same reason.
+/// The highest index that a message may carry, so that incrementing an index never overflows.
 pub const MAX_INDEX: Index = Index(u64::MAX / 2);
 
-/// The most bytes that a snapshot may have. A follower holds what it has of one in memory.
+/// The maximum size of a snapshot. A follower assembles snapshots in memory.
 pub const MAX_SNAPSHOT_BYTES: u64 = 1 << 30;
 
-/// Numbers a leader's rounds of heartbeats, from 1 on within its term.
+/// The number of a leader's heartbeat round, counted from 1 in each term.
 ///
-/// Each append and heartbeat carries the newest round and its reply echoes it. A quorum of
-/// echoes proves that the sender was still leader when the round began (dissertation §6.4).
+/// Each append and heartbeat carries the latest round, and its reply echoes it. A quorum of echoes
+/// proves that the sender was still the leader when the round began (dissertation §6.4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Round(pub u64);
 
 impl Round {
-    /// The round after this one.
+    /// Returns the following round.
     pub fn next(self) -> Self {
         Self(self.0 + 1)
     }
 }
 
-/// A message from one server's Raft to another's.
+/// A message between two Raft servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Message<E> {
-    /// A candidate asks for a vote, or whether it would get one.
+    /// A vote or pre-vote request.
     RequestVote(RequestVote),
-    /// A voter's answer to it.
+    /// A vote or pre-vote reply.
     RequestVoteReply(RequestVoteReply),
-    /// A leader sends entries, or just shows that it is there.
+    /// Entries from the leader, or a heartbeat.
     AppendEntries(AppendEntries<E>),
-    /// A follower's answer to it.
+    /// A follower's acknowledgement or rejection of an append.
     AppendEntriesReply(AppendEntriesReply),
-    /// A leader sends a part of its snapshot.
+    /// A chunk of the leader's snapshot.
     InstallSnapshot(InstallSnapshot),
-    /// A follower's answer to it.
+    /// A follower's acknowledgement of a snapshot chunk.
     InstallSnapshotReply(InstallSnapshotReply),
-    /// A leader tells its successor to stand for election at once.
+    /// The leader's request that its successor start an election at once.
     TimeoutNow(TimeoutNow),
-    /// A follower passes a read on to its leader.
+    /// A read that a follower forwards to the leader.
     ReadIndex(ReadIndex),
-    /// The leader's answer to it.
+    /// The leader's confirmation of a forwarded read.
     ReadIndexReply(ReadIndexReply),
 }
 
-/// A candidate asks for a vote (paper §5.2), or whether it would get one (dissertation §9.6).
+/// A vote request (paper §5.2) or pre-vote request (dissertation §9.6).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RequestVote {
-    /// The sender's term. It stands in it; or, if this is a mere question, it would stand in the
-    /// next.
+    /// The sender's current term. After a pre-vote, the election would be in the next term.
     pub term: Term,
-    /// Where the sender's log ends. Who has more does not vote for it (paper §5.4.1).
+    /// The end of the sender's log. A voter with a more up-to-date log refuses (paper §5.4.1).
     pub last_log: Position,
-    /// True if this is a question that commits nobody to anything: the sender has not entered a
-    /// new term, and the receiver does not vote.
+    /// Whether this is a pre-vote: the sender has not started a new term, and the receiver records
+    /// no vote.
     pub pre_vote: bool,
-    /// True if the leader itself wants this election: then it does not matter that the receiver
-    /// hears from that leader (dissertation §4.2.3).
+    /// Whether the leader asked for this election, which overrides leader stickiness (dissertation
+    /// §4.2.3).
     pub transfer: bool,
 }
 
-/// A voter's answer.
+/// The reply to a [`RequestVote`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RequestVoteReply {
-    /// The voter's term. In the answer to a mere question, the asker's term if that is later.
+    /// The voter's term. In a pre-vote reply, the requester's term if that is later.
     pub term: Term,
-    /// True if the candidate has the vote, or would have it.
+    /// Whether the vote or pre-vote is granted.
     pub granted: bool,
-    /// True if this answers a mere question.
+    /// Whether this replies to a pre-vote.
     pub pre_vote: bool,
 }
 
-/// A leader sends entries; without any, it is a heartbeat (paper §5.3).
+/// Entries from the leader. Without entries it is a heartbeat (paper §5.3).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AppendEntries<E> {
     pub term: Term,
-    /// The place just before the entries. Who has another entry there refuses them.
+    /// The position just before the entries. A follower that lacks it rejects them.
     pub prev_log: Position,
-    /// The entries that follow that place.
+    /// The entries that follow `prev_log`.
     pub entries: Vec<E>,
-    /// How far the leader has committed. That holds for the receiver as far as its log is known to
-    /// be the leader's.
+    /// The leader's commit index. The receiver adopts it as far as its log is known to match.
     pub leader_commit: Index,
-    /// The leader's newest round.
+    /// The leader's latest heartbeat round.
     pub round: Round,
 }
 
-/// A follower's answer.
+/// The reply to an [`AppendEntries`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AppendEntriesReply {
     pub term: Term,
-    /// What became of the entries.
+    /// Whether the entries were accepted.
     pub outcome: AppendOutcome,
     /// The round of the message that this answers.
     pub round: Round,
 }
 
-/// What became of an append.
+/// The result of an append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AppendOutcome {
-    /// The follower's log is the leader's up to `match_index`, and is durable that far.
+    /// The follower's log matches the leader's up to `match_index`, and is durable that far.
     Accepted {
-        /// The last place of which a message of this leader has spoken. So each answer makes up for
-        /// those before it that were lost. The follower may have more, but whether that is the
-        /// leader's it does not know.
+        /// The highest index that any message of this leader has verified, so each reply makes up
+        /// for lost earlier ones. The follower may have more entries, which may not be the
+        /// leader's.
         match_index: Index,
     },
-    /// The follower has another entry, or none, at the place before the entries.
+    /// The follower has a different entry, or none, at `prev_log`.
     Rejected {
-        /// That place, so that the leader knows which of its messages this is about.
+        /// The rejected `prev_log` index, which tells the leader which append this is about.
         prev_index: Index,
-        /// The last place at which the two logs can match.
+        /// The last position at which the two logs can match.
         last_match: Position,
     },
-    /// The message was of a former term. The reply's own term says what the sender missed.
+    /// The append was from an earlier term. The reply carries the current one.
     Stale,
 }
 
-/// A leader sends a part of its snapshot to a follower that needs entries which the leader has
-/// no more (paper §7).
+/// A chunk of the leader's snapshot, for a follower that needs compacted entries (paper §7).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InstallSnapshot {
     pub term: Term,
     /// The last entry that the snapshot replaces.
     pub last: Position,
-    /// The membership in force there.
+    /// The membership in effect at `last`.
     pub membership: Membership,
-    /// How many bytes the snapshot has in all.
+    /// The size of the whole snapshot, in bytes.
     pub total: u64,
-    /// Where this part begins.
+    /// The byte offset of this chunk.
     pub offset: u64,
     pub data: Arc<[u8]>,
-    /// The leader's newest round.
+    /// The leader's latest heartbeat round.
     pub round: Round,
 }
 
-/// A follower's answer.
+/// The reply to an [`InstallSnapshot`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InstallSnapshotReply {
     pub term: Term,
-    /// Which snapshot this is about.
+    /// The snapshot's last entry, which identifies it.
     pub last: Position,
-    /// Where the next part is to begin. The snapshot's whole length means that the follower has
-    /// everything up to `last` durably.
+    /// The offset of the next chunk that the follower needs. The snapshot's full size means that
+    /// everything up to `last` is durable on the follower.
     pub received: u64,
     /// The round of the message that this answers.
     pub round: Round,
 }
 
-/// A leader tells its successor, whose log is complete, to stand for election at once
-/// (dissertation §3.10).
+/// The leader's request that an up-to-date successor start an election at once (dissertation
+/// §3.10).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimeoutNow {
     pub term: Term,
 }
 
-/// A follower asks its leader how far it must have applied for a read (dissertation §6.4).
+/// A follower's request for the index that it must apply before it answers a read (dissertation
+/// §6.4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReadIndex {
     pub term: Term,
     pub id: ReadId,
-    /// Which of the follower's lives asks, so that none takes an answer to an earlier one's read.
+    /// The follower's incarnation, so that it ignores replies to reads from before a restart.
     pub incarnation: Incarnation,
 }
 
-/// The leader's answer.
+/// The reply to a [`ReadIndex`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReadIndexReply {
     pub term: Term,
     pub id: ReadId,
-    /// As in the question.
+    /// The incarnation in the request.
     pub incarnation: Incarnation,
-    /// What the read must see.
+    /// The index that must be applied before the read is answered.
     pub index: Index,
 }
 
 impl<E> Message<E> {
-    /// The sender's term when it sent this. Only the answer to a mere question for a vote may
-    /// carry a later one, the asker's.
+    /// Returns the sender's term. A pre-vote reply may carry the requester's later term instead.
     pub fn term(&self) -> Term {
         match self {
             Self::RequestVote(message) => message.term,
@@ -217,9 +214,9 @@ impl<E: Entry> Message<E> {
         }
     }
 
-    /// False if no correct server could have sent this, whatever its state.
+    /// Whether a correct server could have sent this message in some state.
     pub(super) fn is_well_formed(&self) -> bool {
-        // Before the first election, one can but ask whether one would win it.
+        // Before the first election, only pre-votes are possible.
         let is_beginning = self.term() == Term(0) && !self.is_pre_vote();
         if is_beginning || self.term() > MAX_TERM {
             return false;
@@ -239,12 +236,12 @@ impl<E: Entry> Message<E> {
 }
 
 impl<E: Entry> AppendEntries<E> {
-    /// True if it carries no entries.
+    /// Whether it carries no entries.
     pub fn is_heartbeat(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Terms never fall along a log, begin at 1, and are no higher than the leader's own.
+    /// Whether the terms start at 1 or more, never decrease, and do not exceed the leader's term.
     fn is_well_formed(&self) -> bool {
         let mut term = self.prev_log.term.max(Term(1));
         let ascending = self.entries.iter().all(|entry| {
@@ -258,12 +255,12 @@ impl<E: Entry> AppendEntries<E> {
 }
 
 impl InstallSnapshot {
-    /// True if this part reaches the snapshot's end.
+    /// Whether this chunk reaches the end of the snapshot.
     pub fn is_last(&self) -> bool {
         self.offset.checked_add(self.data.len() as u64) == Some(self.total)
     }
 
-    /// A snapshot ends where one can, and its parts lie within it.
+    /// Whether the snapshot's position and size are valid, and this chunk lies within it.
     fn is_well_formed(&self) -> bool {
         let end = self.offset.checked_add(self.data.len() as u64);
         let bounded = self.total <= MAX_SNAPSHOT_BYTES;

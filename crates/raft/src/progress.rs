@@ -1,4 +1,4 @@
-//! What a leader knows of one follower, and how much it may send.
+//! A leader's replication progress and flow control for one follower.
 
 use super::Entry;
 use super::config::Config;
@@ -8,57 +8,56 @@ use super::snapshot::Snapshot;
 use crate::base::{Change, Index, Rule, Term, Time};
 use std::collections::VecDeque;
 
-/// An append counts as lost once a message of so many rounds later was answered and it was not.
+/// An unacknowledged append counts as lost once the follower replies to a message this many rounds
+/// later.
 ///
-/// One round would do if messages never overtook each other.
+/// One round would be enough if messages were never reordered.
 const ROUNDS_UNTIL_LOST: u64 = 2;
 
-/// What a leader knows of one follower.
+/// A leader's replication progress for one follower.
 ///
-/// Replies may come late, twice or out of order. Everything here only moves on what a reply
-/// proves, so that such replies change nothing.
+/// Replies may be late, duplicated or reordered. The state changes only as far as a reply proves
+/// something new, so such replies are harmless.
 #[derive(Clone, Debug)]
 pub struct Progress {
     match_index: Index,
     next_index: Index,
     flow: Flow,
-    /// While a snapshot is sent: the unanswered parts, the oldest first.
+    /// The unacknowledged chunks of the snapshot being sent, oldest first.
     parts: VecDeque<SentPart>,
     acknowledged_round: Round,
     matched_in: Round,
     heard: Time,
 }
 
-/// How entries flow to a follower.
+/// The replication mode for a follower.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Flow {
-    /// The leader does not know yet where the follower's log agrees with its own. It tries one
-    /// append at a time.
+    /// The leader is searching for the point where the logs match, one append at a time.
     Probe {
-        /// The round in which the try was sent that is still unanswered.
+        /// The round of the unanswered probe, if there is one.
         sent_in: Option<Round>,
     },
-    /// The follower's log agrees up to `match_index`. Appends are sent one behind the other,
-    /// without waiting for answers.
+    /// The logs match up to `match_index`, and appends are pipelined.
     Replicate {
-        /// The unanswered appends, the oldest first.
+        /// The unacknowledged appends, oldest first.
         in_flight: VecDeque<InFlight>,
     },
-    /// The follower needs entries that the leader has no more. It is sent a snapshot, several
-    /// parts at a time. The leader may compact its log again meanwhile; what has begun to arrive, it
-    /// sends to the end, or a slow follower would never see one whole.
+    /// The follower needs compacted entries, and is sent a snapshot in pipelined chunks. Once part
+    /// of a snapshot has arrived, the leader finishes sending it even if it compacts again.
+    /// Otherwise a slow follower would never receive a whole one.
     Snapshot {
         snapshot: Snapshot,
-        /// How many bytes the follower is known to have, from the beginning.
+        /// The number of leading bytes that the follower is known to have.
         offset: u64,
-        /// The leader's newest round when `offset` last changed.
+        /// The leader's latest round when `offset` last changed.
         moved_in: Round,
-        /// The round in which the oldest part was sent that is still unanswered.
+        /// The round of the oldest unacknowledged chunk.
         sent_in: Option<Round>,
     },
 }
 
-/// An append that was sent and not answered yet.
+/// An unacknowledged append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InFlight {
     /// The last index that it carries.
@@ -67,23 +66,23 @@ pub struct InFlight {
     pub sent_in: Round,
 }
 
-/// A part of a snapshot that was sent and not answered yet.
+/// An unacknowledged snapshot chunk.
 #[derive(Clone, Copy, Debug)]
 struct SentPart {
     offset: u64,
     sent_in: Round,
 }
 
-/// What to send next.
+/// The next message for a follower.
 #[derive(Clone, Debug)]
 pub(super) enum Send {
-    /// Entries.
+    /// A batch of entries.
     Append(Batch),
-    /// The part of a snapshot that begins there.
+    /// The snapshot chunk at this offset.
     Chunk(Snapshot, u64),
 }
 
-/// Which entries to send next: those after `previous`, up to and with `last`.
+/// A range of entries to send: above `previous`, up to and including `last`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Batch {
     pub previous: Index,
@@ -91,7 +90,7 @@ pub(super) struct Batch {
 }
 
 impl Progress {
-    /// A new leader knows nothing, and begins where its own log ends (paper §5.3).
+    /// Starts probing at the end of the leader's log (paper §5.3).
     pub(super) fn new(last_index: Index, now: Time) -> Self {
         Self {
             match_index: Index::ZERO,
@@ -104,43 +103,43 @@ impl Progress {
         }
     }
 
-    /// The highest index that the follower is known to have durably, as the leader has it.
+    /// Returns the highest index known to be durable on the follower and to match the leader's log.
     pub fn match_index(&self) -> Index {
         self.match_index
     }
 
-    /// The next index to send.
+    /// Returns the next index to send.
     pub fn next_index(&self) -> Index {
         self.next_index
     }
 
-    /// How entries flow.
+    /// Returns the replication mode.
     pub fn flow(&self) -> &Flow {
         &self.flow
     }
 
-    /// The newest round that the follower has answered.
+    /// Returns the latest round that the follower has acknowledged.
     pub fn acknowledged_round(&self) -> Round {
         self.acknowledged_round
     }
 
-    /// When the follower was last heard of, or when the leader began to listen.
+    /// Returns the time of the follower's last reply, or the time at which tracking began.
     pub fn heard(&self) -> Time {
         self.heard
     }
 
-    /// The follower is there.
+    /// Records that the follower replied at `now`.
     pub(super) fn hear(&mut self, now: Time) {
         self.heard = self.heard.max(now);
     }
 
-    /// True if the follower has answered within the longest election timeout before `now`.
+    /// Whether the follower has replied within the maximum election timeout before `now`.
     pub(super) fn is_live(&self, now: Time, config: &Config) -> bool {
         now < self.heard + config.election_timeout_max
     }
 
-    /// After which index the follower may still need the entries of a log that begins after `base`.
-    /// Nothing if that log begins too late for it anyway.
+    /// Returns the index after which the follower may still need entries from a log with this
+    /// `base`. Returns `None` if that log starts too late for the follower anyway.
     pub(super) fn needs_entries_after(&self, base: Index) -> Option<Index> {
         match &self.flow {
             Flow::Snapshot { snapshot, .. } => Some(snapshot.last.index).filter(|it| *it >= base),
@@ -148,8 +147,8 @@ impl Progress {
         }
     }
 
-    /// Replaces a snapshot of which nothing has arrived by the newest. Otherwise a follower that was
-    /// down for long would first install the one that was the newest when it fell behind.
+    /// Switches to the newest snapshot if no byte of the current one has arrived. Otherwise a
+    /// follower that was down for long would first install an outdated snapshot.
     pub(super) fn renew_snapshot(&mut self, newest: Option<&Snapshot>) {
         if let (Flow::Snapshot { snapshot, offset: 0, .. }, Some(newest)) = (&mut self.flow, newest)
         {
@@ -157,8 +156,8 @@ impl Progress {
         }
     }
 
-    /// The next append or part of a snapshot that the leader of `term` may send now, if any; it then
-    /// counts as sent in `round`.
+    /// Returns the next append or snapshot chunk that flow control allows the leader of `term` to
+    /// send, and records it as sent in `round`.
     pub(super) fn take_send<E: Entry>(
         &mut self,
         log: &Log<E>,
@@ -209,8 +208,8 @@ impl Progress {
         }
     }
 
-    /// The follower has answered a message of `round`, whatever it said. An append that is much
-    /// older and still unanswered is lost: it is tried again, one at a time.
+    /// Records any reply to a message of `round`. A much older append that is still unacknowledged
+    /// counts as lost, and the leader goes back to probing.
     pub(super) fn answered(&mut self, round: Round) {
         self.acknowledged_round = self.acknowledged_round.max(round);
         let lost = |sent_in: Round| round.0 >= sent_in.0 + ROUNDS_UNTIL_LOST;
@@ -228,7 +227,7 @@ impl Progress {
         }
     }
 
-    /// The follower has everything up to `index`. `now` is the leader's newest round.
+    /// Records that the follower matches up to `index`. `now` is the leader's latest round.
     pub(super) fn accepted(&mut self, index: Index, now: Round) {
         let advanced = index > self.match_index;
         if advanced {
@@ -261,19 +260,19 @@ impl Progress {
         self.assert_consistent();
     }
 
-    /// The follower has so many bytes of the snapshot that ends at `last`, says its answer to a
-    /// message of `round`. `now` is the leader's newest round.
+    /// Records that the follower has `received` bytes of the snapshot that ends at `last`,
+    /// according to its reply to `round`. `now` is the leader's latest round.
     ///
-    /// Only what is news sends further parts. If each copy of an answer did, one that the network
-    /// doubles would have all parts behind it sent twice.
+    /// Only new information triggers further chunks. Otherwise a duplicated reply would cause all
+    /// later chunks to be sent twice.
     pub(super) fn received(&mut self, last: Index, received: u64, round: Round, now: Round) {
         let Flow::Snapshot { snapshot, offset, moved_in, sent_in } = &mut self.flow else { return };
         let total = snapshot.data.len() as u64;
         if snapshot.last.index != last || received > total {
             return;
         }
-        // A follower that crashed has less than before. So does an old answer, but not one to a
-        // message of a later round.
+        // A follower that restarted reports fewer bytes than before. So does a stale reply, but
+        // that cannot be for a later round.
         let has_lost_some = received < *offset && round > *moved_in;
         if received == total {
             self.accepted(last, now);
@@ -285,13 +284,12 @@ impl Progress {
         }
     }
 
-    /// The follower's log does not agree at `prev_index`, says its answer to a message of
-    /// `round`. The two agree at `last_agreement` at best.
+    /// Records that the follower rejected `prev_index` in its reply to `round`. The logs match at
+    /// most up to `last_agreement`.
     pub(super) fn rejected(&mut self, prev_index: Index, last_agreement: Index, round: Round) {
         if prev_index == self.match_index && round > self.matched_in {
-            // The message was sent when the leader knew already that the follower had this
-            // entry: what was durable there is gone. Someone has meddled with its disk. All that
-            // a leader can do is to send everything again.
+            // The follower had acknowledged this entry before the message was sent, so it has lost
+            // durable entries. The leader can only send everything again.
             self.match_index = Index::ZERO;
             self.probe_after(last_agreement);
             return;
@@ -303,7 +301,7 @@ impl Progress {
             }
             Flow::Probe { .. } => {} // The answer to an earlier try.
             Flow::Replicate { .. } if prev_index >= self.next_index => {} // Never sent.
-            // An append before this one was lost or overtaken.
+            // An earlier append was lost or reordered.
             Flow::Replicate { .. } => self.probe_after(self.match_index),
             Flow::Snapshot { .. } => {} // It will have the entry with the snapshot.
         }
@@ -327,15 +325,16 @@ impl Progress {
     }
 }
 
-/// How many parts of a snapshot may be unanswered.
+/// Returns the maximum number of unacknowledged snapshot chunks.
 pub(super) fn snapshot_window(config: &Config) -> usize {
     if config.rules.has(Change::SnapshotWindow) { config.max_inflight_appends } else { 1 }
 }
 
-/// The last entry of a batch after `previous`: as many as the limits allow, one at least.
+/// Returns the last index of the batch after `previous`: as many entries as the limits allow, and
+/// at least one.
 ///
-/// Where servers sign what they have ([`Rule::Signatures`]), the end of a follower's log must not go
-/// back. So what comes before the leader's first entry travels along with that, whatever its size.
+/// With `monotonic_log_end`, the batch always extends to the leader's first entry of `term`,
+/// whatever its size, so that it never moves the end of the follower's log backwards.
 fn batch_end<E: Entry>(log: &Log<E>, previous: Index, config: &Config, term: Term) -> Index {
     let mut least = previous;
     if config.rules.is_on(Rule::Signatures) {

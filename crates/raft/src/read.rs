@@ -1,17 +1,16 @@
-//! Reads that see every write acknowledged before them, without a place in the log: ReadIndex
-//! (dissertation §6.4).
+//! Linearizable reads without log entries: ReadIndex (dissertation §6.4).
 //!
-//! A leader knows what is committed, but it may have been deposed and not know *that*. So a read
-//! waits for a round of heartbeats: once a quorum has answered messages that were sent after
-//! the read came in, no later leader existed when the round began, and the commit index of that
-//! moment covers every write acknowledged before it. A new leader must first commit an entry of
-//! its own term, since until then its commit index may be behind.
+//! A leader may have been deposed without knowing it, so each read waits for a heartbeat round.
+//! Once a quorum acknowledges messages sent after the read arrived, no later leader existed when
+//! the round began, and the commit index at that time covers every earlier acknowledged write. A
+//! new leader must first commit an entry of its own term, since its commit index may lag until
+//! then.
 //!
-//! Reads that come in while a round is under way wait for the next one together.
+//! Reads that arrive during a round share the next one.
 //!
-//! A follower passes its reads on to its leader, and answers them itself once it has applied what
-//! the leader's index covers. It asks again when four rounds have begun without an answer: fewer
-//! are no sign of a loss, since under load there is a round for each read.
+//! A follower forwards its reads to the leader, and answers them itself once it has applied the
+//! index that the leader returns. It retries after four rounds without a reply. Fewer rounds do not
+//! indicate a loss, because under load every read starts a round.
 
 use super::message::{Message, ReadIndex, ReadIndexReply, Round};
 use super::{Entry, NotLeader, Raft, State};
@@ -19,55 +18,55 @@ use crate::base::{Index, ServerId};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
-/// A read's name, chosen by the caller.
+/// A read's id, chosen by the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct ReadId(pub u64);
 
-/// Tells a server's lives apart, from one start to the next crash. It is drawn at random.
+/// A random number that identifies one run of a server, from a start to the next crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Incarnation(pub u64);
 
-/// How far a read has come that is not answered yet.
+/// The progress of a pending read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadStage {
-    /// The leader has not begun a round of heartbeats for it: it must commit an entry of its own
-    /// term first, or this round for earlier reads is under way.
+    /// Waiting for a heartbeat round to start. The leader must first commit an entry of its own
+    /// term, or finish the given round for earlier reads.
     Waiting(Option<Round>),
-    /// This round will confirm it, once a quorum has answered.
+    /// Waiting for a quorum to acknowledge this round.
     InRound(Round),
-    /// A follower has passed it on to this leader, and has no answer yet.
+    /// Forwarded to this leader, which has not replied yet.
     PassedOn(ServerId),
-    /// It is confirmed, and must see what is applied up to there.
+    /// Confirmed, and waiting for this index to be applied.
     Confirmed(Index),
 }
 
-/// The most reads of others that a leader has under way. It passes over more; they are asked
-/// again.
+/// The maximum number of forwarded reads that a leader tracks. It drops further ones, and the
+/// followers retry them.
 const MAX_READS_OF_OTHERS: usize = 256;
 
-/// A read that was passed on counts as lost once so many rounds have begun since.
+/// A forwarded read counts as lost once this many rounds have started since it was sent.
 ///
-/// If all is well, one may have begun before the read came to the leader, and the next, which
-/// confirms it, when that one was answered. The heartbeat timer may begin one more in between.
+/// Without loss, one round may start before the read reaches the leader, the heartbeat timer may
+/// start another, and the next one confirms the read.
 const ROUNDS_UNTIL_LOST: u64 = 4;
 
-/// Whose read it is.
+/// The origin of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reader {
-    /// The leader's own.
+    /// A read made on the leader.
     Own(ReadId),
-    /// A follower's.
+    /// A read forwarded by a follower.
     Other(ServerId, ReadId, Incarnation),
 }
 
-/// A leader's reads that are not confirmed yet.
+/// A leader's unconfirmed reads.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
-    /// Those that wait for a round, the oldest first.
+    /// Reads waiting for a round to start, oldest first.
     waiting: Vec<Reader>,
-    /// Those that a round under way will confirm, the oldest first.
+    /// Reads whose round has started, oldest first.
     in_round: VecDeque<InRound>,
 }
 
@@ -76,17 +75,17 @@ pub(super) struct Reads {
 struct InRound {
     reader: Reader,
     round: Round,
-    /// The commit index when the round began: what the read must see.
+    /// The read index: the commit index when the round began.
     index: Index,
 }
 
 impl Reads {
-    /// A read of the leader's own comes in.
+    /// Adds a read made on the leader.
     pub fn push(&mut self, id: ReadId) {
         self.waiting.push(Reader::Own(id));
     }
 
-    /// A follower's read comes in. The same one again, or one too many, changes nothing.
+    /// Adds a forwarded read, unless it is a duplicate or over the limit.
     pub fn push_other(&mut self, from: ServerId, id: ReadId, incarnation: Incarnation) {
         let reader = Reader::Other(from, id, incarnation);
         let others = self.readers().filter(|reader| matches!(reader, Reader::Other(..))).count();
@@ -96,41 +95,41 @@ impl Reads {
         }
     }
 
-    /// Drops one of the leader's own.
+    /// Drops a read made on the leader.
     fn forget(&mut self, id: ReadId) {
         self.waiting.retain(|reader| *reader != Reader::Own(id));
         self.in_round.retain(|read| read.reader != Reader::Own(id));
     }
 
-    /// How many are not confirmed yet.
+    /// Counts the unconfirmed reads.
     pub fn len(&self) -> usize {
         self.waiting.len() + self.in_round.len()
     }
 
-    /// True if reads wait and no round is under way that delays the next.
+    /// Whether reads are waiting and no earlier round is pending.
     pub fn want_round(&self) -> bool {
         !self.waiting.is_empty() && self.in_round.is_empty()
     }
 
-    /// True if a round under way may confirm some.
+    /// Whether some reads are waiting for their round to be acknowledged.
     pub fn are_in_round(&self) -> bool {
         !self.in_round.is_empty()
     }
 
-    /// A round begins at this commit index: it will confirm all that wait.
+    /// Assigns all waiting reads to a round that starts at this commit index.
     pub fn begin_round(&mut self, round: Round, commit: Index) {
         let reads = self.waiting.drain(..).map(|reader| InRound { reader, round, index: commit });
         self.in_round.extend(reads);
     }
 
-    /// A quorum has answered `round` or later ones: the reads that this confirms.
+    /// Removes and returns the reads that are confirmed once a quorum has acknowledged `round`.
     pub fn confirm(&mut self, round: Round) -> Vec<(Reader, Index)> {
         let confirmed = self.in_round.iter().take_while(|read| read.round <= round).count();
         self.in_round.drain(..confirmed).map(|read| (read.reader, read.index)).collect()
     }
 
-    /// The leader's own that are not confirmed, the oldest first: leadership is lost. Followers
-    /// see that themselves.
+    /// Returns the leader's own unconfirmed reads, oldest first, to abort on losing leadership.
+    /// Followers abort their own.
     pub fn abort(&self) -> impl Iterator<Item = ReadId> {
         self.readers().filter_map(|reader| match reader {
             Reader::Own(id) => Some(id),
@@ -138,7 +137,7 @@ impl Reads {
         })
     }
 
-    /// How far a read has come.
+    /// Returns the stage of a read.
     pub fn stage(&self, reader: Reader) -> Option<ReadStage> {
         let in_round = self.in_round.iter().find(|read| read.reader == reader);
         let before = || self.in_round.back().map(|read| read.round);
@@ -146,7 +145,7 @@ impl Reads {
         in_round.map(|read| ReadStage::InRound(read.round)).or_else(waits)
     }
 
-    /// How far a follower's read has come, in whichever of the follower's lives it was asked.
+    /// Returns the stage of a forwarded read, from any incarnation of the follower.
     pub fn stage_of_other(&self, from: ServerId, id: ReadId) -> Option<ReadStage> {
         let theirs = |reader: &Reader| match reader {
             Reader::Other(whose, read, _) => (*whose, *read) == (from, id),
@@ -161,20 +160,22 @@ impl Reads {
     }
 }
 
-/// A read that a follower has passed on to its leader.
+/// A read that a follower has forwarded to its leader.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PassedOn {
     pub id: ReadId,
-    /// The leader's newest round, as far as was known, when it was sent.
+    /// The leader's latest known round when the read was sent.
     pub sent_in: Round,
 }
 
 impl<E: Entry> Raft<E> {
-    /// Takes a read. A leader has it confirmed; a follower passes it on to its leader. It will
-    /// come out of [`Outbox::reads`](super::Outbox::reads) or of
-    /// [`Outbox::aborted_reads`](super::Outbox::aborted_reads), unless it can never be answered:
-    /// this server was removed, or its leader does not hear it. How many wait, and how long, is the
-    /// caller's to bound ([`Raft::forget_read`]); no two that wait may have the same name.
+    /// Starts a linearizable read. A leader confirms it with a quorum, and a follower forwards it
+    /// to the leader.
+    ///
+    /// The id later appears in [`Outbox::reads`](super::Outbox::reads) or
+    /// [`Outbox::aborted_reads`](super::Outbox::aborted_reads), unless this server was removed or
+    /// cannot reach its leader. The caller must limit how many reads wait, and for how long (see
+    /// [`Raft::forget_read`]). Pending reads must have distinct ids.
     ///
     /// # Errors
     /// If this server knows of no leader.
@@ -192,7 +193,7 @@ impl<E: Entry> Raft<E> {
         Ok(())
     }
 
-    /// Drops a read whose caller has given it up. It does not come out any more.
+    /// Cancels a pending read, so that it is never confirmed.
     pub fn forget_read(&mut self, id: ReadId) {
         self.confirmed_reads.retain(|(read, _)| *read != id);
         match &mut self.state {
@@ -207,7 +208,7 @@ impl<E: Entry> Raft<E> {
         self.messages.push((to, Message::ReadIndex(question)));
     }
 
-    /// The leader has begun a round: asks again for what it has not answered for long.
+    /// Records the leader's latest round, and retries the forwarded reads that are overdue.
     pub(super) fn note_round(&mut self, round: Round) {
         let State::Follower(follower) = &mut self.state else { return };
         let Some(leader) = follower.leader else { return };
@@ -223,13 +224,13 @@ impl<E: Entry> Raft<E> {
         lost.into_iter().for_each(|id| self.pass_on(leader, id));
     }
 
-    /// A follower passes a read on to this server, in the current term.
+    /// Handles a read that a follower forwarded in the current term.
     pub(super) fn handle_read_index(&mut self, from: ServerId, question: ReadIndex) {
         let State::Leader(leader) = &mut self.state else { return };
         leader.reads.push_other(from, question.id, question.incarnation);
     }
 
-    /// The leader has confirmed a read, in the current term.
+    /// Handles the leader's confirmation of a forwarded read in the current term.
     pub(super) fn handle_read_index_reply(&mut self, from: ServerId, reply: ReadIndexReply) {
         let State::Follower(follower) = &mut self.state else { return };
         if follower.leader != Some(from) || reply.incarnation != self.incarnation {
@@ -241,7 +242,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// A read of this leader, or of a follower, is confirmed.
+    /// Queues a confirmed read for release, or replies to the follower that forwarded it.
     pub(super) fn confirm(&mut self, reader: Reader, index: Index) {
         match reader {
             Reader::Own(id) => self.confirmed_reads.push((id, index)),

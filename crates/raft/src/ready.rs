@@ -1,8 +1,8 @@
-//! What Raft wants done, in the order in which it must be done: persist, then send, then apply.
+//! The core's output types, which enforce the order persist, send, apply.
 //!
-//! A [`Ready`] splits into [`Writes`], which are open, and [`Held`], which is closed. Only the
-//! durable writes' receipt, [`Raft::persisted`](super::Raft::persisted), opens it and gives out
-//! the [`Outbox`]. So a vote or an acknowledgement cannot leave before what it promises is safe.
+//! A [`Ready`] splits into [`Writes`] for the caller to persist, and an opaque [`Held`]. Only
+//! [`Raft::persisted`](super::Raft::persisted) turns the `Held` into an [`Outbox`] of messages to
+//! send and entries to apply. So no vote or acknowledgement is sent before it is durable.
 
 use super::message::Message;
 use super::read::ReadId;
@@ -10,70 +10,68 @@ use super::snapshot::Snapshot;
 use crate::base::{Index, ServerId, Term};
 use serde::{Deserialize, Serialize};
 
-/// What a server remembers beside its log.
+/// A server's persistent state apart from its log and snapshot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HardState {
-    /// The latest term that it has seen.
+    /// The current term.
     pub term: Term,
-    /// Whom it has voted for in that term. It must not forget that, or it might vote twice (paper,
-    /// figure 2).
+    /// The vote in that term. It must be durable, or the server might vote twice (paper, figure 2).
     pub vote: Option<ServerId>,
-    /// How far it knows its log to be committed. Without that, a cluster that comes back would know
-    /// nothing as committed until somebody leads it. It may be less than was true, and never more:
-    /// all entries up to there are durable before it is.
+    /// A lower bound of the commit index, so that a restarted server can apply entries before there
+    /// is a leader. All entries up to it are durable before it is.
     pub commit: Index,
 }
 
 impl HardState {
-    /// True if this has another term or vote. How far the log is committed is promised to nobody.
+    /// Whether the term or the vote differs from `other`'s. The commit index is ignored, since no
+    /// other server relies on it.
     pub fn promises_other_than(&self, other: &Self) -> bool {
         (self.term, self.vote) != (other.term, other.vote)
     }
 }
 
-/// Something to do. It must be done whole, and Readys in the order in which they were taken.
+/// A batch of work for the caller. Each must be processed completely, in the order taken.
 #[derive(Clone, Debug)]
 #[must_use = "what a Ready holds back never leaves unless its writes are persisted"]
 pub struct Ready<E> {
-    /// What to persist first.
+    /// The state to persist first.
     pub writes: Writes<E>,
     pub(super) held: Held<E>,
 }
 
 impl<E> Ready<E> {
-    /// The writes, and what waits for them.
+    /// Splits it into the writes and the output that waits for them.
     pub fn into_parts(self) -> (Writes<E>, Held<E>) {
         (self.writes, self.held)
     }
 }
 
-/// What to persist, in the order of the fields.
+/// State to persist, in the order of the fields.
 ///
-/// A crash may keep any first part of them, down to the single removal of an entry if what is
-/// truncated goes from the end downwards. That is safe, since nothing that depends on them has
-/// left yet; since a term is durable before entries of that term are; and since what contradicts
-/// a snapshot is gone before the snapshot is there, so that what stands above a snapshot always
-/// follows it.
+/// A crash may keep any prefix of the writes, even part of a truncation if that removes entries
+/// from the end. This is safe for three reasons: no message that depends on them has been sent, a
+/// term is durable before its entries, and entries that conflict with a snapshot are removed before
+/// the snapshot is written.
 ///
-/// [`Stored`](super::Stored) carries them out.
+/// [`Stored`](super::Stored) applies them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Writes<E> {
     /// The new hard state, if it changed.
     pub hard_state: Option<HardState>,
-    /// From here on the disk's entries are void.
+    /// The index from which stored entries must be removed.
     pub truncate_from: Option<Index>,
-    /// The new snapshot. It replaces the former one, and all entries up to its last. Those above
-    /// stay. They may be removed later, or after a crash: nobody needs them, and nobody is hurt.
+    /// A new snapshot. It replaces the previous one and all entries up to its last, which may be
+    /// deleted lazily. Later entries stay.
     pub snapshot: Option<Snapshot>,
-    /// New entries, one behind the other. The first follows directly on what the disk then holds.
+    /// Consecutive new entries. The first directly follows the stored log or snapshot.
     pub append: Vec<(Index, E)>,
-    /// True if what the Ready holds back must wait for these writes. Else there are none, or only
-    /// one that says how far the log is committed, which may be made at leisure.
+    /// Whether these writes must be synced before calling `persisted`. If not, at most the commit
+    /// index changed, which may be written lazily.
     pub must_sync: bool,
 }
 
 impl<E> Writes<E> {
-    /// True if there is nothing to persist.
+    /// Whether there is nothing to persist.
     pub fn is_empty(&self) -> bool {
         self.hard_state.is_none()
             && self.truncate_from.is_none()
@@ -82,7 +80,7 @@ impl<E> Writes<E> {
     }
 }
 
-/// What must not leave before the writes that it came with are durable.
+/// Output that is held back until the accompanying [`Writes`] are durable.
 #[derive(Clone, Debug)]
 #[must_use = "give it to `Raft::persisted` once its writes are durable"]
 pub struct Held<E> {
@@ -91,24 +89,25 @@ pub struct Held<E> {
 }
 
 impl<E> Held<E> {
-    /// The messages, to look at: they leave later.
+    /// Returns the held messages for inspection. They must not be sent yet.
     pub fn messages(&self) -> &[(ServerId, Message<E>)] {
         &self.messages
     }
 }
 
-/// What may happen now: send, then restore, then apply, then answer reads.
+/// Released output. Send the messages, restore the snapshot, apply the entries, then answer the
+/// reads.
 #[derive(Clone, Debug)]
 #[must_use = "each of these is given out once"]
 pub struct Outbox<E> {
-    /// Messages to send, and to whom.
+    /// Messages to send, each with its recipient.
     pub messages: Vec<(ServerId, Message<E>)>,
-    /// A leader's snapshot, durable here by now: the state machine begins again from it.
+    /// A durable snapshot from the leader, which replaces the state machine's state.
     pub snapshot: Option<Snapshot>,
-    /// Entries to apply: committed, durable here, in order, each once.
+    /// Committed, locally durable entries to apply. Each is released once, in order.
     pub committed: Vec<(Index, E)>,
-    /// Reads to answer from the state as of at least this index, which is applied by then.
+    /// Reads to answer, each with its read index, which is applied by then.
     pub reads: Vec<(ReadId, Index)>,
-    /// Reads that will not be answered, because leadership has changed.
+    /// Reads that will not be answered, because the leader changed.
     pub aborted_reads: Vec<ReadId>,
 }

@@ -1,53 +1,54 @@
-//! A server that lost entries which it had acknowledged, but not its term and vote.
+//! Recovery of a server that lost acknowledged entries but kept its term and vote.
 //!
-//! Raft assumes that no server forgets an entry. One that did could help to elect a leader without
-//! a committed entry. If it knows where its log ended, it can still be refilled safely. Until its log
-//! ends there again or later, by term and then by index, it **abstains**: it follows leaders as usual,
-//! but never campaigns, and does not vote by the log that it has left. There are two forms:
+//! Raft assumes that no server forgets an entry. One that did could help to elect a leader that
+//! lacks a committed entry. If the server knows where its log ended, a leader can still refill it
+//! safely. Until its log reaches that position again (by term, then index), it **abstains**: it
+//! follows leaders as usual, but never campaigns, and does not vote on the basis of its shortened
+//! log. There are two forms:
 //!
-//! - [`Raft::vote_by_lost_end`]: it votes as if its log still ended where it did. A server with a
+//! - [`Raft::vote_by_lost_end`]: it votes as if its log still had the old end. A server with a
 //!   complete log can then be elected, however many others lost entries.
-//! - [`Raft::abstain_until`]: it grants no vote or pre-vote at all. This is for a caller that has only
-//!   a bound for the end, or doubts the rest of the disk.
+//! - [`Raft::abstain_until`]: it grants no vote or pre-vote at all. This is for a caller that only
+//!   has an upper bound for the old end, or distrusts the rest of the disk.
 //!
-//! # Why that is safe
+//! # Safety argument
 //!
-//! Let E be the end of the lost log. E covers everything that the server acknowledged, committed or
-//! not. That matters: an acknowledgement may still be in flight, or a leader may have committed the
-//! entry without saying so yet. The commit index would not be enough.
+//! Let E be the end of the lost log. E covers every entry that the server acknowledged, committed
+//! or not. The commit index would not be enough: an acknowledgement may still be in flight, or a
+//! leader may have committed an entry without announcing it yet.
 //!
-//! - **Its votes keep Leader Completeness.** The proof (paper §5.4.3) takes a voter that acknowledged
-//!   a committed entry, and needs one fact about it: it votes only for logs that are at least as up to
-//!   date as one that holds the entry. The voter's entries are never used, only the position of its
-//!   last one. An entry acknowledged before the loss is in the log that ended at E. One acknowledged
-//!   since is in its present log, which ends before E. So a vote for a log that ends at E or later is
-//!   one that the proof allows.
-//! - **It votes once a term**, and refuses old leaders, because it has kept its term and vote.
-//! - **It acknowledges only entries that it holds.** A leader may still count an acknowledgement from
-//!   before the loss, as it would for a server that is down. E covers that one.
+//! - **Its votes preserve Leader Completeness.** The proof (paper §5.4.3) takes a voter that
+//!   acknowledged a committed entry, and needs one fact about it: it votes only for logs that are
+//!   at least as up to date as one that holds the entry. The voter's entries are never used, only
+//!   the position of its last one. An entry acknowledged before the loss is in the log that ended
+//!   at E. One acknowledged since is in its present log, which ends before E. So the proof allows a
+//!   vote for any log that ends at E or later.
+//! - **It votes once per term**, and rejects stale leaders, because it has kept its term and vote.
+//! - **It acknowledges only entries that it holds.** A leader may still count an acknowledgement
+//!   from before the loss, as it would for a server that is down. E covers that one.
 //! - **It never leads with a short log**, because it does not campaign.
-//! - **When it stops abstaining, it has lost nothing that counts.** Its log is now a prefix of a
+//! - **When it stops abstaining, it has lost nothing that matters.** Its log is now a prefix of a
 //!   leader's. If that prefix contains E, it contains all entries before E (Log Matching). If not,
-//!   it ends in a later term than E, so a server without the loss would have replaced its own end with
-//!   the same entries.
-//! - **It stops abstaining as soon as a leader reaches it.** The leader of E's term has E, and every
-//!   later leader appends an entry of a later term.
+//!   it ends in a later term than E, so a server without the loss would have replaced its own end
+//!   with the same entries.
+//! - **It stops abstaining as soon as a leader catches it up.** The leader of E's term has E, and
+//!   every later leader appends an entry of a later term.
 //!
-//! If every copy of E is lost and no log ends later, nobody gets this server's vote. Where that vote is
-//! needed, the cluster stays unavailable: nobody can tell whether E was committed.
+//! If every copy of E is lost and no log ends later, nobody gets this server's vote. If that vote
+//! is needed, the cluster stays unavailable, since nobody can tell whether E was committed.
 //!
-//! # Where servers sign
+//! # Accountability
 //!
-//! A server is convicted for two votes in one term, two blocks of one term, or a vote for a log that
-//! ends below a block that it answered for in an earlier term. It has kept its vote and never leads
-//! a term twice, which excludes the first two. Its log's end never went back, so E is at least every
-//! block that it answered for. It votes only for logs that end at E or later, and no earlier than its
-//! own, which excludes the third.
+//! A caller may audit servers for three offences: two votes in one term, two conflicting entries of
+//! one term, and a vote for a log that ends below an entry acknowledged in an earlier term. The
+//! server has kept its vote and never leads a term twice, which excludes the first two. With
+//! `monotonic_log_end`, E is at least every entry that it acknowledged. It votes only for logs that
+//! end at E or later, and no earlier than its own, which excludes the third.
 
 use super::log::Position;
 use super::{Entry, Raft, Role};
 
-/// A loss of entries that no leader has made good yet.
+/// A loss of entries that no leader has repaired yet.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Loss {
     /// The end of the lost log.
@@ -57,42 +58,42 @@ pub(super) struct Loss {
 }
 
 impl<E: Entry> Raft<E> {
-    /// Makes a server that has just started neither vote nor campaign until its log ends at `end` or
-    /// later. The caller must keep `end` on the disk until then, and call this again after each restart.
+    /// Makes a newly started server neither vote nor campaign until its log reaches `end`. The
+    /// caller must keep `end` on disk until then, and call this again after each restart.
     ///
     /// # Panics
-    /// If the server is no follower.
+    /// If the server is not a follower.
     pub fn abstain_until(&mut self, end: Position) {
         self.begin_abstention(Loss { end, may_vote: false });
     }
 
     /// Like [`Self::abstain_until`], but the server still votes for logs that are at least as up to
-    /// date as `end`. No entry that it ever acknowledged and kept may lie after `end`.
+    /// date as `end`. No entry that it acknowledged and kept may lie after `end`.
     ///
     /// # Panics
-    /// If the server is no follower.
+    /// If the server is not a follower.
     pub fn vote_by_lost_end(&mut self, end: Position) {
         self.begin_abstention(Loss { end, may_vote: true });
     }
 
-    /// True while it lacks entries that it once had. It then never campaigns, and votes only as
-    /// [`Self::vote_threshold`] says.
+    /// Whether the server still lacks entries that it once had. It then never campaigns, and votes
+    /// only as [`Self::vote_threshold`] allows.
     pub fn is_abstaining(&self) -> bool {
         self.loss.is_some()
     }
 
-    /// The position that its log must reach again, while it abstains.
+    /// Returns the position that an abstaining server's log must reach again.
     pub fn lost_end(&self) -> Option<Position> {
         self.loss.map(|loss| loss.end)
     }
 
-    /// The earliest end of a log that gets its vote while it abstains. `None` if it does not abstain,
-    /// or votes for nobody.
+    /// Returns the earliest log end for which an abstaining server votes. `None` if it is not
+    /// abstaining, or grants no votes at all.
     pub fn vote_threshold(&self) -> Option<Position> {
         self.loss.filter(|loss| loss.may_vote).map(|loss| loss.end)
     }
 
-    /// True if its loss keeps it from voting for a log that ends at `last`.
+    /// Whether lost entries keep this server from voting for a log that ends at `last`.
     pub fn withholds_vote_from(&self, last: Position) -> bool {
         self.loss.is_some_and(|loss| !loss.may_vote || last < loss.end)
     }
@@ -103,7 +104,8 @@ impl<E: Entry> Raft<E> {
         self.end_abstention_if_refilled();
     }
 
-    /// The new entries need not be durable yet, because no vote overtakes an earlier write.
+    /// Stops abstaining once the log has reached its old end. The new entries need not be durable
+    /// yet, because no vote is sent before earlier writes are.
     pub(super) fn end_abstention_if_refilled(&mut self) {
         let last = self.log.last();
         self.loss.take_if(|loss| last >= loss.end);
@@ -126,7 +128,8 @@ mod tests {
         Position { term: Term(term), index: Index(index) }
     }
 
-    /// S2 in term 2. Its log ended with entry 3 of term 2, and only entry 1 of term 1 is left.
+    /// Returns S2 in term 2. Its log ended at index 3 of term 2, and only index 1 of term 1 is
+    /// left.
     fn damaged() -> Raft<TermOnly> {
         let config = Config::new(id(2), Membership::of(ServerId::first(3)));
         let hard_state = HardState { term: Term(2), ..HardState::default() };

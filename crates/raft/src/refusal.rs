@@ -1,65 +1,65 @@
-//! Why a server refuses what it is asked.
+//! Errors for requests that a server refuses.
 
 use super::Role;
 use crate::base::{Index, ServerId};
 use std::error::Error;
 use std::fmt;
 
-/// The answer to what only a leader can do.
+/// The error for a request that only a leader can handle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotLeader {
-    /// Who leads, as far as is known.
+    /// The current leader, if known.
     pub leader: Option<ServerId>,
 }
 
-/// Why an entry was not taken.
+/// The reason why [`Raft::propose`](crate::Raft::propose) refused an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
-    /// Only a leader takes entries.
+    /// Only a leader accepts entries.
     #[error(transparent)]
     NotLeader(NotLeader),
-    /// This leader is handing over to that server, and takes no entries meanwhile.
+    /// The leader is transferring leadership to this server, and accepts no entries meanwhile.
     #[error("this server is handing leadership over to {0}")]
     Transferring(ServerId),
-    /// The entry would change the membership, and that cannot be.
+    /// The entry carries a membership change that is not allowed now.
     #[error(transparent)]
     Change(ChangeRefused),
 }
 
-/// Why the membership cannot be changed. The first that applies is given.
+/// The reason why the membership cannot be changed. The first variant that applies is returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ChangeRefused {
-    /// Only a leader changes it.
+    /// Only a leader changes the membership.
     #[error(transparent)]
     NotLeader(NotLeader),
-    /// The membership asked for is joint itself. That one is on the way is for the leader to see.
+    /// The target is a joint membership. Pass the final one; the leader derives the joint step.
     #[error("name the voters that there should be in the end")]
     Joint,
-    /// Another change is under way: its entry, the last of them, is at this index.
+    /// Another change is in progress. Its latest entry is at this index.
     #[error("the change at {0} is not complete yet")]
     UnderWay(Index),
-    /// No entry of the leader's own term is committed yet, so it does not know which membership
-    /// its predecessors had committed.
+    /// The leader has not committed an entry of its own term, so it does not know which membership
+    /// its predecessors committed.
     #[error("nothing of this leader's own term is committed yet")]
     TooEarly,
-    /// That is the membership already.
+    /// The target is already the current membership.
     #[error("that is the membership already")]
     Unchanged,
-    /// The entry carries another membership than the next step towards it.
+    /// The entry's membership is not the next step towards its target.
     #[error("another step comes before that membership")]
     NotTheNextStep,
 }
 
-/// Why leadership is not handed over. The first that applies is given.
+/// The reason why leadership cannot be transferred. The first variant that applies is returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TransferRefused {
-    /// Only a leader hands over.
+    /// Only a leader transfers leadership.
     #[error(transparent)]
     NotLeader(NotLeader),
-    /// It leads already.
+    /// The target is the leader itself.
     #[error("this server leads already")]
     ToItself,
-    /// That server does not vote, or will not much longer.
+    /// The target is not a voter, or is being removed.
     #[error("{0} is no voter of the cluster to come")]
     NotVoter(ServerId),
 }

@@ -1,9 +1,8 @@
-//! Replication: a leader's entries to its followers, and what is committed (paper §5.3, §5.4.2).
+//! Log replication and commitment (paper §5.3 and §5.4.2).
 //!
-//! A leader's messages are made in one place, `Raft::lead`, when a Ready is taken. Everything
-//! else only changes what it knows of its followers. So entries proposed together travel
-//! together, and what a follower is sent is bounded by what it answers: one that is down gets an
-//! empty heartbeat now and then, and nothing else.
+//! A leader builds its appends in one place, `Raft::replicate`, when a `Ready` is taken. Everything
+//! else only updates the followers' progress. So entries proposed together are batched, and the
+//! traffic to a follower is bounded by its replies: one that is down gets only empty heartbeats.
 
 use super::conflict::Conflict;
 use super::log::{Log, Position};
@@ -15,8 +14,8 @@ use super::{Entry, Leader, Raft, Role, Snapshot, State};
 use crate::base::{Change, Index, Rule, ServerId, Term, Time, reached_by_quorum};
 
 impl<E: Entry> Raft<E> {
-    /// If this server leads: begins a round if one is due, and sends each follower what it may
-    /// have.
+    /// Makes a leader start a heartbeat round if one is due, and send each follower as much as flow
+    /// control allows.
     pub(super) fn lead(&mut self) {
         self.trim_retained();
         let has_own_commit = self.has_committed_in_own_term();
@@ -62,7 +61,7 @@ impl<E: Entry> Raft<E> {
         self.confirm_reads();
     }
 
-    /// A leader of the current term sends entries, or shows that it is there.
+    /// Handles an append or heartbeat of the current term.
     pub(super) fn handle_append_entries(
         &mut self,
         from: ServerId,
@@ -74,7 +73,7 @@ impl<E: Entry> Raft<E> {
         }
         let round = message.round;
         let conflict = self.log.conflict_with(message.prev_log).filter(|_| {
-            // Where there is no entry at all, nothing can follow.
+            // Even without the consistency check, the log cannot have a gap.
             let is_missing = message.prev_log.index > self.last_index();
             is_missing || self.config.rules.is_on(Rule::AppendConsistency)
         });
@@ -95,18 +94,18 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Takes over the entries, which follow an entry that this log has too.
+    /// Appends entries that passed the consistency check.
     ///
-    /// Entries that are there already stay, and so does what lies behind them: a late message
-    /// must not take away what a later one brought. Only an entry of another term, and what
-    /// follows it, makes way. Nothing comes of a message that contradicts what is committed, or that
-    /// would take the log's end back where that must not be; no correct leader sends one.
+    /// Matching entries stay, and so do those after them, because a late message must not remove
+    /// what a newer one brought. The log is truncated only at an entry with a different term. A
+    /// message that contradicts committed entries, or violates `monotonic_log_end`, is ignored. No
+    /// correct leader sends one.
     fn accept(&mut self, message: AppendEntries<E>) -> Option<AppendOutcome> {
         let AppendEntries { prev_log, mut entries, leader_commit, .. } = message;
         let verified = Index(prev_log.index.0 + entries.len() as u64);
         let base = self.log.base();
         if prev_log.index < base.index {
-            // What lies before the base is committed: the leader has the same there.
+            // Entries up to the base are committed, so the leader's are the same.
             let covered = usize::try_from(base.index.0 - prev_log.index.0).unwrap_or(usize::MAX);
             if entries.get(covered - 1).is_some_and(|entry| entry.term() != base.term) {
                 return None;
@@ -136,13 +135,12 @@ impl<E: Entry> Raft<E> {
         Some(AppendOutcome::Accepted { match_index: follower.matched })
     }
 
-    /// True if the log's end would go back. Raft alone allows that; but who has signed that it has an
-    /// entry must not vote for a candidate with less ([`Rule::Signatures`]).
+    /// Whether ending the log at `position` would violate `monotonic_log_end`.
     pub(super) fn must_not_end_at(&self, place: Position) -> bool {
         self.config.rules.is_on(Rule::Signatures) && place < self.log.last()
     }
 
-    /// Adds an entry to the log. If it changes the membership, that is in force at once.
+    /// Appends an entry. A membership that it carries takes effect at once.
     pub(super) fn push(&mut self, entry: E) -> Index {
         let in_order = entry.term() >= self.last_term() || !self.config.rules.all_on();
         assert!(in_order, "terms must not fall along a log");
@@ -153,7 +151,7 @@ impl<E: Entry> Raft<E> {
         self.log.push(entry)
     }
 
-    /// Takes away the log's end from `from` on.
+    /// Removes the entries from `from` on.
     pub(super) fn truncate(&mut self, from: Index) {
         assert!(from > self.commit, "what is committed is never taken away");
         self.memberships.truncate(from);
@@ -165,10 +163,10 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// A follower answers, in the current term.
+    /// Handles an append reply of the current term.
     ///
-    /// No correct follower mentions rounds or entries that never existed. Such an answer is
-    /// ignored.
+    /// A reply that mentions a round or an entry that never existed is ignored, since no correct
+    /// follower sends one.
     pub(super) fn handle_append_entries_reply(
         &mut self,
         from: ServerId,
@@ -202,7 +200,7 @@ impl<E: Entry> Raft<E> {
         self.progress_made(from, now);
     }
 
-    /// A follower has answered, and may have come further.
+    /// Advances everything that may have been waiting for a reply from `from`.
     pub(super) fn progress_made(&mut self, from: ServerId, now: Time) {
         self.advance_commit(now);
         self.confirm_reads();
@@ -210,11 +208,11 @@ impl<E: Entry> Raft<E> {
         self.continue_handover(from, now);
     }
 
-    /// If this server leads: commits what a quorum has durably.
+    /// Advances a leader's commit index to the last entry that is durable on a quorum.
     ///
-    /// Only an entry of the current term is committed by counting; those before it follow (paper
-    /// §5.4.2, figure 8). The leader does not go beyond its own disk, even if a quorum of others
-    /// would allow it: what it has committed, it has.
+    /// Only an entry of the current term is committed by counting replicas; earlier ones are
+    /// committed with it (paper §5.4.2, figure 8). The leader never commits beyond its own durable
+    /// index, even if a quorum of other servers would allow it.
     pub(super) fn advance_commit(&mut self, now: Time) {
         let State::Leader(leader) = &self.state else { return };
         let durable = self.durability.last_index();
@@ -240,10 +238,10 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// How far a quorum has the log, if each server has it up to `matched`.
+    /// Returns the highest index that a quorum holds, given each server's match index.
     ///
-    /// The latest membership decides. Where this is to be proved later ([`Rule::Signatures`]), the one
-    /// in force at that very place must agree.
+    /// The latest membership decides. If the rules require commits to be provable later, the
+    /// membership in effect at that index must have a quorum too.
     pub fn reached(&self, matched: impl Fn(ServerId) -> Index) -> Index {
         let mut reached = MAX_INDEX;
         for (begin, membership) in self.memberships.latest_first() {
@@ -255,11 +253,11 @@ impl<E: Entry> Raft<E> {
         reached
     }
 
-    /// The caller knows for certain that the log is committed up to `index`, for example because it
-    /// has seen a quorum's signatures.
+    /// Raises the commit index of a server that is not the leader, for a caller that has outside
+    /// proof that `index` is committed.
     ///
     /// # Panics
-    /// If the log is shorter.
+    /// If `index` is beyond the end of the log.
     pub fn learn_commit(&mut self, index: Index) {
         assert!(index <= self.last_index(), "only what is in the log can be known as committed");
         if self.role() != Role::Leader {
@@ -267,13 +265,13 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// True if an entry of the current term is committed: then this leader knows how far its
-    /// predecessors had committed (paper §8).
+    /// Whether an entry of the current term is committed. Only then does a leader know its
+    /// predecessors' commit index (paper §8).
     pub(super) fn has_committed_in_own_term(&self) -> bool {
         self.log.term_at(self.commit) == Some(self.term())
     }
 
-    /// If this server leads: confirms the reads of each round that a quorum has answered.
+    /// Makes a leader confirm the reads of every round that a quorum has acknowledged.
     fn confirm_reads(&mut self) {
         let State::Leader(leader) = &mut self.state else { return };
         if !leader.reads.are_in_round() {
@@ -295,7 +293,7 @@ impl<E: Entry> Raft<E> {
     }
 }
 
-/// What every message of a leader says.
+/// Builds a leader's messages from the fields that they share.
 struct Sender<'a, E> {
     term: Term,
     log: &'a Log<E>,
@@ -305,13 +303,13 @@ struct Sender<'a, E> {
 }
 
 impl<E: Entry> Sender<'_, E> {
-    /// An append with these entries.
+    /// Builds an append with these entries.
     fn append(&self, batch: Batch) -> Message<E> {
         let place = self.log.position_at(batch.previous).expect("a leader sends only what it has");
         self.message(place, self.log.between(batch.previous, batch.last).to_vec())
     }
 
-    /// An append without entries, at a place where the follower agrees. All agree at 0.
+    /// Builds an empty append at the follower's match index, or at 0 if that is compacted.
     fn heartbeat(&self, matched: Index) -> Message<E> {
         self.message(self.log.position_at(matched).unwrap_or_default(), Vec::new())
     }
@@ -324,7 +322,7 @@ impl<E: Entry> Sender<'_, E> {
         Message::AppendEntries(AppendEntries { term, prev_log, entries, leader_commit, round })
     }
 
-    /// The part of a snapshot that begins at `offset`.
+    /// Builds the snapshot chunk that starts at `offset`.
     fn chunk(&self, snapshot: &Snapshot, offset: u64, bytes: usize) -> Message<E> {
         let total = snapshot.data.len();
         let begin = usize::try_from(offset).map_or(total, |begin| begin.min(total));

@@ -1,26 +1,26 @@
-//! The compacted entries that a leader keeps in memory for followers that still need them.
+//! Log retention: a leader keeps compacted entries in memory for followers that still need them.
 //!
-//! While a snapshot travels to a distant follower, the log grows. If the leader compacts again
-//! meanwhile, the entries after that snapshot are gone, the follower needs another one, and so on for
-//! as long as the load lasts. So [`Raft::compact_retaining`] lets the leader go on sending from a
-//! longer log than the one on its disk.
+//! The log grows while a snapshot travels to a distant follower. If the leader compacts again
+//! meanwhile, the entries after that snapshot are gone and the follower needs another one, and so
+//! on for as long as the load lasts. So [`Raft::compact_retaining`] lets the leader keep sending
+//! from a longer log than the one on its disk.
 //!
-//! That log is bounded. It reaches back at most [`MAX_RETAINED_ENTRIES`] before the snapshot, and
-//! only as far as some follower needs that has answered within the longest election timeout. It is
-//! never written, so it takes no room on the disk, and it ends with the leadership.
+//! That log reaches at most [`MAX_RETAINED_ENTRIES`] before the snapshot, and only as far back as a
+//! live follower needs. A follower is live if it has replied within the maximum election timeout.
+//! The retained log is never persisted, and is dropped when the leader steps down.
 
 use super::log::Log;
 use super::{Entry, Raft, State};
 use crate::base::Index;
 use std::sync::Arc;
 
-/// The most entries that a leader keeps for its followers although its snapshot replaces them. A
-/// follower that is further behind is sent the snapshot.
+/// The maximum number of compacted entries that a leader keeps. A follower that is further behind
+/// is sent the snapshot.
 pub const MAX_RETAINED_ENTRIES: u64 = 1024;
 
 impl<E: Entry> Raft<E> {
-    /// Like [`Raft::compact`], and with the same writes. But a leader keeps in memory those of the
-    /// replaced entries that a live follower still needs, [`MAX_RETAINED_ENTRIES`] at most.
+    /// Like [`Raft::compact`], with the same writes, but a leader keeps in memory up to
+    /// [`MAX_RETAINED_ENTRIES`] compacted entries that a live follower still needs.
     ///
     /// # Panics
     /// As [`Raft::compact`] does.
@@ -36,7 +36,7 @@ impl<E: Entry> Raft<E> {
         self.trim_retained();
     }
 
-    /// The log that this server can send from: [`Raft::log`], and before it what a leader retains.
+    /// Returns [`Raft::log`], extended backwards by the entries that a leader retains.
     pub fn retained_log(&self) -> &Log<E> {
         match &self.state {
             State::Leader(leader) => leader.retained.as_ref().unwrap_or(&self.log),

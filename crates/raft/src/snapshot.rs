@@ -1,16 +1,15 @@
-//! Snapshots, which replace the beginning of the log (paper §7).
+//! Log compaction and snapshot transfer (paper §7).
 //!
-//! Every server compacts its own log when its caller finds it long enough: what is applied is in
-//! the caller's state, and that state, as bytes, replaces the entries. A leader that needs entries
-//! it has no more sends its snapshot instead, in parts, of which as many may be unanswered as
-//! appends may. Each answer says how many bytes have arrived without a gap. If the oldest unanswered
-//! part is overdue by two rounds, the leader sends again from there, as it does with probes.
+//! Each server compacts its own log when its caller decides to: the serialized state machine
+//! replaces the applied entries. If a follower needs compacted entries, the leader sends its
+//! snapshot in chunks, with the same in-flight limit as for appends. Each reply gives the number of
+//! bytes received without a gap. If the oldest unacknowledged chunk is two rounds overdue, the
+//! leader resends from there, as it does with probes.
 //!
-//! A follower gathers the parts in memory, in whatever order they come, so that any of them may be
-//! the one that completes the snapshot. Whole, the snapshot takes the place of its log. There is
-//! no suffix to keep (paper, figure 13, step 6): where the follower's log has the snapshot's last
-//! entry, it lacks nothing before, so that it takes the snapshot as word that it is committed up to
-//! there, and needs none of its bytes.
+//! A follower collects chunks in memory, in any order, so any chunk may complete the snapshot. The
+//! snapshot then replaces the whole log. There is never a suffix to keep (paper, figure 13, step
+//! 6): a follower that has the snapshot's last entry lacks nothing before it, so it only advances
+//! its commit index and needs none of the bytes.
 
 use super::log::Position;
 use super::membership::Memberships;
@@ -21,26 +20,26 @@ use crate::base::{Index, Map, Membership, Rule, ServerId, Time};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// The state that the entries up to `last` lead to. It stands for them.
+/// The state machine's state after the entries up to `last`, which it replaces.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Snapshot {
-    /// The last entry that it stands for.
+    /// The last entry that the snapshot replaces.
     pub last: Position,
-    /// The membership in force there.
+    /// The membership in effect at `last`.
     pub membership: Membership,
-    /// The state, as the caller writes it. Raft does not look into it.
+    /// The state, serialized by the caller. Raft treats it as opaque.
     pub data: Arc<[u8]>,
 }
 
-/// What has arrived of a snapshot.
+/// A partly received snapshot.
 #[derive(Clone, Debug)]
 pub(super) struct Incoming {
     last: Position,
     membership: Membership,
     total: u64,
-    /// Its beginning, without a gap.
+    /// The leading bytes that have arrived without a gap.
     data: Vec<u8>,
-    /// Parts that have overtaken another, by their offsets.
+    /// Chunks that arrived out of order, by offset.
     early: Map<u64, Arc<[u8]>>,
 }
 
@@ -58,8 +57,8 @@ impl Incoming {
         self.data.len() as u64
     }
 
-    /// What a part adds to the beginning: itself and the early parts that follow it without a gap,
-    /// or nothing if it does not come next.
+    /// Returns the bytes that a chunk adds to `data`: itself and the early chunks that follow it
+    /// without a gap. Empty if it is not the next chunk.
     fn continuation(&self, part: &InstallSnapshot) -> Vec<u8> {
         if part.offset != self.received() {
             return Vec::new();
@@ -71,7 +70,7 @@ impl Incoming {
         bytes
     }
 
-    /// The whole snapshot, if this part is all that it lacks.
+    /// Returns the whole snapshot if this chunk is the only one missing.
     fn completed_by(&self, part: &InstallSnapshot) -> Option<Snapshot> {
         let rest = self.continuation(part);
         (self.received() + rest.len() as u64 == self.total).then(|| Snapshot {
@@ -81,10 +80,10 @@ impl Incoming {
         })
     }
 
-    /// Keeps a part. Of those that come early, it keeps `max_early` at most.
+    /// Stores a chunk. At most `max_early` out-of-order chunks are kept.
     fn add(&mut self, part: &InstallSnapshot, max_early: usize) {
         let rest = self.continuation(part);
-        // A part that completes the snapshot is installed or refused, and never kept.
+        // A chunk that completes the snapshot is installed or refused, never stored.
         if self.received() + (rest.len() as u64) < self.total {
             self.data.extend(rest);
         }
@@ -97,17 +96,19 @@ impl Incoming {
 }
 
 impl<E: Entry> Raft<E> {
-    /// The log's entries up to `at` are in the caller's state, whose bytes are `data`. The log
-    /// begins after `at` from now on, and a follower that needs more is sent the snapshot. Under
-    /// load, prefer [`Raft::compact_retaining`].
+    /// Replaces the entries up to `at` with a snapshot. `data` is the serialized state machine
+    /// after applying `at`. Followers that need those entries are sent the snapshot.
     ///
-    /// Where logs never go back ([`Rule::Signatures`]), the entry at `at` must have been committed by
-    /// a leader of its own term. Then no log that conflicts with the snapshot ends above it, and any
-    /// follower can take it.
+    /// Under load, prefer [`Raft::compact_retaining`]. [`Raft::try_compact`] returns an error
+    /// instead of panicking.
+    ///
+    /// If the rules forbid a log's end to move backwards (the default rules do not), the entry at
+    /// `at` must have been committed by a leader of its own term. Then no conflicting log ends
+    /// above the snapshot, and any follower can install it.
     ///
     /// # Panics
-    /// If `at` is not above the log's base, or not applied yet, or if there are no data, or more
-    /// than [`MAX_SNAPSHOT_BYTES`], which no follower would take.
+    /// If `at` is already compacted or not applied yet, or if `data` is empty or larger than
+    /// [`MAX_SNAPSHOT_BYTES`].
     pub fn compact(&mut self, at: Index, data: Arc<[u8]>) {
         assert!(at > self.log.base().index, "a snapshot must replace something");
         assert!(at <= self.applied, "only what is applied can be in a snapshot");
@@ -124,8 +125,8 @@ impl<E: Entry> Raft<E> {
         self.assert_consistent();
     }
 
-    /// The snapshot that this part would make whole and put in place of the log, if it would. A
-    /// caller that can tell a good snapshot from a bad one looks at it before it steps the part.
+    /// Returns the snapshot that this chunk would complete and install, if any. A caller can use it
+    /// to validate a snapshot before passing the chunk to [`Raft::step`].
     pub fn completes(&self, from: ServerId, part: &InstallSnapshot) -> Option<Snapshot> {
         let would_go_back = self.must_not_end_at(part.last);
         let may_lead = part.term > self.term()
@@ -142,7 +143,7 @@ impl<E: Entry> Raft<E> {
         .or_else(|| Incoming::begin(part).completed_by(part))
     }
 
-    /// A leader of the current term sends a part of its snapshot.
+    /// Handles a snapshot chunk of the current term.
     pub(super) fn handle_install_snapshot(
         &mut self,
         from: ServerId,
@@ -160,8 +161,8 @@ impl<E: Entry> Raft<E> {
             self.gather(&part)
         } else {
             self.incoming = None;
-            // Its last entry is here, and committed, since a snapshot is of what is applied. Where
-            // that takes more than a leader's word, appends will prove it.
+            // The log has the snapshot's last entry. Snapshots hold only applied entries, so it is
+            // committed.
             if !self.config.rules.is_on(Rule::Signatures) {
                 self.commit = self.commit.max(part.last.index);
             }
@@ -181,7 +182,7 @@ impl<E: Entry> Raft<E> {
         self.messages.push((to, Message::InstallSnapshotReply(reply)));
     }
 
-    /// A follower answers, in the current term.
+    /// Handles a snapshot reply of the current term.
     pub(super) fn handle_install_snapshot_reply(
         &mut self,
         from: ServerId,
@@ -199,12 +200,12 @@ impl<E: Entry> Raft<E> {
         self.progress_made(from, now);
     }
 
-    /// True unless the log holds, or has replaced by a snapshot of its own, what ends at `last`.
+    /// Whether `last` is neither in the log nor already committed.
     fn needs_snapshot(&self, last: Position) -> bool {
         last.index > self.commit && !self.log.agrees_at(last)
     }
 
-    /// Keeps a part, and says how many bytes of its snapshot are here without a gap.
+    /// Stores a chunk, and returns how many bytes of its snapshot have arrived without a gap.
     fn gather(&mut self, part: &InstallSnapshot) -> u64 {
         let max_early = snapshot_window(&self.config) - 1;
         let is_other = self.incoming.as_ref().is_none_or(|incoming| !incoming.is_of(part));
@@ -217,7 +218,7 @@ impl<E: Entry> Raft<E> {
         incoming.received()
     }
 
-    /// Puts a leader's snapshot in place of the log, none of which agrees with it.
+    /// Replaces the whole log with the leader's snapshot.
     fn install(&mut self, snapshot: Snapshot) {
         let last = snapshot.last;
         assert!(last.index > self.commit, "what is committed is never taken away");
@@ -245,7 +246,7 @@ mod tests {
         ServerId::new(number).expect("a number of a server")
     }
 
-    /// A follower of S1 in term 2 with one entry of term 1.
+    /// Returns a follower of S1 in term 2, with one entry of term 1.
     fn follower() -> Raft<TermOnly> {
         let members = Membership::of(ServerId::first(3));
         let (config, hard_state) = (Config::new(id(2), members), HardState::default());
@@ -256,7 +257,7 @@ mod tests {
         raft
     }
 
-    /// Of ten bytes, those from `offset` to `end`.
+    /// Returns bytes `offset..end` of a ten-byte snapshot.
     fn part(term: u64, last: u64, offset: u8, end: u8) -> InstallSnapshot {
         InstallSnapshot {
             term: Term(term),

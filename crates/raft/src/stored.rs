@@ -1,22 +1,23 @@
-//! What a server keeps, for callers whose disk is a journal or a file.
+//! A server's persistent state, rebuilt from a journal of writes.
 
 use super::{HardState, Snapshot, Writes};
 use crate::base::Index;
 use serde::{Deserialize, Serialize};
 
-/// What a server's disk holds: all that [`Raft::new`](super::Raft::new) needs.
+/// A server's persistent state: everything that [`Raft::try_new`](super::Raft::try_new) needs to
+/// restart it.
 ///
-/// Write each [`Writes`] to a journal, and sync it; after a crash, apply them again in their order.
-/// To shorten the journal, begin a new one with the whole of this.
+/// Append each [`Writes`] to a journal and sync it. After a crash, apply them again in order. To
+/// shorten the journal, start a new one with this whole value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stored<E> {
     pub hard_state: HardState,
     pub snapshot: Option<Snapshot>,
-    /// The entries that follow the snapshot, or all.
+    /// The entries after the snapshot, or all entries if there is none.
     pub log: Vec<E>,
 }
 
-/// The disk of a server that never ran.
+/// The state of a server that has never run.
 impl<E> Default for Stored<E> {
     fn default() -> Self {
         Self { hard_state: HardState::default(), snapshot: None, log: Vec::new() }
@@ -24,10 +25,11 @@ impl<E> Default for Stored<E> {
 }
 
 impl<E> Stored<E> {
-    /// Carries out the writes of one Ready.
+    /// Applies the writes of one `Ready`.
     ///
     /// # Panics
-    /// If they do not follow those before them: then one was left out, or applied twice.
+    /// If they do not follow the earlier writes, because some were skipped or applied twice.
+    /// [`Stored::try_apply`] returns an error instead.
     pub fn apply(&mut self, writes: Writes<E>) {
         self.hard_state = writes.hard_state.unwrap_or(self.hard_state);
         if let Some(from) = writes.truncate_from {
@@ -46,7 +48,7 @@ impl<E> Stored<E> {
         }
     }
 
-    /// How many entries the log has before an index, if it is that long.
+    /// Returns the offset of `index` in `log`, which may be beyond its end.
     fn count_before(&self, index: Index) -> usize {
         let base = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last.index.0);
         let count = index.0.checked_sub(base + 1).expect("a snapshot stands for what is before");
@@ -60,7 +62,7 @@ mod tests {
     use crate::Position;
     use crate::base::{Membership, ServerId, Term};
 
-    /// Entries are letters here.
+    /// Builds writes whose entries are single characters.
     fn writes(truncate_from: Option<u64>, append: &[(u64, char)]) -> Writes<char> {
         Writes {
             hard_state: None,

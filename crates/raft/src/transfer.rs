@@ -1,39 +1,39 @@
 //! Leadership transfer to a chosen server (dissertation §3.10).
 //!
-//! The leader takes no entries while it brings the successor's log up to its own, and then tells it
-//! to stand for election at once. The successor asks for votes in the next term without asking
-//! first whether it would get them, and voters that hear the leader vote nevertheless: it is the
-//! leader's wish. If nothing has come of it after an election timeout, the leader takes entries
-//! again. Reads go on throughout. They stay linearizable, since each is confirmed by a quorum that
-//! knows of no later leader.
+//! The leader accepts no proposals while it catches the successor up, and then sends it
+//! `TimeoutNow`. The successor starts an election without a pre-vote, and its requests override
+//! leader stickiness. If the transfer has not succeeded after an election timeout, the leader
+//! accepts proposals again. Reads continue throughout. They stay linearizable, since each is
+//! confirmed by a quorum that knows of no later leader.
 
 use super::message::{Message, TimeoutNow};
 use super::{Entry, NotLeader, Raft, State, Timer, TransferRefused};
 use crate::base::{ServerId, Time};
 
-/// A transfer under way.
+/// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Transfer {
     pub to: ServerId,
-    /// When it is abandoned.
+    /// Abandons the transfer when it expires.
     pub timer: Timer,
-    /// When the successor was told to start an election.
+    /// The time at which `TimeoutNow` was sent.
     told: Option<Time>,
 }
 
 impl Transfer {
-    /// Since when the leader has been waiting: for the successor to catch up, or to stand.
+    /// Returns the time since which the leader has waited for the successor to catch up or
+    /// campaign.
     pub fn last_step(self) -> Time {
         self.told.unwrap_or(self.timer.armed)
     }
 }
 
 impl<E: Entry> Raft<E> {
-    /// A leader hands over to `to`. Another transfer that is under way is forgotten; asking for the
-    /// same again changes nothing.
+    /// Starts transferring leadership to `to`. This replaces a transfer to another server;
+    /// repeating the same request has no effect.
     ///
     /// # Errors
-    /// If this server does not lead, or `to` could not.
+    /// If this server is not the leader, or `to` is not another voter.
     pub fn transfer_leadership(&mut self, to: ServerId, now: Time) -> Result<(), TransferRefused> {
         let leader = self.leader();
         let is_voter = self.membership().voters().contains(&to);
@@ -54,7 +54,7 @@ impl<E: Entry> Raft<E> {
         Ok(())
     }
 
-    /// To whom this server, if it leads, is handing over.
+    /// Returns the target of this leader's transfer, if one is in progress.
     pub fn transferee(&self) -> Option<ServerId> {
         match &self.state {
             State::Leader(leader) => leader.transfer.map(|transfer| transfer.to),
@@ -62,7 +62,7 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    /// Tells the successor to stand for election, if its log is complete.
+    /// Sends `TimeoutNow` once the successor's log has caught up.
     pub(super) fn continue_transfer(&mut self, now: Time) {
         let last_index = self.log.last_index();
         let State::Leader(leader) = &mut self.state else { return };
@@ -88,7 +88,7 @@ impl<E: Entry> Raft<E> {
         self.messages.push((to, Message::TimeoutNow(TimeoutNow { term: self.hard_state.term })));
     }
 
-    /// The voter, other than this leader, that has most of its log.
+    /// Returns the voter with the highest match index, other than this leader.
     pub(super) fn most_complete_voter(&self) -> Option<ServerId> {
         let State::Leader(leader) = &self.state else { return None };
         let voters = self.memberships.latest().voters().iter();
@@ -97,7 +97,7 @@ impl<E: Entry> Raft<E> {
         known.max().map(|(_, voter)| voter)
     }
 
-    /// The leader wants this server to lead instead, in the current term.
+    /// Handles the leader's request, in the current term, to start an election at once.
     pub(super) fn handle_timeout_now(&mut self, from: ServerId, now: Time) {
         let State::Follower(follower) = &self.state else { return };
         let from_leader = follower.leader.is_none_or(|leader| leader == from);

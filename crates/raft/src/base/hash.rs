@@ -11,22 +11,22 @@ use std::str::FromStr;
 pub struct Hash(pub [u8; 32]);
 
 impl Hash {
-    /// All zeros: the parent of genesis.
+    /// The all-zero hash, which is the parent of the genesis block.
     pub const ZERO: Self = Self([0; 32]);
 
-    /// The hash of some bytes.
+    /// Hashes `bytes`.
     pub fn of(bytes: &[u8]) -> Self {
         Self(Sha256::digest(bytes).into())
     }
 
-    /// How many of its first bits are zero: the work that it proves (0 to 256).
+    /// Counts the leading zero bits (0 to 256), which measure the proof of work.
     pub fn leading_zero_bits(&self) -> u32 {
         let zero_bytes = self.0.iter().take_while(|byte| **byte == 0).count();
         let rest = self.0.get(zero_bytes).map_or(0, |byte| byte.leading_zeros());
         zero_bytes as u32 * 8 + rest
     }
 
-    /// Its first eight hexadecimal digits, for people to tell hashes apart.
+    /// Returns the first eight hexadecimal digits, for display.
     pub fn short(&self) -> String {
         hex::encode(&self.0[..4])
     }
@@ -68,13 +68,12 @@ impl FromStr for Hash {
     }
 }
 
-/// Computes a SHA-256. Numbers enter as eight little-endian bytes, whatever their size in memory,
-/// so that 32-bit and 64-bit machines agree.
+/// An incremental SHA-256 hasher. Numbers are always fed as eight little-endian bytes, so that
+/// 32-bit and 64-bit machines agree.
 #[derive(Clone, Debug, Default)]
 pub struct Digest(Sha256);
 
 impl Digest {
-    /// An empty digest.
     pub fn new() -> Self {
         Self::default()
     }
@@ -87,7 +86,7 @@ impl Digest {
         self.bytes(&hash.0)
     }
 
-    /// Adds bytes. If their number is not fixed, add it first.
+    /// Feeds bytes. If their length varies, feed the length first.
     pub fn bytes(&mut self, bytes: &[u8]) -> &mut Self {
         self.0.update(bytes);
         self

@@ -5,40 +5,52 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 use std::str::FromStr;
 
-/// The most servers that a cluster may have.
+/// Largest cluster size of the Raftbank simulator. Raft itself supports [`MAX_MEMBERS`].
 pub const MAX_SERVERS: u8 = 9;
 
-/// The most servers that [`raft`](crate) can have in a cluster that is no bank's.
+/// Largest server number, and so the largest cluster size, that the Raft core supports.
 pub const MAX_MEMBERS: u8 = 25;
 
-/// A server of the cluster: `S1` to `S9` in a bank, up to `S25` elsewhere.
+/// A server's id, from `S1` to `S25`.
+///
+/// Create ids with [`ServerId::try_new`] and [`ServerId::try_first`], or parse them.
+///
+/// ```
+/// use raftbank_raft::ServerId;
+///
+/// assert_eq!(ServerId::try_new(25)?.to_string(), "S25");
+/// assert_eq!(ServerId::try_first(12)?.count(), 12);
+/// assert!(ServerId::try_new(26).is_err());
+/// # Ok::<(), raftbank_raft::InvalidServerId>(())
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ServerId(u8);
 
 impl ServerId {
-    /// The server with this number, if it is between 1 and [`MAX_SERVERS`].
+    /// Returns the id with this number **if it is from 1 to 9**, the limit of the Raftbank
+    /// simulator. Use [`ServerId::try_new`] for the full range.
     pub fn new(number: u8) -> Option<Self> {
         (1..=MAX_SERVERS).contains(&number).then_some(Self(number))
     }
 
-    /// The server with this number, if it is between 1 and [`MAX_MEMBERS`]. It is for those who use
-    /// [`raft`](crate) without the bank.
+    /// Like [`ServerId::try_new`], but returns an `Option`.
     pub fn member(number: u8) -> Option<Self> {
         (1..=MAX_MEMBERS).contains(&number).then_some(Self(number))
     }
 
-    /// Reads the name of a bank's server.
+    /// Parses the name of a server of the Raftbank simulator, `S1` to `S9`.
     pub fn of_bank(text: &str) -> Result<Self, String> {
         let server = text.parse().ok().and_then(|id: Self| Self::new(id.number()));
         server.ok_or_else(|| format!("'{text}' is no server: write S1 to S{MAX_SERVERS}"))
     }
 
-    /// The servers `S1` to `S{count}`, at most [`MAX_SERVERS`] of them.
+    /// Returns the ids from `S1` to `S{count}`, **but stops at `S9`**, the limit of the Raftbank
+    /// simulator. Use [`ServerId::try_first`] for the full range.
     pub fn first(count: u8) -> impl Iterator<Item = Self> + Clone {
         (1..=count.min(MAX_SERVERS)).map(Self)
     }
 
-    /// Its number, from 1 on.
+    /// Returns the server's number, which is at least 1.
     pub fn number(self) -> u8 {
         self.0
     }
@@ -50,7 +62,7 @@ impl fmt::Display for ServerId {
     }
 }
 
-/// Its name; in binary formats its number.
+/// Serializes as the name in text formats, and as the number in binary formats.
 impl Serialize for ServerId {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
@@ -70,7 +82,7 @@ impl<'de> Deserialize<'de> for ServerId {
     }
 }
 
-/// Reads `S1`, `s1` or plain `1`.
+/// Parses `S1`, `s1` or `1`.
 impl FromStr for ServerId {
     type Err = String;
 
@@ -92,7 +104,7 @@ impl FromStr for ServerId {
 pub struct Term(pub u64);
 
 impl Term {
-    /// The term after this one.
+    /// Returns the following term.
     pub fn next(self) -> Self {
         Self(self.0 + 1)
     }
@@ -104,9 +116,7 @@ impl fmt::Display for Term {
     }
 }
 
-/// A position in the replicated log, from 1 on; 0 is the place before the first entry.
-///
-/// It is also a block's height, because each entry is one block: genesis stands at 0.
+/// An index in the replicated log. Entries start at 1, and 0 is the position before the first.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
@@ -114,15 +124,15 @@ impl fmt::Display for Term {
 pub struct Index(pub u64);
 
 impl Index {
-    /// The place before the first entry; the height of genesis.
+    /// The position before the first entry.
     pub const ZERO: Self = Self(0);
 
-    /// The position after this one.
+    /// Returns the following index.
     pub fn next(self) -> Self {
         Self(self.0 + 1)
     }
 
-    /// The position before this one, or `None` at 0.
+    /// Returns the preceding index, or `None` at 0.
     pub fn previous(self) -> Option<Self> {
         self.0.checked_sub(1).map(Self)
     }

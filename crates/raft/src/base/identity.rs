@@ -1,4 +1,4 @@
-//! What tells apart two banks with the same seed.
+//! The identity that distinguishes two banks with the same seed.
 
 use super::random::stream;
 use rand::Rng as _;
@@ -7,14 +7,14 @@ use std::fmt;
 use std::num::ParseIntError;
 use std::str::FromStr;
 
-/// A random number that the page draws for each new bank. It goes into the keys, and so into the
-/// genesis block. Branches and replays of a bank share it.
+/// A random number that the page draws for each new bank. The keys, and so the genesis block,
+/// depend on it. Branches and replays of a bank share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Identity(pub u64);
 
 impl Identity {
-    /// The number from which the keys of this bank are derived.
+    /// Returns the seed from which this bank's keys are derived.
     pub fn key_seed(self, seed: u64) -> u64 {
         stream(seed, &format!("keys of bank {self}")).next_u64()
     }

@@ -1,12 +1,9 @@
-//! Maps that are sorted lists; sets are alike.
+//! An ordered map stored as a sorted vector, with the API of `BTreeMap`.
 //!
-//! The engine's maps have a handful of servers, clients or accounts as keys, or a window of heights
-//! and numbers that grows only at its end. A sorted list suits that well: binary search finds an
-//! entry, iteration runs at the speed of memory, and copying is one operation. Inserting or
-//! removing in the middle moves the entries behind it, which is cheap for a few thousand entries,
-//! and nothing here grows without a bound.
-//!
-//! The API is that of the B-tree collections.
+//! Maps here have a handful of keys, such as server ids, or a window of indexes that grows only at
+//! its end. A sorted vector suits that: lookup is a binary search, and iterating and cloning touch
+//! one allocation. Inserting or removing in the middle shifts the later entries, which is cheap for
+//! the few thousand entries that the largest maps hold.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::borrow::Borrow;
@@ -16,20 +13,20 @@ use std::ops::{Bound, Index, RangeBounds};
 use std::slice;
 use std::vec;
 
-/// A map in the order of its keys.
+/// A map ordered by key.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Map<K, V>(Vec<(K, V)>);
 
-/// The place of one key in a map, taken or not.
+/// A vacant or occupied slot of a [`Map`], returned by [`Map::entry`].
 pub struct Entry<'a, K, V> {
     map: &'a mut Map<K, V>,
     key: K,
     place: Result<usize, usize>,
 }
 
-/// The position of a key (`Ok`), or where it would be inserted (`Err`).
+/// Returns the position of a key (`Ok`), or the position at which to insert it (`Err`).
 fn find<K: Borrow<Q>, V, Q: Ord + ?Sized>(entries: &[(K, V)], key: &Q) -> Result<usize, usize> {
-    // Keys often come in order.
+    // Fast path: keys are often inserted in ascending order.
     match entries.last() {
         Some((last, _)) if last.borrow() < key => Err(entries.len()),
         _ => entries.binary_search_by(|(at, _)| at.borrow().cmp(key)),
@@ -37,17 +34,15 @@ fn find<K: Borrow<Q>, V, Q: Ord + ?Sized>(entries: &[(K, V)], key: &Q) -> Result
 }
 
 impl<K, V> Map<K, V> {
-    /// A map without entries.
+    /// Creates an empty map.
     pub const fn new() -> Self {
         Self(Vec::new())
     }
 
-    /// How many entries there are.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// True if there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -56,7 +51,7 @@ impl<K, V> Map<K, V> {
         self.0.clear();
     }
 
-    /// All entries in the order of their keys.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> Iter<'_, K, V> {
         Iter(self.0.iter())
     }
@@ -65,12 +60,12 @@ impl<K, V> Map<K, V> {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
 
-    /// All keys in order.
+    /// Iterates over the keys in order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.0.iter().map(|(key, _)| key)
     }
 
-    /// All values in the order of their keys.
+    /// Iterates over the values in key order.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.0.iter().map(|(_, value)| value)
     }
@@ -79,27 +74,27 @@ impl<K, V> Map<K, V> {
         self.0.iter_mut().map(|(_, value)| value)
     }
 
-    /// All keys in order, taken out.
+    /// Consumes the map and yields its keys in order.
     pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> {
         self.0.into_iter().map(|(key, _)| key)
     }
 
-    /// All values in the order of their keys, taken out.
+    /// Consumes the map and yields its values in key order.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> {
         self.0.into_iter().map(|(_, value)| value)
     }
 
-    /// The entry with the least key.
+    /// Returns the entry with the smallest key.
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
         self.0.first().map(|(key, value)| (key, value))
     }
 
-    /// The entry with the greatest key.
+    /// Returns the entry with the largest key.
     pub fn last_key_value(&self) -> Option<(&K, &V)> {
         self.0.last().map(|(key, value)| (key, value))
     }
 
-    /// Removes the entry with the least key.
+    /// Removes and returns the entry with the smallest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         (!self.0.is_empty()).then(|| self.0.remove(0))
     }
@@ -111,7 +106,6 @@ impl<K, V> Map<K, V> {
 }
 
 impl<K: Ord, V> Map<K, V> {
-    /// The value under a key.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -135,7 +129,7 @@ impl<K: Ord, V> Map<K, V> {
         find(&self.0, key).is_ok()
     }
 
-    /// Inserts a value, and returns the one that was there before.
+    /// Inserts a value and returns the one that it replaces.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match find(&self.0, &key) {
             Ok(place) => Some(std::mem::replace(&mut self.0[place].1, value)),
@@ -155,13 +149,13 @@ impl<K: Ord, V> Map<K, V> {
         Some(self.0.remove(place).1)
     }
 
-    /// The place of a key.
+    /// Returns a key's slot, for inserting or updating in place.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         let place = find(&self.0, &key);
         Entry { map: self, key, place }
     }
 
-    /// The entries whose keys lie in a range.
+    /// Iterates over the entries whose keys are in `range`.
     pub fn range(&self, range: impl RangeBounds<K>) -> Iter<'_, K, V> {
         let from = match range.start_bound() {
             Bound::Included(key) => find(&self.0, key).unwrap_or_else(|place| place),
@@ -176,13 +170,13 @@ impl<K: Ord, V> Map<K, V> {
         Iter(self.0.get(from..to).unwrap_or_default().iter())
     }
 
-    /// Removes the entries from a key on, and returns them.
+    /// Removes and returns the entries whose keys are at least `key`.
     pub fn split_off(&mut self, key: &K) -> Self {
         let place = find(&self.0, key).unwrap_or_else(|place| place);
         Self(self.0.split_off(place))
     }
 
-    /// Removes the entries below a key.
+    /// Removes the entries whose keys are less than `key`.
     pub fn forget_below(&mut self, key: &K) {
         let place = find(&self.0, key).unwrap_or_else(|place| place);
         self.0.drain(..place);
@@ -211,7 +205,7 @@ impl<'a, K: Ord, V> Entry<'a, K, V> {
     }
 }
 
-/// The entries of a map in the order of their keys.
+/// An iterator over a map's entries in key order.
 pub struct Iter<'a, K, V>(slice::Iter<'a, (K, V)>);
 
 impl<K, V> Clone for Iter<'_, K, V> {

@@ -1,4 +1,4 @@
-//! Sorted lists do what B-trees do.
+//! Property tests: `Map` and `Set` behave like `BTreeMap` and `BTreeSet`.
 
 use super::{Map, Set};
 use proptest::prelude::*;

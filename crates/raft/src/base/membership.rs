@@ -1,29 +1,29 @@
-//! Who belongs to the cluster, and whose votes count.
+//! Cluster membership: the voters and learners.
 
 use super::{Digest, ServerId, Set};
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// The servers of a cluster at some place in its log (paper §6; dissertation §4).
+/// The servers of a cluster at some log index (paper §6; dissertation §4).
 ///
-/// While the voters change, there are two sets of them and every decision needs a majority of
-/// *each*: the membership is then called joint.
+/// While the voters change, the membership is *joint*: it has an old and a new set of voters, and
+/// every decision needs a majority of each.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Membership {
     /// The servers whose votes and acknowledgements count. Never empty.
     voters: Set<ServerId>,
-    /// The old voters during a change: they count as well until the change is complete.
+    /// The old voters during a change. They count too until the change is complete.
     outgoing: Set<ServerId>,
-    /// The servers that receive the log but do not count. One that is also outgoing counts until
-    /// the change is complete, and is a learner from then on.
+    /// The servers that receive the log but do not vote. One that is also in `outgoing` votes until
+    /// the change is complete.
     learners: Set<ServerId>,
 }
 
-/// Why some servers cannot be a membership.
+/// An invalid combination of voters and learners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MembershipError {
-    /// There is no voter, so nobody could decide anything.
+    /// The set of voters is empty.
     #[error("a cluster needs at least one voter")]
     NoVoter,
     /// A server is both voter and learner.
@@ -32,36 +32,40 @@ pub enum MembershipError {
 }
 
 impl Membership {
-    /// A membership that is not joint.
+    /// Creates a non-joint membership.
+    ///
+    /// # Errors
+    /// If there is no voter, or a server is in both sets.
     pub fn new(voters: Set<ServerId>, learners: Set<ServerId>) -> Result<Self, MembershipError> {
         Self { voters, outgoing: Set::new(), learners }.checked()
     }
 
-    /// A membership of voters alone.
+    /// Creates a membership without learners.
     ///
     /// # Panics
-    /// If there are none.
+    /// If there is no voter. [`Membership::new`] returns an error instead.
     pub fn of(voters: impl IntoIterator<Item = ServerId>) -> Self {
         let voters = voters.into_iter().collect();
         Self::new(voters, Set::new()).expect("a cluster has at least one voter")
     }
 
-    /// The joint membership on the way from this one to another.
+    /// Returns the joint membership that leads from this one to `target`.
     ///
     /// # Panics
-    /// If this one or the other is joint.
+    /// If either is already joint.
     pub fn joint_with(&self, target: &Self) -> Self {
         assert!(!self.is_joint() && !target.is_joint(), "one change is made at a time");
         let outgoing = self.voters.clone();
         Self { voters: target.voters.clone(), outgoing, learners: target.learners.clone() }
     }
 
-    /// The membership after the change of voters is complete.
+    /// Returns the membership that results once the change of voters is complete.
     pub fn settled(&self) -> Self {
         Self { outgoing: Set::new(), ..self.clone() }
     }
 
-    /// True if one block may change `before` to this: voters change by way of a joint membership.
+    /// Whether a single entry may change `before` to this. Voters only change through a joint
+    /// membership.
     pub fn may_follow(&self, before: &Self) -> bool {
         match (before.is_joint(), self.is_joint()) {
             (true, _) => *self == before.settled(),
@@ -74,8 +78,7 @@ impl Membership {
         &self.voters
     }
 
-    /// The old voters, whose majority is also needed until the change is complete. Empty if it is
-    /// not joint.
+    /// Returns the old voters of a joint membership, or an empty set.
     pub fn outgoing(&self) -> &Set<ServerId> {
         &self.outgoing
     }
@@ -84,12 +87,12 @@ impl Membership {
         &self.learners
     }
 
-    /// True while the voters change.
+    /// Whether a change of voters is in progress.
     pub fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
     }
 
-    /// True if the server's vote counts, in either set.
+    /// Whether the server is in the new or the old set of voters.
     pub fn is_voter(&self, server: ServerId) -> bool {
         self.voters.contains(&server) || self.outgoing.contains(&server)
     }
@@ -98,15 +101,15 @@ impl Membership {
         self.is_voter(server) || self.learners.contains(&server)
     }
 
-    /// Every server that belongs to it, each once, in order.
+    /// Iterates over all voters and learners in order, each once.
     pub fn all(&self) -> impl Iterator<Item = ServerId> + '_ {
         let last = [&self.voters, &self.outgoing, &self.learners].map(|servers| servers.last());
         let count = last.into_iter().flatten().max().map_or(0, |last| last.number());
         (1..=count).filter_map(ServerId::member).filter(|server| self.contains(*server))
     }
 
-    /// Feeds it into a digest: each set behind its length, so that no two memberships are fed in
-    /// as the same bytes.
+    /// Feeds the membership into a digest. Each set is prefixed with its length, so that different
+    /// memberships never produce the same bytes.
     pub fn digest_into(&self, digest: &mut Digest) {
         for servers in [&self.voters, &self.outgoing, &self.learners] {
             digest.number(servers.len() as u64);
@@ -128,7 +131,7 @@ impl Membership {
     }
 }
 
-/// Binary formats have the three sets; they cannot leave out those that are empty.
+/// Binary formats always hold all three sets, because they cannot skip empty fields.
 impl Serialize for Membership {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
@@ -150,7 +153,8 @@ impl<'de> Deserialize<'de> for Membership {
     }
 }
 
-/// The form in text. It is checked when it is read, since somebody may have edited it.
+/// The form used in text formats. It is validated when read, since it may have been edited. Its
+/// name appears in serde's error messages.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Written {
@@ -175,7 +179,7 @@ impl TryFrom<Written> for Membership {
     }
 }
 
-/// `S1-S2-S3`, with `learners S4` behind it if there are any; `S1-S2 and S1-S2-S3` when joint.
+/// Formats as `S1-S2-S3`, `S1-S2-S3 learners S4` or, when joint, `S1-S2 and S1-S2-S3`.
 impl fmt::Display for Membership {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_set(f, &self.voters)?;

@@ -1,14 +1,14 @@
-//! Basics for all other modules: ids, virtual time, seeded randomness, hashes, memberships and their
-//! majorities, and the rules that can be switched off.
+//! Basic types: ids, time, seeded randomness, memberships and quorums, and the rules that can be
+//! switched off. The common ones are re-exported at the crate root.
 //!
-//! Three decisions are made here, once for the whole engine:
+//! They are designed to make runs deterministic:
 //!
-//! - **Time is a number.** [`Time`] counts microseconds since the run began. Nothing in the engine
-//!   reads a clock; `now` is an argument.
-//! - **Chance is a number.** Every random draw comes from a [`random::Rng`] that was seeded from
-//!   the run's seed and the name of its user, so that one user's draws never shift another's.
-//! - **Order is the id's order.** Ids are small ordered numbers, kept in sorted lists ([`Map`],
-//!   [`Set`]), because the iteration order of hash tables differs from one machine to the next.
+//! - **Time is an argument.** [`Time`] counts microseconds from an origin that the caller chooses.
+//!   Nothing reads a clock.
+//! - **Randomness is seeded.** Each consumer has its own [`random::Rng`], derived from a seed and a
+//!   name, so one consumer's draws never shift another's.
+//! - **Collections are ordered.** [`Map`] and [`Set`] are sorted vectors, because the iteration
+//!   order of hash tables differs between machines.
 
 mod hash;
 mod id;

@@ -1,16 +1,16 @@
-//! The arithmetic of majorities, of one set of voters and of two.
+//! Quorum arithmetic for simple and joint memberships.
 
 use super::{MAX_MEMBERS, Membership, ServerId, Set};
 
-/// How many of `voters` are a majority.
+/// Returns the size of a majority of `voters` servers.
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// The highest value that a quorum has reached, given what each server has reached: a majority of
-/// the voters, and while the membership is joint, a majority of the outgoing ones too (paper §6).
+/// Returns the highest value that a quorum has reached, given each server's value. A quorum is a
+/// majority of the voters and, in a joint membership, also of the outgoing voters (paper §6).
 ///
-/// Of truth values it is whether a quorum says yes.
+/// With match indexes this is the replicated index. With booleans it is whether a quorum agrees.
 pub fn reached_by_quorum<T: Ord + Copy + Default>(
     membership: &Membership,
     value: impl Fn(ServerId) -> T,
@@ -22,7 +22,7 @@ pub fn reached_by_quorum<T: Ord + Copy + Default>(
     }
 }
 
-/// The highest value that a majority of `voters` has reached.
+/// Returns the highest value that a majority of `voters` has reached.
 fn reached_by_majority<T: Ord + Copy + Default>(
     voters: &Set<ServerId>,
     value: impl Fn(ServerId) -> T,
@@ -44,10 +44,10 @@ mod tests {
     use super::*;
     use crate::base::MAX_SERVERS;
 
-    /// Values lie below this.
+    /// Exclusive upper bound of the test values.
     const VALUES: u8 = 4;
 
-    /// The definition: the highest value for which more than half of the voters have that much.
+    /// Reference implementation: the highest value that more than half of each set has reached.
     fn by_counting(sets: &[&Set<ServerId>], value: impl Fn(ServerId) -> u8) -> u8 {
         let has_majority = |voters: &&Set<ServerId>, goal: u8| {
             2 * voters.iter().filter(|voter| value(**voter) >= goal).count() > voters.len()
@@ -56,12 +56,12 @@ mod tests {
         (0..VALUES).rev().find(all_have).expect("all reach 0")
     }
 
-    /// The servers whose bits are set, S1 the lowest.
+    /// Decodes a bit mask of servers, in which S1 is the lowest bit.
     fn servers(bits: u32) -> Set<ServerId> {
         ServerId::first(MAX_SERVERS).filter(|id| bits & (1 << (id.number() - 1)) != 0).collect()
     }
 
-    /// What each of `count` servers has reached, in every combination of `different` values.
+    /// Enumerates every way to give each of `count` servers one of `different` values.
     fn assignments(count: u32, different: u32) -> impl Iterator<Item = impl Fn(ServerId) -> u8> {
         let digit = move |case: u32, place: u32| (case / different.pow(place) % different) as u8;
         (0..different.pow(count))
@@ -105,8 +105,8 @@ mod tests {
         }
     }
 
-    /// So many servers are in the old set alone, so many in both, so many in the new one alone: up
-    /// to the servers' names, these are all pairs of sets that there are.
+    /// Enumerates the sizes of the old-only, shared and new-only parts. Up to renaming servers,
+    /// that covers every pair of sets.
     #[test]
     fn a_joint_quorum_equals_a_count_for_every_overlap_of_every_two_sizes() {
         let mut pairs = 0;

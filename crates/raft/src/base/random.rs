@@ -1,14 +1,14 @@
-//! Seeded randomness, with an independent stream for each user.
+//! Seeded randomness, with an independent stream for each consumer.
 
 use super::{Digest, Span};
 use rand::rngs::ChaCha8Rng;
 use rand::{RngExt, SeedableRng, TryRng};
 use std::convert::Infallible;
 
-/// The engine's generator: ChaCha8, the same on every machine.
+/// A seeded random number generator (ChaCha8) that gives the same numbers on every machine.
 ///
-/// A clone continues with the same draws as the original. Branches need that. The library's own
-/// type omits it on purpose, since it would be a trap elsewhere.
+/// Unlike `ChaCha8Rng` it can be cloned, so that a simulation can branch. A clone repeats the
+/// original's draws.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Rng(ChaCha8Rng);
 
@@ -18,7 +18,7 @@ impl Clone for Rng {
     }
 }
 
-/// The draws themselves; `rand::RngExt` makes ranges of them.
+/// The raw draws. `rand::RngExt` builds ranges on top of them.
 impl TryRng for Rng {
     type Error = Infallible;
 
@@ -35,39 +35,39 @@ impl TryRng for Rng {
     }
 }
 
-/// A probability in parts per million, so that no floating point decides what happens.
+/// A probability in parts per million, so that no outcome depends on floating point.
 pub type Ppm = u32;
 
-/// A chance of one.
+/// A probability of 1.
 pub const CERTAIN: Ppm = 1_000_000;
 
-/// `5%`, `0.25%`. Nothing is rounded.
+/// Formats a probability without rounding, as in `5%` or `0.25%`.
 pub fn percent(rate: Ppm) -> String {
     let one_percent = CERTAIN / 100;
     let digits = format!("{}.{:04}", rate / one_percent, rate % one_percent);
     format!("{}%", digits.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// The stream of draws that `user` takes in a run with this seed.
+/// Returns the generator of the consumer named `user` in a run with this seed.
 ///
-/// Streams with other names are independent of it: a server that draws once more than before
-/// does not shift the delays of the channel.
+/// Streams with different names are independent, so an extra draw by a server does not shift the
+/// network's delays.
 pub fn stream(seed: u64, user: &str) -> Rng {
     let mut digest = Digest::new();
     digest.number(seed).bytes(user.as_bytes());
     Rng(ChaCha8Rng::from_seed(digest.finish().0))
 }
 
-/// True with a probability of `chance` parts per million. Always takes one draw, so that a
-/// setting does not shift the draws after it.
+/// Returns true with probability `chance`. It always takes one draw, so that changing a probability
+/// does not shift later draws.
 pub fn happens(rng: &mut Rng, chance: Ppm) -> bool {
     rng.random_range(0..CERTAIN) < chance
 }
 
-/// A span between `min` and `max`, both included, evenly distributed.
+/// Draws a duration uniformly from `min..=max`.
 ///
 /// # Panics
-/// If `min` is above `max`.
+/// If `min` is greater than `max`.
 pub fn span_between(rng: &mut Rng, min: Span, max: Span) -> Span {
     Span(rng.random_range(min.0..=max.0))
 }

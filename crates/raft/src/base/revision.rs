@@ -1,11 +1,12 @@
 //! The revisions of the engine, and what each of them changed.
 //!
 //! A run is a seed and its actions, so any change of behaviour would change every shared link. Each
-//! run therefore names its revision, and the engine behaves as that revision did. A seal hashes the
-//! text of the events, so that text is behaviour too.
+//! run therefore names its revision, and the engine behaves as that revision did. A run's seal (its
+//! replay checksum) hashes the text of the events, so that text is behaviour too.
 //!
 //! To change behaviour: raise [`Revision::CURRENT`] if it has been released, add a [`Change`], and
-//! ask `Rules::has` where the behaviour differs. `tests/released` replays the runs of every release.
+//! call `Rules::has` where the behaviour differs. `tests/released` replays the runs of every
+//! release.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -24,13 +25,13 @@ impl Revision {
     /// The revision of new runs.
     pub const CURRENT: Self = Self(3);
 
-    /// Fails if this engine is too old for the revision.
+    /// Fails if the revision is newer than this engine.
     pub fn check(self) -> Result<Self, NewerRevision> {
         if self <= Self::CURRENT { Ok(self) } else { Err(NewerRevision(self)) }
     }
 }
 
-/// A difference between a revision and the one before it.
+/// A behaviour that some revision introduced.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Change {
@@ -38,13 +39,13 @@ pub enum Change {
     DurableCommit,
     /// A follower remembers how far its log matches, so the leader sends its whole commit index.
     CumulativeMatch,
-    /// A rejected append names the last entry that can match, and not the start of a term.
+    /// A rejection names the last entry that can match, instead of the first entry of a term.
     LastMatchHint,
     /// A server gives up a balance check that it cannot confirm.
     ReadTimeout,
     /// A client asks another server after a `Busy` answer.
     RetryElsewhereWhenBusy,
-    /// A membership change is retried with the next leader, and excludes others meanwhile.
+    /// A membership change is retried with the next leader, and blocks other changes meanwhile.
     RetryReconfiguration,
     /// A request that is already in a block takes no room in the next one.
     SkipMinedRequests,
@@ -52,18 +53,18 @@ pub enum Change {
     ReportFailedTransfer,
     /// The error for a malformed server id on a disk names S25 as the last id, and not S9.
     WideServerIds,
-    /// A liar that claims more than it has also forges certificates.
+    /// A Byzantine server that overstates its log also forges certificates.
     ForgedCertificates,
     /// A leader that is stopped hands over to a voter that answers.
     LiveSuccessor,
     /// A server records where its log ends, abstains from elections if it lost blocks, and can be
     /// repaired.
     RecordLogEnd,
-    /// Where servers sign, a voter enters the term of a server that asks for its pre-vote.
+    /// With signatures, a voter adopts the term of a pre-vote request.
     PreVoteRaisesTerm,
     /// A leader keeps the compacted blocks that a live follower needs.
     RetainedLog,
-    /// A snapshot's parts are sent without waiting for each answer, and may arrive in any order.
+    /// Snapshot chunks are pipelined, and may arrive in any order.
     SnapshotWindow,
     /// An append carries up to 256 blocks, and not 16.
     LargeAppends,
@@ -75,7 +76,7 @@ pub enum Change {
 }
 
 impl Change {
-    /// The first revision that has it.
+    /// Returns the first revision with this behaviour.
     pub fn since(self) -> Revision {
         match self {
             Self::DurableCommit

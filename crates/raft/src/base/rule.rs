@@ -1,51 +1,51 @@
-//! The rules that keep a replicated bank right, each of which can be switched off.
+//! Protocol rules that can be switched off individually.
 //!
-//! To find out what a rule is for, run the bank without it and watch what breaks. All rules but
-//! [`Rule::Signatures`] are on by default. A run with a rule off is marked as such
-//! wherever it is shown.
-//!
-//! Signatures are more than Raft asks for: a bank without them is whole.
+//! Switching a safety rule off shows what it protects: the cluster then violates an invariant.
+//! Pre-vote and CheckQuorum are extensions, and Raft is safe without them. Some rules belong to the
+//! bank that Raftbank builds on this crate. Of those, only `Signatures` affects the core, and it is
+//! the only rule that is off by default.
 
 use super::{Change, Identity, Revision};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// A rule of the engine.
+/// A protocol rule that can be switched on or off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rule {
-    /// Votes go only to those whose log is at least as up to date as the voter's.
+    /// A server votes only for a candidate whose log is at least as up to date as its own.
     ElectionRestriction,
-    /// Only entries of the leader's own term are committed by counting servers.
+    /// A leader commits only entries of its own term by counting replicas.
     CommitCurrentTerm,
-    /// Entries are accepted only where the entry before them is the leader's.
+    /// A follower accepts entries only if the preceding entry matches the leader's.
     AppendConsistency,
-    /// A vote is on the disk before it is given.
+    /// A vote is persisted before it is sent. The caller's storage implements this rule.
     PersistentVote,
-    /// Entries are on the disk before they are acknowledged.
+    /// Entries are persisted before they are acknowledged. The caller's storage implements this
+    /// rule.
     PersistentLog,
-    /// A leader or candidate that hears of a higher term follows.
+    /// A leader or candidate that sees a higher term becomes a follower.
     StepDown,
-    /// A candidate stands in a new term.
+    /// A candidate starts a new term.
     TermIncrease,
-    /// A leader asks a majority whether it still leads before it answers a read.
+    /// A leader confirms its leadership with a quorum before it answers a read.
     ReadConfirmation,
-    /// A request that took effect once has no effect again.
+    /// A retried request takes effect only once.
     ExactlyOnce,
-    /// A refusal takes a place in the log before it is answered.
+    /// A rejected request is recorded in the log before it is answered.
     ReceiptsInLog,
-    /// Followers check the work, the links and the outcomes of every block.
+    /// Followers verify each block's proof of work, parent hash and results.
     Verification,
-    /// A change of the voters passes through a time in which both majorities are needed.
+    /// A change of voters passes through a joint membership, which needs both majorities.
     JointConsensus,
-    /// A server asks whether it could win before it starts a new term.
+    /// A server checks that it could win before it starts a new term.
     PreVote,
-    /// A leader that a majority no longer answers steps down, and who hears a leader votes for
-    /// nobody else.
+    /// A leader steps down when no majority answers it, and a server that has recently heard from a
+    /// leader rejects vote requests.
     CheckQuorum,
-    /// A new leader first commits a block of its own term, if only an empty one.
+    /// A new leader first commits a block of its own term, even an empty one.
     OpeningBlock,
-    /// Payments, votes, blocks and answers are signed, and nothing is committed without proof.
+    /// Payments, votes, blocks and replies are signed, and every commit needs a certificate.
     Signatures,
 }
 
@@ -70,27 +70,27 @@ impl Rule {
         Self::Signatures,
     ];
 
-    /// False if a bank is whole without it: then it is switched on, where others are switched off.
+    /// Whether the rule is on unless it is switched off.
     pub const fn is_on_by_default(self) -> bool {
         !matches!(self, Self::Signatures)
     }
 
-    /// Its name in run files, scenarios and on the command line.
+    /// Returns the name used in run files, in scenarios and on the command line.
     pub fn name(self) -> &'static str {
         self.text()[0]
     }
 
-    /// What it says, in one sentence.
+    /// Returns the rule as one sentence.
     pub fn meaning(self) -> &'static str {
         self.text()[1]
     }
 
-    /// Where it is demanded.
+    /// Returns the publication and section that state the rule.
     pub fn source(self) -> &'static str {
         self.text()[2]
     }
 
-    /// Name, meaning and source.
+    /// Returns the name, the meaning and the source.
     fn text(self) -> [&'static str; 3] {
         match self {
             Self::ElectionRestriction => [
@@ -177,14 +177,13 @@ impl Rule {
     }
 }
 
-/// Writes its name.
 impl fmt::Display for Rule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
     }
 }
 
-/// Reads its name.
+/// Parses a rule's name.
 impl FromStr for Rule {
     type Err = String;
 
@@ -197,17 +196,20 @@ impl FromStr for Rule {
     }
 }
 
-/// Which rules are on. By default all are but [`Rule::Signatures`].
+/// The set of rules that are on.
 ///
-/// It is written down as the list of those that are switched, so that an ordinary run has an empty
-/// list.
+/// It is serialized as the list of rules that differ from their default, which is normally empty.
 ///
-/// Because it reaches every part of the engine, it also carries the engine's revision and the bank's
-/// identity. A run's settings write those as fields of their own.
+/// ```
+/// use raftbank_raft::{Rule, Rules};
+///
+/// let without_extensions = Rules::ALL_ON.without(Rule::PreVote).without(Rule::CheckQuorum);
+/// assert!(without_extensions.is_on(Rule::ElectionRestriction));
+/// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Vec<String>", into = "Vec<String>")]
 pub struct Rules {
-    /// One bit a rule, set where it is not as by default.
+    /// One bit for each rule, set if the rule differs from its default.
     switched: u16,
     #[doc(hidden)]
     pub revision: Revision,
@@ -216,17 +218,17 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// Every rule is on that is on by default.
+    /// The default rules.
     pub const ALL_ON: Self = Self { switched: 0, revision: Revision::CURRENT, identity: None };
 
-    /// True if the engine behaves as it has since this change.
+    /// Whether the engine revision of these rules includes `change`.
     #[doc(hidden)]
     pub fn has(self, change: Change) -> bool {
         self.revision >= change.since()
     }
 
-    /// The same rules for the oldest engine, if it can have written them. Data from before
-    /// revisions were stored does not always show which engine it is for.
+    /// Returns the same rules at the oldest engine revision, if that engine could have written
+    /// them. Data saved before revisions were recorded does not always show which engine it is for.
     #[doc(hidden)]
     pub fn for_oldest_engine(self) -> Option<Self> {
         let is_possible = self.revision == Revision::UNSTATED
@@ -235,12 +237,12 @@ impl Rules {
         is_possible.then_some(Self { revision: Revision::OLDEST, ..self })
     }
 
-    /// The same rules, with this one off.
+    /// Returns these rules with `rule` off.
     pub const fn without(self, rule: Rule) -> Self {
         self.set(rule, false)
     }
 
-    /// The same rules, with this one on.
+    /// Returns these rules with `rule` on.
     pub const fn with(self, rule: Rule) -> Self {
         self.set(rule, true)
     }
@@ -251,27 +253,26 @@ impl Rules {
         Self { switched: self.switched & !bit | switched, ..self }
     }
 
-    /// True if this rule is on.
     pub const fn is_on(self, rule: Rule) -> bool {
         (self.switched & (1 << rule as u16) == 0) == rule.is_on_by_default()
     }
 
-    /// True if all rules are as by default.
+    /// Whether every rule has its default setting.
     pub const fn are_usual(&self) -> bool {
         self.switched == 0
     }
 
-    /// True if no rule is missing.
+    /// Whether every rule that is on by default is on.
     pub fn all_on(&self) -> bool {
         self.off().next().is_none()
     }
 
-    /// The rules that are missing, in the order of [`Rule::ALL`].
+    /// Iterates over the rules that were switched off, in the order of [`Rule::ALL`].
     pub fn off(self) -> impl Iterator<Item = Rule> {
         self.switched().filter(|rule| rule.is_on_by_default())
     }
 
-    /// The rules that are on, but not by default.
+    /// Iterates over the rules that are on although they are off by default.
     pub fn added(self) -> impl Iterator<Item = Rule> {
         self.switched().filter(|rule| !rule.is_on_by_default())
     }

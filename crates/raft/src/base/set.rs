@@ -1,4 +1,5 @@
-//! Sets that are sorted lists, as [`map`](super::map) says.
+//! An ordered set stored as a sorted vector, with the API of `BTreeSet`. See [`map`](super::map)
+//! for the reasons.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeSet;
@@ -6,22 +7,20 @@ use std::fmt;
 use std::slice;
 use std::vec;
 
-/// A set in its elements' order.
+/// A set ordered by element.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Set<T>(Vec<T>);
 
 impl<T> Set<T> {
-    /// A set without elements.
+    /// Creates an empty set.
     pub const fn new() -> Self {
         Self(Vec::new())
     }
 
-    /// How many elements there are.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// True if there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -30,7 +29,7 @@ impl<T> Set<T> {
         self.0.clear();
     }
 
-    /// All elements in order.
+    /// Iterates over the elements in order.
     pub fn iter(&self) -> slice::Iter<'_, T> {
         self.0.iter()
     }
@@ -43,7 +42,7 @@ impl<T> Set<T> {
         self.0.last()
     }
 
-    /// Removes the least element.
+    /// Removes and returns the smallest element.
     pub fn pop_first(&mut self) -> Option<T> {
         (!self.0.is_empty()).then(|| self.0.remove(0))
     }
@@ -55,7 +54,7 @@ impl<T> Set<T> {
 }
 
 impl<T: Ord> Set<T> {
-    /// The position of an element (`Ok`), or where it would be inserted (`Err`).
+    /// Returns the position of an element (`Ok`), or the position at which to insert it (`Err`).
     fn find(&self, element: &T) -> Result<usize, usize> {
         match self.0.last() {
             Some(last) if last < element => Err(self.0.len()),
@@ -63,12 +62,11 @@ impl<T: Ord> Set<T> {
         }
     }
 
-    /// True if it is there.
     pub fn contains(&self, element: &T) -> bool {
         self.find(element).is_ok()
     }
 
-    /// Adds an element; true if it is new.
+    /// Adds an element and returns whether it was new.
     pub fn insert(&mut self, element: T) -> bool {
         let place = self.find(&element);
         if let Err(place) = place {
@@ -77,7 +75,7 @@ impl<T: Ord> Set<T> {
         place.is_err()
     }
 
-    /// Removes an element; true if it was there.
+    /// Removes an element and returns whether it was present.
     pub fn remove(&mut self, element: &T) -> bool {
         let place = self.find(element);
         if let Ok(place) = place {
@@ -90,7 +88,7 @@ impl<T: Ord> Set<T> {
         self.iter().filter(|element| other.contains(element))
     }
 
-    /// The elements that the other does not have.
+    /// Iterates over the elements that are not in `other`.
     pub fn difference<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a T> + Clone {
         self.iter().filter(|element| !other.contains(element))
     }

@@ -1,8 +1,8 @@
-//! Stable sorts that all share one copy of the standard library's.
+//! Stable sorts that share one instantiation of the standard library's sort, to save code size.
 //!
-//! `slice::sort` is compiled anew for each element type and key, which adds about 0.8 KB to the page's
-//! download each time. These sort a list of indexes instead. That is slower, so code that runs for every
-//! event calls the standard library directly.
+//! `slice::sort` is compiled again for each element type and key, which adds about 0.8 KB to the
+//! page's download each time. These functions sort a list of indexes instead. That is slower, so
+//! hot paths call the standard library directly.
 
 use std::cmp::Ordering;
 
@@ -21,13 +21,13 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     }
 }
 
-/// For each place in turn, the place to swap it with.
+/// Returns the swaps that sort a slice: for each position in turn, the position to swap it with.
 #[inline(never)]
 fn swaps(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut sources: Vec<usize> = (0..len).collect();
     sources.sort_by(|a, b| compare(*a, *b));
     for place in 0..len {
-        // An item whose place is already filled was swapped away from there.
+        // An item that started at an earlier position has been swapped away. Follow it.
         while sources[place] < place {
             sources[place] = sources[sources[place]];
         }

@@ -1,17 +1,17 @@
-//! Virtual time, in whole microseconds.
+//! Instants and durations, in whole microseconds. The caller supplies the clock.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
 
-/// A moment of a run: microseconds of virtual time since the run began.
+/// An instant, in microseconds since an origin such as the start of a run.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
 #[serde(transparent)]
 pub struct Time(pub u64);
 
-/// A stretch of virtual time, in microseconds.
+/// A duration, in microseconds.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
@@ -19,15 +19,15 @@ pub struct Time(pub u64);
 pub struct Span(pub u64);
 
 impl Time {
-    /// The beginning of the run.
+    /// The origin.
     pub const ZERO: Self = Self(0);
 
-    /// The time since `earlier`; zero if `earlier` is later.
+    /// Returns the time elapsed since `earlier`, or zero if `earlier` is later.
     pub fn since(self, earlier: Self) -> Span {
         Span(self.0.saturating_sub(earlier.0))
     }
 
-    /// In milliseconds, for people to read.
+    /// Converts to milliseconds, for display.
     pub fn as_ms(self) -> f64 {
         self.0 as f64 / 1000.0
     }
@@ -48,7 +48,7 @@ impl Span {
         Self(secs * 1_000_000)
     }
 
-    /// In milliseconds, for people to read.
+    /// Converts to milliseconds, for display.
     pub fn as_ms(self) -> f64 {
         self.0 as f64 / 1000.0
     }
@@ -88,14 +88,14 @@ impl Sub for Span {
     }
 }
 
-/// As milliseconds with three digits behind the point, so that moments line up in a log.
+/// Formats as milliseconds with three decimals, so that times line up in a log.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{:03}ms", self.0 / 1000, self.0 % 1000)
     }
 }
 
-/// In the largest unit that leaves no remainder: `2s`, `150ms`, `75us`.
+/// Formats in the largest unit that leaves no remainder: `2s`, `150ms`, `75us`.
 impl fmt::Display for Span {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
