@@ -10,13 +10,9 @@
 //! whose term is ahead makes the leader step down, and is stuck for at most one heartbeat.
 
 use super::{Entry, Leader, Raft, State, Timer};
-use crate::base::{Rule, Time, reached_by_quorum};
+use crate::base::{Time, reached_by_quorum};
 
 impl<E: Entry> Raft<E> {
-    fn checks_quorum(&self) -> bool {
-        self.config.rules.is_on(Rule::CheckQuorum)
-    }
-
     /// Whether this server rejects vote requests because it has recently heard from its leader or,
     /// as leader, from a quorum.
     pub(super) fn sticks_to_leader(&self, now: Time) -> bool {
@@ -25,7 +21,7 @@ impl<E: Entry> Raft<E> {
             State::Leader(leader) => self.quorum_heard(leader, now),
             _ => return false,
         };
-        self.checks_quorum() && now < heard + self.config.election_timeout_min
+        self.switches.check_quorum && now < heard + self.config.election_timeout_min
     }
 
     /// Returns the latest time since which a quorum, counting the leader itself, has replied.
@@ -46,7 +42,7 @@ impl<E: Entry> Raft<E> {
         }
         let heard = self.quorum_heard(leader, now);
         let timer = Timer::new(heard, self.config.election_timeout_max);
-        if timer.deadline <= now && self.checks_quorum() {
+        if timer.deadline <= now && self.switches.check_quorum {
             self.follow(None, now);
         } else if let State::Leader(leader) = &mut self.state {
             let later = Timer::new(now, self.config.election_timeout_max);

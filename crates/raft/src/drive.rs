@@ -5,7 +5,7 @@ use super::read::ReadId;
 use super::ready::{Held, Outbox, Ready};
 use super::snapshot::Snapshot;
 use super::{Entry, Raft};
-use crate::base::{Change, Index, Time};
+use crate::base::{Index, Time};
 use std::mem;
 
 impl<E: Entry> Raft<E> {
@@ -13,7 +13,7 @@ impl<E: Entry> Raft<E> {
     #[must_use = "what is taken must be done"]
     pub fn take_ready(&mut self) -> Option<Ready<E>> {
         self.lead();
-        if self.config.rules.has(Change::DurableCommit) {
+        if self.switches.persist_commit {
             self.note_commit();
         }
         let is_unwritten = self.durability.has_unwritten(self.hard_state, self.last_index());

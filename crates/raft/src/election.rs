@@ -11,7 +11,7 @@ use super::read::Reads;
 use super::ready::HardState;
 use super::{Asking, Entry, Follower, Leader, Raft, State, Timer};
 use crate::base::random::span_between;
-use crate::base::{Change, Map, Rule, ServerId, Term, Time, reached_by_quorum};
+use crate::base::{Map, ServerId, Term, Time, reached_by_quorum};
 use std::mem;
 
 impl<E: Entry> Raft<E> {
@@ -19,7 +19,7 @@ impl<E: Entry> Raft<E> {
     pub(super) fn begin_election(&mut self, now: Time) {
         if !self.may_campaign() {
             self.rearm_election_timer(now);
-        } else if self.config.rules.is_on(Rule::PreVote) {
+        } else if self.switches.pre_vote {
             self.ask_before_standing(now);
         } else {
             self.stand_for_election(false, now);
@@ -35,11 +35,6 @@ impl<E: Entry> Raft<E> {
         self.count_votes(now);
     }
 
-    pub(super) fn pre_vote_raises_term(&self) -> bool {
-        let rules = self.config.rules;
-        rules.is_on(Rule::Signatures) && rules.has(Change::PreVoteRaisesTerm)
-    }
-
     /// Starts an election in a new term.
     ///
     /// The candidate's own vote counts only once it is durable. The vote requests are sent then
@@ -51,7 +46,7 @@ impl<E: Entry> Raft<E> {
             self.rearm_election_timer(now);
             return;
         }
-        let term = match self.config.rules.is_on(Rule::TermIncrease) {
+        let term = match self.switches.term_increase {
             true => self.term().next(),
             false => self.term().max(Term(1)),
         };
@@ -72,8 +67,7 @@ impl<E: Entry> Raft<E> {
     /// Handles a vote request of the current term, or a pre-vote request of this or a later term.
     pub(super) fn handle_request_vote(&mut self, from: ServerId, request: RequestVote, now: Time) {
         let free = request.pre_vote || self.hard_state.vote.is_none_or(|vote| vote == from);
-        let up_to_date = request.last_log >= self.log.last()
-            || !self.config.rules.is_on(Rule::ElectionRestriction);
+        let up_to_date = request.last_log >= self.log.last() || !self.switches.election_restriction;
         let granted = free && up_to_date && !self.withholds_vote_from(request.last_log);
         if granted && !request.pre_vote {
             self.hard_state.vote = Some(from);
@@ -142,7 +136,7 @@ impl<E: Entry> Raft<E> {
     /// new leader.
     fn become_leader(&mut self, now: Time) {
         assert!(matches!(self.state, State::Candidate(_)), "only a candidate wins an election");
-        if self.config.rules.all_on() {
+        if self.switches.assert_invariants {
             assert!(self.vote() == Some(self.config.id), "a candidate votes for itself");
             assert!(self.last_term() < self.term(), "a new leader's term has no entries yet");
         }
@@ -167,7 +161,7 @@ impl<E: Entry> Raft<E> {
         self.hard_state = HardState { term, vote: None, ..self.hard_state };
         self.incoming = None;
         let stands_out = matches!(self.state, State::Candidate(_) | State::Leader(_));
-        if !stands_out || self.config.rules.is_on(Rule::StepDown) {
+        if !stands_out || self.switches.step_down {
             self.follow(None, now);
         }
     }

@@ -91,12 +91,13 @@
 pub mod base;
 mod check_quorum;
 mod config;
-mod conflict;
 mod drive;
 mod durability;
 mod election;
+mod error;
 mod handover;
 mod inspect;
+mod legacy;
 mod log;
 mod membership;
 mod message;
@@ -104,16 +105,17 @@ mod progress;
 mod read;
 mod ready;
 mod refill;
-mod refusal;
 mod replication;
 mod retention;
 mod snapshot;
 mod stored;
+mod switches;
 mod transfer;
 
 pub use crate::base::{majority, reached_by_quorum};
 pub use config::Config;
-pub use conflict::Conflict;
+pub use error::{ChangeRefused, NotLeader, ProposeError, TransferRefused};
+pub use legacy::Conflict;
 pub use log::{Log, Position};
 pub use message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, InstallSnapshot, InstallSnapshotReply,
@@ -123,7 +125,6 @@ pub use message::{
 pub use progress::{Flow, InFlight, Progress};
 pub use read::{Incarnation, ReadId, ReadStage};
 pub use ready::{HardState, Held, Outbox, Ready, Writes};
-pub use refusal::{ChangeRefused, NotLeader, ProposeError, TransferRefused};
 pub use retention::MAX_RETAINED_ENTRIES;
 pub use snapshot::Snapshot;
 pub use stored::Stored;
@@ -137,6 +138,7 @@ use rand::RngExt;
 use read::{PassedOn, Reads};
 use refill::Loss;
 use snapshot::Incoming;
+use switches::Switches;
 use transfer::Transfer;
 
 /// A log entry, as far as Raft needs to know it. Cloning should be cheap.
@@ -155,6 +157,7 @@ pub trait Entry: Clone {
 #[derive(Clone, Debug)]
 pub struct Raft<E> {
     config: Config,
+    switches: Switches,
     rng: Rng,
     incarnation: Incarnation,
     hard_state: HardState,
@@ -292,11 +295,12 @@ impl<E: Entry> Raft<E> {
         now: Time,
     ) -> Self {
         config.assert_sensible();
+        let switches = Switches::new(config.rules);
         let base = snapshot.as_ref().map_or(Position::default(), |snapshot| snapshot.last);
         let first = snapshot.as_ref().map_or(&config.membership, |snapshot| &snapshot.membership);
         let log = Log::new(base, log);
         let memberships = Memberships::new(first.clone(), &log);
-        let in_order = log.is_in_order() || !config.rules.all_on();
+        let in_order = log.is_in_order() || !switches.assert_invariants;
         assert!(in_order, "terms must not fall along a log");
         assert!(log.last_term() <= hard_state.term, "a term is durable before its entries are");
         let timer = Timer { armed: now, deadline: now };
@@ -305,6 +309,7 @@ impl<E: Entry> Raft<E> {
         let commit = hard_state.commit.min(log.last_index()).max(base.index);
         let mut raft = Self {
             config,
+            switches,
             rng,
             incarnation,
             hard_state,
@@ -344,7 +349,7 @@ impl<E: Entry> Raft<E> {
             return;
         }
         let is_question = matches!(&message, Message::RequestVote(request) if request.pre_vote);
-        if message.term() > self.term() && (!is_question || self.pre_vote_raises_term()) {
+        if message.term() > self.term() && (!is_question || self.switches.pre_vote_raises_term) {
             self.enter_term(message.term(), now);
         }
         match message {
@@ -470,7 +475,7 @@ impl<E: Entry> Raft<E> {
         assert!(self.durable() <= self.last_index(), "what is durable is in the log");
         assert!(self.log.base().index <= self.commit, "only what is committed is replaced");
         assert!(self.last_term() <= self.term(), "no entry is of a term to come");
-        let votes_for_itself = self.vote() == Some(self.id()) || !self.config.rules.all_on();
+        let votes_for_itself = self.vote() == Some(self.id()) || !self.switches.assert_invariants;
         match self.state {
             State::Follower(_) | State::PreCandidate(_) => {}
             State::Candidate(_) => assert!(votes_for_itself, "a candidate votes for itself"),

@@ -14,7 +14,7 @@ use super::log::Log;
 use super::message::{AppendEntries, Message};
 use super::progress::Progress;
 use super::{ChangeRefused, Entry, NotLeader, Raft, Role, State};
-use crate::base::{Index, Membership, Rule, ServerId, Time};
+use crate::base::{Index, Membership, ServerId, Time};
 
 /// The memberships in a log, from its base on. There is always at least one.
 #[derive(Clone, Debug)]
@@ -110,8 +110,7 @@ impl<E: Entry> Raft<E> {
         if target == current {
             return Err(ChangeRefused::Unchanged);
         }
-        let in_one_step =
-            target.voters() == current.voters() || !self.config.rules.is_on(Rule::JointConsensus);
+        let in_one_step = target.voters() == current.voters() || !self.switches.joint_consensus;
         Ok(if in_one_step { target.clone() } else { current.joint_with(target) })
     }
 

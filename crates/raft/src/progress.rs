@@ -5,7 +5,8 @@ use super::config::Config;
 use super::log::Log;
 use super::message::Round;
 use super::snapshot::Snapshot;
-use crate::base::{Change, Index, Rule, Term, Time};
+use super::switches::Switches;
+use crate::base::{Index, Term, Time};
 use std::collections::VecDeque;
 
 /// An unacknowledged append counts as lost once the follower replies to a message this many rounds
@@ -163,6 +164,7 @@ impl Progress {
         log: &Log<E>,
         snapshot: Option<&Snapshot>,
         config: &Config,
+        switches: &Switches,
         (term, round): (Term, Round),
     ) -> Option<Send> {
         let previous = Index(self.next_index.0 - 1);
@@ -175,11 +177,11 @@ impl Progress {
         match &mut self.flow {
             Flow::Probe { sent_in } if sent_in.is_none() => {
                 *sent_in = Some(round);
-                let last = batch_end(log, previous, config, term);
+                let last = batch_end(log, previous, config, switches, term);
                 Some(Send::Append(Batch { previous, last }))
             }
             Flow::Replicate { in_flight } if in_flight.len() < config.max_inflight_appends => {
-                let last = batch_end(log, previous, config, term);
+                let last = batch_end(log, previous, config, switches, term);
                 if last == previous {
                     return None;
                 }
@@ -196,7 +198,8 @@ impl Progress {
                     .parts
                     .back()
                     .map_or(*offset, |last| last.offset.saturating_add(part_bytes));
-                if self.parts.len() >= snapshot_window(config) || next >= snapshot.data.len() as u64
+                if self.parts.len() >= snapshot_window(config, switches)
+                    || next >= snapshot.data.len() as u64
                 {
                     return None;
                 }
@@ -326,8 +329,8 @@ impl Progress {
 }
 
 /// Returns the maximum number of unacknowledged snapshot chunks.
-pub(super) fn snapshot_window(config: &Config) -> usize {
-    if config.rules.has(Change::SnapshotWindow) { config.max_inflight_appends } else { 1 }
+pub(super) fn snapshot_window(config: &Config, switches: &Switches) -> usize {
+    if switches.pipeline_snapshots { config.max_inflight_appends } else { 1 }
 }
 
 /// Returns the last index of the batch after `previous`: as many entries as the limits allow, and
@@ -335,9 +338,15 @@ pub(super) fn snapshot_window(config: &Config) -> usize {
 ///
 /// With `monotonic_log_end`, the batch always extends to the leader's first entry of `term`,
 /// whatever its size, so that it never moves the end of the follower's log backwards.
-fn batch_end<E: Entry>(log: &Log<E>, previous: Index, config: &Config, term: Term) -> Index {
+fn batch_end<E: Entry>(
+    log: &Log<E>,
+    previous: Index,
+    config: &Config,
+    switches: &Switches,
+    term: Term,
+) -> Index {
     let mut least = previous;
-    if config.rules.is_on(Rule::Signatures) {
+    if switches.monotonic_log_end {
         let Some(opening) = log.begin_of(term) else { return previous };
         least = least.max(opening);
     }

@@ -4,14 +4,14 @@
 //! else only updates the followers' progress. So entries proposed together are batched, and the
 //! traffic to a follower is bounded by its replies: one that is down gets only empty heartbeats.
 
-use super::conflict::Conflict;
 use super::log::{Log, Position};
 use super::message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, InstallSnapshot, MAX_INDEX, Message, Round,
 };
 use super::progress::{Batch, Send};
 use super::{Entry, Leader, Raft, Role, Snapshot, State};
-use crate::base::{Change, Index, Rule, ServerId, Term, Time, reached_by_quorum};
+use crate::base::{Index, ServerId, Term, Time, reached_by_quorum};
+use crate::legacy::Conflict;
 
 impl<E: Entry> Raft<E> {
     /// Makes a leader start a heartbeat round if one is due, and send each follower as much as flow
@@ -32,19 +32,23 @@ impl<E: Entry> Raft<E> {
             term: self.hard_state.term,
             log: leader.retained.as_ref().unwrap_or(&self.log),
             commit: self.commit,
-            sends_whole_commit: self.config.rules.has(Change::CumulativeMatch),
+            sends_whole_commit: self.switches.cumulative_match,
             round: leader.round,
         };
         for (peer, progress) in leader.progress.iter_mut() {
             let sent_before = self.messages.len();
             let snapshot = self.snapshot.as_ref();
             let is_live = progress.is_live(leader.heartbeat_timer.armed, &self.config);
-            if !is_live && self.config.rules.has(Change::SnapshotWindow) {
+            if !is_live && self.switches.pipeline_snapshots {
                 progress.renew_snapshot(snapshot);
             }
-            while let Some(send) =
-                progress.take_send(sender.log, snapshot, &self.config, (sender.term, leader.round))
-            {
+            while let Some(send) = progress.take_send(
+                sender.log,
+                snapshot,
+                &self.config,
+                &self.switches,
+                (sender.term, leader.round),
+            ) {
                 let message = match send {
                     Send::Append(batch) => sender.append(batch),
                     Send::Chunk(snapshot, offset) => {
@@ -75,12 +79,12 @@ impl<E: Entry> Raft<E> {
         let conflict = self.log.conflict_with(message.prev_log).filter(|_| {
             // Even without the consistency check, the log cannot have a gap.
             let is_missing = message.prev_log.index > self.last_index();
-            is_missing || self.config.rules.is_on(Rule::AppendConsistency)
+            is_missing || self.switches.append_consistency
         });
         let outcome = match conflict {
             Some(last_match) => {
                 let prev_index = message.prev_log.index;
-                let last_match = match self.config.rules.has(Change::LastMatchHint) {
+                let last_match = match self.switches.last_match_hint {
                     true => last_match,
                     false => Conflict::find(&self.log, prev_index).to_hint(),
                 };
@@ -127,7 +131,7 @@ impl<E: Entry> Raft<E> {
             entries.into_iter().skip(known).for_each(|entry| _ = self.push(entry));
         }
         let State::Follower(follower) = &mut self.state else { return None };
-        follower.matched = match self.config.rules.has(Change::CumulativeMatch) {
+        follower.matched = match self.switches.cumulative_match {
             true => follower.matched.max(verified),
             false => verified,
         };
@@ -137,12 +141,12 @@ impl<E: Entry> Raft<E> {
 
     /// Whether ending the log at `position` would violate `monotonic_log_end`.
     pub(super) fn must_not_end_at(&self, place: Position) -> bool {
-        self.config.rules.is_on(Rule::Signatures) && place < self.log.last()
+        self.switches.monotonic_log_end && place < self.log.last()
     }
 
     /// Appends an entry. A membership that it carries takes effect at once.
     pub(super) fn push(&mut self, entry: E) -> Index {
-        let in_order = entry.term() >= self.last_term() || !self.config.rules.all_on();
+        let in_order = entry.term() >= self.last_term() || !self.switches.assert_invariants;
         assert!(in_order, "terms must not fall along a log");
         self.memberships.note(self.last_index().next(), &entry);
         if let State::Leader(Leader { retained: Some(retained), .. }) = &mut self.state {
@@ -188,7 +192,7 @@ impl<E: Entry> Raft<E> {
                 if prev_index > Index::ZERO && prev_index <= last_index =>
             {
                 let log = leader.retained.as_ref().unwrap_or(&self.log);
-                let agreement = match self.config.rules.has(Change::LastMatchHint) {
+                let agreement = match self.switches.last_match_hint {
                     true => log.last_agreement(prev_index, last_match),
                     false => Conflict::from_hint(last_match).retry_after(log, prev_index),
                 };
@@ -229,7 +233,7 @@ impl<E: Entry> Raft<E> {
             return;
         }
         let is_own = self.log.term_at(replicated) == Some(self.term());
-        if is_own || !self.config.rules.is_on(Rule::CommitCurrentTerm) {
+        if is_own || !self.switches.commit_current_term {
             let former = std::mem::replace(&mut self.commit, replicated);
             if former < self.memberships.latest_index() {
                 self.follow_membership();
@@ -246,7 +250,7 @@ impl<E: Entry> Raft<E> {
         let mut reached = MAX_INDEX;
         for (begin, membership) in self.memberships.latest_first() {
             reached = reached.min(reached_by_quorum(membership, &matched));
-            if reached >= *begin || !self.config.rules.is_on(Rule::Signatures) {
+            if reached >= *begin || !self.switches.commit_by_entry_membership {
                 break;
             }
         }
@@ -283,7 +287,7 @@ impl<E: Entry> Raft<E> {
             None if server == self.config.id => round,
             None => Round(0),
         };
-        let answered = match self.config.rules.is_on(Rule::ReadConfirmation) {
+        let answered = match self.switches.read_confirmation {
             true => reached_by_quorum(self.memberships.latest(), acknowledged),
             false => round,
         };

@@ -16,7 +16,7 @@ use super::membership::Memberships;
 use super::message::{InstallSnapshot, InstallSnapshotReply, MAX_SNAPSHOT_BYTES, Message};
 use super::progress::snapshot_window;
 use super::{Entry, Raft, State};
-use crate::base::{Index, Map, Membership, Rule, ServerId, Time};
+use crate::base::{Index, Map, Membership, ServerId, Time};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -163,7 +163,7 @@ impl<E: Entry> Raft<E> {
             self.incoming = None;
             // The log has the snapshot's last entry. Snapshots hold only applied entries, so it is
             // committed.
-            if !self.config.rules.is_on(Rule::Signatures) {
+            if self.switches.commit_from_snapshot {
                 self.commit = self.commit.max(part.last.index);
             }
             part.total
@@ -207,7 +207,7 @@ impl<E: Entry> Raft<E> {
 
     /// Stores a chunk, and returns how many bytes of its snapshot have arrived without a gap.
     fn gather(&mut self, part: &InstallSnapshot) -> u64 {
-        let max_early = snapshot_window(&self.config) - 1;
+        let max_early = snapshot_window(&self.config, &self.switches) - 1;
         let is_other = self.incoming.as_ref().is_none_or(|incoming| !incoming.is_of(part));
         let is_newer = self.incoming.as_ref().is_none_or(|incoming| incoming.last < part.last);
         if is_other && (part.offset == 0 || (is_newer && max_early > 0)) {
@@ -329,7 +329,7 @@ mod tests {
             ..part(2, 5, 0, 10)
         };
         assert!(raft.completes(id(1), &below).is_some(), "Raft alone would take it");
-        raft.config.rules = raft.config.rules.with(Rule::Signatures);
+        raft.switches.monotonic_log_end = true;
         assert_eq!(raft.completes(id(1), &below), None);
         let above = InstallSnapshot { last: Position { term: Term(2), index: Index(5) }, ..below };
         assert!(raft.completes(id(1), &above).is_some());

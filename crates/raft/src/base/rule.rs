@@ -227,16 +227,6 @@ impl Rules {
         self.revision >= change.since()
     }
 
-    /// Returns the same rules at the oldest engine revision, if that engine could have written
-    /// them. Data saved before revisions were recorded does not always show which engine it is for.
-    #[doc(hidden)]
-    pub fn for_oldest_engine(self) -> Option<Self> {
-        let is_possible = self.revision == Revision::UNSTATED
-            && self.identity.is_none()
-            && !self.is_on(Rule::Signatures);
-        is_possible.then_some(Self { revision: Revision::OLDEST, ..self })
-    }
-
     /// Returns these rules with `rule` off.
     pub const fn without(self, rule: Rule) -> Self {
         self.set(rule, false)

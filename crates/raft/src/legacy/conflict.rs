@@ -1,7 +1,7 @@
 //! Log backtracking by whole terms (end of paper §5.3), which only engine revision 0 uses.
 
-use super::{Entry, Log, Position};
 use crate::base::{Index, Term};
+use crate::{Entry, Log, Position};
 use serde::{Deserialize, Serialize};
 
 /// The point at which a follower's log differs from the leader's.
@@ -15,7 +15,7 @@ pub struct Conflict {
 
 impl Conflict {
     /// Describes the conflict of a follower's log that does not match at `rejected`.
-    pub(super) fn find<E: Entry>(log: &Log<E>, rejected: Index) -> Self {
+    pub(crate) fn find<E: Entry>(log: &Log<E>, rejected: Index) -> Self {
         let term = log.term_at(rejected);
         let base = log.base().index;
         let entries = log.between(base, log.last_index());
@@ -24,7 +24,7 @@ impl Conflict {
     }
 
     /// Returns the `prev_log` index that a leader with this log tries next.
-    pub(super) fn retry_after<E: Entry>(self, log: &Log<E>, rejected: Index) -> Index {
+    pub(crate) fn retry_after<E: Entry>(self, log: &Log<E>, rejected: Index) -> Index {
         let shared = self.term.and_then(|term| {
             let last = log.last_match(Position { term, index: rejected });
             (last.term == term && last.index <= rejected).then_some(last.index)
@@ -35,11 +35,11 @@ impl Conflict {
 
     /// Encodes the conflict for a rejection. No entry has term 0, so that stands for a missing
     /// entry.
-    pub(super) fn to_hint(self) -> Position {
+    pub(crate) fn to_hint(self) -> Position {
         Position { term: self.term.unwrap_or_default(), index: self.index }
     }
 
-    pub(super) fn from_hint(Position { term, index }: Position) -> Self {
+    pub(crate) fn from_hint(Position { term, index }: Position) -> Self {
         Self { term: (term > Term(0)).then_some(term), index }
     }
 }

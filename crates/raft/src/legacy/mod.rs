@@ -1,0 +1,53 @@
+//! Behaviour that exists only so that runs saved by earlier releases replay exactly.
+
+mod conflict;
+
+pub use conflict::Conflict;
+
+use crate::base::{Change, Revision, Rule, Rules};
+use crate::switches::Switches;
+
+/// Switches off whatever the engine revision in `rules` did not have yet.
+pub(crate) fn restrict_to_revision(mut switches: Switches, rules: Rules) -> Switches {
+    switches.persist_commit &= rules.has(Change::DurableCommit);
+    switches.cumulative_match &= rules.has(Change::CumulativeMatch);
+    switches.last_match_hint &= rules.has(Change::LastMatchHint);
+    switches.pipeline_snapshots &= rules.has(Change::SnapshotWindow);
+    switches.pre_vote_raises_term &= rules.has(Change::PreVoteRaisesTerm);
+    switches
+}
+
+impl Rules {
+    /// Returns the same rules at the oldest engine revision, if that engine could have written them.
+    /// Data saved before revisions were recorded does not always show which engine it is for.
+    #[doc(hidden)]
+    pub fn for_oldest_engine(mut self) -> Option<Self> {
+        let is_possible = self.revision == Revision::UNSTATED
+            && self.identity.is_none()
+            && !self.is_on(Rule::Signatures);
+        self.revision = Revision::OLDEST;
+        is_possible.then_some(self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_revision_runs_with_the_switches_that_it_had() {
+        for (revision, since_1, since_2) in [(0, false, false), (1, true, false), (2, true, true)] {
+            let mut rules = Rules::ALL_ON.with(Rule::Signatures);
+            let expected = Switches {
+                persist_commit: since_1,
+                cumulative_match: since_1,
+                last_match_hint: since_1,
+                pipeline_snapshots: since_2,
+                pre_vote_raises_term: since_2,
+                ..Switches::new(rules)
+            };
+            rules.revision = Revision(revision);
+            assert_eq!(Switches::new(rules), expected, "revision {revision}");
+        }
+    }
+}

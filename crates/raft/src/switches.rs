@@ -1,0 +1,89 @@
+//! The variations of the algorithm, as plain switches.
+//!
+//! [`Rules`] speaks of the application that this crate was written for. It is translated here once,
+//! when a server starts, and the rest of the core reads only [`Switches`].
+
+use crate::base::{Rule, Rules};
+use crate::legacy;
+
+/// The variant of Raft that a server runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Switches {
+    // Safety rules. They are only switched off to show what they protect.
+    /// Vote only for logs that are at least as up to date (paper §5.4.1).
+    pub election_restriction: bool,
+    /// Commit only entries of the current term by counting replicas (paper §5.4.2).
+    pub commit_current_term: bool,
+    /// Reject an append whose previous entry does not match (paper §5.3).
+    pub append_consistency: bool,
+    /// Step down on seeing a higher term (paper §5.1).
+    pub step_down: bool,
+    /// Start a new term for each election (paper §5.2).
+    pub term_increase: bool,
+    /// Confirm each read with a quorum (dissertation §6.4).
+    pub read_confirmation: bool,
+    /// Change voters through a joint membership (paper §6).
+    pub joint_consensus: bool,
+    /// Assert the invariants that depend on the rules. Off if any rule is, so that an outside checker
+    /// sees the violation instead of a panic.
+    pub assert_invariants: bool,
+
+    // Extensions for liveness.
+    /// Run a pre-vote before each election (dissertation §9.6).
+    pub pre_vote: bool,
+    /// Step down without a quorum, and reject vote requests while a leader is active.
+    pub check_quorum: bool,
+
+    // Restrictions for a caller that holds servers accountable for their votes and acknowledgements.
+    /// Never move the end of the log backwards, by term and then index. Plain Raft allows that, but
+    /// the server could then vote for a log that ends below an entry that it has acknowledged.
+    pub monotonic_log_end: bool,
+    /// Commit an entry only when the membership in effect at its own index has a quorum too, so that
+    /// the commit can be verified later from the log alone.
+    pub commit_by_entry_membership: bool,
+    /// Take a leader's snapshot as evidence that its last entry is committed, if the log has that
+    /// entry. Otherwise the commit index waits for an append.
+    pub commit_from_snapshot: bool,
+    /// Adopt the current term of a server that requests a pre-vote. Then no vote is cast more than
+    /// one term above what a quorum has on disk, which bounds the terms in which a server may have
+    /// voted before it lost its own disk.
+    pub pre_vote_raises_term: bool,
+
+    // Optimizations. Only `legacy` switches them off.
+    /// Store the commit index in the hard state.
+    pub persist_commit: bool,
+    /// Remember a follower's match index across appends, so that the leader can send its whole
+    /// commit index.
+    pub cumulative_match: bool,
+    /// Reject an append with the last position that can match, instead of the start of a term.
+    pub last_match_hint: bool,
+    /// Send snapshot chunks without waiting for each reply.
+    pub pipeline_snapshots: bool,
+}
+
+impl Switches {
+    pub fn new(rules: Rules) -> Self {
+        let accountable = rules.is_on(Rule::Signatures);
+        let current = Self {
+            election_restriction: rules.is_on(Rule::ElectionRestriction),
+            commit_current_term: rules.is_on(Rule::CommitCurrentTerm),
+            append_consistency: rules.is_on(Rule::AppendConsistency),
+            step_down: rules.is_on(Rule::StepDown),
+            term_increase: rules.is_on(Rule::TermIncrease),
+            read_confirmation: rules.is_on(Rule::ReadConfirmation),
+            joint_consensus: rules.is_on(Rule::JointConsensus),
+            assert_invariants: rules.all_on(),
+            pre_vote: rules.is_on(Rule::PreVote),
+            check_quorum: rules.is_on(Rule::CheckQuorum),
+            monotonic_log_end: accountable,
+            commit_by_entry_membership: accountable,
+            commit_from_snapshot: !accountable,
+            pre_vote_raises_term: accountable,
+            persist_commit: true,
+            cumulative_match: true,
+            last_match_hint: true,
+            pipeline_snapshots: true,
+        };
+        legacy::restrict_to_revision(current, rules)
+    }
+}
