@@ -15,9 +15,9 @@ use crate::base::{Time, reached_by_quorum};
 impl<E: Entry> Raft<E> {
     /// Whether this server rejects vote requests because it has recently heard from its leader or,
     /// as leader, from a quorum.
-    pub(super) fn sticks_to_leader(&self, now: Time) -> bool {
+    pub(super) fn has_active_leader(&self, now: Time) -> bool {
         let heard = match &self.state {
-            State::Follower(follower) if follower.leader.is_some() => follower.heard,
+            State::Follower(follower) if follower.leader.is_some() => follower.last_heard,
             State::Leader(leader) => self.quorum_heard(leader, now),
             _ => return false,
         };
@@ -43,7 +43,7 @@ impl<E: Entry> Raft<E> {
         let heard = self.quorum_heard(leader, now);
         let timer = Timer::new(heard, self.config.election_timeout_max);
         if timer.deadline <= now && self.switches.check_quorum {
-            self.follow(None, now);
+            self.become_follower(None, now);
         } else if let State::Leader(leader) = &mut self.state {
             let later = Timer::new(now, self.config.election_timeout_max);
             leader.quorum_timer = if timer.deadline > now { timer } else { later };

@@ -52,17 +52,61 @@ impl Config {
         }
     }
 
-    pub(super) fn assert_sensible(&self) {
-        assert!(!self.membership.is_joint(), "a cluster does not begin amid a change");
-        assert!(self.election_timeout_min > Span::ZERO, "an election timeout must take time");
-        assert!(
-            self.election_timeout_min <= self.election_timeout_max,
-            "the least election timeout must not be above the most"
-        );
-        assert!(self.heartbeat_interval > Span::ZERO, "heartbeats must take time");
-        assert!(self.max_append_entries > 0, "an append must be able to carry an entry");
-        assert!(self.max_append_bytes > 0, "an append must be able to carry a byte");
-        assert!(self.max_inflight_appends > 0, "at least one append must be able to be in flight");
-        assert!(self.snapshot_chunk_bytes > 0, "a chunk must be able to carry a byte");
+    /// Checks that a server can run with these settings.
+    ///
+    /// # Errors
+    /// With the first problem found.
+    pub fn validate(&self) -> Result<(), ConfigError> {
+        self.check_runnable()?;
+        let (heartbeat, election_timeout) = (self.heartbeat_interval, self.election_timeout_min);
+        if heartbeat >= election_timeout {
+            return Err(ConfigError::HeartbeatTooSlow { heartbeat, election_timeout });
+        }
+        Ok(())
     }
+
+    /// Checks only what the algorithm relies on. Slow heartbeats pass, so that a simulation can show
+    /// their effect.
+    pub(super) fn check_runnable(&self) -> Result<(), ConfigError> {
+        if self.membership.is_joint() {
+            return Err(ConfigError::JointMembership);
+        }
+        let must_be_positive = [
+            ("election_timeout_min", self.election_timeout_min.0),
+            ("heartbeat_interval", self.heartbeat_interval.0),
+            ("max_append_entries", self.max_append_entries as u64),
+            ("max_append_bytes", self.max_append_bytes as u64),
+            ("max_inflight_appends", self.max_inflight_appends as u64),
+            ("snapshot_chunk_bytes", self.snapshot_chunk_bytes as u64),
+        ];
+        if let Some((field, _)) = must_be_positive.into_iter().find(|(_, value)| *value == 0) {
+            return Err(ConfigError::Zero { field });
+        }
+        let (min, max) = (self.election_timeout_min, self.election_timeout_max);
+        if min > max {
+            return Err(ConfigError::EmptyTimeoutRange { min, max });
+        }
+        Ok(())
+    }
+}
+
+/// A problem that [`Config::validate`] found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum ConfigError {
+    /// The initial membership is in the middle of a change.
+    #[error("the initial membership must not be joint")]
+    JointMembership,
+    /// The named duration or limit is zero.
+    #[error("{field} must be greater than zero")]
+    Zero { field: &'static str },
+    /// The minimum election timeout exceeds the maximum.
+    #[error("election_timeout_min ({min}) must not exceed election_timeout_max ({max})")]
+    EmptyTimeoutRange { min: Span, max: Span },
+    /// Followers would time out between two heartbeats.
+    #[error(
+        "heartbeat_interval ({heartbeat}) must be less than election_timeout_min \
+         ({election_timeout})"
+    )]
+    HeartbeatTooSlow { heartbeat: Span, election_timeout: Span },
 }

@@ -10,9 +10,9 @@ use std::mem;
 
 impl<E: Entry> Raft<E> {
     /// Returns the work that has accumulated since the last `Ready`, if any.
-    #[must_use = "what is taken must be done"]
+    #[must_use = "a Ready must be persisted"]
     pub fn take_ready(&mut self) -> Option<Ready<E>> {
-        self.lead();
+        self.replicate();
         if self.switches.persist_commit {
             self.note_commit();
         }
@@ -23,7 +23,7 @@ impl<E: Entry> Raft<E> {
         }
         let snapshot = self.snapshot.as_ref();
         let writes = self.durability.unwritten(self.hard_state, snapshot, &self.log);
-        let number = self.durability.give(self.hard_state, self.last_index());
+        let number = self.durability.submit(self.hard_state, self.last_index());
         let messages = mem::take(&mut self.messages);
         Some(Ready { writes, held: Held { number, messages } })
     }
@@ -32,8 +32,8 @@ impl<E: Entry> Raft<E> {
     /// whole log is committed. Only entries that are already durable count.
     fn note_commit(&mut self) {
         let known = self.commit.min(self.durable());
-        let is_at_rest = known == self.last_index();
-        if is_at_rest || self.durability.must_sync(self.hard_state, self.last_index()) {
+        let is_all_committed = known == self.last_index();
+        if is_all_committed || self.durability.must_sync(self.hard_state, self.last_index()) {
             self.hard_state.commit = self.hard_state.commit.max(known);
         }
     }
@@ -84,8 +84,8 @@ impl<E: Entry> Raft<E> {
             return Vec::new();
         }
         let applied = self.applied;
-        let ripe = |read: &(ReadId, Index)| read.1 <= applied;
-        let (reads, early) = mem::take(&mut self.confirmed_reads).into_iter().partition(ripe);
+        let is_applied = |read: &(ReadId, Index)| read.1 <= applied;
+        let (reads, early) = mem::take(&mut self.confirmed_reads).into_iter().partition(is_applied);
         self.confirmed_reads = early;
         reads
     }

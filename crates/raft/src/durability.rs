@@ -14,8 +14,8 @@ pub(super) struct Durability {
     hard_state: HardState,
     last_index: Index,
     /// The hard state on disk once every outstanding `Ready` is persisted.
-    given_hard_state: HardState,
-    given_last_index: Index,
+    submitted_hard_state: HardState,
+    submitted_last_index: Index,
     /// The lowest index truncated since the last `Ready`, if an entry was submitted at that index.
     truncate_from: Option<Index>,
     /// Whether the snapshot has changed since the last `Ready`.
@@ -41,8 +41,8 @@ impl Durability {
         Self {
             hard_state,
             last_index,
-            given_hard_state: hard_state,
-            given_last_index: last_index,
+            submitted_hard_state: hard_state,
+            submitted_last_index: last_index,
             truncate_from: None,
             snapshot_is_new: false,
             outstanding: VecDeque::new(),
@@ -72,8 +72,8 @@ impl Durability {
         for ready in &mut self.outstanding {
             ready.last_index = ready.last_index.min(kept);
         }
-        if from <= self.given_last_index {
-            self.given_last_index = kept;
+        if from <= self.submitted_last_index {
+            self.submitted_last_index = kept;
             let earlier = self.truncate_from.unwrap_or(from);
             self.truncate_from = Some(earlier.min(from));
         }
@@ -91,21 +91,21 @@ impl Durability {
         for ready in &mut self.outstanding {
             ready.last_index = ready.last_index.min(applied);
         }
-        self.given_last_index = last.index;
+        self.submitted_last_index = last.index;
         self.snapshot_is_new = true;
     }
 
     /// Whether there are unsubmitted writes that must be synced before messages are sent.
     pub fn must_sync(&self, hard_state: HardState, last_index: Index) -> bool {
-        hard_state.promises_other_than(&self.given_hard_state)
-            || last_index != self.given_last_index
+        hard_state.promises_other_than(&self.submitted_hard_state)
+            || last_index != self.submitted_last_index
             || self.truncate_from.is_some()
             || self.snapshot_is_new
     }
 
     /// Whether there are any unsubmitted writes.
     pub fn has_unwritten(&self, hard_state: HardState, last_index: Index) -> bool {
-        hard_state != self.given_hard_state || self.must_sync(hard_state, last_index)
+        hard_state != self.submitted_hard_state || self.must_sync(hard_state, last_index)
     }
 
     /// Returns the writes that have not been submitted yet.
@@ -115,11 +115,11 @@ impl Durability {
         snapshot: Option<&Snapshot>,
         log: &Log<E>,
     ) -> Writes<E> {
-        let entries = log.between(self.given_last_index, log.last_index());
-        let first = self.given_last_index.0 + 1;
+        let entries = log.between(self.submitted_last_index, log.last_index());
+        let first = self.submitted_last_index.0 + 1;
         let indexed = entries.iter().cloned().zip(first..).map(|(entry, at)| (Index(at), entry));
         Writes {
-            hard_state: (hard_state != self.given_hard_state).then_some(hard_state),
+            hard_state: (hard_state != self.submitted_hard_state).then_some(hard_state),
             truncate_from: self.truncate_from,
             snapshot: snapshot.filter(|_| self.snapshot_is_new).cloned(),
             append: indexed.collect(),
@@ -128,11 +128,11 @@ impl Durability {
     }
 
     /// Marks all writes so far as submitted, and returns the number of their `Ready`.
-    pub fn give(&mut self, hard_state: HardState, last_index: Index) -> u64 {
+    pub fn submit(&mut self, hard_state: HardState, last_index: Index) -> u64 {
         let number = self.next_number;
         self.next_number += 1;
-        self.given_hard_state = hard_state;
-        self.given_last_index = last_index;
+        self.submitted_hard_state = hard_state;
+        self.submitted_last_index = last_index;
         self.truncate_from = None;
         self.snapshot_is_new = false;
         self.outstanding.push_back(Outstanding { number, hard_state, last_index });
@@ -189,13 +189,13 @@ mod tests {
             (writes.truncate_from.map(|from| from.0), append.collect())
         }
 
-        fn give(&mut self) -> u64 {
-            self.durability.give(self.hard_state, self.log.last_index())
+        fn submit(&mut self) -> u64 {
+            self.durability.submit(self.hard_state, self.log.last_index())
         }
     }
 
     #[test]
-    fn what_was_never_given_needs_no_truncation() {
+    fn unsubmitted_entries_need_no_truncation() {
         let mut follower = Follower::new();
         follower.replace(4, 2, 2);
         follower.replace(5, 3, 1);
@@ -210,19 +210,19 @@ mod tests {
         assert_eq!(follower.unwritten(), (Some(2), vec![(2, 3), (3, 3), (4, 3)]));
         follower.replace(4, 4, 1);
         assert_eq!(follower.unwritten(), (Some(2), vec![(2, 3), (3, 3), (4, 4)]));
-        follower.give();
+        follower.submit();
         assert_eq!(follower.unwritten(), (None, vec![]));
         follower.replace(4, 5, 1);
         assert_eq!(follower.unwritten(), (Some(4), vec![(4, 5)]));
     }
 
     #[test]
-    fn a_write_counts_for_what_the_log_still_has() {
+    fn a_write_counts_only_for_entries_still_in_the_log() {
         let mut follower = Follower::new();
         follower.replace(4, 2, 2);
-        let first = follower.give();
+        let first = follower.submit();
         follower.replace(5, 3, 1);
-        let second = follower.give();
+        let second = follower.submit();
         assert_eq!(follower.durability.last_index(), Index(3));
         follower.durability.persisted(first);
         assert_eq!(follower.durability.last_index(), Index(4), "5 was replaced meanwhile");
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_replaced_is_durable_no_more() {
+    fn truncation_lowers_the_durable_index() {
         let mut follower = Follower::new();
         follower.replace(2, 2, 1);
         assert_eq!(follower.durability.last_index(), Index(1));
@@ -241,23 +241,23 @@ mod tests {
     #[should_panic(expected = "in order")]
     fn readys_are_persisted_in_order() {
         let mut follower = Follower::new();
-        let _first = follower.give();
-        let second = follower.give();
+        let _first = follower.submit();
+        let second = follower.submit();
         follower.durability.persisted(second);
     }
 
     #[test]
-    fn nothing_above_what_is_applied_is_durable_until_a_snapshot_is() {
+    fn an_installed_snapshot_lowers_the_durable_index_until_it_is_persisted() {
         let mut follower = Follower::new();
         follower.replace(4, 1, 1);
-        let first = follower.give();
+        let first = follower.submit();
         let last = Position { term: Term(2), index: Index(9) };
         follower.log.restart_after(last);
         follower.durability.restarted_after(last, Index(1));
         assert_eq!(follower.durability.last_index(), Index(1));
         follower.durability.persisted(first);
         assert_eq!(follower.durability.last_index(), Index(1), "4 was replaced meanwhile");
-        let second = follower.give();
+        let second = follower.submit();
         follower.durability.persisted(second);
         assert_eq!(follower.durability.last_index(), Index(9));
     }

@@ -9,7 +9,7 @@ use super::config::Config;
 use super::message::{MAX_TERM, Message, RequestVote, RequestVoteReply, Round};
 use super::read::Reads;
 use super::ready::HardState;
-use super::{Asking, Entry, Follower, Leader, Raft, State, Timer};
+use super::{Campaign, Entry, Follower, Leader, Raft, State, Timer};
 use crate::base::random::span_between;
 use crate::base::{Map, ServerId, Term, Time, reached_by_quorum};
 use std::mem;
@@ -20,18 +20,18 @@ impl<E: Entry> Raft<E> {
         if !self.may_campaign() {
             self.rearm_election_timer(now);
         } else if self.switches.pre_vote {
-            self.ask_before_standing(now);
+            self.start_pre_vote(now);
         } else {
-            self.stand_for_election(false, now);
+            self.become_candidate(false, now);
         }
     }
 
     /// Becomes a pre-candidate and requests pre-votes.
-    fn ask_before_standing(&mut self, now: Time) {
+    fn start_pre_vote(&mut self, now: Time) {
         let election_timer = self.draw_election_timer(now);
         let votes = Map::from([(self.config.id, true)]);
-        self.become_other(State::PreCandidate(Asking { votes, election_timer }));
-        self.ask_voters(true, false);
+        self.set_state(State::PreCandidate(Campaign { votes, election_timer }));
+        self.request_votes(true, false);
         self.count_votes(now);
     }
 
@@ -39,10 +39,10 @@ impl<E: Entry> Raft<E> {
     ///
     /// The candidate's own vote counts only once it is durable. The vote requests are sent then
     /// too.
-    pub(super) fn stand_for_election(&mut self, transfer: bool, now: Time) {
+    pub(super) fn become_candidate(&mut self, transfer: bool, now: Time) {
         if self.term() >= MAX_TERM {
             // A correct cluster never reaches this term. The server can only wait.
-            self.follow(None, now);
+            self.become_follower(None, now);
             self.rearm_election_timer(now);
             return;
         }
@@ -52,11 +52,11 @@ impl<E: Entry> Raft<E> {
         };
         self.hard_state = HardState { term, vote: Some(self.config.id), ..self.hard_state };
         let election_timer = self.draw_election_timer(now);
-        self.become_other(State::Candidate(Asking { votes: Map::new(), election_timer }));
-        self.ask_voters(false, transfer);
+        self.set_state(State::Candidate(Campaign { votes: Map::new(), election_timer }));
+        self.request_votes(false, transfer);
     }
 
-    fn ask_voters(&mut self, pre_vote: bool, transfer: bool) {
+    fn request_votes(&mut self, pre_vote: bool, transfer: bool) {
         let request =
             RequestVote { term: self.term(), last_log: self.log.last(), pre_vote, transfer };
         let members = self.memberships.latest();
@@ -73,10 +73,10 @@ impl<E: Entry> Raft<E> {
             self.hard_state.vote = Some(from);
             self.rearm_election_timer(now);
         }
-        self.answer_request_vote(from, request, granted);
+        self.reply_to_request_vote(from, request, granted);
     }
 
-    pub(super) fn answer_request_vote(
+    pub(super) fn reply_to_request_vote(
         &mut self,
         to: ServerId,
         request: RequestVote,
@@ -95,15 +95,15 @@ impl<E: Entry> Raft<E> {
         reply: RequestVoteReply,
         now: Time,
     ) {
-        let (asking, is_asked) = match &mut self.state {
-            State::PreCandidate(asking) => (asking, reply.pre_vote),
-            State::Candidate(asking) => (asking, !reply.pre_vote),
+        let (campaign, is_expected) = match &mut self.state {
+            State::PreCandidate(campaign) => (campaign, reply.pre_vote),
+            State::Candidate(campaign) => (campaign, !reply.pre_vote),
             State::Follower(_) | State::Leader(_) => return,
         };
         // Requests are only sent once the candidate's own vote counts, so an earlier reply is
         // bogus.
-        if is_asked && asking.votes.contains_key(&self.config.id) {
-            asking.votes.entry(from).or_insert(reply.granted);
+        if is_expected && campaign.votes.contains_key(&self.config.id) {
+            campaign.votes.entry(from).or_insert(reply.granted);
             self.count_votes(now);
         }
     }
@@ -121,13 +121,13 @@ impl<E: Entry> Raft<E> {
     /// Advances from pre-candidate to candidate, or from candidate to leader, if a quorum has
     /// granted its vote.
     fn count_votes(&mut self, now: Time) {
-        let won = |asking: &Asking| {
-            let says_yes = |voter| asking.votes.get(&voter) == Some(&true);
-            reached_by_quorum(self.memberships.latest(), says_yes)
+        let won = |campaign: &Campaign| {
+            let has_granted = |voter| campaign.votes.get(&voter) == Some(&true);
+            reached_by_quorum(self.memberships.latest(), has_granted)
         };
         match &self.state {
-            State::PreCandidate(asking) if won(asking) => self.stand_for_election(false, now),
-            State::Candidate(asking) if won(asking) => self.become_leader(now),
+            State::PreCandidate(campaign) if won(campaign) => self.become_candidate(false, now),
+            State::Candidate(campaign) if won(campaign) => self.become_leader(now),
             _ => {}
         }
     }
@@ -141,7 +141,7 @@ impl<E: Entry> Raft<E> {
             assert!(self.last_term() < self.term(), "a new leader's term has no entries yet");
         }
         assert!(self.durable() == self.last_index(), "its vote was made durable after its log");
-        self.become_other(State::Leader(Leader {
+        self.set_state(State::Leader(Leader {
             progress: Map::new(),
             heartbeat_timer: Timer::new(now, self.config.heartbeat_interval),
             heartbeat_due: false,
@@ -152,7 +152,7 @@ impl<E: Entry> Raft<E> {
             handover: None,
             retained: None,
         }));
-        self.follow_membership();
+        self.update_peers();
     }
 
     /// Adopts a later term and steps down.
@@ -160,22 +160,22 @@ impl<E: Entry> Raft<E> {
         assert!(term > self.term(), "terms never go back");
         self.hard_state = HardState { term, vote: None, ..self.hard_state };
         self.incoming = None;
-        let stands_out = matches!(self.state, State::Candidate(_) | State::Leader(_));
-        if !stands_out || self.switches.step_down {
-            self.follow(None, now);
+        let is_active = matches!(self.state, State::Candidate(_) | State::Leader(_));
+        if !is_active || self.switches.step_down {
+            self.become_follower(None, now);
         }
     }
 
     /// Becomes a follower of `leader`, if one is known. A running election timer keeps running, and
     /// a former leader starts one.
-    pub(super) fn follow(&mut self, leader: Option<ServerId>, now: Time) {
+    pub(super) fn become_follower(&mut self, leader: Option<ServerId>, now: Time) {
         let timer = self.state.election_timer();
         let election_timer = timer.unwrap_or_else(|| self.draw_election_timer(now));
-        self.become_other(State::Follower(Follower::of(leader, election_timer, now)));
+        self.set_state(State::Follower(Follower::new(leader, election_timer, now)));
     }
 
     /// Changes the role, and aborts the unconfirmed reads.
-    fn become_other(&mut self, state: State<E>) {
+    fn set_state(&mut self, state: State<E>) {
         match mem::replace(&mut self.state, state) {
             State::Leader(deposed) => self.aborted_reads.extend(deposed.reads.abort()),
             State::Follower(follower) => {
@@ -187,12 +187,12 @@ impl<E: Entry> Raft<E> {
 
     /// Accepts the sender of an append or a snapshot as the leader of the current term. Returns
     /// false if the term already has another leader.
-    pub(super) fn recognise(&mut self, from: ServerId, round: Round, now: Time) -> bool {
+    pub(super) fn accept_leader(&mut self, from: ServerId, round: Round, now: Time) -> bool {
         match &mut self.state {
             State::Leader(_) => return false,
-            State::Follower(follower) if follower.leader == Some(from) => follower.heard = now,
+            State::Follower(follower) if follower.leader == Some(from) => follower.last_heard = now,
             State::Follower(follower) if follower.leader.is_some() => return false,
-            _ => self.follow(Some(from), now),
+            _ => self.become_follower(Some(from), now),
         }
         self.rearm_election_timer(now);
         self.note_round(round);
@@ -204,8 +204,8 @@ impl<E: Entry> Raft<E> {
         let timer = self.draw_election_timer(now);
         match &mut self.state {
             State::Follower(follower) => follower.election_timer = timer,
-            State::PreCandidate(asking) | State::Candidate(asking) => {
-                asking.election_timer = timer;
+            State::PreCandidate(campaign) | State::Candidate(campaign) => {
+                campaign.election_timer = timer;
             }
             State::Leader(_) => {}
         }

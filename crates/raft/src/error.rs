@@ -1,7 +1,7 @@
 //! Errors for requests that a server refuses.
 
-use super::Role;
-use crate::base::{Index, ServerId};
+use super::{ConfigError, MAX_SNAPSHOT_BYTES, Role, StoredError};
+use crate::base::{Index, ServerId, Term};
 use std::error::Error;
 use std::fmt;
 
@@ -24,6 +24,58 @@ pub enum ProposeError {
     /// The entry carries a membership change that is not allowed now.
     #[error(transparent)]
     Change(ChangeRefused),
+}
+
+/// The reason why [`Raft::try_propose`](crate::Raft::try_propose) refused an entry. The first variant
+/// that applies is returned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum TryProposeError {
+    /// Only a leader accepts entries.
+    #[error(transparent)]
+    NotLeader(NotLeader),
+    /// The leader is transferring leadership to this server, and accepts no entries meanwhile.
+    #[error("this server is transferring leadership to {0}")]
+    Transferring(ServerId),
+    /// The entry's term is not [`Raft::term`](crate::Raft::term).
+    #[error("the entry has term {entry}, but the current term is {current}")]
+    WrongTerm { entry: Term, current: Term },
+    /// The entry carries a membership change that is not allowed now.
+    #[error(transparent)]
+    Change(ChangeRefused),
+    /// The log already has at least `limit` uncommitted entries.
+    #[error("the limit of uncommitted entries ({limit}) is reached: retry after a commit")]
+    TooManyUncommitted { limit: u64 },
+}
+
+/// The reason why [`Raft::try_new`](crate::Raft::try_new) could not start a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum StartError {
+    /// The settings are invalid.
+    #[error(transparent)]
+    Config(#[from] ConfigError),
+    /// The persisted state is inconsistent.
+    #[error(transparent)]
+    Stored(#[from] StoredError),
+}
+
+/// The reason why [`Raft::try_compact`](crate::Raft::try_compact) refused a snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum CompactError {
+    /// The snapshot would replace no entry.
+    #[error("nothing to compact: the log starts after index {base}")]
+    NothingToCompact { base: Index },
+    /// The snapshot would replace entries that are not applied yet.
+    #[error("only applied entries can be compacted, and the last of those is {applied}")]
+    NotApplied { applied: Index },
+    /// The snapshot has no data.
+    #[error("a snapshot must have at least one byte")]
+    Empty,
+    /// The snapshot is larger than [`MAX_SNAPSHOT_BYTES`], so no follower would accept it.
+    #[error("a snapshot must have at most {MAX_SNAPSHOT_BYTES} bytes")]
+    TooLarge,
 }
 
 /// The reason why the membership cannot be changed. The first variant that applies is returned.
@@ -67,6 +119,16 @@ pub enum TransferRefused {
 impl From<NotLeader> for ProposeError {
     fn from(refused: NotLeader) -> Self {
         Self::NotLeader(refused)
+    }
+}
+
+impl From<ProposeError> for TryProposeError {
+    fn from(error: ProposeError) -> Self {
+        match error {
+            ProposeError::NotLeader(error) => Self::NotLeader(error),
+            ProposeError::Transferring(to) => Self::Transferring(to),
+            ProposeError::Change(error) => Self::Change(error),
+        }
     }
 }
 

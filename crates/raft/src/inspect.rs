@@ -94,8 +94,8 @@ impl<E: Entry> Raft<E> {
 
     /// Returns the membership in effect at an index, and the index at which it began. For a
     /// membership that came from a snapshot, that is the snapshot's last index.
-    pub fn membership_at(&self, place: Index) -> (Index, &Membership) {
-        self.memberships.at(place)
+    pub fn membership_at(&self, index: Index) -> (Index, &Membership) {
+        self.memberships.at(index)
     }
 
     /// Returns the index of the entry that set the current membership, which may be compacted. For
@@ -115,7 +115,7 @@ impl<E: Entry> Raft<E> {
     /// Returns the replies so far in this server's election or pre-vote: true for a granted vote.
     pub fn votes(&self) -> &Map<ServerId, bool> {
         match &self.state {
-            State::PreCandidate(asking) | State::Candidate(asking) => &asking.votes,
+            State::PreCandidate(campaign) | State::Candidate(campaign) => &campaign.votes,
             State::Follower(_) | State::Leader(_) => &NO_VOTES,
         }
     }
@@ -166,8 +166,8 @@ impl<E: Entry> Raft<E> {
         match &self.state {
             State::Leader(leader) => leader.reads.stage(Reader::Own(id)),
             State::Follower(follower) => {
-                let passed_on = follower.reads.iter().any(|read| read.id == id);
-                follower.leader.filter(|_| passed_on).map(ReadStage::PassedOn)
+                let is_forwarded = follower.reads.iter().any(|read| read.id == id);
+                follower.leader.filter(|_| is_forwarded).map(ReadStage::PassedOn)
             }
             State::PreCandidate(_) | State::Candidate(_) => None,
         }
@@ -176,7 +176,7 @@ impl<E: Entry> Raft<E> {
     /// Returns the stage of a read that `follower` forwarded to this leader.
     pub fn read_stage_of(&self, follower: ServerId, id: ReadId) -> Option<ReadStage> {
         match &self.state {
-            State::Leader(leader) => leader.reads.stage_of_other(follower, id),
+            State::Leader(leader) => leader.reads.stage_of_forwarded(follower, id),
             _ => None,
         }
     }

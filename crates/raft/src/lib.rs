@@ -1,92 +1,95 @@
-//! Raft: servers that keep one log between them, though any minority of them may be down.
+//! Raft consensus as a state machine, without I/O, clocks or threads.
 //!
-//! This is the algorithm of Ongaro and Ousterhout, *In Search of an Understandable Consensus
-//! Algorithm (Extended Version)*, called "the paper" here, with parts of Ongaro's *Consensus:
-//! Bridging Theory and Practice*, called "the dissertation".
+//! A cluster of servers maintains one replicated log, and stays available while a majority of them
+//! can communicate. This is the algorithm of Ongaro and Ousterhout, *In Search of an Understandable
+//! Consensus Algorithm (Extended Version)*, called "the paper" here, with parts of Ongaro's
+//! *Consensus: Bridging Theory and Practice*, called "the dissertation".
 //!
 //! # The algorithm in a minute
-//! Time is cut into **terms**. In each, at most one server is **leader**: a server that hears
-//! from no leader for a random while becomes a **candidate** of the next term and asks the others
-//! for votes; each votes at most once a term, and only for one whose log is at least as up to date
-//! as its own: a later last term wins, and then the longer log. A majority elects (`election`).
-//! The leader alone adds **entries** to the log. It sends them on, along with the place before
-//! them; a **follower** that has another entry at that place refuses, the leader goes back until
-//! the two agree, and what differs behind is replaced (`replication`, `progress`, `log`). An entry
-//! that a majority has durably is **committed**, if it is of the leader's own term, and with it all
-//! before it: whoever can be elected from then on has it. Committed entries are applied in order,
-//! and so every server applies the same ones.
+//! Time is divided into **terms**, each with at most one **leader**. A server that hears from no
+//! leader for a random election timeout becomes a **candidate** in the next term and requests votes.
+//! Each server votes at most once per term, and only for a log that is at least as up to date as its
+//! own: the later last term wins, then the longer log. A majority elects (`election`).
 //!
-//! # How this core is driven
-//! [`Raft`] does no I/O, reads no clock and has no threads. It is given messages
-//! ([`Raft::step`]), proposals ([`Raft::propose`]), reads ([`Raft::read`]) and moments
-//! ([`Raft::wake`], due at [`Raft::next_wake`]). What it wants done, it says as a [`Ready`]:
+//! Only the leader adds **entries** to the log. It sends them along with the position of the entry
+//! before them. A **follower** that has a different entry there rejects them, the leader backs up
+//! until the logs match, and the follower's conflicting entries are overwritten (`replication`,
+//! `progress`, `log`). An entry of the leader's own term is **committed**, with all entries before
+//! it, once it is durable on a majority: every future leader will have it. Each server applies the
+//! committed entries in order, so all apply the same ones.
+//!
+//! # Driving a server
+//! Implement [`Entry`] for your commands, and start a [`Raft`] with [`Raft::try_new`]. Its inputs are
+//! messages ([`Raft::step`]), proposals ([`Raft::try_propose`]), reads ([`Raft::read`]) and timeouts
+//! ([`Raft::wake`], due at [`Raft::next_wake`]). Its output is a [`Ready`]:
 //!
 //! ```text
-//! raft.step(..) or .wake(..) or .propose(..) or .read(..)
+//! raft.step(..) or .wake(..) or .try_propose(..) or .read(..)
 //! loop:
-//!     raft.take_ready() ─► Writes, Held            nothing: wait for the next input
-//!     persist the Writes: hard state, truncation, entries; sync
+//!     raft.take_ready() ─► Writes, Held            None: wait for the next input
+//!     persist the Writes: hard state, truncation, snapshot, entries; sync
 //!     raft.persisted(Held) ─► Outbox: send messages, then apply entries, then answer reads
 //! ```
 //!
-//! The order persist → send → apply is in the types: a vote or an acknowledgement lies in the
-//! closed [`Held`], which opens only against the report that the writes are durable. While a slow
-//! disk is busy, the loop may take more Readys; they are persisted in the order in which they
-//! were taken. A server that crashes drops its `Raft`; what it had made durable goes into
-//! [`Raft::new`]. After every input, and after `persisted`, ask for a Ready again.
+//! The types enforce the order persist → send → apply: votes and acknowledgements stay in the opaque
+//! [`Held`] until the caller reports that the writes are durable. While a slow disk is busy, the
+//! caller may take further `Ready`s, and must persist them in order. A crash drops the `Raft`, and
+//! the server restarts from what is durable.
 //!
-//! # What the caller owes
-//! `examples/three_servers.rs` does all of it in a few lines, over a queue instead of a network.
-//! - A new leader must propose an entry of its own term at once, if only an empty one: until that is
-//!   committed, nothing before it is (paper §8).
-//! - When [`Raft::due_membership`] says so, the leader proposes an entry with that membership: it
-//!   completes a change of voters.
-//! - What is written must be durable before [`Raft::persisted`] is told. [`Stored`] carries the
-//!   writes out, and is what a server starts from after a crash. Each of its lives needs random
-//!   numbers of its own.
+//! # The caller's obligations
+//! The README has a minimal cluster. `examples/three_servers.rs` adds crashes, snapshots and a
+//! membership change.
+//! - A new leader must propose an entry of its own term at once, even an empty one. Earlier entries
+//!   are only committed with it (paper §8).
+//! - When [`Raft::due_membership`] returns a membership, the leader must propose an entry that
+//!   carries it. That completes a change of voters.
+//! - Writes must be durable before [`Raft::persisted`] is called. [`Stored`] accumulates them for a
+//!   restart.
+//! - Each start of a server needs a different random seed.
 //!
-//! Messages, writes and snapshots can be written with serde, in text and in binary formats. A bank
-//! has nine servers at most, a cluster of your own 25: see [`ServerId::member`].
+//! Messages, writes and snapshots support serde, in text and binary formats. Server ids go from 1 to
+//! 25: see [`ServerId`]. Methods whose names start with `try_` return an error on bad input, where
+//! their counterparts panic.
 //!
-//! # Three decisions
-//! - **A leader is a follower of its own disk.** Its own vote and its own entries count when they
-//!   are durable, like everyone else's, and it never commits beyond its own disk.
-//! - **Deadlines, not ticks.** A [`Timer`] says when it was armed and when it is due, and nothing
-//!   happens in between, so an idle cluster costs nothing and a picture can show the time left.
-//! - **Bad messages do nothing.** What is late or doubled is told from terms, places and rounds.
-//!   What no correct server could have sent is dropped without an answer. Raft does not guard
-//!   against servers that lie plausibly; a chain of verified blocks on top does, in part.
+//! # Design decisions
+//! - **A leader waits for its own disk.** Its vote and its entries count when they are durable, like
+//!   everyone else's, and it never commits beyond its durable index.
+//! - **Deadlines instead of ticks.** A [`Timer`] has a start and a deadline, and nothing happens in
+//!   between. So an idle cluster costs nothing, and a user interface can show the time left.
+//! - **Bad messages are ignored.** Terms, indexes and rounds identify late and duplicated messages.
+//!   A message that no correct server could have sent is dropped without a reply. Raft does not
+//!   defend against Byzantine servers.
 //!
-//! # Beyond the minute
-//! - A server asks whether it would win before it stands (`election`), and helps nobody to depose
-//!   a leader that it hears; a leader that no quorum answers steps down (`check_quorum`).
-//! - A leader can hand over to a server of one's choice (`transfer`), or to the first that answers
-//!   (`handover`).
-//! - Reads are confirmed by rounds of heartbeats, and take no place in the log; a follower has its
-//!   own confirmed by the leader (`read`).
-//! - What is applied can be replaced by a snapshot, which is sent to those too far behind
-//!   (`snapshot`). A leader can keep the entries that such a follower needs next (`retention`).
-//! - A server that lost entries stays out of elections until a leader has refilled it (`refill`).
-//! - Entries may change the membership, through two majorities at once (`membership`).
-//! - Each rule of [`Rule`](crate::base::Rule) that is the core's can be switched off.
-//!   Then what follows from it is not asserted any more: the judges outside are
-//!   to see what breaks.
+//! # Further features
+//! - Pre-vote (`election`), leader stickiness and CheckQuorum (`check_quorum`).
+//! - Leadership transfer to a chosen server (`transfer`), or to the first that replies (`handover`).
+//! - Linearizable reads on leaders and followers, without log entries (`read`).
+//! - Log compaction and chunked snapshot transfer (`snapshot`). A leader can retain the compacted
+//!   entries that a follower needs next (`retention`).
+//! - Recovery of a server that lost entries (`refill`).
+//! - Membership changes by joint consensus, and learners (`membership`).
+//! - Each [`Rule`] can be switched off, to show what it protects (`switches`).
 //!
 //! # Caveats
-//! - A leader's entries leave only when its own disk has them, and no message, not even a
-//!   heartbeat, overtakes a write that was wanted before it. Writing and sending side by side
-//!   (dissertation §10.2.1) would save a delay.
-//! - Candidates ask once an election. A lost request or vote is made up for by the next election.
-//! - A snapshot is held in memory at both ends. When a part is lost, those behind it that are
-//!   unanswered are sent again too.
-//! - A follower refuses an append that has overtaken another. On a link that reorders, expect one
-//!   append a round trip to get through, and choose [`Config::max_append_entries`] for that.
-//! - A follower that stays more than [`MAX_RETAINED_ENTRIES`] behind the leader's snapshot is sent one
-//!   snapshot after another. A new leader has retained nothing.
-//! - A new voter is not made to catch up before it counts (dissertation §4.2.1): make it a learner
-//!   first, and look at its [`Progress`].
-//! - A server that was removed, and did not hear that its removal is committed, asks now and then
-//!   whether it would win. It would not.
+//! - A leader sends entries only once they are durable on its own disk, and no message, not even a
+//!   heartbeat, overtakes an earlier write. Writing and sending in parallel (dissertation §10.2.1)
+//!   would save a delay.
+//! - A candidate requests votes once per election. Lost requests and replies are not retried.
+//! - A snapshot is held in memory at both ends. When a chunk is lost, the unacknowledged chunks after
+//!   it are sent again too.
+//! - A follower rejects an append that has overtaken another. On a link that reorders, expect one
+//!   append per round trip to get through, and choose [`Config::max_append_entries`] accordingly.
+//! - A follower that stays more than [`MAX_RETAINED_ENTRIES`] behind the leader's snapshot is sent
+//!   one snapshot after another. A new leader has retained nothing.
+//! - A new voter counts before it has caught up (dissertation §4.2.1). Add it as a learner first, and
+//!   watch its [`Progress`].
+//! - A removed server that never learns that its removal is committed keeps starting pre-votes, which
+//!   fail.
+
+// Items that only the Raftbank simulator needs are marked `cfg_attr(doc, doc(hidden), deprecated)`.
+// That leaves them out of this crate's documentation without giving any caller a warning.
+// cargo-semver-checks reads the documentation, and keeps checking a hidden item only if it is
+// deprecated.
 
 pub mod base;
 mod check_quorum;
@@ -102,6 +105,7 @@ mod log;
 mod membership;
 mod message;
 mod progress;
+mod proposal;
 mod read;
 mod ready;
 mod refill;
@@ -112,9 +116,16 @@ mod stored;
 mod switches;
 mod transfer;
 
-pub use crate::base::{majority, reached_by_quorum};
-pub use config::Config;
-pub use error::{ChangeRefused, NotLeader, ProposeError, TransferRefused};
+pub use crate::base::random::Rng;
+pub use crate::base::{
+    Index, InvalidServerId, MAX_MEMBERS, Map, Membership, MembershipError, Rule, Rules, ServerId,
+    Set, Span, Term, Time, majority, reached_by_quorum,
+};
+pub use config::{Config, ConfigError};
+pub use error::{
+    ChangeRefused, CompactError, NotLeader, ProposeError, StartError, TransferRefused,
+    TryProposeError,
+};
 pub use legacy::Conflict;
 pub use log::{Log, Position};
 pub use message::{
@@ -123,23 +134,27 @@ pub use message::{
     RequestVoteReply, Round, TimeoutNow,
 };
 pub use progress::{Flow, InFlight, Progress};
+pub use proposal::DEFAULT_MAX_UNCOMMITTED_ENTRIES;
 pub use read::{Incarnation, ReadId, ReadStage};
 pub use ready::{HardState, Held, Outbox, Ready, Writes};
 pub use retention::MAX_RETAINED_ENTRIES;
 pub use snapshot::Snapshot;
-pub use stored::Stored;
+pub use stored::{Stored, StoredError};
 
-use crate::base::random::Rng;
-use crate::base::{Index, Map, Membership, ServerId, Span, Term, Time};
 use durability::Durability;
 use handover::Handover;
 use membership::Memberships;
 use rand::RngExt;
-use read::{PassedOn, Reads};
+use read::{ForwardedRead, Reads};
 use refill::Loss;
 use snapshot::Incoming;
 use switches::Switches;
 use transfer::Transfer;
+
+/// Runs the example in the README as a doctest.
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;
 
 /// A log entry, as far as Raft needs to know it. Cloning should be cheap.
 pub trait Entry: Clone {
@@ -158,6 +173,8 @@ pub trait Entry: Clone {
 pub struct Raft<E> {
     config: Config,
     switches: Switches,
+    /// The limit that `try_propose` enforces.
+    max_uncommitted_entries: u64,
     rng: Rng,
     incarnation: Incarnation,
     hard_state: HardState,
@@ -209,8 +226,8 @@ pub struct Timer {
 #[derive(Clone, Debug)]
 enum State<E> {
     Follower(Follower),
-    PreCandidate(Asking),
-    Candidate(Asking),
+    PreCandidate(Campaign),
+    Candidate(Campaign),
     Leader(Leader<E>),
 }
 
@@ -220,17 +237,17 @@ struct Follower {
     leader: Option<ServerId>,
     election_timer: Timer,
     /// The time of the leader's last message.
-    heard: Time,
+    last_heard: Time,
     /// The last index at which this log is known to match the leader's.
     matched: Index,
     /// The leader's latest known heartbeat round.
     round: Round,
     /// Unconfirmed reads that were forwarded to the leader.
-    reads: Vec<PassedOn>,
+    reads: Vec<ForwardedRead>,
 }
 
 #[derive(Clone, Debug)]
-struct Asking {
+struct Campaign {
     /// Each voter's first reply.
     votes: Map<ServerId, bool>,
     /// Starts the next attempt when it expires.
@@ -257,9 +274,9 @@ struct Leader<E> {
 
 impl Follower {
     /// Creates the state of a follower that has not matched any of the leader's log yet.
-    fn of(leader: Option<ServerId>, election_timer: Timer, now: Time) -> Self {
+    fn new(leader: Option<ServerId>, election_timer: Timer, now: Time) -> Self {
         let (matched, round, reads) = (Index::ZERO, Round(0), Vec::new());
-        Self { leader, election_timer, heard: now, matched, round, reads }
+        Self { leader, election_timer, last_heard: now, matched, round, reads }
     }
 }
 
@@ -267,21 +284,38 @@ impl<E> State<E> {
     fn election_timer(&self) -> Option<Timer> {
         match self {
             Self::Follower(follower) => Some(follower.election_timer),
-            Self::PreCandidate(asking) | Self::Candidate(asking) => Some(asking.election_timer),
+            Self::PreCandidate(campaign) | Self::Candidate(campaign) => {
+                Some(campaign.election_timer)
+            }
             Self::Leader(_) => None,
         }
     }
 }
 
 impl<E: Entry> Raft<E> {
-    /// Starts a server from its persisted state: the hard state, the snapshot if any, and the
-    /// entries after it. [`Raft::try_new`] does the same, but returns an error on bad input.
+    /// Starts a server from its persisted state, which is `Stored::default()` the first time.
     ///
-    /// The server starts as a follower. The snapshot counts as applied. Committed entries after it
-    /// are released again: up to the stored commit index at once, and the rest when the server
-    /// learns that they are committed.
+    /// The server starts as a follower. The snapshot counts as applied, so restore your state machine
+    /// from it. Committed entries after it are released again: up to the stored commit index at once,
+    /// and the rest when the server learns that they are committed.
     ///
     /// `rng` must be seeded differently on each start.
+    ///
+    /// # Errors
+    /// If [`Config::validate`] or [`Stored::validate`] fails.
+    pub fn try_new(
+        config: Config,
+        stored: Stored<E>,
+        rng: Rng,
+        now: Time,
+    ) -> Result<Self, StartError> {
+        config.validate()?;
+        stored.validate()?;
+        let Stored { hard_state, snapshot, log } = stored;
+        Ok(Self::new(config, hard_state, snapshot, log, rng, now))
+    }
+
+    /// Like [`Raft::try_new`], for input that the caller has already validated.
     ///
     /// # Panics
     /// If the configuration is unusable, if the log's terms decrease or start below 1, or if the
@@ -294,22 +328,25 @@ impl<E: Entry> Raft<E> {
         rng: Rng,
         now: Time,
     ) -> Self {
-        config.assert_sensible();
+        if let Err(error) = config.check_runnable() {
+            panic!("{error}");
+        }
         let switches = Switches::new(config.rules);
         let base = snapshot.as_ref().map_or(Position::default(), |snapshot| snapshot.last);
         let first = snapshot.as_ref().map_or(&config.membership, |snapshot| &snapshot.membership);
         let log = Log::new(base, log);
         let memberships = Memberships::new(first.clone(), &log);
         let in_order = log.is_in_order() || !switches.assert_invariants;
-        assert!(in_order, "terms must not fall along a log");
+        assert!(in_order, "terms must not decrease along a log");
         assert!(log.last_term() <= hard_state.term, "a term is durable before its entries are");
         let timer = Timer { armed: now, deadline: now };
-        let state = State::Follower(Follower::of(None, timer, now));
+        let state = State::Follower(Follower::new(None, timer, now));
         let incarnation = Incarnation(rng.clone().random());
         let commit = hard_state.commit.min(log.last_index()).max(base.index);
         let mut raft = Self {
             config,
             switches,
+            max_uncommitted_entries: DEFAULT_MAX_UNCOMMITTED_ENTRIES,
             rng,
             incarnation,
             hard_state,
@@ -338,18 +375,18 @@ impl<E: Entry> Raft<E> {
             return;
         }
         if message.term() < self.term() {
-            self.answer_former_term(from, &message);
+            self.reply_to_stale_term(from, &message);
             return;
         }
         if let Message::RequestVote(request) = message
             && !request.transfer
-            && self.sticks_to_leader(now)
+            && self.has_active_leader(now)
         {
-            self.answer_request_vote(from, request, false);
+            self.reply_to_request_vote(from, request, false);
             return;
         }
-        let is_question = matches!(&message, Message::RequestVote(request) if request.pre_vote);
-        if message.term() > self.term() && (!is_question || self.switches.pre_vote_raises_term) {
+        let is_pre_vote = matches!(&message, Message::RequestVote(request) if request.pre_vote);
+        if message.term() > self.term() && (!is_pre_vote || self.switches.pre_vote_raises_term) {
             self.enter_term(message.term(), now);
         }
         match message {
@@ -359,12 +396,12 @@ impl<E: Entry> Raft<E> {
             Message::AppendEntriesReply(reply) => {
                 self.handle_append_entries_reply(from, reply, now);
             }
-            Message::InstallSnapshot(part) => self.handle_install_snapshot(from, part, now),
+            Message::InstallSnapshot(chunk) => self.handle_install_snapshot(from, chunk, now),
             Message::InstallSnapshotReply(reply) => {
                 self.handle_install_snapshot_reply(from, reply, now);
             }
             Message::TimeoutNow(_) => self.handle_timeout_now(from, now),
-            Message::ReadIndex(question) => self.handle_read_index(from, question),
+            Message::ReadIndex(request) => self.handle_read_index(from, request),
             Message::ReadIndexReply(reply) => self.handle_read_index_reply(from, reply),
         }
         self.end_abstention_if_refilled();
@@ -384,8 +421,8 @@ impl<E: Entry> Raft<E> {
                 leader.transfer.take_if(|transfer| transfer.timer.deadline <= now);
             }
             State::Follower(Follower { election_timer, .. })
-            | State::PreCandidate(Asking { election_timer, .. })
-            | State::Candidate(Asking { election_timer, .. }) => {
+            | State::PreCandidate(Campaign { election_timer, .. })
+            | State::Candidate(Campaign { election_timer, .. }) => {
                 if election_timer.deadline <= now {
                     self.begin_election(now);
                 }
@@ -406,38 +443,6 @@ impl<E: Entry> Raft<E> {
         timers.into_iter().flatten().map(|timer| timer.deadline).min()
     }
 
-    /// Appends an entry to the leader's log and returns its index. The entry is committed once it
-    /// appears in [`Outbox::committed`]; until then another leader may overwrite it.
-    ///
-    /// This does not limit the number of uncommitted entries. [`Raft::try_propose`] does, and never
-    /// panics.
-    ///
-    /// # Errors
-    /// If this server is not the leader or is transferring leadership, or if the entry carries a
-    /// membership that neither [`Raft::plan_change`] nor [`Raft::due_membership`] would return.
-    ///
-    /// # Panics
-    /// If the entry's term is not the current term.
-    pub fn propose(&mut self, entry: E) -> Result<Index, ProposeError> {
-        if self.role() != Role::Leader {
-            return Err(NotLeader { leader: self.leader() }.into());
-        }
-        if let Some(to) = self.transferee() {
-            return Err(ProposeError::Transferring(to));
-        }
-        assert!(entry.term() == self.term(), "a leader makes entries of its own term alone");
-        let changes = entry.membership().is_some();
-        entry
-            .membership()
-            .map_or(Ok(()), |next| self.check_change(next))
-            .map_err(ProposeError::Change)?;
-        let index = self.push(entry);
-        if changes {
-            self.follow_membership();
-        }
-        Ok(index)
-    }
-
     /// Forces an election timeout now. It has no effect on a leader, and a server that cannot
     /// campaign only restarts its timer.
     pub fn campaign(&mut self, now: Time) {
@@ -448,16 +453,16 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Tells the sender of a request from an earlier term about the current term.
-    fn answer_former_term(&mut self, from: ServerId, message: &Message<E>) {
+    fn reply_to_stale_term(&mut self, from: ServerId, message: &Message<E>) {
         match message {
-            Message::RequestVote(request) => self.answer_request_vote(from, *request, false),
+            Message::RequestVote(request) => self.reply_to_request_vote(from, *request, false),
             Message::AppendEntries(append) => {
                 let (term, round) = (self.term(), append.round);
                 let outcome = AppendOutcome::Stale;
                 let reply = AppendEntriesReply { term, outcome, round };
                 self.messages.push((from, Message::AppendEntriesReply(reply)));
             }
-            Message::InstallSnapshot(part) => self.answer_install_snapshot(from, part, 0),
+            Message::InstallSnapshot(chunk) => self.reply_to_install_snapshot(from, chunk, 0),
             // These senders learn the new term from other messages.
             Message::TimeoutNow(_) | Message::ReadIndex(_) => {}
             Message::RequestVoteReply(_)
@@ -469,19 +474,19 @@ impl<E: Entry> Raft<E> {
 
     /// Asserts the invariants that hold between any two inputs.
     fn assert_consistent(&self) {
-        assert!(self.commit <= self.last_index(), "what is committed is in the log");
-        assert!(self.applied <= self.commit, "only what is committed is applied");
-        assert!(self.applied <= self.durable(), "only what is durable is applied");
-        assert!(self.durable() <= self.last_index(), "what is durable is in the log");
-        assert!(self.log.base().index <= self.commit, "only what is committed is replaced");
-        assert!(self.last_term() <= self.term(), "no entry is of a term to come");
+        assert!(self.commit <= self.last_index(), "the commit index is within the log");
+        assert!(self.applied <= self.commit, "only committed entries are applied");
+        assert!(self.applied <= self.durable(), "only durable entries are applied");
+        assert!(self.durable() <= self.last_index(), "the durable index is within the log");
+        assert!(self.log.base().index <= self.commit, "only committed entries are compacted");
+        assert!(self.last_term() <= self.term(), "no entry has a future term");
         let votes_for_itself = self.vote() == Some(self.id()) || !self.switches.assert_invariants;
         match self.state {
             State::Follower(_) | State::PreCandidate(_) => {}
             State::Candidate(_) => assert!(votes_for_itself, "a candidate votes for itself"),
             State::Leader(_) => {
                 assert!(votes_for_itself, "a leader has voted for itself");
-                assert!(self.commit <= self.durable(), "a leader has what it has committed");
+                assert!(self.commit <= self.durable(), "a leader's committed entries are durable");
             }
         }
     }

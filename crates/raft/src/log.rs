@@ -77,7 +77,7 @@ impl<E: Entry> Log<E> {
 
     /// Returns the first index of `term`, or the base if that is already in `term`. The log must
     /// have no later term.
-    pub(super) fn begin_of(&self, term: Term) -> Option<Index> {
+    pub(super) fn first_index_of(&self, term: Term) -> Option<Index> {
         if self.base.term == term {
             return Some(self.base.index);
         }
@@ -129,7 +129,7 @@ impl<E: Entry> Log<E> {
     /// If there is none at `from`.
     pub(super) fn truncate(&mut self, from: Index) {
         let offset = self.offset(from).expect("a truncation must lie above the log's base");
-        assert!(offset < self.entries.len(), "a truncation must take something away");
+        assert!(offset < self.entries.len(), "a truncation must remove an entry");
         self.entries.truncate(offset);
     }
 
@@ -151,14 +151,14 @@ impl<E: Entry> Log<E> {
 
     /// Whether this log has the entry at `position`. Indexes before the base count as matching,
     /// since committed entries are the same everywhere.
-    pub(super) fn agrees_at(&self, place: Position) -> bool {
-        place.index < self.base.index || self.term_at(place.index) == Some(place.term)
+    pub(super) fn agrees_at(&self, position: Position) -> bool {
+        position.index < self.base.index || self.term_at(position.index) == Some(position.term)
     }
 
     /// Checks a follower's log against the leader's `position`. Returns `None` if they match there,
     /// and otherwise the last position at which they can match.
-    pub(super) fn conflict_with(&self, place: Position) -> Option<Position> {
-        (!self.agrees_at(place)).then(|| self.last_match(place))
+    pub(super) fn conflict_with(&self, position: Position) -> Option<Position> {
+        (!self.agrees_at(position)).then(|| self.last_match(position))
     }
 
     /// Returns the `prev_log` index that a leader tries next, after a follower rejected the index
@@ -238,12 +238,13 @@ pub(super) mod tests {
 
     /// Returns each `prev_log` index that the leader tries until the follower accepts.
     fn tries(leader: &Log<TermOnly>, follower: &Log<TermOnly>) -> Vec<u64> {
-        let mut place = leader.last();
-        let mut tries = vec![place.index.0];
-        while let Some(conflict) = follower.conflict_with(place) {
-            let index = leader.last_agreement(place.index, conflict);
-            assert!(index < place.index, "each try must go back");
-            place = Position { term: leader.term_at(index).expect("a place it has"), index };
+        let mut position = leader.last();
+        let mut tries = vec![position.index.0];
+        while let Some(conflict) = follower.conflict_with(position) {
+            let index = leader.last_agreement(position.index, conflict);
+            assert!(index < position.index, "each try must go back");
+            position =
+                Position { term: leader.term_at(index).expect("the index is in the log"), index };
             tries.push(index.0);
         }
         tries
@@ -262,16 +263,16 @@ pub(super) mod tests {
             ("f: terms of its own", &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], &[10, 3]),
             ("later terms of its own", &[1, 1, 7, 8, 9, 10, 11, 12, 13, 14], &[10, 2]),
         ];
-        for (what, follower, expected) in cases {
-            assert_eq!(tries(&leader, &log(follower)), expected, "{what}");
+        for (case, follower, expected) in cases {
+            assert_eq!(tries(&leader, &log(follower)), expected, "{case}");
         }
     }
 
     #[test]
-    fn a_conflict_names_the_last_place_that_can_match() {
+    fn a_conflict_names_the_last_position_that_can_match() {
         let follower = log(&[1, 1, 2, 2, 2, 4]);
         let cases = [
-            ("the place before all", position(0, 0), None),
+            ("index 0", position(0, 0), None),
             ("the same entry", position(2, 1), None),
             ("the same last entry", position(6, 4), None),
             ("a later term inside", position(5, 3), Some(position(5, 2))),
@@ -281,13 +282,13 @@ pub(super) mod tests {
             ("beyond the end", position(7, 4), Some(position(6, 4))),
             ("far beyond, in a former term", position(u64::MAX, 3), Some(position(5, 2))),
         ];
-        for (what, place, expected) in cases {
-            assert_eq!(follower.conflict_with(place), expected, "{what}");
+        for (case, position, expected) in cases {
+            assert_eq!(follower.conflict_with(position), expected, "{case}");
         }
     }
 
     #[test]
-    fn a_search_always_goes_back_and_never_below_nothing() {
+    fn backtracking_always_goes_below_the_rejected_index() {
         let mut compacted = log(&[1, 1, 3, 3]);
         compacted.compact(Index(2));
         for leader in [log(&[1, 1, 3, 3]), compacted] {
@@ -369,9 +370,9 @@ pub(super) mod tests {
             assert_eq!(compacted.base(), whole.position_at(Index(base)).unwrap());
             for index in base..=6 {
                 assert_eq!(compacted.term_at(Index(index)), whole.term_at(Index(index)));
-                let place = position(index, 3);
-                let cut = compacted.conflict_with(place);
-                let full = whole.conflict_with(place);
+                let probe = position(index, 3);
+                let cut = compacted.conflict_with(probe);
+                let full = whole.conflict_with(probe);
                 assert_eq!(cut.is_some(), full.is_some(), "at {index}, base {base}");
             }
             assert_eq!(compacted.term_at(Index(base - 1)), None);
@@ -380,7 +381,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_search_may_end_at_the_base() {
+    fn backtracking_may_end_at_the_base() {
         let mut leader = log(&[1, 1, 2, 3, 3]);
         leader.compact(Index(3));
         assert_eq!(leader.last_agreement(Index(5), position(4, 2)), Index(3));

@@ -20,13 +20,13 @@ use crate::base::{Index, Membership, ServerId, Time};
 #[derive(Clone, Debug)]
 pub(super) struct Memberships {
     /// Each membership with the index at which it begins. The first is in effect at the log's base.
-    places: Vec<(Index, Membership)>,
+    history: Vec<(Index, Membership)>,
 }
 
 impl Memberships {
     /// Collects the memberships of a log that has `first` in effect at its base.
     pub fn new<E: Entry>(first: Membership, log: &Log<E>) -> Self {
-        let mut memberships = Self { places: vec![(log.base().index, first)] };
+        let mut memberships = Self { history: vec![(log.base().index, first)] };
         for (index, entry) in log.iter() {
             memberships.note(index, entry);
         }
@@ -36,26 +36,26 @@ impl Memberships {
     /// Records the membership of a newly appended entry, if it has one.
     pub fn note<E: Entry>(&mut self, index: Index, entry: &E) {
         if let Some(membership) = entry.membership() {
-            self.places.push((index, membership.clone()));
+            self.history.push((index, membership.clone()));
         }
     }
 
     /// Drops the memberships of the entries from `from` on.
     pub fn truncate(&mut self, from: Index) {
-        let keep = self.places.partition_point(|(index, _)| *index < from);
-        self.places.truncate(keep.max(1));
+        let keep = self.history.partition_point(|(index, _)| *index < from);
+        self.history.truncate(keep.max(1));
     }
 
     /// Drops the memberships that were superseded at or before `base`.
     pub fn compact(&mut self, base: Index) {
-        let settled = self.places.partition_point(|(index, _)| *index <= base);
-        self.places.drain(..settled.saturating_sub(1));
+        let settled = self.history.partition_point(|(index, _)| *index <= base);
+        self.history.drain(..settled.saturating_sub(1));
     }
 
     /// Returns the membership in effect at an index, and the index at which it began.
-    pub fn at(&self, place: Index) -> (Index, &Membership) {
-        let count = self.places.partition_point(|(index, _)| *index <= place);
-        let (begin, membership) = &self.places[count.saturating_sub(1)];
+    pub fn at(&self, index: Index) -> (Index, &Membership) {
+        let count = self.history.partition_point(|(begin, _)| *begin <= index);
+        let (begin, membership) = &self.history[count.saturating_sub(1)];
         (*begin, membership)
     }
 
@@ -71,18 +71,18 @@ impl Memberships {
 
     /// Iterates over the memberships and their first indexes, latest first.
     pub fn latest_first(&self) -> impl Iterator<Item = &(Index, Membership)> {
-        self.places.iter().rev()
+        self.history.iter().rev()
     }
 
     /// Iterates over the memberships that may be in effect: the latest and, while that is above
     /// `commit`, the one before it.
-    pub fn in_question(&self, commit: Index) -> impl Iterator<Item = &Membership> {
+    pub fn possibly_in_effect(&self, commit: Index) -> impl Iterator<Item = &Membership> {
         let count = if self.latest_index() > commit { 2 } else { 1 };
-        self.places.iter().rev().take(count).map(|(_, membership)| membership)
+        self.history.iter().rev().take(count).map(|(_, membership)| membership)
     }
 
     fn last(&self) -> &(Index, Membership) {
-        self.places.last().expect("a log has a membership at every place")
+        self.history.last().expect("there is always a membership")
     }
 }
 
@@ -140,17 +140,17 @@ impl<E: Entry> Raft<E> {
     /// A server that is being removed must be able to lead until its removal is committed, because
     /// it may hold the only copy of that entry (dissertation §4.2.2 and figure 4.6).
     pub(super) fn may_campaign(&self) -> bool {
-        let mut in_question = self.memberships.in_question(self.commit);
-        !self.is_abstaining() && in_question.any(|members| members.is_voter(self.config.id))
+        let mut possibly_in_effect = self.memberships.possibly_in_effect(self.commit);
+        !self.is_abstaining() && possibly_in_effect.any(|members| members.is_voter(self.config.id))
     }
 
     /// Makes a leader start replicating to new members, and send a final message to removed ones.
-    pub(super) fn follow_membership(&mut self) {
+    pub(super) fn update_peers(&mut self) {
         let last_index = self.last_index();
         let State::Leader(leader) = &mut self.state else { return };
         let listening_since = leader.heartbeat_timer.armed;
         let mut members: Vec<ServerId> =
-            self.memberships.in_question(self.commit).flat_map(Membership::all).collect();
+            self.memberships.possibly_in_effect(self.commit).flat_map(Membership::all).collect();
         members.retain(|member| *member != self.config.id);
         for member in &members {
             leader
@@ -163,24 +163,24 @@ impl<E: Entry> Raft<E> {
         for peer in &gone {
             leader.progress.remove(peer);
         }
-        gone.into_iter().for_each(|peer| self.say_farewell(peer));
-        self.give_up_lost_transfer();
+        gone.into_iter().for_each(|peer| self.announce_membership_commit(peer));
+        self.abandon_transfer_to_non_voter();
     }
 
     /// Tells a peer that the latest membership is committed, so that a removed server stops
     /// campaigning. If the message is lost, that server keeps campaigning without success.
-    pub(super) fn say_farewell(&mut self, peer: ServerId) {
+    pub(super) fn announce_membership_commit(&mut self, peer: ServerId) {
         let State::Leader(leader) = &self.state else { return };
         let index = self.memberships.latest_index();
-        let place = self.log.position_at(index).expect("the latest membership has its place");
-        let farewell = AppendEntries {
+        let prev_log = self.log.position_at(index).expect("the latest membership is in the log");
+        let announcement = AppendEntries {
             term: self.hard_state.term,
-            prev_log: place,
+            prev_log,
             entries: Vec::new(),
             leader_commit: self.commit.min(index),
             round: leader.round,
         };
-        self.messages.push((peer, Message::AppendEntries(farewell)));
+        self.messages.push((peer, Message::AppendEntries(announcement)));
     }
 
     /// Makes a leader step down once a membership in which it does not vote is committed
@@ -193,11 +193,11 @@ impl<E: Entry> Raft<E> {
         }
         let State::Leader(leader) = &self.state else { return };
         let peers: Vec<ServerId> = leader.progress.keys().copied().collect();
-        let successor = self.most_complete_voter();
-        peers.into_iter().for_each(|peer| self.say_farewell(peer));
+        let successor = self.most_up_to_date_voter();
+        peers.into_iter().for_each(|peer| self.announce_membership_commit(peer));
         if let Some(successor) = successor {
             self.send_timeout_now(successor);
         }
-        self.follow(None, now);
+        self.become_follower(None, now);
     }
 }

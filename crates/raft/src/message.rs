@@ -217,8 +217,8 @@ impl<E: Entry> Message<E> {
     /// Whether a correct server could have sent this message in some state.
     pub(super) fn is_well_formed(&self) -> bool {
         // Before the first election, only pre-votes are possible.
-        let is_beginning = self.term() == Term(0) && !self.is_pre_vote();
-        if is_beginning || self.term() > MAX_TERM {
+        let is_before_first_term = self.term() == Term(0) && !self.is_pre_vote();
+        if is_before_first_term || self.term() > MAX_TERM {
             return false;
         }
         match self {
@@ -286,29 +286,29 @@ mod tests {
     }
 
     #[test]
-    fn what_no_correct_server_sends_is_malformed() {
+    fn impossible_appends_are_malformed() {
         let cases = [
             ("a heartbeat on an empty log", append(1, (0, 0), &[]), true),
             ("entries of rising terms", append(3, (2, 1), &[1, 2, 3]), true),
             ("terms that fall", append(3, (2, 1), &[2, 1]), false),
-            ("terms that fall below the place before", append(3, (2, 2), &[1]), false),
+            ("terms that fall below prev_log", append(3, (2, 2), &[1]), false),
             ("an entry above the leader's term", append(2, (0, 0), &[3]), false),
             ("an entry of term 0", append(2, (0, 0), &[0]), false),
             ("term 0", append(0, (0, 0), &[]), false),
             ("the last term", append(MAX_TERM.0, (0, 0), &[]), true),
-            ("a term beyond counting", append(MAX_TERM.0 + 1, (0, 0), &[]), false),
-            ("a place of term 0", append(1, (1, 0), &[]), false),
-            ("a term before the first place", append(1, (0, 1), &[]), false),
-            ("a place above the leader's term", append(1, (1, 2), &[]), false),
+            ("a term above the maximum", append(MAX_TERM.0 + 1, (0, 0), &[]), false),
+            ("prev_log of term 0", append(1, (1, 0), &[]), false),
+            ("a term at index 0", append(1, (0, 1), &[]), false),
+            ("prev_log above the leader's term", append(1, (1, 2), &[]), false),
             ("entries beyond the last index", append(1, (u64::MAX, 1), &[1]), false),
         ];
-        for (what, message, expected) in cases {
-            assert_eq!(message.is_well_formed(), expected, "{what}");
+        for (case, message, expected) in cases {
+            assert_eq!(message.is_well_formed(), expected, "{case}");
         }
     }
 
     #[test]
-    fn a_snapshots_parts_lie_within_it() {
+    fn a_chunk_must_lie_within_its_snapshot() {
         let part = |last: (u64, u64), total, offset, length| {
             Message::<TermOnly>::InstallSnapshot(InstallSnapshot {
                 term: Term(2),
@@ -329,11 +329,11 @@ mod tests {
             ("an empty snapshot", part((5, 1), 0, 0, 0), false),
             ("too large a snapshot", part((5, 1), u64::MAX, 0, 1), false),
             ("one that replaces nothing", part((0, 0), 10, 0, 10), false),
-            ("one of a term to come", part((5, 3), 10, 0, 10), false),
-            ("one beyond counting", part((u64::MAX, 2), 10, 0, 10), false),
+            ("one of a future term", part((5, 3), 10, 0, 10), false),
+            ("one beyond the last index", part((u64::MAX, 2), 10, 0, 10), false),
         ];
-        for (what, message, expected) in cases {
-            assert_eq!(message.is_well_formed(), expected, "{what}");
+        for (case, message, expected) in cases {
+            assert_eq!(message.is_well_formed(), expected, "{case}");
         }
     }
 }

@@ -25,7 +25,7 @@ pub struct Progress {
     next_index: Index,
     flow: Flow,
     /// The unacknowledged chunks of the snapshot being sent, oldest first.
-    parts: VecDeque<SentPart>,
+    chunks: VecDeque<SentChunk>,
     acknowledged_round: Round,
     matched_in: Round,
     heard: Time,
@@ -69,7 +69,7 @@ pub struct InFlight {
 
 /// An unacknowledged snapshot chunk.
 #[derive(Clone, Copy, Debug)]
-struct SentPart {
+struct SentChunk {
     offset: u64,
     sent_in: Round,
 }
@@ -97,7 +97,7 @@ impl Progress {
             match_index: Index::ZERO,
             next_index: last_index.next(),
             flow: Flow::Probe { sent_in: None },
-            parts: VecDeque::new(),
+            chunks: VecDeque::new(),
             acknowledged_round: Round(0),
             matched_in: Round(0),
             heard: now,
@@ -130,7 +130,7 @@ impl Progress {
     }
 
     /// Records that the follower replied at `now`.
-    pub(super) fn hear(&mut self, now: Time) {
+    pub(super) fn record_reply(&mut self, now: Time) {
         self.heard = self.heard.max(now);
     }
 
@@ -191,19 +191,19 @@ impl Progress {
             }
             Flow::Snapshot { snapshot, offset, sent_in, .. } => {
                 if sent_in.is_none() {
-                    self.parts.clear();
+                    self.chunks.clear();
                 }
-                let part_bytes = config.snapshot_chunk_bytes as u64;
+                let chunk_bytes = config.snapshot_chunk_bytes as u64;
                 let next = self
-                    .parts
+                    .chunks
                     .back()
-                    .map_or(*offset, |last| last.offset.saturating_add(part_bytes));
-                if self.parts.len() >= snapshot_window(config, switches)
+                    .map_or(*offset, |last| last.offset.saturating_add(chunk_bytes));
+                if self.chunks.len() >= snapshot_window(config, switches)
                     || next >= snapshot.data.len() as u64
                 {
                     return None;
                 }
-                self.parts.push_back(SentPart { offset: next, sent_in: round });
+                self.chunks.push_back(SentChunk { offset: next, sent_in: round });
                 sent_in.get_or_insert(round);
                 Some(Send::Chunk(snapshot.clone(), next))
             }
@@ -280,10 +280,10 @@ impl Progress {
         if received == total {
             self.accepted(last, now);
         } else if received > *offset || has_lost_some {
-            self.parts.retain(|part| !has_lost_some && part.offset >= received);
+            self.chunks.retain(|chunk| !has_lost_some && chunk.offset >= received);
             *offset = received;
             *moved_in = now;
-            *sent_in = sent_in.and(self.parts.front()).map(|oldest| oldest.sent_in);
+            *sent_in = sent_in.and(self.chunks.front()).map(|oldest| oldest.sent_in);
         }
     }
 
@@ -298,15 +298,15 @@ impl Progress {
             return;
         }
         match &self.flow {
-            _ if prev_index <= self.match_index => {} // Late: it has been put right since.
+            _ if prev_index <= self.match_index => {} // Stale: the index has matched since.
             Flow::Probe { .. } if prev_index.next() == self.next_index => {
                 self.probe_after(last_agreement.max(self.match_index));
             }
-            Flow::Probe { .. } => {} // The answer to an earlier try.
+            Flow::Probe { .. } => {} // A reply to an earlier probe.
             Flow::Replicate { .. } if prev_index >= self.next_index => {} // Never sent.
             // An earlier append was lost or reordered.
             Flow::Replicate { .. } => self.probe_after(self.match_index),
-            Flow::Snapshot { .. } => {} // It will have the entry with the snapshot.
+            Flow::Snapshot { .. } => {} // The snapshot will cover this index.
         }
         self.assert_consistent();
     }
@@ -317,12 +317,12 @@ impl Progress {
     }
 
     fn assert_consistent(&self) {
-        assert!(self.match_index < self.next_index, "what is known to be there is not sent again");
+        assert!(self.match_index < self.next_index, "next_index is above match_index");
         if let Flow::Replicate { in_flight } = &self.flow {
             let last_sent = in_flight.back().map_or(self.match_index, |newest| newest.last);
             assert!(
                 last_sent.next() == self.next_index,
-                "what was sent is in flight or has arrived"
+                "sent entries are in flight or acknowledged"
             );
         }
     }
@@ -347,7 +347,7 @@ fn batch_end<E: Entry>(
 ) -> Index {
     let mut least = previous;
     if switches.monotonic_log_end {
-        let Some(opening) = log.begin_of(term) else { return previous };
+        let Some(opening) = log.first_index_of(term) else { return previous };
         least = least.max(opening);
     }
     let limit = Index(previous.0.saturating_add(config.max_append_entries as u64));

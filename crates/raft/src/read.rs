@@ -44,7 +44,7 @@ pub enum ReadStage {
 
 /// The maximum number of forwarded reads that a leader tracks. It drops further ones, and the
 /// followers retry them.
-const MAX_READS_OF_OTHERS: usize = 256;
+const MAX_FORWARDED_READS: usize = 256;
 
 /// A forwarded read counts as lost once this many rounds have started since it was sent.
 ///
@@ -58,7 +58,7 @@ pub(super) enum Reader {
     /// A read made on the leader.
     Own(ReadId),
     /// A read forwarded by a follower.
-    Other(ServerId, ReadId, Incarnation),
+    Forwarded(ServerId, ReadId, Incarnation),
 }
 
 /// A leader's unconfirmed reads.
@@ -86,11 +86,12 @@ impl Reads {
     }
 
     /// Adds a forwarded read, unless it is a duplicate or over the limit.
-    pub fn push_other(&mut self, from: ServerId, id: ReadId, incarnation: Incarnation) {
-        let reader = Reader::Other(from, id, incarnation);
-        let others = self.readers().filter(|reader| matches!(reader, Reader::Other(..))).count();
+    pub fn push_forwarded(&mut self, from: ServerId, id: ReadId, incarnation: Incarnation) {
+        let reader = Reader::Forwarded(from, id, incarnation);
+        let others =
+            self.readers().filter(|reader| matches!(reader, Reader::Forwarded(..))).count();
         let is_known = self.readers().any(|known| known == reader);
-        if !is_known && others < MAX_READS_OF_OTHERS {
+        if !is_known && others < MAX_FORWARDED_READS {
             self.waiting.push(reader);
         }
     }
@@ -133,7 +134,7 @@ impl Reads {
     pub fn abort(&self) -> impl Iterator<Item = ReadId> {
         self.readers().filter_map(|reader| match reader {
             Reader::Own(id) => Some(id),
-            Reader::Other(..) => None,
+            Reader::Forwarded(..) => None,
         })
     }
 
@@ -146,9 +147,9 @@ impl Reads {
     }
 
     /// Returns the stage of a forwarded read, from any incarnation of the follower.
-    pub fn stage_of_other(&self, from: ServerId, id: ReadId) -> Option<ReadStage> {
+    pub fn stage_of_forwarded(&self, from: ServerId, id: ReadId) -> Option<ReadStage> {
         let theirs = |reader: &Reader| match reader {
-            Reader::Other(whose, read, _) => (*whose, *read) == (from, id),
+            Reader::Forwarded(whose, read, _) => (*whose, *read) == (from, id),
             Reader::Own(_) => false,
         };
         self.stage(self.readers().find(theirs)?)
@@ -162,7 +163,7 @@ impl Reads {
 
 /// A read that a follower has forwarded to its leader.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct PassedOn {
+pub(super) struct ForwardedRead {
     pub id: ReadId,
     /// The leader's latest known round when the read was sent.
     pub sent_in: Round,
@@ -185,8 +186,8 @@ impl<E: Entry> Raft<E> {
             State::Leader(leader) => leader.reads.push(id),
             State::Follower(follower) => {
                 let to = follower.leader.ok_or(refused)?;
-                follower.reads.push(PassedOn { id, sent_in: follower.round });
-                self.pass_on(to, id);
+                follower.reads.push(ForwardedRead { id, sent_in: follower.round });
+                self.forward_read(to, id);
             }
             State::PreCandidate(_) | State::Candidate(_) => return Err(refused),
         }
@@ -203,9 +204,9 @@ impl<E: Entry> Raft<E> {
         }
     }
 
-    fn pass_on(&mut self, to: ServerId, id: ReadId) {
-        let question = ReadIndex { term: self.term(), id, incarnation: self.incarnation };
-        self.messages.push((to, Message::ReadIndex(question)));
+    fn forward_read(&mut self, to: ServerId, id: ReadId) {
+        let request = ReadIndex { term: self.term(), id, incarnation: self.incarnation };
+        self.messages.push((to, Message::ReadIndex(request)));
     }
 
     /// Records the leader's latest round, and retries the forwarded reads that are overdue.
@@ -215,19 +216,19 @@ impl<E: Entry> Raft<E> {
         follower.round = follower.round.max(round);
         let newest = follower.round;
         let is_lost =
-            |read: &PassedOn| newest.0.saturating_sub(read.sent_in.0) >= ROUNDS_UNTIL_LOST;
+            |read: &ForwardedRead| newest.0.saturating_sub(read.sent_in.0) >= ROUNDS_UNTIL_LOST;
         let mut lost = Vec::new();
         for read in follower.reads.iter_mut().filter(|read| is_lost(read)) {
             read.sent_in = newest;
             lost.push(read.id);
         }
-        lost.into_iter().for_each(|id| self.pass_on(leader, id));
+        lost.into_iter().for_each(|id| self.forward_read(leader, id));
     }
 
     /// Handles a read that a follower forwarded in the current term.
-    pub(super) fn handle_read_index(&mut self, from: ServerId, question: ReadIndex) {
+    pub(super) fn handle_read_index(&mut self, from: ServerId, request: ReadIndex) {
         let State::Leader(leader) = &mut self.state else { return };
-        leader.reads.push_other(from, question.id, question.incarnation);
+        leader.reads.push_forwarded(from, request.id, request.incarnation);
     }
 
     /// Handles the leader's confirmation of a forwarded read in the current term.
@@ -236,8 +237,8 @@ impl<E: Entry> Raft<E> {
         if follower.leader != Some(from) || reply.incarnation != self.incarnation {
             return;
         }
-        if let Some(place) = follower.reads.iter().position(|read| read.id == reply.id) {
-            follower.reads.remove(place);
+        if let Some(position) = follower.reads.iter().position(|read| read.id == reply.id) {
+            follower.reads.remove(position);
             self.confirmed_reads.push((reply.id, reply.index));
         }
     }
@@ -246,7 +247,7 @@ impl<E: Entry> Raft<E> {
     pub(super) fn confirm(&mut self, reader: Reader, index: Index) {
         match reader {
             Reader::Own(id) => self.confirmed_reads.push((id, index)),
-            Reader::Other(to, id, incarnation) => {
+            Reader::Forwarded(to, id, incarnation) => {
                 let reply = ReadIndexReply { term: self.term(), id, incarnation, index };
                 self.messages.push((to, Message::ReadIndexReply(reply)));
             }
@@ -263,25 +264,25 @@ mod tests {
     }
 
     #[test]
-    fn a_follower_that_asks_again_or_too_much_takes_no_more_room() {
+    fn duplicate_and_excess_forwarded_reads_are_dropped() {
         let mut reads = Reads::default();
         reads.push(ReadId(0));
         for _ in 0..2 {
-            for id in 0..2 * MAX_READS_OF_OTHERS as u64 {
-                reads.push_other(follower(), ReadId(id), Incarnation(7));
+            for id in 0..2 * MAX_FORWARDED_READS as u64 {
+                reads.push_forwarded(follower(), ReadId(id), Incarnation(7));
             }
         }
-        assert_eq!(reads.len(), 1 + MAX_READS_OF_OTHERS);
+        assert_eq!(reads.len(), 1 + MAX_FORWARDED_READS);
         reads.begin_round(Round(1), Index(5));
-        reads.push_other(follower(), ReadId(0), Incarnation(7));
-        reads.push_other(follower(), ReadId(0), Incarnation(8));
-        assert_eq!(reads.len(), 1 + MAX_READS_OF_OTHERS, "those in a round count too");
+        reads.push_forwarded(follower(), ReadId(0), Incarnation(7));
+        reads.push_forwarded(follower(), ReadId(0), Incarnation(8));
+        assert_eq!(reads.len(), 1 + MAX_FORWARDED_READS, "those in a round count too");
         reads.push(ReadId(1));
-        assert_eq!(reads.len(), 2 + MAX_READS_OF_OTHERS, "its own are the caller's to bound");
+        assert_eq!(reads.len(), 2 + MAX_FORWARDED_READS, "its own are the caller's to bound");
     }
 
     #[test]
-    fn a_round_confirms_what_waited_for_it_and_nothing_later() {
+    fn a_round_confirms_only_reads_from_before_it() {
         let mut reads = Reads::default();
         reads.push(ReadId(1));
         assert!(reads.want_round() && !reads.are_in_round());

@@ -32,7 +32,7 @@ impl HardState {
 
 /// A batch of work for the caller. Each must be processed completely, in the order taken.
 #[derive(Clone, Debug)]
-#[must_use = "what a Ready holds back never leaves unless its writes are persisted"]
+#[must_use = "a Ready's messages are only released once its writes are persisted"]
 pub struct Ready<E> {
     /// The state to persist first.
     pub writes: Writes<E>,
@@ -98,7 +98,7 @@ impl<E> Held<E> {
 /// Released output. Send the messages, restore the snapshot, apply the entries, then answer the
 /// reads.
 #[derive(Clone, Debug)]
-#[must_use = "each of these is given out once"]
+#[must_use = "an Outbox is released only once"]
 pub struct Outbox<E> {
     /// Messages to send, each with its recipient.
     pub messages: Vec<(ServerId, Message<E>)>,

@@ -16,7 +16,7 @@ use crate::legacy::Conflict;
 impl<E: Entry> Raft<E> {
     /// Makes a leader start a heartbeat round if one is due, and send each follower as much as flow
     /// control allows.
-    pub(super) fn lead(&mut self) {
+    pub(super) fn replicate(&mut self) {
         self.trim_retained();
         let has_own_commit = self.has_committed_in_own_term();
         let State::Leader(leader) = &mut self.state else { return };
@@ -28,7 +28,7 @@ impl<E: Entry> Raft<E> {
                 leader.reads.begin_round(leader.round, self.commit);
             }
         }
-        let sender = Sender {
+        let builder = MessageBuilder {
             term: self.hard_state.term,
             log: leader.retained.as_ref().unwrap_or(&self.log),
             commit: self.commit,
@@ -43,23 +43,23 @@ impl<E: Entry> Raft<E> {
                 progress.renew_snapshot(snapshot);
             }
             while let Some(send) = progress.take_send(
-                sender.log,
+                builder.log,
                 snapshot,
                 &self.config,
                 &self.switches,
-                (sender.term, leader.round),
+                (builder.term, leader.round),
             ) {
                 let message = match send {
-                    Send::Append(batch) => sender.append(batch),
+                    Send::Append(batch) => builder.append(batch),
                     Send::Chunk(snapshot, offset) => {
-                        sender.chunk(&snapshot, offset, self.config.snapshot_chunk_bytes)
+                        builder.chunk(&snapshot, offset, self.config.snapshot_chunk_bytes)
                     }
                 };
                 self.messages.push((*peer, message));
             }
             let sent_nothing = self.messages.len() == sent_before;
             if round_begins && sent_nothing {
-                self.messages.push((*peer, sender.heartbeat(progress.match_index())));
+                self.messages.push((*peer, builder.heartbeat(progress.match_index())));
             }
         }
         self.confirm_reads();
@@ -72,7 +72,7 @@ impl<E: Entry> Raft<E> {
         message: AppendEntries<E>,
         now: Time,
     ) {
-        if !self.recognise(from, message.round, now) {
+        if !self.accept_leader(from, message.round, now) {
             return;
         }
         let round = message.round;
@@ -122,7 +122,7 @@ impl<E: Entry> Raft<E> {
         if known < entries.len() {
             let last_term = entries.last().map_or(Term(0), Entry::term);
             let new_end = Position { term: last_term, index: verified };
-            if last_known < self.commit || self.must_not_end_at(new_end) {
+            if last_known < self.commit || self.would_move_end_back(new_end) {
                 return None;
             }
             if last_known < self.last_index() {
@@ -140,14 +140,14 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Whether ending the log at `position` would violate `monotonic_log_end`.
-    pub(super) fn must_not_end_at(&self, place: Position) -> bool {
-        self.switches.monotonic_log_end && place < self.log.last()
+    pub(super) fn would_move_end_back(&self, position: Position) -> bool {
+        self.switches.monotonic_log_end && position < self.log.last()
     }
 
     /// Appends an entry. A membership that it carries takes effect at once.
     pub(super) fn push(&mut self, entry: E) -> Index {
         let in_order = entry.term() >= self.last_term() || !self.switches.assert_invariants;
-        assert!(in_order, "terms must not fall along a log");
+        assert!(in_order, "terms must not decrease along a log");
         self.memberships.note(self.last_index().next(), &entry);
         if let State::Leader(Leader { retained: Some(retained), .. }) = &mut self.state {
             retained.push(entry.clone());
@@ -157,7 +157,7 @@ impl<E: Entry> Raft<E> {
 
     /// Removes the entries from `from` on.
     pub(super) fn truncate(&mut self, from: Index) {
-        assert!(from > self.commit, "what is committed is never taken away");
+        assert!(from > self.commit, "committed entries are never removed");
         self.memberships.truncate(from);
         self.log.truncate(from);
         self.durability.truncated(from);
@@ -183,7 +183,7 @@ impl<E: Entry> Raft<E> {
         if reply.round > leader.round {
             return;
         }
-        progress.hear(now);
+        progress.record_reply(now);
         match reply.outcome {
             AppendOutcome::Accepted { match_index } if match_index <= last_index => {
                 progress.accepted(match_index, leader.round);
@@ -201,11 +201,11 @@ impl<E: Entry> Raft<E> {
             _ => return,
         }
         progress.answered(reply.round);
-        self.progress_made(from, now);
+        self.after_reply(from, now);
     }
 
     /// Advances everything that may have been waiting for a reply from `from`.
-    pub(super) fn progress_made(&mut self, from: ServerId, now: Time) {
+    pub(super) fn after_reply(&mut self, from: ServerId, now: Time) {
         self.advance_commit(now);
         self.confirm_reads();
         self.continue_transfer(now);
@@ -236,7 +236,7 @@ impl<E: Entry> Raft<E> {
         if is_own || !self.switches.commit_current_term {
             let former = std::mem::replace(&mut self.commit, replicated);
             if former < self.memberships.latest_index() {
-                self.follow_membership();
+                self.update_peers();
                 self.leave_if_removed(now);
             }
         }
@@ -263,7 +263,7 @@ impl<E: Entry> Raft<E> {
     /// # Panics
     /// If `index` is beyond the end of the log.
     pub fn learn_commit(&mut self, index: Index) {
-        assert!(index <= self.last_index(), "only what is in the log can be known as committed");
+        assert!(index <= self.last_index(), "the commit index is within the log");
         if self.role() != Role::Leader {
             self.commit = self.commit.max(index);
         }
@@ -298,7 +298,7 @@ impl<E: Entry> Raft<E> {
 }
 
 /// Builds a leader's messages from the fields that they share.
-struct Sender<'a, E> {
+struct MessageBuilder<'a, E> {
     term: Term,
     log: &'a Log<E>,
     commit: Index,
@@ -306,11 +306,11 @@ struct Sender<'a, E> {
     round: Round,
 }
 
-impl<E: Entry> Sender<'_, E> {
+impl<E: Entry> MessageBuilder<'_, E> {
     /// Builds an append with these entries.
     fn append(&self, batch: Batch) -> Message<E> {
-        let place = self.log.position_at(batch.previous).expect("a leader sends only what it has");
-        self.message(place, self.log.between(batch.previous, batch.last).to_vec())
+        let position = self.log.position_at(batch.previous).expect("a batch starts within the log");
+        self.message(position, self.log.between(batch.previous, batch.last).to_vec())
     }
 
     /// Builds an empty append at the follower's match index, or at 0 if that is compacted.

@@ -10,7 +10,7 @@
 //! The retained log is never persisted, and is dropped when the leader steps down.
 
 use super::log::Log;
-use super::{Entry, Raft, State};
+use super::{CompactError, Entry, Raft, State};
 use crate::base::Index;
 use std::sync::Arc;
 
@@ -34,6 +34,20 @@ impl<E: Entry> Raft<E> {
             leader.retained = retained;
         }
         self.trim_retained();
+    }
+
+    /// Like [`Raft::compact_retaining`], but returns an error instead of panicking.
+    ///
+    /// # Errors
+    /// See [`CompactError`]. A refused snapshot changes nothing.
+    pub fn try_compact_retaining(
+        &mut self,
+        at: Index,
+        data: Arc<[u8]>,
+    ) -> Result<(), CompactError> {
+        self.check_compaction(at, &data)?;
+        self.compact_retaining(at, data);
+        Ok(())
     }
 
     /// Returns [`Raft::log`], extended backwards by the entries that a leader retains.

@@ -15,7 +15,7 @@ use super::log::Position;
 use super::membership::Memberships;
 use super::message::{InstallSnapshot, InstallSnapshotReply, MAX_SNAPSHOT_BYTES, Message};
 use super::progress::snapshot_window;
-use super::{Entry, Raft, State};
+use super::{CompactError, Entry, Raft, State};
 use crate::base::{Index, Map, Membership, ServerId, Time};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -44,13 +44,13 @@ pub(super) struct Incoming {
 }
 
 impl Incoming {
-    fn begin(part: &InstallSnapshot) -> Self {
-        let (last, membership, total) = (part.last, part.membership.clone(), part.total);
+    fn begin(chunk: &InstallSnapshot) -> Self {
+        let (last, membership, total) = (chunk.last, chunk.membership.clone(), chunk.total);
         Self { last, membership, total, data: Vec::new(), early: Map::new() }
     }
 
-    fn is_of(&self, part: &InstallSnapshot) -> bool {
-        (self.last, self.total) == (part.last, part.total) && self.membership == part.membership
+    fn is_of(&self, chunk: &InstallSnapshot) -> bool {
+        (self.last, self.total) == (chunk.last, chunk.total) && self.membership == chunk.membership
     }
 
     fn received(&self) -> u64 {
@@ -59,20 +59,20 @@ impl Incoming {
 
     /// Returns the bytes that a chunk adds to `data`: itself and the early chunks that follow it
     /// without a gap. Empty if it is not the next chunk.
-    fn continuation(&self, part: &InstallSnapshot) -> Vec<u8> {
-        if part.offset != self.received() {
+    fn continuation(&self, chunk: &InstallSnapshot) -> Vec<u8> {
+        if chunk.offset != self.received() {
             return Vec::new();
         }
-        let mut bytes = part.data.to_vec();
-        while let Some(next) = self.early.get(&(part.offset + bytes.len() as u64)) {
+        let mut bytes = chunk.data.to_vec();
+        while let Some(next) = self.early.get(&(chunk.offset + bytes.len() as u64)) {
             bytes.extend_from_slice(next);
         }
         bytes
     }
 
     /// Returns the whole snapshot if this chunk is the only one missing.
-    fn completed_by(&self, part: &InstallSnapshot) -> Option<Snapshot> {
-        let rest = self.continuation(part);
+    fn completed_by(&self, chunk: &InstallSnapshot) -> Option<Snapshot> {
+        let rest = self.continuation(chunk);
         (self.received() + rest.len() as u64 == self.total).then(|| Snapshot {
             last: self.last,
             membership: self.membership.clone(),
@@ -81,16 +81,16 @@ impl Incoming {
     }
 
     /// Stores a chunk. At most `max_early` out-of-order chunks are kept.
-    fn add(&mut self, part: &InstallSnapshot, max_early: usize) {
-        let rest = self.continuation(part);
+    fn add(&mut self, chunk: &InstallSnapshot, max_early: usize) {
+        let rest = self.continuation(chunk);
         // A chunk that completes the snapshot is installed or refused, never stored.
         if self.received() + (rest.len() as u64) < self.total {
             self.data.extend(rest);
         }
         let received = self.received();
         self.early.retain(|offset, _| *offset > received);
-        if part.offset > received && self.early.len() < max_early {
-            self.early.insert(part.offset, part.data.clone());
+        if chunk.offset > received && self.early.len() < max_early {
+            self.early.insert(chunk.offset, chunk.data.clone());
         }
     }
 }
@@ -110,10 +110,9 @@ impl<E: Entry> Raft<E> {
     /// If `at` is already compacted or not applied yet, or if `data` is empty or larger than
     /// [`MAX_SNAPSHOT_BYTES`].
     pub fn compact(&mut self, at: Index, data: Arc<[u8]>) {
-        assert!(at > self.log.base().index, "a snapshot must replace something");
-        assert!(at <= self.applied, "only what is applied can be in a snapshot");
-        assert!(!data.is_empty(), "a snapshot has a content");
-        assert!(data.len() as u64 <= MAX_SNAPSHOT_BYTES, "a snapshot that no follower would take");
+        if let Err(error) = self.check_compaction(at, &data) {
+            panic!("{error}");
+        }
         let membership = self.memberships.at(at).1.clone();
         self.log.compact(at);
         if let State::Leader(leader) = &mut self.state {
@@ -125,59 +124,84 @@ impl<E: Entry> Raft<E> {
         self.assert_consistent();
     }
 
+    /// Like [`Raft::compact`], but returns an error instead of panicking.
+    ///
+    /// # Errors
+    /// See [`CompactError`]. A refused snapshot changes nothing.
+    pub fn try_compact(&mut self, at: Index, data: Arc<[u8]>) -> Result<(), CompactError> {
+        self.check_compaction(at, &data)?;
+        self.compact(at, data);
+        Ok(())
+    }
+
+    pub(super) fn check_compaction(&self, at: Index, data: &[u8]) -> Result<(), CompactError> {
+        let (base, applied) = (self.log.base().index, self.applied);
+        if at <= base {
+            Err(CompactError::NothingToCompact { base })
+        } else if at > applied {
+            Err(CompactError::NotApplied { applied })
+        } else if data.is_empty() {
+            Err(CompactError::Empty)
+        } else if data.len() as u64 > MAX_SNAPSHOT_BYTES {
+            Err(CompactError::TooLarge)
+        } else {
+            Ok(())
+        }
+    }
+
     /// Returns the snapshot that this chunk would complete and install, if any. A caller can use it
     /// to validate a snapshot before passing the chunk to [`Raft::step`].
-    pub fn completes(&self, from: ServerId, part: &InstallSnapshot) -> Option<Snapshot> {
-        let would_go_back = self.must_not_end_at(part.last);
-        let may_lead = part.term > self.term()
-            || (part.term == self.term() && self.leader().is_none_or(|leader| leader == from));
-        if !may_lead || !self.needs_snapshot(part.last) || would_go_back {
+    pub fn completes(&self, from: ServerId, chunk: &InstallSnapshot) -> Option<Snapshot> {
+        let would_go_back = self.would_move_end_back(chunk.last);
+        let may_lead = chunk.term > self.term()
+            || (chunk.term == self.term() && self.leader().is_none_or(|leader| leader == from));
+        if !may_lead || !self.needs_snapshot(chunk.last) || would_go_back {
             return None;
         }
         match &self.incoming {
-            Some(incoming) if part.term == self.term() && incoming.is_of(part) => {
-                incoming.completed_by(part)
+            Some(incoming) if chunk.term == self.term() && incoming.is_of(chunk) => {
+                incoming.completed_by(chunk)
             }
             _ => None,
         }
-        .or_else(|| Incoming::begin(part).completed_by(part))
+        .or_else(|| Incoming::begin(chunk).completed_by(chunk))
     }
 
     /// Handles a snapshot chunk of the current term.
     pub(super) fn handle_install_snapshot(
         &mut self,
         from: ServerId,
-        part: InstallSnapshot,
+        chunk: InstallSnapshot,
         now: Time,
     ) {
-        let completed = self.completes(from, &part);
-        if !self.recognise(from, part.round, now) {
+        let completed = self.completes(from, &chunk);
+        if !self.accept_leader(from, chunk.round, now) {
             return;
         }
         let received = if let Some(snapshot) = completed {
             self.install(snapshot);
-            part.total
-        } else if self.needs_snapshot(part.last) {
-            self.gather(&part)
+            chunk.total
+        } else if self.needs_snapshot(chunk.last) {
+            self.store_chunk(&chunk)
         } else {
             self.incoming = None;
             // The log has the snapshot's last entry. Snapshots hold only applied entries, so it is
             // committed.
             if self.switches.commit_from_snapshot {
-                self.commit = self.commit.max(part.last.index);
+                self.commit = self.commit.max(chunk.last.index);
             }
-            part.total
+            chunk.total
         };
-        self.answer_install_snapshot(from, &part, received);
+        self.reply_to_install_snapshot(from, &chunk, received);
     }
 
-    pub(super) fn answer_install_snapshot(
+    pub(super) fn reply_to_install_snapshot(
         &mut self,
         to: ServerId,
-        part: &InstallSnapshot,
+        chunk: &InstallSnapshot,
         received: u64,
     ) {
-        let InstallSnapshot { last, round, .. } = *part;
+        let InstallSnapshot { last, round, .. } = *chunk;
         let reply = InstallSnapshotReply { term: self.term(), last, received, round };
         self.messages.push((to, Message::InstallSnapshotReply(reply)));
     }
@@ -194,10 +218,10 @@ impl<E: Entry> Raft<E> {
         if reply.round > leader.round {
             return;
         }
-        progress.hear(now);
+        progress.record_reply(now);
         progress.received(reply.last.index, reply.received, reply.round, leader.round);
         progress.answered(reply.round);
-        self.progress_made(from, now);
+        self.after_reply(from, now);
     }
 
     /// Whether `last` is neither in the log nor already committed.
@@ -206,22 +230,22 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Stores a chunk, and returns how many bytes of its snapshot have arrived without a gap.
-    fn gather(&mut self, part: &InstallSnapshot) -> u64 {
+    fn store_chunk(&mut self, chunk: &InstallSnapshot) -> u64 {
         let max_early = snapshot_window(&self.config, &self.switches) - 1;
-        let is_other = self.incoming.as_ref().is_none_or(|incoming| !incoming.is_of(part));
-        let is_newer = self.incoming.as_ref().is_none_or(|incoming| incoming.last < part.last);
-        if is_other && (part.offset == 0 || (is_newer && max_early > 0)) {
-            self.incoming = Some(Incoming::begin(part));
+        let is_other = self.incoming.as_ref().is_none_or(|incoming| !incoming.is_of(chunk));
+        let is_newer = self.incoming.as_ref().is_none_or(|incoming| incoming.last < chunk.last);
+        if is_other && (chunk.offset == 0 || (is_newer && max_early > 0)) {
+            self.incoming = Some(Incoming::begin(chunk));
         }
-        let Some(incoming) = self.incoming.as_mut().filter(|it| it.is_of(part)) else { return 0 };
-        incoming.add(part, max_early);
+        let Some(incoming) = self.incoming.as_mut().filter(|it| it.is_of(chunk)) else { return 0 };
+        incoming.add(chunk, max_early);
         incoming.received()
     }
 
     /// Replaces the whole log with the leader's snapshot.
     fn install(&mut self, snapshot: Snapshot) {
         let last = snapshot.last;
-        assert!(last.index > self.commit, "what is committed is never taken away");
+        assert!(last.index > self.commit, "committed entries are never removed");
         if last.index <= self.last_index() {
             self.truncate(last.index);
         }
@@ -253,12 +277,12 @@ mod tests {
         let hard_state = HardState { term: Term(2), ..hard_state };
         let log = vec![TermOnly(Term(1))];
         let mut raft = Raft::new(config, hard_state, None, log, stream(1, "follower"), Time::ZERO);
-        assert!(raft.recognise(id(1), Round(1), Time::ZERO));
+        assert!(raft.accept_leader(id(1), Round(1), Time::ZERO));
         raft
     }
 
     /// Returns bytes `offset..end` of a ten-byte snapshot.
-    fn part(term: u64, last: u64, offset: u8, end: u8) -> InstallSnapshot {
+    fn chunk(term: u64, last: u64, offset: u8, end: u8) -> InstallSnapshot {
         InstallSnapshot {
             term: Term(term),
             last: Position { term: Term(1), index: Index(last) },
@@ -271,38 +295,38 @@ mod tests {
     }
 
     #[test]
-    fn only_a_leaders_last_part_behind_all_others_completes_a_snapshot() {
+    fn only_the_leaders_last_missing_chunk_completes_a_snapshot() {
         let mut raft = follower();
-        let completes = |raft: &Raft<TermOnly>, from, part| {
-            raft.completes(id(from), &part).map(|snapshot| snapshot.data.len())
+        let completes = |raft: &Raft<TermOnly>, from, chunk| {
+            raft.completes(id(from), &chunk).map(|snapshot| snapshot.data.len())
         };
-        assert_eq!(completes(&raft, 1, part(2, 5, 0, 10)), Some(10), "it comes in one part");
-        assert_eq!(completes(&raft, 3, part(2, 5, 0, 10)), None, "S1 leads the term");
-        assert_eq!(completes(&raft, 3, part(3, 5, 0, 10)), Some(10), "S3 may lead the next");
-        assert_eq!(completes(&raft, 1, part(1, 5, 0, 10)), None, "that term is over");
-        assert_eq!(completes(&raft, 1, part(2, 5, 0, 9)), None, "it is not the last part");
-        assert_eq!(completes(&raft, 1, part(2, 1, 0, 10)), None, "that entry is here");
-        assert_eq!(completes(&raft, 1, part(2, 5, 4, 10)), None, "the first part is missing");
-        raft.handle_install_snapshot(id(1), part(2, 5, 0, 4), Time::ZERO);
-        assert_eq!(completes(&raft, 1, part(2, 5, 4, 10)), Some(10), "both parts");
-        assert_eq!(completes(&raft, 1, part(2, 5, 5, 10)), None, "a byte is missing");
-        assert_eq!(completes(&raft, 1, part(2, 6, 4, 10)), None, "another snapshot's");
-        assert_eq!(completes(&raft, 3, part(3, 5, 4, 10)), None, "another leader's");
-        let other = InstallSnapshot { membership: Membership::of([id(1)]), ..part(2, 5, 4, 10) };
+        assert_eq!(completes(&raft, 1, chunk(2, 5, 0, 10)), Some(10), "it comes in one part");
+        assert_eq!(completes(&raft, 3, chunk(2, 5, 0, 10)), None, "S1 leads the term");
+        assert_eq!(completes(&raft, 3, chunk(3, 5, 0, 10)), Some(10), "S3 may lead the next");
+        assert_eq!(completes(&raft, 1, chunk(1, 5, 0, 10)), None, "that term is over");
+        assert_eq!(completes(&raft, 1, chunk(2, 5, 0, 9)), None, "it is not the last part");
+        assert_eq!(completes(&raft, 1, chunk(2, 1, 0, 10)), None, "that entry is here");
+        assert_eq!(completes(&raft, 1, chunk(2, 5, 4, 10)), None, "the first part is missing");
+        raft.handle_install_snapshot(id(1), chunk(2, 5, 0, 4), Time::ZERO);
+        assert_eq!(completes(&raft, 1, chunk(2, 5, 4, 10)), Some(10), "both parts");
+        assert_eq!(completes(&raft, 1, chunk(2, 5, 5, 10)), None, "a byte is missing");
+        assert_eq!(completes(&raft, 1, chunk(2, 6, 4, 10)), None, "another snapshot's");
+        assert_eq!(completes(&raft, 3, chunk(3, 5, 4, 10)), None, "another leader's");
+        let other = InstallSnapshot { membership: Membership::of([id(1)]), ..chunk(2, 5, 4, 10) };
         assert_eq!(completes(&raft, 1, other), None, "another membership's");
-        let data = raft.completes(id(1), &part(2, 5, 4, 10)).expect("both parts").data;
+        let data = raft.completes(id(1), &chunk(2, 5, 4, 10)).expect("both parts").data;
         assert_eq!(*data, (0..10).collect::<Vec<u8>>());
     }
 
     #[test]
-    fn the_part_that_closes_the_last_gap_completes_a_snapshot() {
-        let parts = [part(2, 5, 0, 4), part(2, 5, 4, 8), part(2, 5, 8, 10)];
+    fn chunks_complete_a_snapshot_in_any_order() {
+        let chunks = [chunk(2, 5, 0, 4), chunk(2, 5, 4, 8), chunk(2, 5, 8, 10)];
         for order in [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]] {
             let mut raft = follower();
-            let [first, second, last] = order.map(|number| parts[number].clone());
-            for part in [first.clone(), second, first] {
-                assert_eq!(raft.completes(id(1), &part), None, "{order:?}");
-                raft.handle_install_snapshot(id(1), part, Time::ZERO);
+            let [first, second, last] = order.map(|number| chunks[number].clone());
+            for chunk in [first.clone(), second, first] {
+                assert_eq!(raft.completes(id(1), &chunk), None, "{order:?}");
+                raft.handle_install_snapshot(id(1), chunk, Time::ZERO);
             }
             raft.handle_install_snapshot(id(1), last, Time::ZERO);
             let installed = raft.snapshot().expect("all parts have come");
@@ -311,22 +335,22 @@ mod tests {
     }
 
     #[test]
-    fn a_follower_keeps_no_more_early_parts_than_a_window_has() {
+    fn a_follower_keeps_at_most_a_window_of_early_chunks() {
         let mut raft = follower();
         raft.config.max_inflight_appends = 3;
         for offset in 1..10 {
-            assert_eq!(raft.gather(&part(2, 5, offset, offset + 1)), 0);
+            assert_eq!(raft.store_chunk(&chunk(2, 5, offset, offset + 1)), 0);
         }
-        assert_eq!(raft.gather(&part(2, 5, 0, 1)), 3);
+        assert_eq!(raft.store_chunk(&chunk(2, 5, 0, 1)), 3);
     }
 
     #[test]
-    fn a_log_that_must_not_go_back_takes_no_snapshot_that_ends_below_it() {
+    fn a_monotonic_log_refuses_a_snapshot_that_ends_earlier() {
         let mut raft = follower();
         raft.push(TermOnly(Term(2)));
         let below = InstallSnapshot {
             last: Position { term: Term(1), index: Index(5) },
-            ..part(2, 5, 0, 10)
+            ..chunk(2, 5, 0, 10)
         };
         assert!(raft.completes(id(1), &below).is_some(), "Raft alone would take it");
         raft.switches.monotonic_log_end = true;
@@ -338,11 +362,11 @@ mod tests {
     #[test]
     fn a_snapshot_is_needed_unless_its_end_is_here_or_committed() {
         let mut raft = follower();
-        let place = |term, index| Position { term: Term(term), index: Index(index) };
-        assert!(raft.needs_snapshot(place(1, 2)), "beyond the log's end");
-        assert!(raft.needs_snapshot(place(2, 1)), "another entry is here");
-        assert!(!raft.needs_snapshot(place(1, 1)), "it is here");
+        let position = |term, index| Position { term: Term(term), index: Index(index) };
+        assert!(raft.needs_snapshot(position(1, 2)), "beyond the log's end");
+        assert!(raft.needs_snapshot(position(2, 1)), "another entry is here");
+        assert!(!raft.needs_snapshot(position(1, 1)), "it is here");
         raft.commit = Index(1);
-        assert!(!raft.needs_snapshot(place(2, 1)), "no correct leader contradicts a commit");
+        assert!(!raft.needs_snapshot(position(2, 1)), "no correct leader contradicts a commit");
     }
 }

@@ -17,14 +17,14 @@ pub(super) struct Transfer {
     /// Abandons the transfer when it expires.
     pub timer: Timer,
     /// The time at which `TimeoutNow` was sent.
-    told: Option<Time>,
+    timeout_now_sent: Option<Time>,
 }
 
 impl Transfer {
     /// Returns the time since which the leader has waited for the successor to catch up or
     /// campaign.
     pub fn last_step(self) -> Time {
-        self.told.unwrap_or(self.timer.armed)
+        self.timeout_now_sent.unwrap_or(self.timer.armed)
     }
 }
 
@@ -48,7 +48,7 @@ impl<E: Entry> Raft<E> {
         }
         if leading.transfer.is_none_or(|transfer| transfer.to != to) {
             let timer = Timer::new(now, self.config.election_timeout_max);
-            leading.transfer = Some(Transfer { to, timer, told: None });
+            leading.transfer = Some(Transfer { to, timer, timeout_now_sent: None });
         }
         self.continue_transfer(now);
         Ok(())
@@ -69,15 +69,15 @@ impl<E: Entry> Raft<E> {
         let Some(transfer) = &mut leader.transfer else { return };
         let progress = leader.progress.get(&transfer.to);
         let is_complete = progress.is_some_and(|progress| progress.match_index() == last_index);
-        if is_complete && transfer.told.is_none() {
-            transfer.told = Some(now);
+        if is_complete && transfer.timeout_now_sent.is_none() {
+            transfer.timeout_now_sent = Some(now);
             let to = transfer.to;
             self.send_timeout_now(to);
         }
     }
 
     /// Abandons a transfer to a server that no longer votes.
-    pub(super) fn give_up_lost_transfer(&mut self) {
+    pub(super) fn abandon_transfer_to_non_voter(&mut self) {
         let lost = self.transferee().filter(|to| !self.membership().voters().contains(to));
         if let (Some(_), State::Leader(leader)) = (lost, &mut self.state) {
             leader.transfer = None;
@@ -89,7 +89,7 @@ impl<E: Entry> Raft<E> {
     }
 
     /// Returns the voter with the highest match index, other than this leader.
-    pub(super) fn most_complete_voter(&self) -> Option<ServerId> {
+    pub(super) fn most_up_to_date_voter(&self) -> Option<ServerId> {
         let State::Leader(leader) = &self.state else { return None };
         let voters = self.memberships.latest().voters().iter();
         let known =
@@ -102,7 +102,7 @@ impl<E: Entry> Raft<E> {
         let State::Follower(follower) = &self.state else { return };
         let from_leader = follower.leader.is_none_or(|leader| leader == from);
         if from_leader && self.may_campaign() {
-            self.stand_for_election(true, now);
+            self.become_candidate(true, now);
         }
     }
 }

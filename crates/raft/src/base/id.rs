@@ -6,6 +6,7 @@ use std::fmt;
 use std::str::FromStr;
 
 /// Largest cluster size of the Raftbank simulator. Raft itself supports [`MAX_MEMBERS`].
+#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub const MAX_SERVERS: u8 = 9;
 
 /// Largest server number, and so the largest cluster size, that the Raft core supports.
@@ -26,7 +27,31 @@ pub const MAX_MEMBERS: u8 = 25;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ServerId(u8);
 
+/// A server number outside the range from 1 to [`MAX_MEMBERS`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("server numbers go from 1 to {MAX_MEMBERS}, but got {number}")]
+#[non_exhaustive]
+pub struct InvalidServerId {
+    pub number: u8,
+}
+
 impl ServerId {
+    /// Returns the id with this number.
+    ///
+    /// # Errors
+    /// If the number is not from 1 to [`MAX_MEMBERS`].
+    pub fn try_new(number: u8) -> Result<Self, InvalidServerId> {
+        Self::member(number).ok_or(InvalidServerId { number })
+    }
+
+    /// Returns exactly `count` ids, from `S1` on.
+    ///
+    /// # Errors
+    /// If `count` is not from 1 to [`MAX_MEMBERS`].
+    pub fn try_first(count: u8) -> Result<impl Iterator<Item = Self> + Clone, InvalidServerId> {
+        Self::try_new(count).map(|last| (1..=last.0).map(Self))
+    }
+
     /// Returns the id with this number **if it is from 1 to 9**, the limit of the Raftbank
     /// simulator. Use [`ServerId::try_new`] for the full range.
     pub fn new(number: u8) -> Option<Self> {
@@ -39,6 +64,7 @@ impl ServerId {
     }
 
     /// Parses the name of a server of the Raftbank simulator, `S1` to `S9`.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     pub fn of_bank(text: &str) -> Result<Self, String> {
         let server = text.parse().ok().and_then(|id: Self| Self::new(id.number()));
         server.ok_or_else(|| format!("'{text}' is no server: write S1 to S{MAX_SERVERS}"))
@@ -149,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn servers_are_read_in_all_their_forms() {
+    fn server_ids_parse_in_every_form() {
         for text in ["S3", "s3", "3"] {
             assert_eq!(text.parse(), Ok(ServerId(3)), "{text}");
         }

@@ -21,7 +21,7 @@ pub struct Map<K, V>(Vec<(K, V)>);
 pub struct Entry<'a, K, V> {
     map: &'a mut Map<K, V>,
     key: K,
-    place: Result<usize, usize>,
+    position: Result<usize, usize>,
 }
 
 /// Returns the position of a key (`Ok`), or the position at which to insert it (`Err`).
@@ -110,16 +110,16 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = find(&self.0, key).ok()?;
-        Some(&self.0[place].1)
+        let position = find(&self.0, key).ok()?;
+        Some(&self.0[position].1)
     }
 
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
-        let place = find(&self.0, key).ok()?;
-        Some(&mut self.0[place].1)
+        let position = find(&self.0, key).ok()?;
+        Some(&mut self.0[position].1)
     }
 
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
@@ -132,9 +132,9 @@ impl<K: Ord, V> Map<K, V> {
     /// Inserts a value and returns the one that it replaces.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match find(&self.0, &key) {
-            Ok(place) => Some(std::mem::replace(&mut self.0[place].1, value)),
-            Err(place) => {
-                self.0.insert(place, (key, value));
+            Ok(position) => Some(std::mem::replace(&mut self.0[position].1, value)),
+            Err(position) => {
+                self.0.insert(position, (key, value));
                 None
             }
         }
@@ -145,26 +145,30 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = find(&self.0, key).ok()?;
-        Some(self.0.remove(place).1)
+        let position = find(&self.0, key).ok()?;
+        Some(self.0.remove(position).1)
     }
 
     /// Returns a key's slot, for inserting or updating in place.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
-        let place = find(&self.0, &key);
-        Entry { map: self, key, place }
+        let position = find(&self.0, &key);
+        Entry { map: self, key, position }
     }
 
     /// Iterates over the entries whose keys are in `range`.
     pub fn range(&self, range: impl RangeBounds<K>) -> Iter<'_, K, V> {
         let from = match range.start_bound() {
-            Bound::Included(key) => find(&self.0, key).unwrap_or_else(|place| place),
-            Bound::Excluded(key) => find(&self.0, key).map_or_else(|place| place, |at| at + 1),
+            Bound::Included(key) => find(&self.0, key).unwrap_or_else(|position| position),
+            Bound::Excluded(key) => {
+                find(&self.0, key).map_or_else(|position| position, |at| at + 1)
+            }
             Bound::Unbounded => 0,
         };
         let to = match range.end_bound() {
-            Bound::Included(key) => find(&self.0, key).map_or_else(|place| place, |at| at + 1),
-            Bound::Excluded(key) => find(&self.0, key).unwrap_or_else(|place| place),
+            Bound::Included(key) => {
+                find(&self.0, key).map_or_else(|position| position, |at| at + 1)
+            }
+            Bound::Excluded(key) => find(&self.0, key).unwrap_or_else(|position| position),
             Bound::Unbounded => self.0.len(),
         };
         Iter(self.0.get(from..to).unwrap_or_default().iter())
@@ -172,14 +176,14 @@ impl<K: Ord, V> Map<K, V> {
 
     /// Removes and returns the entries whose keys are at least `key`.
     pub fn split_off(&mut self, key: &K) -> Self {
-        let place = find(&self.0, key).unwrap_or_else(|place| place);
-        Self(self.0.split_off(place))
+        let position = find(&self.0, key).unwrap_or_else(|position| position);
+        Self(self.0.split_off(position))
     }
 
     /// Removes the entries whose keys are less than `key`.
     pub fn forget_below(&mut self, key: &K) {
-        let place = find(&self.0, key).unwrap_or_else(|place| place);
-        self.0.drain(..place);
+        let position = find(&self.0, key).unwrap_or_else(|position| position);
+        self.0.drain(..position);
     }
 }
 
@@ -190,11 +194,11 @@ impl<'a, K: Ord, V> Entry<'a, K, V> {
 
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
         let entries = &mut self.map.0;
-        let place = self.place.unwrap_or_else(|place| {
-            entries.insert(place, (self.key, make()));
-            place
+        let position = self.position.unwrap_or_else(|position| {
+            entries.insert(position, (self.key, make()));
+            position
         });
-        &mut entries[place].1
+        &mut entries[position].1
     }
 
     pub fn or_default(self) -> &'a mut V

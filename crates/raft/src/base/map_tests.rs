@@ -30,7 +30,7 @@ fn step() -> impl Strategy<Value = Step> {
 
 proptest! {
     #[test]
-    fn a_map_is_as_a_b_tree(steps in prop::collection::vec(step(), 0..60), from in 0u8..20, to in 0u8..20) {
+    fn map_behaves_like_btree_map(steps in prop::collection::vec(step(), 0..60), from in 0u8..20, to in 0u8..20) {
         let (mut ours, mut theirs) = (Map::<u8, u16>::new(), BTreeMap::<u8, u16>::new());
         for step in steps {
             match step {
@@ -73,7 +73,7 @@ proptest! {
     }
 
     #[test]
-    fn a_set_is_as_a_b_tree(one in prop::collection::vec(0u8..30, 0..40), other in prop::collection::vec(0u8..30, 0..40)) {
+    fn set_behaves_like_btree_set(one in prop::collection::vec(0u8..30, 0..40), other in prop::collection::vec(0u8..30, 0..40)) {
         let sets = |elements: &[u8]| -> (Set<u8>, BTreeSet<u8>) {
             (elements.iter().copied().collect(), elements.iter().copied().collect())
         };

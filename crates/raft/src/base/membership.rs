@@ -110,6 +110,7 @@ impl Membership {
 
     /// Feeds the membership into a digest. Each set is prefixed with its length, so that different
     /// memberships never produce the same bytes.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     pub fn digest_into(&self, digest: &mut Digest) {
         for servers in [&self.voters, &self.outgoing, &self.learners] {
             digest.number(servers.len() as u64);
@@ -225,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_is_read_back_as_it_was_written() {
+    fn memberships_round_trip_through_json() {
         let old = membership(&[1, 2, 3], &[]);
         for case in [old.clone(), membership(&[2], &[9]), old.joint_with(&membership(&[4], &[1]))] {
             let text = serde_json::to_string(&case).unwrap();
@@ -235,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn impossible_actions_are_refused() {
+    fn invalid_memberships_are_refused() {
         let cases = [
             (r#"{"voters":[]}"#, "a cluster needs at least one voter"),
             (r#"{"voters":["S1"],"learners":["S1"]}"#, "S1 cannot both vote and only learn"),

@@ -32,7 +32,7 @@ pub use identity::Identity;
 pub use revision::{Change, Revision};
 
 pub use hash::{Digest, Hash};
-pub use id::{Index, MAX_MEMBERS, MAX_SERVERS, ServerId, Term};
+pub use id::{Index, InvalidServerId, MAX_MEMBERS, MAX_SERVERS, ServerId, Term};
 pub use map::{Entry, Iter, Map};
 pub use membership::{Membership, MembershipError};
 pub use quorum::{majority, reached_by_quorum};

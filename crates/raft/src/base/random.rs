@@ -12,6 +12,13 @@ use std::convert::Infallible;
 #[derive(Debug, PartialEq, Eq)]
 pub struct Rng(ChaCha8Rng);
 
+impl Rng {
+    /// Creates a generator from a seed. Use a different seed for each server and each start.
+    pub fn new(seed: u64) -> Self {
+        stream(seed, "raft")
+    }
+}
+
 impl Clone for Rng {
     fn clone(&self) -> Self {
         Self(ChaCha8Rng::deserialize_state(&self.0.serialize_state()))
@@ -36,12 +43,15 @@ impl TryRng for Rng {
 }
 
 /// A probability in parts per million, so that no outcome depends on floating point.
+#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub type Ppm = u32;
 
 /// A probability of 1.
+#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub const CERTAIN: Ppm = 1_000_000;
 
 /// Formats a probability without rounding, as in `5%` or `0.25%`.
+#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub fn percent(rate: Ppm) -> String {
     let one_percent = CERTAIN / 100;
     let digits = format!("{}.{:04}", rate / one_percent, rate % one_percent);
@@ -60,6 +70,7 @@ pub fn stream(seed: u64, user: &str) -> Rng {
 
 /// Returns true with probability `chance`. It always takes one draw, so that changing a probability
 /// does not shift later draws.
+#[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
 pub fn happens(rng: &mut Rng, chance: Ppm) -> bool {
     rng.random_range(0..CERTAIN) < chance
 }
@@ -97,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn chances_are_kept_at_the_ends() {
+    fn probabilities_zero_and_one_are_exact() {
         let mut rng = stream(1, "chance");
         for _ in 0..1000 {
             assert!(!happens(&mut rng, 0));

@@ -20,9 +20,11 @@ pub enum Rule {
     /// A follower accepts entries only if the preceding entry matches the leader's.
     AppendConsistency,
     /// A vote is persisted before it is sent. The caller's storage implements this rule.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     PersistentVote,
     /// Entries are persisted before they are acknowledged. The caller's storage implements this
     /// rule.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     PersistentLog,
     /// A leader or candidate that sees a higher term becomes a follower.
     StepDown,
@@ -31,10 +33,13 @@ pub enum Rule {
     /// A leader confirms its leadership with a quorum before it answers a read.
     ReadConfirmation,
     /// A retried request takes effect only once.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     ExactlyOnce,
     /// A rejected request is recorded in the log before it is answered.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     ReceiptsInLog,
     /// Followers verify each block's proof of work, parent hash and results.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     Verification,
     /// A change of voters passes through a joint membership, which needs both majorities.
     JointConsensus,
@@ -44,8 +49,10 @@ pub enum Rule {
     /// leader rejects vote requests.
     CheckQuorum,
     /// A new leader first commits a block of its own term, even an empty one.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     OpeningBlock,
     /// Payments, votes, blocks and replies are signed, and every commit needs a certificate.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     Signatures,
 }
 
@@ -120,11 +127,11 @@ impl Rule {
             ],
             Self::StepDown => [
                 "step-down",
-                "A leader or candidate that hears of a higher term follows.",
+                "A leader or candidate that sees a higher term becomes a follower.",
                 "Raft paper, §5.1",
             ],
             Self::TermIncrease => {
-                ["term-increase", "A candidate stands in a new term.", "Raft paper, §5.2"]
+                ["term-increase", "A candidate starts a new term.", "Raft paper, §5.2"]
             }
             Self::ReadConfirmation => [
                 "read-confirmation",
@@ -138,7 +145,7 @@ impl Rule {
             ],
             Self::ReceiptsInLog => [
                 "receipts-in-log",
-                "A refusal takes a place in the log before it is answered.",
+                "A rejected request is recorded in the log before it is answered.",
                 "Raft paper, §8",
             ],
             Self::Verification => [
@@ -158,8 +165,8 @@ impl Rule {
             ],
             Self::CheckQuorum => [
                 "check-quorum",
-                "A leader that a majority no longer answers steps down, and who hears a leader \
-                 votes for nobody else.",
+                "A leader that a majority no longer answers steps down, and a server that hears \
+                 its leader votes for nobody else.",
                 "Raft dissertation, §6.2 and §4.2.3",
             ],
             Self::OpeningBlock => [
@@ -211,6 +218,8 @@ impl FromStr for Rule {
 pub struct Rules {
     /// One bit for each rule, set if the rule differs from its default.
     switched: u16,
+    /// The engine revision, carried here because the rules reach every part of the engine. A run's
+    /// settings serialize it, and the identity, as separate fields.
     #[doc(hidden)]
     pub revision: Revision,
     #[doc(hidden)]
@@ -263,6 +272,7 @@ impl Rules {
     }
 
     /// Iterates over the rules that are on although they are off by default.
+    #[cfg_attr(doc, doc(hidden), deprecated = "only for the Raftbank simulator")]
     pub fn added(self) -> impl Iterator<Item = Rule> {
         self.switched().filter(|rule| !rule.is_on_by_default())
     }
@@ -319,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bank_without_signatures_lacks_nothing() {
+    fn signatures_off_does_not_count_as_a_rule_off() {
         let signed = Rules::ALL_ON.with(Rule::Signatures);
         assert!(signed.is_on(Rule::Signatures) && !Rules::ALL_ON.is_on(Rule::Signatures));
         assert!(signed.all_on() && Rules::ALL_ON.all_on());

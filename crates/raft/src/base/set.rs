@@ -68,20 +68,20 @@ impl<T: Ord> Set<T> {
 
     /// Adds an element and returns whether it was new.
     pub fn insert(&mut self, element: T) -> bool {
-        let place = self.find(&element);
-        if let Err(place) = place {
-            self.0.insert(place, element);
+        let position = self.find(&element);
+        if let Err(position) = position {
+            self.0.insert(position, element);
         }
-        place.is_err()
+        position.is_err()
     }
 
     /// Removes an element and returns whether it was present.
     pub fn remove(&mut self, element: &T) -> bool {
-        let place = self.find(element);
-        if let Ok(place) = place {
-            self.0.remove(place);
+        let position = self.find(element);
+        if let Ok(position) = position {
+            self.0.remove(position);
         }
-        place.is_ok()
+        position.is_ok()
     }
 
     pub fn intersection<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a T> + Clone {

@@ -16,8 +16,8 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
 
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     let swaps = swaps(items.len(), &|a, b| compare(&items[a], &items[b]));
-    for (place, other) in swaps.into_iter().enumerate() {
-        items.swap(place, other);
+    for (position, other) in swaps.into_iter().enumerate() {
+        items.swap(position, other);
     }
 }
 
@@ -26,10 +26,10 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
 fn swaps(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut sources: Vec<usize> = (0..len).collect();
     sources.sort_by(|a, b| compare(*a, *b));
-    for place in 0..len {
+    for position in 0..len {
         // An item that started at an earlier position has been swapped away. Follow it.
-        while sources[place] < place {
-            sources[place] = sources[sources[place]];
+        while sources[position] < position {
+            sources[position] = sources[sources[position]];
         }
     }
     sources

@@ -23,3 +23,4 @@ mod run;
 mod script;
 mod show;
 mod traps;
+mod validation;
