@@ -116,7 +116,9 @@ mod stored;
 mod switches;
 mod transfer;
 
+#[doc(inline)]
 pub use crate::base::random::Rng;
+#[doc(inline)]
 pub use crate::base::{
     Index, InvalidServerId, MAX_MEMBERS, Map, Membership, MembershipError, Rule, Rules, ServerId,
     Set, Span, Term, Time, majority, reached_by_quorum,

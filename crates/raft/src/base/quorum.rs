@@ -29,8 +29,8 @@ fn reached_by_majority<T: Ord + Copy + Default>(
 ) -> T {
     assert!(!voters.is_empty(), "a cluster has at least one voter");
     let mut values = [T::default(); MAX_MEMBERS as usize];
-    for (place, voter) in values.iter_mut().zip(voters) {
-        *place = value(*voter);
+    for (slot, voter) in values.iter_mut().zip(voters) {
+        *slot = value(*voter);
     }
     let values = &values[..voters.len()];
     let has_majority =

@@ -205,7 +205,7 @@ impl FromStr for Rule {
 
 /// The set of rules that are on.
 ///
-/// It is serialized as the list of rules that differ from their default, which is normally empty.
+/// Serializes as the list of rules that differ from their default, which is normally empty.
 ///
 /// ```
 /// use raftbank_raft::{Rule, Rules};
