@@ -1,7 +1,7 @@
-//! The judge: the five properties of the paper's figure 3, as that figure defines them, and what
-//! the core promises beside them.
+//! The invariant checker: the five properties of the paper's figure 3, and the core's further
+//! guarantees about durability, snapshots and reads.
 //!
-//! It looks at all servers at once, as nobody in the cluster can, and remembers what it has seen.
+//! It sees all servers at once, and remembers their history.
 
 use crate::cluster::Server;
 use crate::disk::{Disk, Proposal, state_as_bytes};
@@ -9,41 +9,42 @@ use raftbank_raft::base::{Index, Membership, ServerId, Set, Term};
 use raftbank_raft::{AppendOutcome, HardState, Message, Position, Raft, ReadId, Role, Snapshot};
 use std::collections::BTreeMap;
 
-pub struct Judge {
-    /// Who belonged to the cluster at its beginning.
+pub struct Checker {
+    /// The initial membership.
     first: Membership,
-    /// Who led each term.
+    /// The leader of each term.
     leaders: BTreeMap<Term, ServerId>,
-    /// The last that was seen of each term's leader's log, and where it began.
+    /// The latest log seen on each term's leader, with its base.
     leader_logs: BTreeMap<Term, (Index, Vec<Proposal>)>,
-    /// What is committed, from index 1 on, each with the term in which it was first seen to be.
+    /// The committed entries from index 1 on, each with the term in which it was first seen
+    /// committed.
     committed: Vec<(Proposal, Term)>,
-    /// What has been applied by anyone, from index 1 on.
+    /// The entries that any server has applied, from index 1 on.
     applied: Vec<Proposal>,
-    /// How far each server has applied since it started.
+    /// Each server's last applied index since it started.
     applied_by: BTreeMap<ServerId, u64>,
-    /// What each server was seen to be last in its present life.
-    standing: BTreeMap<ServerId, Standing>,
-    /// Where each log ended on its server's disk.
+    /// Each running server's counters at the previous check.
+    counters: BTreeMap<ServerId, Counters>,
+    /// The end of each server's durable log at the previous check.
     ends: BTreeMap<ServerId, Position>,
-    /// For each unanswered read, how far was committed when it began.
+    /// The global commit index at the start of each pending read.
     reads: BTreeMap<ReadId, u64>,
-    /// True if messages may be lies: then nothing can be said of the cluster as a whole.
-    pub trusts_nobody: bool,
-    /// True if a rule is off that makes a server keep its own promises.
-    pub expects_nothing: bool,
+    /// Whether messages may be forged, so that cluster-wide invariants need not hold.
+    pub allows_forgeries: bool,
+    /// Whether a rule is off, so that a server's own guarantees need not hold either.
+    pub has_rule_off: bool,
 }
 
-/// What never goes back while a server lives, from what is most certain on.
+/// Values that never decrease while a server runs.
 #[derive(Clone, Copy)]
-struct Standing {
+struct Counters {
     base: Index,
     applied: Index,
     commit: Index,
     term: Term,
 }
 
-impl Standing {
+impl Counters {
     fn of(raft: &Raft<Proposal>) -> Self {
         let base = raft.log().base().index;
         Self { base, applied: raft.applied(), commit: raft.commit(), term: raft.term() }
@@ -54,7 +55,7 @@ fn log_of(raft: &Raft<Proposal>) -> Vec<Proposal> {
     raft.log().iter().map(|(_, entry)| entry.clone()).collect()
 }
 
-/// The membership in force at the end of entries that begin with `first` in force.
+/// Returns the membership in effect after `entries`, given that `first` was in effect before them.
 fn latest<'a>(
     first: &'a Membership,
     entries: impl Iterator<Item = &'a Proposal>,
@@ -63,7 +64,8 @@ fn latest<'a>(
 }
 
 impl Disk {
-    /// True if the entry is here, or in the snapshot. What is in snapshots is judged elsewhere.
+    /// Whether the entry is in the log or covered by the snapshot, whose content is checked
+    /// elsewhere.
     fn has(&self, index: Index, entry: &Proposal) -> bool {
         match index.0.checked_sub(self.base().0 + 1) {
             Some(offset) => self.log.get(offset as usize) == Some(entry),
@@ -72,7 +74,7 @@ impl Disk {
     }
 }
 
-impl Judge {
+impl Checker {
     pub fn new(first: Membership) -> Self {
         Self {
             first,
@@ -81,19 +83,19 @@ impl Judge {
             committed: Vec::new(),
             applied: Vec::new(),
             applied_by: BTreeMap::new(),
-            standing: BTreeMap::new(),
+            counters: BTreeMap::new(),
             ends: BTreeMap::new(),
             reads: BTreeMap::new(),
-            trusts_nobody: false,
-            expects_nothing: false,
+            allows_forgeries: false,
+            has_rule_off: false,
         }
     }
 
-    /// After every step.
+    /// Checks the invariants. It is called after every step.
     pub fn check(&mut self, servers: &BTreeMap<ServerId, Server>) {
         let up: Vec<_> = servers.values().filter_map(|server| server.raft.as_ref()).collect();
-        up.iter().for_each(|raft| self.nothing_goes_back(raft));
-        if self.trusts_nobody {
+        up.iter().for_each(|raft| self.check_counters(raft));
+        if self.allows_forgeries {
             return;
         }
         for raft in &up {
@@ -106,12 +108,12 @@ impl Judge {
         for raft in up.iter().filter(|raft| raft.role() == Role::Leader) {
             self.leader_completeness(raft);
         }
-        servers.values().for_each(|server| self.disk_knows(&server.disk));
+        servers.values().for_each(|server| self.check_stored_commit(&server.disk));
         log_matching(&up);
     }
 
-    /// The end of no log on a disk goes back, by term and index, whatever happens to its server.
-    pub fn no_end_goes_back(&mut self, servers: &BTreeMap<ServerId, Server>) {
+    /// Checks that the end of each durable log never moves backwards, even across crashes.
+    pub fn check_monotonic_log_ends(&mut self, servers: &BTreeMap<ServerId, Server>) {
         for (id, server) in servers {
             let end = server.disk.end();
             let before = self.ends.insert(*id, end).unwrap_or(end);
@@ -119,36 +121,37 @@ impl Judge {
         }
     }
 
-    /// The last place up to `at` whose entry was committed by a leader of its own term, or 0.
+    /// Returns the last index up to `at` whose entry was committed in its own term, or 0.
     pub fn last_committed_in_its_term(&self, at: Index) -> Index {
         let known = self.committed.iter().take(at.0 as usize).collect::<Vec<_>>();
         let last = known.iter().rposition(|(entry, term)| entry.term == *term);
-        Index(last.map_or(0, |place| place as u64 + 1))
+        Index(last.map_or(0, |position| position as u64 + 1))
     }
 
-    /// Whatever a server is told, what it knows for certain only grows while it lives.
-    fn nothing_goes_back(&mut self, raft: &Raft<Proposal>) {
-        let now = Standing::of(raft);
+    /// Checks that a running server's counters never decrease, whatever messages it gets.
+    fn check_counters(&mut self, raft: &Raft<Proposal>) {
+        let now = Counters::of(raft);
         let id = raft.id();
-        let before = self.standing.insert(id, now).unwrap_or(now);
+        let before = self.counters.insert(id, now).unwrap_or(now);
         assert!(before.term <= now.term, "{id}'s term goes back");
-        assert!(before.commit <= now.commit, "{id} knows less committed than before");
+        assert!(before.commit <= now.commit, "{id}'s commit index decreased");
         assert!(before.applied <= now.applied, "{id} has applied less than before");
         assert!(before.base <= now.base, "{id}'s log begins earlier than before");
         assert!(now.applied <= now.commit, "{id} applies what is not committed");
-        assert!(now.commit <= raft.last_index(), "{id} knows more committed than it has");
+        assert!(now.commit <= raft.last_index(), "{id}'s commit index is beyond its log");
     }
 
-    /// A server's disk gets another term and vote. One vote a term is there, for ever.
+    /// Checks a write of the hard state: terms never decrease, and a vote never changes within a
+    /// term.
     pub fn hard_state(&self, before: HardState, after: HardState) {
         assert!(after.term >= before.term, "a durable term went back");
         let keeps_its_vote =
             after.term > before.term || before.vote.is_none_or(|vote| after.vote == Some(vote));
-        assert!(keeps_its_vote || self.expects_nothing, "a second vote in a term");
+        assert!(keeps_its_vote || self.has_rule_off, "a second vote in a term");
     }
 
-    /// What a disk says is committed is, and stands on it.
-    fn disk_knows(&self, disk: &Disk) {
+    /// Checks that the entries up to a disk's commit index are committed, and are on that disk.
+    fn check_stored_commit(&self, disk: &Disk) {
         let known = disk.hard_state.commit.0 as usize;
         let committed = self.committed.get(..known).expect("a disk says that more is committed");
         for ((entry, _), index) in committed.iter().zip(1..) {
@@ -156,14 +159,13 @@ impl Judge {
         }
     }
 
-    /// At most one server leads a term.
+    /// Election Safety: each term has at most one leader.
     fn election_safety(&mut self, raft: &Raft<Proposal>) {
         let leader = *self.leaders.entry(raft.term()).or_insert(raft.id());
         assert_eq!(leader, raft.id(), "Election Safety: two leaders of term {}", raft.term());
     }
 
-    /// A leader never overwrites or deletes entries of its log; it only appends. What it replaces
-    /// by a snapshot is another matter.
+    /// Leader Append-Only: a leader never overwrites or deletes entries, except by compaction.
     fn leader_append_only(&mut self, raft: &Raft<Proposal>) {
         let (base, log) = (raft.log().base().index, log_of(raft));
         let before = self.leader_logs.insert(raft.term(), (base, log.clone()));
@@ -173,8 +175,8 @@ impl Judge {
         assert!(log.starts_with(kept), "Leader Append-Only: {} changed its log", raft.id());
     }
 
-    /// What is committed in a term is in the logs of the leaders of all later terms, or in their
-    /// snapshots.
+    /// Leader Completeness: an entry committed in a term is in the log or snapshot of every later
+    /// leader.
     fn leader_completeness(&self, raft: &Raft<Proposal>) {
         let base = raft.log().base().index;
         for (offset, (entry, term)) in self.committed.iter().enumerate().skip(base.0 as usize) {
@@ -186,17 +188,21 @@ impl Judge {
         }
     }
 
-    /// Remembers what a server says is committed. All servers must mean the same entries, and
-    /// when one is first committed, a quorum of the membership in force must have it on its disks.
+    /// Records the entries that a server considers committed. All servers must agree on them, and a
+    /// newly committed entry must be durable on a quorum.
     ///
-    /// The first to say so leads, or has just laid down the lead because it was removed. Its own
-    /// log says which membership is in force.
+    /// The first server to commit an entry is the leader, or has just stepped down because it was
+    /// removed. Its log determines the membership that counts.
     fn note_commits(&mut self, raft: &Raft<Proposal>, servers: &BTreeMap<ServerId, Server>) {
         let base = raft.log().base().index.0 as usize;
-        assert!(base <= self.committed.len(), "{} has a snapshot of the future", raft.id());
+        assert!(
+            base <= self.committed.len(),
+            "{} has a snapshot of uncommitted entries",
+            raft.id()
+        );
         let at_base = raft.snapshot().map_or(&self.first, |snapshot| &snapshot.membership);
-        let in_force = latest(at_base, raft.log().iter().map(|(_, entry)| entry));
-        assert_eq!(in_force, raft.membership(), "{} has another membership", raft.id());
+        let in_effect = latest(at_base, raft.log().iter().map(|(_, entry)| entry));
+        assert_eq!(in_effect, raft.membership(), "{} has another membership", raft.id());
         for (index, entry) in raft.log().iter().take_while(|(index, _)| *index <= raft.commit()) {
             if let Some((committed, _)) = self.committed.get(index.0 as usize - 1) {
                 assert_eq!(entry, committed, "{} commits another entry", raft.id());
@@ -207,23 +213,23 @@ impl Judge {
             };
             let is_majority =
                 |voters: &Set<ServerId>| 2 * voters.iter().filter(has).count() > voters.len();
-            let by_voters = is_majority(in_force.voters());
-            assert!(by_voters, "{index} is committed without a majority of {in_force}");
-            let by_outgoing = !in_force.is_joint() || is_majority(in_force.outgoing());
-            assert!(by_outgoing, "{index} is committed without the old majority of {in_force}");
+            let by_voters = is_majority(in_effect.voters());
+            assert!(by_voters, "{index} is committed without a majority of {in_effect}");
+            let by_outgoing = !in_effect.is_joint() || is_majority(in_effect.outgoing());
+            assert!(by_outgoing, "{index} is committed without the old majority of {in_effect}");
             self.committed.push((entry.clone(), raft.term()));
         }
     }
 
-    /// A snapshot stands for what is committed: its state, its last term, its membership.
+    /// Checks a snapshot's state, last term and membership against the committed entries.
     pub fn snapshot(&self, snapshot: &Snapshot) {
-        if self.trusts_nobody {
+        if self.allows_forgeries {
             return;
         }
         let last = snapshot.last;
         let entries = self.committed.get(..last.index.0 as usize);
-        let entries = entries.expect("a snapshot is of what is committed");
-        let end = entries.last().expect("a snapshot stands for something");
+        let entries = entries.expect("a snapshot covers only committed entries");
+        let end = entries.last().expect("a snapshot covers an entry");
         assert_eq!(end.0.term, last.term, "a snapshot ends with another entry");
         let data = state_as_bytes(entries.iter().map(|(entry, _)| &entry.name));
         assert_eq!(data, snapshot.data, "a snapshot of another state");
@@ -231,24 +237,23 @@ impl Judge {
         assert_eq!(*membership, snapshot.membership, "a snapshot of another membership");
     }
 
-    /// A server's state begins with what stands up to `applied`: at its start, or because it has
-    /// a leader's snapshot.
-    pub fn begins_after(&mut self, id: ServerId, applied: Index) {
+    /// Records that a server's state machine is at `applied`, after a start or a snapshot.
+    pub fn state_restored(&mut self, id: ServerId, applied: Index) {
         self.applied_by.insert(id, applied.0);
     }
 
-    /// A server has lost all that is not on its disk.
+    /// Records that a server lost its volatile state.
     pub fn crashed(&mut self, id: ServerId) {
-        self.standing.remove(&id);
+        self.counters.remove(&id);
     }
 
-    /// State Machine Safety: no two servers apply different entries at one index. Each server
-    /// applies each entry once, in order, and only what is committed.
+    /// State Machine Safety: no two servers apply different entries at one index. Also checks that
+    /// each server applies each entry once, in order.
     pub fn applied(&mut self, id: ServerId, index: Index, entry: Proposal) {
         let applied = self.applied_by.get_mut(&id).expect("a server that was started");
         *applied += 1;
         assert_eq!(*applied, index.0, "{id} applies out of order");
-        if self.trusts_nobody {
+        if self.allows_forgeries {
             return;
         }
         let offset = index.0 as usize - 1;
@@ -260,42 +265,39 @@ impl Judge {
         }
     }
 
-    /// A message leaves a server: what it promises must be on the disk already.
+    /// Checks that the state which an outgoing message relies on is already durable.
     pub fn sent(&self, disk: &Disk, to: ServerId, message: &Message<Proposal>) {
-        if self.expects_nothing {
+        if self.has_rule_off {
             return;
         }
         let durable_term = disk.hard_state.term;
         let is_echo = matches!(message, Message::RequestVoteReply(reply) if reply.pre_vote);
         let is_kept = message.term() <= durable_term || is_echo;
-        assert!(is_kept, "a message of a term that may be forgotten");
+        assert!(is_kept, "a message of a term that is not durable");
         if message.term() < durable_term {
-            return; // It left late. The later term protects what it promised.
+            return; // It was sent late, and a later term is already durable.
         }
         match message {
             Message::RequestVoteReply(reply) if reply.granted && !reply.pre_vote => {
-                assert_eq!(disk.hard_state.vote, Some(to), "a vote that may be forgotten");
+                assert_eq!(disk.hard_state.vote, Some(to), "a vote that is not durable");
             }
             Message::AppendEntriesReply(reply) => {
                 if let AppendOutcome::Accepted { match_index } = reply.outcome {
                     let durable = disk.last_index();
-                    assert!(match_index <= durable, "an entry that may be forgotten");
+                    assert!(match_index <= durable, "an entry that is not durable");
                 }
             }
             Message::AppendEntries(append) => {
                 let last = append.prev_log.index.0 + append.entries.len() as u64;
-                assert!(last <= disk.last_index().0, "a leader sends what it may forget");
-                assert!(
-                    append.leader_commit <= disk.last_index(),
-                    "a commit that may be forgotten"
-                );
+                assert!(last <= disk.last_index().0, "a leader sends entries that are not durable");
+                assert!(append.leader_commit <= disk.last_index(), "a commit that is not durable");
             }
-            Message::InstallSnapshotReply(reply) if !self.trusts_nobody => {
+            Message::InstallSnapshotReply(reply) if !self.allows_forgeries => {
                 let entries = self.committed.iter().take(reply.last.index.0 as usize);
                 let total = state_as_bytes(entries.map(|(entry, _)| &entry.name)).len() as u64;
                 let is_here =
                     reply.received < total.max(1) || reply.last.index <= disk.last_index();
-                assert!(is_here, "a snapshot that may be forgotten");
+                assert!(is_here, "a snapshot that is not durable");
             }
             Message::InstallSnapshotReply(_)
             | Message::RequestVote(_)
@@ -311,24 +313,24 @@ impl Judge {
         self.reads.insert(read, self.committed.len() as u64);
     }
 
-    /// A read sees all that was committed, anywhere, when it began.
+    /// Checks that a read sees every entry that was committed, on any server, when it began.
     pub fn read_answered(&mut self, read: ReadId, index: Index) {
         let committed_before = self.reads.remove(&read).expect("a read is answered once");
-        assert!(self.trusts_nobody || index.0 >= committed_before, "a read of the past");
+        assert!(self.allows_forgeries || index.0 >= committed_before, "a stale read");
     }
 
     pub fn read_aborted(&mut self, read: ReadId) {
         self.reads.remove(&read).expect("a read is aborted once");
     }
 
-    /// True if a read has begun and not ended.
+    /// Whether a read is still pending.
     pub fn awaits(&self, read: ReadId) -> bool {
         self.reads.contains_key(&read)
     }
 }
 
-/// If two logs have an entry with the same index and term, they are equal up to it, as far as both
-/// are there.
+/// Log Matching: if two logs have an entry with the same index and term, they are equal up to it.
+/// Only indexes that neither has compacted are compared.
 fn log_matching(up: &[&Raft<Proposal>]) {
     for (number, one) in up.iter().enumerate() {
         for other in &up[number + 1..] {

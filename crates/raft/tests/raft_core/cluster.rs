@@ -1,10 +1,11 @@
-//! A cluster of cores, with a network and disks that do what they are told and nothing else.
+//! A test cluster of Raft servers, whose network, disks and clock advance only when the test says
+//! so.
 
 mod drive;
 mod heal;
 
+use crate::checker::Checker;
 use crate::disk::{Disk, Proposal, state_as_bytes, state_of, steps};
-use crate::judge::Judge;
 use crate::show;
 use raftbank_raft::base::random::stream;
 use raftbank_raft::base::{Index, MAX_SERVERS, Membership, Rule, Rules, ServerId, Span, Time};
@@ -13,29 +14,29 @@ use raftbank_raft::{
 };
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// One server: its core, if it is up, and its disk.
+/// A server: its Raft instance while it is up, and its disk.
 pub struct Server {
     pub raft: Option<Raft<Proposal>>,
     pub disk: Disk,
-    /// The state machine: the names of all that is applied.
+    /// The state machine: the names of the applied entries.
     pub state: Vec<String>,
-    /// Readys that were taken and are not durable yet.
+    /// Each `Ready` that was taken and is not durable yet.
     pub pending: VecDeque<(Writes<Proposal>, Held<Proposal>)>,
-    pub pace: Pace,
+    pub disk_speed: DiskSpeed,
 }
 
-/// How fast a server's disk is.
+/// The speed of a server's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pace {
-    /// Readys are durable at once.
+pub enum DiskSpeed {
+    /// Each `Ready` is durable at once.
     Fast,
-    /// They are taken at once, and durable when there is a sync.
+    /// Each `Ready` is taken at once, and becomes durable on the next explicit sync.
     Slow,
-    /// They are not even taken.
+    /// No `Ready` is taken.
     Busy,
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, Debug)]
 pub struct Envelope {
     pub number: u64,
@@ -44,65 +45,65 @@ pub struct Envelope {
     pub message: Message<Proposal>,
 }
 
-/// The whole cluster.
+/// The servers, the network and the clock.
 pub struct Cluster {
     pub servers: BTreeMap<ServerId, Server>,
-    /// Messages under way, the oldest first.
+    /// Messages in flight, oldest first.
     pub network: Vec<Envelope>,
-    /// Servers from and to which no message gets onto the network.
+    /// Servers whose incoming and outgoing messages are dropped when sent.
     pub isolated: BTreeSet<ServerId>,
     pub now: Time,
-    /// What has happened, as lines to read.
-    pub story: Vec<String>,
+    /// The events so far, one line each.
+    pub trace: Vec<String>,
     settings: Config,
-    /// The rules of those that have others than the settings say.
+    /// Per-server rules that override `settings`.
     rules: BTreeMap<ServerId, Rules>,
     seed: u64,
     sent: u64,
-    judge: Judge,
+    checker: Checker,
 }
 
 impl Cluster {
-    /// A cluster with empty disks. `settings` are everyone's, but for the id.
+    /// Creates a cluster with empty disks. All servers use `settings`, apart from the id.
     pub fn new(settings: Config, seed: u64) -> Self {
         Self::with_spares(settings, 0, seed)
     }
 
-    /// A cluster with so many servers more, which are no members yet.
+    /// Creates a cluster with `spares` extra servers that are not members yet.
     pub fn with_spares(settings: Config, spares: u8, seed: u64) -> Self {
         let members = settings.membership.clone();
         let others = ServerId::first(MAX_SERVERS).filter(|id| !members.contains(*id));
         let ids: Vec<_> = members.all().chain(others.take(spares.into())).collect();
         let servers = ids.iter().map(|id| {
             let (disk, state, pending) = (Disk::default(), Vec::new(), VecDeque::new());
-            (*id, Server { raft: None, disk, state, pending, pace: Pace::Fast })
+            (*id, Server { raft: None, disk, state, pending, disk_speed: DiskSpeed::Fast })
         });
         let mut cluster = Self {
             servers: servers.collect(),
             network: Vec::new(),
             isolated: BTreeSet::new(),
             now: Time::ZERO,
-            story: Vec::new(),
-            judge: Judge::new(members),
+            trace: Vec::new(),
+            checker: Checker::new(members),
             settings,
             rules: BTreeMap::new(),
             seed,
             sent: 0,
         };
         ids.into_iter().for_each(|id| cluster.start(id));
-        cluster.story.clear();
+        cluster.trace.clear();
         cluster
     }
 
-    /// Starts a server anew with rules of its own.
+    /// Restarts a server with its own rules.
     pub fn restart_with_rules(&mut self, id: ServerId, rules: Rules) {
         self.rules.insert(id, rules);
         self.crash(id, 0);
         self.start(id);
     }
 
-    /// True if the end of no log may go back.
-    pub fn signs(&self) -> bool {
+    /// Whether the rules forbid the end of a log to move backwards, as they do with signatures.
+    pub fn has_monotonic_logs(&self) -> bool {
         self.settings.rules.is_on(Rule::Signatures)
     }
 
@@ -114,7 +115,7 @@ impl Cluster {
         self.servers.get_mut(&id).expect("a server of the cluster")
     }
 
-    /// Starts a server that is down from what is on its disk.
+    /// Starts a server from its disk, unless it is already up.
     pub fn start(&mut self, id: ServerId) {
         if self.raft(id).is_some() {
             return;
@@ -128,44 +129,43 @@ impl Cluster {
         server.state = snapshot.as_ref().map(state_of).unwrap_or_default();
         server.raft = Some(Raft::new(config, hard_state, snapshot, log, rng, now));
         let disk = show::disk(&self.servers[&id].disk);
-        self.story.push(format!("{id} starts with {disk}"));
-        self.judge.begins_after(id, self.servers[&id].disk.base());
+        self.trace.push(format!("{id} starts with {disk}"));
+        self.checker.state_restored(id, self.servers[&id].disk.base());
         self.after_input(id);
     }
 
-    /// Starts a server anew from another disk, to set the scene.
+    /// Restarts a server from the given disk, to set up a test.
     pub fn start_from(&mut self, id: ServerId, disk: Disk) {
         let server = self.server(id);
         server.raft = None;
         server.pending.clear();
         server.disk = disk;
-        self.judge.crashed(id);
+        self.checker.crashed(id);
         self.start(id);
     }
 
-    /// A server loses all but its disk. Of what was not durable yet, the first `keep` writes
-    /// got there.
+    /// Crashes a server. The first `keep` of its pending writes reach the disk.
     pub fn crash(&mut self, id: ServerId, keep: usize) {
-        let signs = self.signs();
+        let has_monotonic_logs = self.has_monotonic_logs();
         let server = self.server(id);
         if server.raft.take().is_none() {
             return;
         }
-        let pending = server.pending.drain(..).flat_map(|(writes, _)| steps(writes, signs));
+        let pending =
+            server.pending.drain(..).flat_map(|(writes, _)| steps(writes, has_monotonic_logs));
         let kept: Vec<_> = pending.take(keep).flatten().collect();
         kept.into_iter().for_each(|write| server.disk.apply(write));
-        self.judge.crashed(id);
-        self.story.push(format!("{id} crashes"));
+        self.checker.crashed(id);
+        self.trace.push(format!("{id} crashes"));
         self.check();
     }
 
-    /// From now on, a server's disk is this fast.
-    pub fn set_pace(&mut self, id: ServerId, pace: Pace) {
-        self.server(id).pace = pace;
+    pub fn set_disk_speed(&mut self, id: ServerId, disk_speed: DiskSpeed) {
+        self.server(id).disk_speed = disk_speed;
         self.after_input(id);
     }
 
-    /// The oldest `count` of a server's pending Readys become durable.
+    /// Makes a server's oldest `count` pending `Ready`s durable.
     pub fn sync(&mut self, id: ServerId, count: usize) {
         for _ in 0..count {
             self.persist_one(id);
@@ -173,23 +173,22 @@ impl Cluster {
         self.after_input(id);
     }
 
-    /// Delivers a message.
     pub fn deliver(&mut self, envelope: Envelope) {
         let Envelope { from, to, message, .. } = envelope;
         if !self.servers.contains_key(&to) {
-            return; // An answer to somebody who was never there.
+            return; // A reply to a forged sender.
         }
         self.input(to, |raft, now| raft.step(from, message, now));
     }
 
-    /// Delivers all that is under way, and not what comes of it.
+    /// Delivers the messages now in flight, but not the replies that they cause.
     pub fn exchange(&mut self) {
         for envelope in std::mem::take(&mut self.network) {
             self.deliver(envelope);
         }
     }
 
-    /// Time passes; timers that run out meanwhile do so in their order.
+    /// Advances the clock, and fires timers in order.
     pub fn elapse(&mut self, span: Span) {
         let end = self.now + span;
         while let Some((deadline, id)) = self.next_deadline().filter(|next| next.0 <= end) {
@@ -199,7 +198,7 @@ impl Cluster {
         self.now = end;
     }
 
-    /// When the next timer runs out, and whose.
+    /// Returns the earliest deadline and its server.
     fn next_deadline(&self) -> Option<(Time, ServerId)> {
         let up = self.servers.iter().filter_map(|(id, server)| Some((id, server.raft.as_ref()?)));
         up.filter_map(|(id, raft)| Some((raft.next_wake()?, *id))).min()
@@ -209,7 +208,7 @@ impl Cluster {
         self.input(id, |raft, now| raft.campaign(now));
     }
 
-    /// A server that leads adds entries.
+    /// Proposes one entry for each name.
     pub fn propose(&mut self, id: ServerId, names: &[String]) -> Result<(), ProposeError> {
         let propose = |raft: &mut Raft<Proposal>, _| {
             for name in names {
@@ -220,34 +219,38 @@ impl Cluster {
         self.input(id, propose).unwrap_or(Ok(()))
     }
 
-    /// A server takes a read.
+    /// Starts a read on a server.
     pub fn read(&mut self, id: ServerId, read: ReadId) -> Result<(), NotLeader> {
         if self.raft(id).is_none() {
             return Ok(());
         }
-        self.judge.read_begins(read);
+        self.checker.read_begins(read);
         let taken = self.input(id, |raft, _| raft.read(read)).unwrap_or(Ok(()));
         if taken.is_err() {
-            self.judge.read_aborted(read);
+            self.checker.read_aborted(read);
         }
         taken
     }
 
-    /// A server replaces what it has applied, but for the last `keep` entries, by a snapshot.
+    /// Compacts a server's applied entries, except for the last `keep`.
     pub fn compact(&mut self, id: ServerId, keep: u64, retain: bool) {
         let Some(raft) = self.raft(id) else { return };
         let at = Index(raft.applied().0.saturating_sub(keep));
-        let at = if self.signs() { self.judge.last_committed_in_its_term(at) } else { at };
+        let at = if self.has_monotonic_logs() {
+            self.checker.last_committed_in_its_term(at)
+        } else {
+            at
+        };
         if at <= raft.log().base().index {
             return;
         }
         let data = state_as_bytes(self.servers[&id].state.iter().take(at.0 as usize));
-        self.story.push(format!("{id} compacts its log up to {at}"));
+        self.trace.push(format!("{id} compacts its log up to {at}"));
         let compact = if retain { Raft::compact_retaining } else { Raft::compact };
         self.input(id, |raft, _| compact(raft, at, data));
     }
 
-    /// A server that leads takes the first step towards another membership.
+    /// Proposes the first step of a change to the `target` membership.
     pub fn change(&mut self, id: ServerId, target: &Membership) -> Result<(), ProposeError> {
         let change = |raft: &mut Raft<Proposal>, _| {
             let next = raft.plan_change(target).map_err(ProposeError::Change)?;
@@ -256,7 +259,7 @@ impl Cluster {
         self.input(id, change).unwrap_or(Ok(()))
     }
 
-    /// A server that leads, and whose joint membership is committed, completes the change.
+    /// Proposes the last step of a membership change, if it is due.
     pub fn complete_change(&mut self, id: ServerId) {
         self.input(id, |raft, _| {
             if let Some(next) = raft.due_membership() {
@@ -266,30 +269,29 @@ impl Cluster {
         });
     }
 
-    /// A server that leads hands over.
+    /// Starts a leadership transfer to `to`.
     pub fn transfer(&mut self, id: ServerId, to: ServerId) -> Result<(), TransferRefused> {
         self.input(id, |raft, now| raft.transfer_leadership(to, now)).unwrap_or(Ok(()))
     }
 
-    /// A server that leads hands over to whoever answers.
+    /// Starts a leadership transfer to the first voter that replies.
     pub fn hand_over(&mut self, id: ServerId) {
         self.input(id, |raft, now| raft.hand_over(now));
     }
 
-    /// A message that no server sent reaches a server.
+    /// Delivers a forged message.
     pub fn inject(&mut self, to: ServerId, from: ServerId, message: Message<Proposal>) {
         self.deliver(Envelope { number: 0, from, to, message });
     }
 
-    /// From now on, servers are told lies. What they do to each other is judged no more, but
-    /// what each does by itself is.
-    pub fn expect_lies(&mut self) {
-        self.judge.trusts_nobody = true;
+    /// Prepares for forged messages: checks only each server's own invariants from now on.
+    pub fn allow_forgeries(&mut self) {
+        self.checker.allows_forgeries = true;
     }
 
-    /// From now on, servers lack a rule: neither the cluster nor a server keeps its promises.
-    pub fn expect_nothing(&mut self) {
-        self.judge.trusts_nobody = true;
-        self.judge.expects_nothing = true;
+    /// Prepares for a switched-off rule: also skips the checks of what a server persists and sends.
+    pub fn allow_rule_off(&mut self) {
+        self.checker.allows_forgeries = true;
+        self.checker.has_rule_off = true;
     }
 }

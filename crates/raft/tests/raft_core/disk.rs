@@ -1,11 +1,11 @@
-//! What the cores under test replicate, and the disks that keep it.
+//! The entry type, the disk and the state machine of the test cluster.
 
 use raftbank_raft::base::{Index, Membership, Term};
 use raftbank_raft::{Entry, HardState, Position, Snapshot, Stored, Writes};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// An entry: the term that it needs, and a name to know it by.
+/// A log entry, identified by a name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposal {
     pub term: Term,
@@ -18,7 +18,7 @@ impl Proposal {
         Self { term, name: name.to_owned(), membership: None }
     }
 
-    /// An entry that changes the membership. It is named after what it brings.
+    /// Creates an entry that changes the membership, named after the new one.
     pub fn change(term: Term, membership: Membership) -> Self {
         Self { term, name: membership.to_string(), membership: Some(membership) }
     }
@@ -38,16 +38,16 @@ impl Entry for Proposal {
     }
 }
 
-/// What a server has that survives a crash.
+/// A server's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     pub hard_state: HardState,
     pub snapshot: Option<Snapshot>,
-    /// What follows the snapshot.
+    /// The entries after the snapshot.
     pub log: Vec<Proposal>,
 }
 
-/// One write of a Ready. A crash comes before it or after it.
+/// One atomic write of a `Ready`. A crash can happen between any two.
 #[derive(Clone, Debug)]
 pub enum Write {
     HardState(HardState),
@@ -61,8 +61,8 @@ impl Disk {
         match write {
             Write::HardState(hard_state) => self.hard_state = hard_state,
             Write::Truncate(from) => {
-                assert!(from <= self.last_index(), "a truncation that takes nothing away");
-                assert!(from > self.base(), "a truncation of what a snapshot stands for");
+                assert!(from <= self.last_index(), "a truncation that removes nothing");
+                assert!(from > self.base(), "a truncation within the snapshot");
                 self.log.truncate((from.0 - self.base().0) as usize - 1);
             }
             Write::Snapshot(snapshot) => {
@@ -79,20 +79,20 @@ impl Disk {
         }
     }
 
-    /// The same as the core's own type.
+    /// Converts to the crate's own `Stored`.
     pub fn stored(&self) -> Stored<Proposal> {
         let Self { hard_state, snapshot, log } = self.clone();
         Stored { hard_state, snapshot, log }
     }
 
-    /// Where the log ends.
+    /// Returns the position of the last entry.
     pub fn end(&self) -> Position {
         let snapshot = self.snapshot.as_ref().map_or(Position::default(), |it| it.last);
         let term = self.log.last().map_or(snapshot.term, |last| last.term);
         Position { term, index: self.last_index() }
     }
 
-    /// Where the log begins.
+    /// Returns the snapshot's last index, or 0.
     pub fn base(&self) -> Index {
         self.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last.index)
     }
@@ -102,7 +102,7 @@ impl Disk {
     }
 }
 
-/// The state machine is the list of the names applied. This is how a snapshot writes it down.
+/// Serializes the state machine, which is the list of applied names, for a snapshot.
 pub fn state_as_bytes<'a>(names: impl Iterator<Item = &'a String>) -> Arc<[u8]> {
     names.map(|name| format!("{name}\n")).collect::<String>().into_bytes().into()
 }
@@ -111,7 +111,8 @@ pub fn state_of(snapshot: &Snapshot) -> Vec<String> {
     String::from_utf8_lossy(&snapshot.data).lines().map(str::to_owned).collect()
 }
 
-/// What a crash keeps or loses, in order. Logs whose end must not go back change in one step.
+/// Splits writes into atomic steps, in order. With `in_one_step`, all changes to the log are one
+/// step, so that a crash cannot move its end backwards.
 pub fn steps(writes: Writes<Proposal>, in_one_step: bool) -> Vec<Vec<Write>> {
     let writes = in_order(writes);
     if !in_one_step {

@@ -1,4 +1,5 @@
-//! Messages that no server sent: all kinds, with likely and unlikely numbers in every field.
+//! Proptest strategies for forged messages of every kind, with plausible and extreme values in
+//! every field.
 
 use crate::disk::Proposal;
 use crate::run::Step;
@@ -13,7 +14,7 @@ use raftbank_raft::{
 };
 use serde_json::Value;
 
-/// Numbers that are likely to mean something, and some that mean nothing.
+/// Generates mostly small numbers, and some extreme ones.
 fn number() -> impl Strategy<Value = u64> {
     prop_oneof![8 => 0..8_u64, 1 => Just(u64::MAX), 1 => Just(u64::MAX / 2), 1 => any::<u64>()]
 }
@@ -23,20 +24,20 @@ fn position() -> impl Strategy<Value = Position> {
         .prop_map(|(term, index)| Position { term: Term(term), index: Index(index) })
 }
 
-/// Any membership, at rest or joint, that may leave out everybody who is there.
+/// Generates a simple or joint membership, which may exclude every running server.
 fn membership() -> impl Strategy<Value = Membership> {
-    let at_rest = || {
+    let simple = || {
         let some = || prop::collection::btree_set(any_server(), 0..4);
         (any_server(), some(), some()).prop_map(|(one, mut voters, learners)| {
             voters.insert(one);
             let learners = learners.difference(&voters).copied().collect();
             Membership::new(voters.into_iter().collect(), learners)
-                .expect("somebody votes, and nobody twice")
+                .expect("there is a voter, and no voter is a learner")
         })
     };
     prop_oneof![
-        2 => at_rest(),
-        1 => (at_rest(), at_rest()).prop_map(|(old, new)| old.joint_with(&new)),
+        2 => simple(),
+        1 => (simple(), simple()).prop_map(|(old, new)| old.joint_with(&new)),
     ]
 }
 
@@ -61,12 +62,12 @@ fn append_entries() -> impl Strategy<Value = AppendEntries<Proposal>> {
     )
 }
 
-/// Parts of snapshots that fit together, some of them, and some that do not.
+/// Generates snapshot chunks, most of which fit together.
 fn install_snapshot() -> impl Strategy<Value = InstallSnapshot> {
-    let place = prop_oneof![3 => Just((8, 0, 8)), 1 => Just((8, 0, 4)), 1 => Just((8, 4, 4))];
+    let range = prop_oneof![3 => Just((8, 0, 8)), 1 => Just((8, 0, 4)), 1 => Just((8, 4, 4))];
     let nonsense = (number(), number(), 0..9_usize);
-    let place = prop_oneof![3 => place, 1 => nonsense];
-    (number(), position(), membership(), place, number()).prop_map(
+    let range = prop_oneof![3 => range, 1 => nonsense];
+    (number(), position(), membership(), range, number()).prop_map(
         |(term, last, membership, (total, offset, length), round)| InstallSnapshot {
             term: Term(term),
             last,
@@ -130,7 +131,7 @@ fn any_server() -> impl Strategy<Value = ServerId> {
     (1..=9_u8).prop_map(|number| ServerId::new(number).expect("a number of a server"))
 }
 
-/// A message out of nothing.
+/// Generates a step that injects a made-up message.
 pub fn forged_step() -> impl Strategy<Value = Step> {
     (any::<u8>(), any_server(), any_message()).prop_map(|(to, from, message)| Step::Inject {
         to,
@@ -139,7 +140,7 @@ pub fn forged_step() -> impl Strategy<Value = Step> {
     })
 }
 
-/// A message out of nothing, or one that is under way and is not what it was.
+/// Generates a step that injects a made-up message, or an altered copy of one in flight.
 pub fn hostile_step() -> impl Strategy<Value = Step> {
     let altered = (any::<u16>(), any::<u16>(), number())
         .prop_map(|(message, field, value)| Step::Alter { message, field, value });
@@ -148,23 +149,23 @@ pub fn hostile_step() -> impl Strategy<Value = Step> {
     prop_oneof![3 => forged_step(), 2 => altered, 1 => readdressed]
 }
 
-/// The message with one of its fields, in whatever depth, set to another value, or a list cut
-/// short. Nothing if that makes no message.
+/// Returns the message with one field, at any depth, changed or one list shortened. Returns `None`
+/// if the result is not a message.
 pub fn altered(message: &Message<Proposal>, field: u16, value: u64) -> Option<Message<Proposal>> {
     let mut written = serde_json::to_value(message).expect("messages can be written");
     let mut fields = Vec::new();
     list_fields(&written, String::new(), &mut fields);
     let field = &fields[usize::from(field) % fields.len()];
-    let place = written.pointer_mut(field).expect("it was there when it was listed");
-    match place {
+    let position = written.pointer_mut(field).expect("it was there when it was listed");
+    match position {
         Value::Bool(truth) => *truth = !*truth,
         Value::Array(list) => list.truncate(list.len() / 2),
-        _ => *place = value.into(),
+        _ => *position = value.into(),
     }
     serde_json::from_value(written).ok()
 }
 
-/// The paths of all fields that are no groups of others.
+/// Collects the JSON pointers of all leaf fields and lists.
 fn list_fields(written: &Value, path: String, fields: &mut Vec<String>) {
     match written {
         Value::Object(group) => {
@@ -174,19 +175,18 @@ fn list_fields(written: &Value, path: String, fields: &mut Vec<String>) {
         }
         Value::Array(list) => {
             fields.push(path.clone());
-            // Of the bytes of a snapshot, none means more than another to the core.
+            // Snapshot bytes are opaque to Raft, so they are not listed individually.
             let groups = list.iter().enumerate().filter(|(_, field)| field.is_object());
-            for (place, field) in groups {
-                list_fields(field, format!("{path}/{place}"), fields);
+            for (position, field) in groups {
+                list_fields(field, format!("{path}/{position}"), fields);
             }
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => fields.push(path),
     }
 }
 
-/// Makes a forged message one that must do no harm at a receiver in `term`, even to the
-/// cluster's promises. What a peer would have to lie about to break them is taken out of it: a
-/// vote, a log, an acknowledgement, an echo.
+/// Weakens a forged message so that it must be harmless to a receiver in `term`. It removes the
+/// claims that Raft has to trust: a vote, a log, an acknowledgement or a round.
 pub fn without_plausible_lies(message: Message<Proposal>, term: Term) -> Option<Message<Proposal>> {
     Some(match message {
         Message::RequestVote(request) => {
@@ -196,7 +196,7 @@ pub fn without_plausible_lies(message: Message<Proposal>, term: Term) -> Option<
             Message::RequestVoteReply(RequestVoteReply { granted: false, ..reply })
         }
         Message::AppendEntries(append) if append.term < term => Message::AppendEntries(append),
-        Message::InstallSnapshot(part) if part.term < term => Message::InstallSnapshot(part),
+        Message::InstallSnapshot(chunk) if chunk.term < term => Message::InstallSnapshot(chunk),
         Message::AppendEntries(_) | Message::InstallSnapshot(_) | Message::ReadIndexReply(_) => {
             return None;
         }
@@ -213,10 +213,10 @@ pub fn without_plausible_lies(message: Message<Proposal>, term: Term) -> Option<
     })
 }
 
-/// Each kind of message is forged, and each number in it is small, huge and the largest there is.
-/// A new kind or field does not compile here until it is listed.
+/// Every kind of message is forged, and every number in it takes small, huge and maximal values. A
+/// new kind or field does not compile until `numbers` lists it.
 #[test]
-fn forgeries_leave_out_no_kind_and_no_field() {
+fn forgeries_cover_every_kind_and_field() {
     let mut runner = TestRunner::deterministic();
     let strategy = any_message();
     let mut seen = Set::new();
@@ -240,7 +240,7 @@ fn forgeries_leave_out_no_kind_and_no_field() {
     }
 }
 
-/// The numbers in a message, by name.
+/// Lists the numbers in a message, by name.
 fn numbers(message: &Message<Proposal>) -> Vec<(&'static str, u64)> {
     match message {
         Message::RequestVote(RequestVote { term, last_log, pre_vote: _, transfer: _ }) => vec![
@@ -278,8 +278,9 @@ fn numbers(message: &Message<Proposal>) -> Vec<(&'static str, u64)> {
             }
             numbers
         }
-        Message::InstallSnapshot(part) => {
-            let InstallSnapshot { term, last, membership: _, total, offset, data: _, round } = part;
+        Message::InstallSnapshot(chunk) => {
+            let InstallSnapshot { term, last, membership: _, total, offset, data: _, round } =
+                chunk;
             vec![
                 ("snapshot: term", term.0),
                 ("snapshot: last term", last.term.0),

@@ -1,12 +1,12 @@
-//! Mistakes that other implementations have made, one a test. In each the judge looks on.
+//! Regression tests for bugs that other Raft implementations have had. The invariant checker runs
+//! throughout.
 //!
-//! Some have a script of their own:
-//! - `read_waits_for_own_term` and `read_of_a_follower_waits_for_the_leaders_own_term`;
-//! - `vote_survives_restart` and `vote_given_late_in_a_term_survives_restart`, with the restart
-//!   inside one term;
+//! Further such bugs are covered by scripts:
+//! - `read_waits_for_own_term` and `read_on_follower_waits_for_leaders_first_commit`;
+//! - `vote_survives_restart` and `vote_given_late_in_a_term_survives_restart`;
 //! - `commit_only_current_term`;
-//! - `prevote_of_a_server_in_a_former_term_learns_the_term`;
-//! - `snapshot_answers_that_are_doubled_double_nothing`.
+//! - `prevote_teaches_a_stale_server_the_term`;
+//! - `snapshot_duplicate_replies_resend_nothing`.
 
 use crate::cluster::Cluster;
 use crate::disk::{Disk, Proposal, state_as_bytes};
@@ -32,8 +32,8 @@ fn cluster(members: u8, spares: u8) -> Cluster {
     Cluster::with_spares(settings, spares, 1)
 }
 
-/// Lets the servers talk until they have nothing more to say.
-fn talk(cluster: &mut Cluster) {
+/// Delivers messages until the cluster is quiet.
+fn settle(cluster: &mut Cluster) {
     for _ in 0..20 {
         cluster.exchange();
     }
@@ -41,31 +41,31 @@ fn talk(cluster: &mut Cluster) {
 
 fn elect(cluster: &mut Cluster, number: u8) {
     cluster.campaign(id(number));
-    talk(cluster);
-    assert_eq!(role(cluster, number), Role::Leader, "{}", cluster.standing());
+    settle(cluster);
+    assert_eq!(role(cluster, number), Role::Leader, "{}", cluster.describe());
 }
 
 fn propose(cluster: &mut Cluster, number: u8, name: &str) {
-    cluster.propose(id(number), &[name.to_owned()]).expect("it leads");
-    talk(cluster);
+    cluster.propose(id(number), &[name.to_owned()]).expect("the server is the leader");
+    settle(cluster);
 }
 
 fn role(cluster: &Cluster, number: u8) -> Role {
-    cluster.raft(id(number)).expect("it is up").role()
+    cluster.raft(id(number)).expect("the server is up").role()
 }
 
 fn commit(cluster: &Cluster, number: u8) -> Index {
-    cluster.raft(id(number)).expect("it is up").commit()
+    cluster.raft(id(number)).expect("the server is up").commit()
 }
 
-/// Nothing fails any more: a leader emerges, the members agree.
-fn recovers(cluster: &mut Cluster) {
-    assert!(cluster.heal_until(Cluster::follows_one_leader), "{}", cluster.standing());
-    assert!(cluster.heal_until(Cluster::agrees), "{}", cluster.standing());
+/// Heals all faults, and asserts that a leader is elected and the members agree.
+fn assert_recovers(cluster: &mut Cluster) {
+    assert!(cluster.heal_until(Cluster::follows_one_leader), "{}", cluster.describe());
+    assert!(cluster.heal_until(Cluster::agrees), "{}", cluster.describe());
 }
 
-/// Ongaro's note of 2015 on the dissertation's single-server changes: two leaders could each
-/// change the members on top of what the other did not know.
+/// The bug in single-server changes that Ongaro reported in 2015: two leaders could each change the
+/// membership without seeing the other's change.
 #[test]
 fn members_change_only_after_an_entry_of_the_own_term_is_committed() {
     let mut cluster = cluster(3, 1);
@@ -73,11 +73,11 @@ fn members_change_only_after_an_entry_of_the_own_term_is_committed() {
     let early = cluster.change(id(1), &voters([1, 2, 3, 4]));
     assert_eq!(early, Err(ProposeError::Change(ChangeRefused::TooEarly)));
     propose(&mut cluster, 1, "own");
-    cluster.change(id(1), &voters([1, 2, 3, 4])).expect("now it may");
+    cluster.change(id(1), &voters([1, 2, 3, 4])).expect("the leader has committed in its term");
     let second = cluster.change(id(1), &voters([1, 2]));
     assert!(matches!(second, Err(ProposeError::Change(ChangeRefused::UnderWay(_)))), "{second:?}");
-    recovers(&mut cluster);
-    assert_eq!(cluster.raft(id(4)).expect("it is up").membership(), &voters([1, 2, 3, 4]));
+    assert_recovers(&mut cluster);
+    assert_eq!(cluster.raft(id(4)).expect("the server is up").membership(), &voters([1, 2, 3, 4]));
 }
 
 #[test]
@@ -87,82 +87,82 @@ fn a_joint_membership_commits_nothing_without_both_majorities() {
         elect(&mut cluster, 1);
         propose(&mut cluster, 1, "own");
         cluster.isolated.extend(missing.map(id));
-        cluster.change(id(1), &voters([1, 4, 5])).expect("it leads");
+        cluster.change(id(1), &voters([1, 4, 5])).expect("the server is the leader");
         for _ in 0..3 {
-            talk(&mut cluster);
+            settle(&mut cluster);
             cluster.elapse(Span::ms(60));
         }
         assert_eq!(commit(&cluster, 1), Index(1), "without {missing:?}");
         cluster.isolated.clear();
-        recovers(&mut cluster);
-        assert_eq!(cluster.raft(id(4)).expect("it is up").membership(), &voters([1, 4, 5]));
+        assert_recovers(&mut cluster);
+        assert_eq!(cluster.raft(id(4)).expect("the server is up").membership(), &voters([1, 4, 5]));
     }
 }
 
-/// A leader that alone knows of a change must not win by it, while the others elect by the
-/// members that they know.
+/// A leader that alone has a membership change must not win an election under it, while the others
+/// elect a leader under the old membership.
 #[test]
 fn an_unknown_change_of_members_makes_no_second_leader() {
     let mut cluster = cluster(3, 0);
     elect(&mut cluster, 1);
     propose(&mut cluster, 1, "own");
     cluster.isolated.insert(id(1));
-    cluster.change(id(1), &voters([1])).expect("it leads");
+    cluster.change(id(1), &voters([1])).expect("the server is the leader");
     cluster.elapse(Span::secs(2));
-    talk(&mut cluster);
+    settle(&mut cluster);
     assert_ne!(role(&cluster, 1), Role::Leader, "it hears of no quorum");
     for _ in 0..50 {
         cluster.campaign(id(1));
         cluster.elapse(Span::ms(50));
-        talk(&mut cluster);
+        settle(&mut cluster);
     }
     assert_ne!(role(&cluster, 1), Role::Leader, "one of three is no quorum of both");
-    assert!(cluster.leader().is_some(), "the others go on: {}", cluster.standing());
-    recovers(&mut cluster);
+    assert!(cluster.leader().is_some(), "the others go on: {}", cluster.describe());
+    assert_recovers(&mut cluster);
 }
 
-/// A change counts in elections as soon as it is in the log. One who counted it only once it is
-/// applied, as some do, could win by the members that there were, while the new ones go on.
+/// A membership applies to elections as soon as it is in the log. A server that waited until it was
+/// applied could win under the old membership, while the new one carries on.
 #[test]
 fn a_change_that_is_not_applied_yet_counts_in_elections() {
     let mut cluster = cluster(3, 2);
     elect(&mut cluster, 1);
     propose(&mut cluster, 1, "own");
     cluster.isolated.insert(id(2));
-    cluster.change(id(1), &voters([3, 4, 5])).expect("it leads");
-    talk(&mut cluster);
+    cluster.change(id(1), &voters([3, 4, 5])).expect("the server is the leader");
+    settle(&mut cluster);
     cluster.complete_change(id(1));
-    talk(&mut cluster);
+    settle(&mut cluster);
     assert_eq!(commit(&cluster, 1), Index(3), "the change is complete");
-    // S1 starts again, with the change in its log and nothing applied, and hears S2 alone.
+    // S1 restarts with the change in its log and nothing applied, and reaches only S2.
     let disk = &mut cluster.servers.get_mut(&id(1)).expect("it is a server").disk;
     disk.hard_state.commit = Index::ZERO;
     cluster.restart_with_rules(id(1), Rules::ALL_ON.without(Rule::PreVote));
     cluster.isolated = [3, 4, 5].map(id).into();
-    assert_eq!(cluster.raft(id(1)).expect("it is up").applied(), Index::ZERO);
+    assert_eq!(cluster.raft(id(1)).expect("the server is up").applied(), Index::ZERO);
     for _ in 0..10 {
         cluster.campaign(id(1));
         cluster.elapse(Span::ms(700));
-        talk(&mut cluster);
+        settle(&mut cluster);
         assert_ne!(role(&cluster, 1), Role::Leader, "S1 and S2 were a majority before the change");
     }
-    recovers(&mut cluster);
+    assert_recovers(&mut cluster);
 }
 
-/// A new voter may be needed before it knows that it is one. If it said no until then, or if only
-/// members were asked that know themselves as such, nobody could ever lead again.
+/// A new voter may be needed before it knows that it is one. If it refused pre-votes until then,
+/// nobody could be elected again.
 #[test]
-fn a_change_of_members_does_not_lock_up_the_question_before_an_election() {
+fn a_membership_change_does_not_deadlock_pre_vote() {
     let mut cluster = cluster(3, 1);
     elect(&mut cluster, 1);
     propose(&mut cluster, 1, "own");
     cluster.isolated.insert(id(4));
-    cluster.change(id(1), &voters([1, 2, 3, 4])).expect("it leads");
-    talk(&mut cluster);
+    cluster.change(id(1), &voters([1, 2, 3, 4])).expect("the server is the leader");
+    settle(&mut cluster);
     cluster.crash(id(1), 0);
     cluster.isolated.clear();
-    // Three of S1 to S4 are needed, and S4 knows nothing of it all.
-    assert_eq!(cluster.raft(id(4)).expect("it is up").membership(), &voters([1, 2, 3]));
+    // Three of S1 to S4 are needed, and S4 has not heard of the change.
+    assert_eq!(cluster.raft(id(4)).expect("the server is up").membership(), &voters([1, 2, 3]));
     for _ in 0..1000 {
         cluster.elapse(Span::ms(5));
         cluster.exchange();
@@ -170,43 +170,44 @@ fn a_change_of_members_does_not_lock_up_the_question_before_an_election() {
     let leader = cluster.leader().expect("S2 or S3 leads");
     propose(&mut cluster, leader.number(), "after");
     cluster.complete_change(leader);
-    talk(&mut cluster);
-    assert_eq!(commit(&cluster, leader.number()), Index(4), "{}", cluster.standing());
-    recovers(&mut cluster);
+    settle(&mut cluster);
+    assert_eq!(commit(&cluster, leader.number()), Index(4), "{}", cluster.describe());
+    assert_recovers(&mut cluster);
 }
 
-/// With PreVote a server in a higher term can neither follow nor disturb a leader of a lower one:
-/// unless the leader hears of it, it is stuck for ever.
+/// With pre-vote, a server in a higher term can neither follow nor depose a leader of a lower one.
+/// It is stuck forever unless the leader learns its term.
 #[test]
-fn a_server_in_a_higher_term_is_taken_back_in() {
+fn a_server_in_a_higher_term_rejoins() {
     let mut cluster = cluster(3, 0);
     elect(&mut cluster, 1);
     propose(&mut cluster, 1, "own");
-    let rash = Rules::ALL_ON.without(Rule::PreVote).without(Rule::CheckQuorum);
-    cluster.restart_with_rules(id(3), rash);
+    let without_pre_vote = Rules::ALL_ON.without(Rule::PreVote).without(Rule::CheckQuorum);
+    cluster.restart_with_rules(id(3), without_pre_vote);
     cluster.isolated.insert(id(3));
     for _ in 0..5 {
         cluster.campaign(id(3));
     }
-    let term = |cluster: &Cluster, number| cluster.raft(id(number)).expect("it is up").term();
+    let term =
+        |cluster: &Cluster, number| cluster.raft(id(number)).expect("the server is up").term();
     cluster.restart_with_rules(id(3), Rules::ALL_ON);
     assert!(term(&cluster, 3) > term(&cluster, 1));
-    recovers(&mut cluster);
+    assert_recovers(&mut cluster);
     assert!(term(&cluster, 1) >= term(&cluster, 3));
 }
 
-/// Servers with and without PreVote, and the leader lost in the midst of a change.
+/// One server runs without pre-vote, and the leader crashes during a membership change.
 #[test]
-fn mixed_servers_elect_a_leader_amid_a_change_of_members() {
-    for rash in 1..=4 {
+fn servers_with_and_without_pre_vote_elect_during_a_membership_change() {
+    for without_pre_vote in 1..=4 {
         let mut cluster = cluster(3, 1);
-        cluster.restart_with_rules(id(rash), Rules::ALL_ON.without(Rule::PreVote));
+        cluster.restart_with_rules(id(without_pre_vote), Rules::ALL_ON.without(Rule::PreVote));
         elect(&mut cluster, 1);
         propose(&mut cluster, 1, "own");
-        cluster.change(id(1), &voters([2, 3, 4])).expect("it leads");
+        cluster.change(id(1), &voters([2, 3, 4])).expect("the server is the leader");
         cluster.exchange();
         cluster.crash(id(1), 0);
-        recovers(&mut cluster);
+        assert_recovers(&mut cluster);
     }
 }
 
@@ -215,43 +216,44 @@ fn a_leader_that_is_removed_leads_until_that_is_committed() {
     let mut cluster = cluster(3, 0);
     elect(&mut cluster, 1);
     propose(&mut cluster, 1, "own");
-    cluster.change(id(1), &voters([2, 3])).expect("it leads");
-    talk(&mut cluster);
+    cluster.change(id(1), &voters([2, 3])).expect("the server is the leader");
+    settle(&mut cluster);
     cluster.complete_change(id(1));
     assert_eq!(role(&cluster, 1), Role::Leader, "nobody else knows yet");
-    talk(&mut cluster);
+    settle(&mut cluster);
     assert_eq!(role(&cluster, 1), Role::Follower);
-    recovers(&mut cluster);
+    assert_recovers(&mut cluster);
     assert_ne!(cluster.leader(), Some(id(1)));
 }
 
-/// The judge knows what was committed when a read began; whoever answers must know it too.
+/// The checker asserts that each read sees everything that was committed when it began.
 #[test]
-fn a_read_amid_a_transfer_of_leadership_is_not_stale() {
+fn a_read_during_a_leadership_transfer_is_not_stale() {
     let mut cluster = cluster(3, 0);
     elect(&mut cluster, 1);
     propose(&mut cluster, 1, "own");
-    cluster.read(id(1), ReadId(1)).expect("it leads");
-    cluster.transfer(id(1), id(2)).expect("it votes");
+    cluster.read(id(1), ReadId(1)).expect("the server is the leader");
+    cluster.transfer(id(1), id(2)).expect("the target is a voter");
     cluster.read(id(1), ReadId(2)).unwrap_or_default();
     cluster.read(id(3), ReadId(3)).expect("it knows a leader");
-    let waiting =
-        |cluster: &Cluster, number| cluster.raft(id(number)).expect("it is up").unconfirmed_reads();
+    let waiting = |cluster: &Cluster, number| {
+        cluster.raft(id(number)).expect("the server is up").unconfirmed_reads()
+    };
     assert_eq!([waiting(&cluster, 1), waiting(&cluster, 2), waiting(&cluster, 3)], [2, 0, 1]);
-    talk(&mut cluster);
+    settle(&mut cluster);
     assert_eq!([waiting(&cluster, 1), waiting(&cluster, 2), waiting(&cluster, 3)], [0, 0, 0]);
-    assert_eq!(role(&cluster, 2), Role::Leader, "{}", cluster.standing());
+    assert_eq!(role(&cluster, 2), Role::Leader, "{}", cluster.describe());
     propose(&mut cluster, 2, "after");
-    recovers(&mut cluster);
+    assert_recovers(&mut cluster);
     for read in 1..=3 {
         assert!(cluster.is_answered(ReadId(read)), "read {read} waits for ever");
     }
 }
 
-/// A leader of the paper's says how far it has committed, however little of that its message shows.
-/// With appends cut small, what stands behind in a follower's log is another's.
+/// A leader sends its whole commit index, however few entries the append has. Beyond those entries,
+/// the follower's log may still hold another leader's.
 #[test]
-fn a_follower_commits_nothing_behind_the_last_entry_of_an_append() {
+fn a_follower_commits_nothing_beyond_the_end_of_an_append() {
     let mut cluster = cluster(3, 0);
     let log = |terms: &[u64]| terms.iter().map(|term| Proposal::new(Term(*term), "old")).collect();
     let disk = |terms: &[u64]| Disk {
@@ -267,25 +269,25 @@ fn a_follower_commits_nothing_behind_the_last_entry_of_an_append() {
     propose(&mut cluster, 1, "new");
     assert_eq!(commit(&cluster, 1), Index(3));
     let append = AppendEntries {
-        term: cluster.raft(id(1)).expect("it is up").term(),
+        term: cluster.raft(id(1)).expect("the server is up").term(),
         prev_log: Position { term: Term(1), index: Index(1) },
         entries: log(&[1]),
         leader_commit: Index(3),
         round: Round(1),
     };
     cluster.inject(id(2), id(1), Message::AppendEntries(append));
-    assert_eq!(commit(&cluster, 2), Index(2), "it was shown no more");
-    recovers(&mut cluster);
+    assert_eq!(commit(&cluster, 2), Index(2), "only index 2 is known to match");
+    assert_recovers(&mut cluster);
 }
 
-/// An answer counts for what was sent. An acknowledgement of more would have the leader count what it
-/// adds later as replicated; and all logs agree at index 0.
+/// An acknowledgement of entries that were never sent would make the leader count later entries as
+/// replicated. A rejection of index 0 is impossible too, since all logs match there.
 #[test]
-fn an_answer_to_what_was_never_sent_changes_nothing() {
+fn a_reply_about_unsent_entries_is_ignored() {
     let mut cluster = cluster(3, 0);
     elect(&mut cluster, 1);
     propose(&mut cluster, 1, "own");
-    let term = cluster.raft(id(1)).expect("it is up").term();
+    let term = cluster.raft(id(1)).expect("the server is up").term();
     let last_match = Position::default();
     let rejected =
         |prev_index| AppendOutcome::Rejected { prev_index: Index(prev_index), last_match };
@@ -294,23 +296,23 @@ fn an_answer_to_what_was_never_sent_changes_nothing() {
         let reply = AppendEntriesReply { term, outcome, round: Round(1) };
         cluster.inject(id(1), id(2), Message::AppendEntriesReply(reply));
     }
-    let leader = cluster.raft(id(1)).expect("it is up");
-    let progress = leader.progress(id(2)).expect("it follows");
+    let leader = cluster.raft(id(1)).expect("the server is up");
+    let progress = leader.progress(id(2)).expect("S2 is a follower");
     assert_eq!(progress.match_index(), Index(1));
     cluster.isolated.extend([2, 3].map(id));
     propose(&mut cluster, 1, "alone");
     assert_eq!(commit(&cluster, 1), Index(1));
     cluster.isolated.clear();
-    recovers(&mut cluster);
+    assert_recovers(&mut cluster);
 }
 
-/// An append may begin below a follower's base. Where it reaches it, it must have the same entry; what
-/// lies above may be of a later term.
+/// An append may start below a follower's base. Its entry at the base must match, and later entries
+/// may have later terms.
 #[test]
 fn an_append_from_below_the_base_must_agree_with_it() {
     for (terms, last) in [([1, 2], Index(3)), ([2, 2], Index(2)), ([2, 1], Index(2))] {
         let mut cluster = cluster(3, 0);
-        cluster.expect_lies();
+        cluster.allow_forgeries();
         let snapshot = Snapshot {
             last: Position { term: Term(1), index: Index(2) },
             membership: voters([1, 2, 3]),
@@ -326,18 +328,18 @@ fn an_append_from_below_the_base_must_agree_with_it() {
             round: Round(1),
         };
         cluster.inject(id(2), id(1), Message::AppendEntries(append));
-        assert_eq!(cluster.raft(id(2)).expect("it is up").last_index(), last, "{terms:?}");
+        assert_eq!(cluster.raft(id(2)).expect("the server is up").last_index(), last, "{terms:?}");
         assert_eq!(cluster.network.len(), usize::from(last == Index(3)), "{terms:?}");
     }
 }
 
-/// A term has one leader. What says that it is from another is nobody's, and is not answered.
+/// A term has one leader, so an append from another server in that term is bogus and gets no reply.
 #[test]
-fn a_leader_follows_no_other_of_its_term() {
+fn a_leader_ignores_another_leader_of_its_term() {
     let mut cluster = cluster(3, 0);
     elect(&mut cluster, 1);
     let append = AppendEntries {
-        term: cluster.raft(id(1)).expect("it is up").term(),
+        term: cluster.raft(id(1)).expect("the server is up").term(),
         prev_log: Position::default(),
         entries: Vec::new(),
         leader_commit: Index(0),
@@ -348,12 +350,12 @@ fn a_leader_follows_no_other_of_its_term() {
     assert!(cluster.network.is_empty(), "it does not answer");
 }
 
-/// Without the check of the place before, entries end up behind another's: it is for the judges to
-/// see that, and not for the server to stop.
+/// Without the consistency check, terms may decrease along a log. The server must leave that to an
+/// outside checker instead of panicking.
 #[test]
 fn without_the_append_check_a_log_may_be_out_of_order() {
     let mut cluster = cluster(3, 0);
-    cluster.expect_nothing();
+    cluster.allow_rule_off();
     cluster.restart_with_rules(id(2), Rules::ALL_ON.without(Rule::AppendConsistency));
     let hard_state = HardState { term: Term(2), ..HardState::default() };
     let log = vec![Proposal::new(Term(2), "other")];
@@ -366,7 +368,7 @@ fn without_the_append_check_a_log_may_be_out_of_order() {
         round: Round(1),
     };
     cluster.inject(id(2), id(1), Message::AppendEntries(append));
-    let log = cluster.raft(id(2)).expect("it is up").log();
+    let log = cluster.raft(id(2)).expect("the server is up").log();
     assert_eq!([1, 2].map(|index| log.term_at(Index(index))), [Some(Term(2)), Some(Term(1))]);
 }
 
@@ -389,7 +391,7 @@ fn a_snapshot_that_is_lost_is_sent_again() {
         cluster.exchange();
     }
     assert!(lost > 0, "a snapshot was on its way");
-    recovers(&mut cluster);
+    assert_recovers(&mut cluster);
     assert_eq!(
         cluster.servers[&id(3)].state.len(),
         5 + usize::from(cluster.leader() != Some(id(1)))

@@ -1,26 +1,26 @@
-//! Tests of the consensus core on a cluster in which everything happens by hand: each delivery,
-//! each sync, each crash.
+//! Tests of the Raft core, on a cluster in which the test controls every delivery, sync and crash.
 //!
-//! - `golden` plays the scripts beside this file, each a claim and the play that shows it. Their
-//!   output was generated, read and found right; `UPDATE_GOLDENFILES=1` generates it anew. What a
-//!   script can say is in `script`, and `player` does it.
-//! - `properties` does the same things at random, some hundred at a time, and tells servers lies,
-//!   too. What can happen in such a run is in `run`, what can be forged in `forgeries`.
-//! - `binary` writes messages and disks as bytes, and reads them back.
-//! - `traps` has one test for each mistake that others have made before.
+//! - `golden` runs the scripts in this folder. Each states a claim, then the commands that show it
+//!   and their output. `UPDATE_GOLDENFILES=1` regenerates the output; review the diff. `script`
+//!   defines the commands, and `runner` executes them.
+//! - `properties` runs hundreds of random steps at a time, some with forged messages. The steps are
+//!   in `run`, and the forgeries in `forgeries`.
+//! - `serialization` round-trips messages and stored state.
+//! - `known_bugs` has one test for each bug that other implementations have had.
+//! - `validation` gives bad input to the checked API.
 //!
-//! In all of them, `judge` looks at the cluster after every step and knows the paper's figure 3.
+//! `checker` verifies the invariants of the paper's figure 3 after every step of a cluster.
 
-mod binary;
+mod checker;
 mod cluster;
 mod disk;
 mod forgeries;
 mod golden;
-mod judge;
-mod player;
+mod known_bugs;
 mod properties;
 mod run;
+mod runner;
 mod script;
+mod serialization;
 mod show;
-mod traps;
 mod validation;

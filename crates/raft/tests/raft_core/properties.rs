@@ -1,92 +1,95 @@
-//! Random steps, some hundred at a time, under the eyes of the judge.
+//! Property tests: hundreds of random steps at a time, with the invariants checked after each.
 
 use crate::forgeries::{forged_step, hostile_step, without_plausible_lies};
-use crate::run::{Run, Step, honest_step, shape, shape_that_signs, shape_without_a_rule};
+use crate::run::{
+    Run, Step, cluster_spec, cluster_spec_with_a_rule_off, cluster_spec_with_signatures,
+    honest_step,
+};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raftbank_raft::base::Term;
 
 fn settings() -> ProptestConfig {
-    // A failure becomes a test with a name, here, rather than a file of seeds.
+    // Turn a failure into a named test here instead of keeping a file of seeds.
     ProptestConfig { failure_persistence: None, ..ProptestConfig::default() }
 }
 
-/// Runs in which little happens would pass the judge too. These are the same kind of runs, always
-/// the same ones, and what matters happens in them often.
+/// Runs in which little happens would pass the checker too. This counts the interesting events in a
+/// fixed sample of runs.
 #[test]
-fn random_runs_reach_what_matters() {
+fn random_runs_cover_the_interesting_events() {
     let mut runner = TestRunner::deterministic();
-    let strategy = (shape(), prop::collection::vec(honest_step(), 400));
-    let mut story = Vec::new();
+    let strategy = (cluster_spec(), prop::collection::vec(honest_step(), 400));
+    let mut trace = Vec::new();
     for seed in 0..100 {
-        let (shape, steps) = strategy.new_tree(&mut runner).expect("no filters").current();
-        let mut run = Run::new(&shape, seed);
+        let (spec, steps) = strategy.new_tree(&mut runner).expect("no filters").current();
+        let mut run = Run::new(&spec, seed);
         steps.into_iter().for_each(|step| run.take(step));
-        story.append(&mut run.cluster.story);
+        trace.append(&mut run.cluster.trace);
     }
-    let matters: [(&[&str], usize); 16] = [
+    let minimum_counts: [(&[&str], usize); 16] = [
         (&["is leader"], 100),
         (&["applies"], 1000),
         (&["truncation"], 5),
         (&["append"], 800),
         (&["lacks"], 60),
-        (&["would not vote so"], 100),
+        (&["refuses the pre-vote"], 100),
         (&["answers read"], 60),
         (&["aborts read"], 30),
-        (&["passes read"], 30),
+        (&["forwards read"], 30),
         (&["in a later term"], 8),
         (&["crashes"], 100),
-        (&["wants it to lead"], 5),
+        (&["timeout now"], 5),
         (&["compacts"], 50),
         (&["restores a snapshot"], 2),
         (&["applies", " and S"], 8),
         (&["applies", "learners"], 8),
     ];
-    for (words, least) in matters {
+    for (words, least) in minimum_counts {
         let has = |line: &&String| words.iter().all(|word| line.contains(word));
-        let count = story.iter().filter(has).count();
-        assert!(count >= least, "{words:?} only {count} times in {} lines", story.len());
+        let count = trace.iter().filter(has).count();
+        assert!(count >= least, "{words:?} only {count} times in {} lines", trace.len());
     }
 }
 
 proptest! {
     #![proptest_config(settings())]
 
-    /// Whatever the network, the disks and the crashes do, the five properties hold after each
-    /// step; and when all is well again, the cluster works and agrees.
+    /// The invariants hold after each step under any network, disk and crash faults. Once the
+    /// faults are healed, the cluster recovers and agrees.
     #[test]
     fn safe_always_and_live_when_healed(
-        shape in shape(),
+        spec in cluster_spec(),
         seed in any::<u64>(),
         steps in prop::collection::vec(honest_step(), 0..400),
     ) {
-        let mut run = Run::new(&shape, seed);
+        let mut run = Run::new(&spec, seed);
         steps.into_iter().for_each(|step| run.take(step));
-        run.recovers();
+        run.assert_recovers();
     }
 
-    /// The same where servers sign what they have: the end of no log ever goes back.
+    /// The same with signatures on, where in addition the end of a log never moves backwards.
     #[test]
-    fn safe_always_and_live_when_healed_where_no_log_goes_back(
-        shape in shape_that_signs(),
+    fn safe_always_and_live_when_healed_with_signatures(
+        spec in cluster_spec_with_signatures(),
         seed in any::<u64>(),
         steps in prop::collection::vec(honest_step(), 0..400),
     ) {
-        let mut run = Run::new(&shape, seed);
+        let mut run = Run::new(&spec, seed);
         steps.into_iter().for_each(|step| run.take(step));
-        run.recovers();
+        run.assert_recovers();
     }
 
-    /// Forged messages that no peer need lie plausibly for change nothing about the five
-    /// properties, be they malformed, from strangers, from oneself or out of their time.
+    /// Forged messages without a plausible lie violate no invariant, whether they are malformed,
+    /// stale, from non-members or from the receiver itself.
     #[test]
     fn safe_among_harmless_forgeries(
-        shape in shape(),
+        spec in cluster_spec(),
         seed in any::<u64>(),
         steps in prop::collection::vec(prop_oneof![3 => honest_step(), 1 => forged_step()], 0..400),
     ) {
-        let mut run = Run::new(&shape, seed);
+        let mut run = Run::new(&spec, seed);
         for step in steps {
             let step = match step {
                 Step::Inject { to, from, message } => {
@@ -106,27 +109,27 @@ proptest! {
         }
     }
 
-    /// No message whatever makes a server panic, or act before its disk has what it promises.
+    /// No message makes a server panic, or send anything before it is durable.
     #[test]
     fn no_forgery_makes_a_server_panic(
-        shape in shape(),
+        spec in cluster_spec(),
         seed in any::<u64>(),
         steps in prop::collection::vec(prop_oneof![1 => honest_step(), 1 => hostile_step()], 0..400),
     ) {
-        let mut run = Run::new(&shape, seed);
-        run.cluster.expect_lies();
+        let mut run = Run::new(&spec, seed);
+        run.cluster.allow_forgeries();
         steps.into_iter().for_each(|step| run.take(step));
     }
 
-    /// Without a rule, no promise holds, but no server panics.
+    /// With a rule switched off, invariants may be violated, but no server panics.
     #[test]
     fn no_server_panics_without_a_rule(
-        shape in shape_without_a_rule(),
+        spec in cluster_spec_with_a_rule_off(),
         seed in any::<u64>(),
         steps in prop::collection::vec(honest_step(), 0..400),
     ) {
-        let mut run = Run::new(&shape, seed);
-        run.cluster.expect_nothing();
+        let mut run = Run::new(&spec, seed);
+        run.cluster.allow_rule_off();
         steps.into_iter().for_each(|step| run.take(step));
     }
 }

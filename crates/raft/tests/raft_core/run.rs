@@ -1,47 +1,48 @@
-//! Runs of random steps: what a run begins with, what can happen in it, and how it ends.
+//! Random runs for the property tests: the initial cluster, the possible steps, and the final
+//! liveness check.
 
-use crate::cluster::{Cluster, Envelope, Pace};
+use crate::cluster::{Cluster, DiskSpeed, Envelope};
 use crate::disk::Proposal;
 use crate::forgeries::altered;
 use proptest::prelude::*;
 use raftbank_raft::base::{Membership, Rule, Rules, ServerId, Set, Span};
 use raftbank_raft::{Config, Message, ReadId, Role};
 
-/// Something that can happen. Numbers choose among the servers or messages that there are.
+/// One step of a run. Its numbers select a server or a message, modulo how many there are.
 #[derive(Clone, Debug)]
 pub enum Step {
     Deliver(u16),
-    /// Delivers all that is under way.
+    /// Delivers all messages in flight.
     Exchange,
-    /// Does so several times: enough for an election and an append.
+    /// Repeats `Exchange` often enough for an election and an append.
     Settle,
     Duplicate(u16),
     Lose(u16),
     Elapse(u64),
     Campaign(u8),
-    /// A leader adds so many entries together, each of about so many bytes.
+    /// Proposes `count` entries of about `bytes` bytes each.
     Propose {
         leader: u8,
         count: usize,
         bytes: usize,
     },
-    /// A leader takes a read.
+    /// Starts a read on a leader.
     Read(u8),
-    /// Whoever it is takes a read.
+    /// Starts a read on any server.
     ReadAnywhere(u8),
-    /// Replaces all that is applied by a snapshot, but for so many entries.
+    /// Compacts the applied entries, except for the last `keep`.
     Compact {
         server: u8,
         keep: u64,
         retain: bool,
     },
-    /// The servers whose bits are set shall vote, and learn.
+    /// Changes the membership to these bit masks of servers.
     Change {
         leader: u8,
         voters: u8,
         learners: u8,
     },
-    /// The same with only one server more or less than there are.
+    /// Changes the membership of one server.
     ChangeOne {
         leader: u8,
         server: u8,
@@ -52,7 +53,7 @@ pub enum Step {
         to: u8,
     },
     HandOver(u8),
-    Disk(u8, Pace),
+    Disk(u8, DiskSpeed),
     Sync(u8, usize),
     Crash {
         server: u8,
@@ -62,19 +63,19 @@ pub enum Step {
     Isolate(u8),
     IsolateLeader(u8),
     Reconnect(u8),
-    /// A message that nobody sent.
+    /// Delivers a forged message.
     Inject {
         to: u8,
         from: ServerId,
         message: Message<Proposal>,
     },
-    /// Delivers a message under way with one field changed, and leaves the true one.
+    /// Delivers a copy of a message in flight, with one field changed.
     Alter {
         message: u16,
         field: u16,
         value: u64,
     },
-    /// Delivers a copy of a message under way to another server, or as if from another.
+    /// Delivers a copy of a message in flight, with another sender and receiver.
     Readdress {
         message: u16,
         from: ServerId,
@@ -82,14 +83,14 @@ pub enum Step {
     },
 }
 
-fn pace() -> impl Strategy<Value = Pace> {
-    prop_oneof![3 => Just(Pace::Fast), 1 => Just(Pace::Slow), 1 => Just(Pace::Busy)]
+fn disk_speed() -> impl Strategy<Value = DiskSpeed> {
+    prop_oneof![3 => Just(DiskSpeed::Fast), 1 => Just(DiskSpeed::Slow), 1 => Just(DiskSpeed::Busy)]
 }
 
 pub fn honest_step() -> impl Strategy<Value = Step> {
     prop_oneof![
         20 => any::<u16>().prop_map(Step::Deliver),
-        // The oldest message: most networks keep most of the order.
+        // The oldest message, since real networks mostly preserve order.
         20 => Just(Step::Deliver(0)),
         10 => Just(Step::Exchange),
         3 => Just(Step::Settle),
@@ -112,7 +113,7 @@ pub fn honest_step() -> impl Strategy<Value = Step> {
         4 => any::<u8>().prop_map(Step::CompleteChange),
         1 => (any::<u8>(), any::<u8>()).prop_map(|(leader, to)| Step::Transfer { leader, to }),
         1 => any::<u8>().prop_map(Step::HandOver),
-        2 => (any::<u8>(), pace()).prop_map(|(server, pace)| Step::Disk(server, pace)),
+        2 => (any::<u8>(), disk_speed()).prop_map(|(server, disk_speed)| Step::Disk(server, disk_speed)),
         6 => (any::<u8>(), 1..4_usize).prop_map(|(server, count)| Step::Sync(server, count)),
         1 => (any::<u8>(), 0..4_usize).prop_map(|(server, keep)| Step::Crash { server, keep }),
         4 => any::<u8>().prop_map(Step::Restart),
@@ -122,21 +123,21 @@ pub fn honest_step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// What a run begins with.
+/// The initial cluster of a run.
 #[derive(Clone, Debug)]
-pub struct Shape {
+pub struct ClusterSpec {
     members: u8,
     spares: u8,
-    /// Each server's rules, the first being S1's. The last are also those of all servers behind.
+    /// Each server's rules, from S1 on. The last element also applies to all further servers.
     rules: Vec<Rules>,
 }
 
-/// Sizes of clusters, those the most in which the most can happen.
+/// Generates cluster sizes, mostly 3 and 5.
 fn members() -> impl Strategy<Value = u8> {
     prop_oneof![1 => Just(1), 1 => Just(2), 6 => Just(3), 1 => Just(4), 4 => Just(5)]
 }
 
-/// Sets of rules without which Raft is safe, and with which it comes to rest when all is well.
+/// Generates rule sets under which Raft is both safe and live.
 fn safe_rules() -> impl Strategy<Value = Rules> {
     let without_either = Rules::ALL_ON.without(Rule::PreVote).without(Rule::CheckQuorum);
     prop_oneof![
@@ -147,25 +148,29 @@ fn safe_rules() -> impl Strategy<Value = Rules> {
     ]
 }
 
-/// Clusters whose servers have the same rules, and some in which each has its own.
-pub fn shape() -> impl Strategy<Value = Shape> {
+/// Generates clusters, mostly with the same rules on all servers.
+pub fn cluster_spec() -> impl Strategy<Value = ClusterSpec> {
     let rules = prop_oneof![
         6 => prop::collection::vec(safe_rules(), 1),
         1 => prop::collection::vec(safe_rules(), 5),
     ];
     let spares = prop_oneof![2 => Just(0), 2 => Just(1), 2 => Just(2)];
-    (members(), spares, rules).prop_map(|(members, spares, rules)| Shape { members, spares, rules })
+    (members(), spares, rules).prop_map(|(members, spares, rules)| ClusterSpec {
+        members,
+        spares,
+        rules,
+    })
 }
 
-/// Clusters in which the end of no log may go back.
-pub fn shape_that_signs() -> impl Strategy<Value = Shape> {
+/// Generates clusters with signatures on, in which the end of a log must not move backwards.
+pub fn cluster_spec_with_signatures() -> impl Strategy<Value = ClusterSpec> {
     let rules = safe_rules().prop_map(|rules| vec![rules.with(Rule::Signatures)]);
-    (shape(), rules).prop_map(|(shape, rules)| Shape { rules, ..shape })
+    (cluster_spec(), rules).prop_map(|(spec, rules)| ClusterSpec { rules, ..spec })
 }
 
-/// Clusters in which all servers lack one of the rules that the core looks at.
-pub fn shape_without_a_rule() -> impl Strategy<Value = Shape> {
-    const OF_THE_CORE: [Rule; 9] = [
+/// Generates clusters in which one of the core's rules is off on all servers.
+pub fn cluster_spec_with_a_rule_off() -> impl Strategy<Value = ClusterSpec> {
+    const CORE_RULES: [Rule; 9] = [
         Rule::ElectionRestriction,
         Rule::CommitCurrentTerm,
         Rule::AppendConsistency,
@@ -180,39 +185,39 @@ pub fn shape_without_a_rule() -> impl Strategy<Value = Shape> {
         Just(Rules::ALL_ON),
         Just(Rules::ALL_ON.without(Rule::PreVote).without(Rule::CheckQuorum)),
     ];
-    (shape(), prop::sample::select(OF_THE_CORE.to_vec()), quiet)
-        .prop_map(|(shape, rule, others)| Shape { rules: vec![others.without(rule)], ..shape })
+    (cluster_spec(), prop::sample::select(CORE_RULES.to_vec()), quiet)
+        .prop_map(|(spec, rule, others)| ClusterSpec { rules: vec![others.without(rule)], ..spec })
 }
 
-fn a_cluster(shape: &Shape, seed: u64) -> Cluster {
+fn build_cluster(spec: &ClusterSpec, seed: u64) -> Cluster {
     let first = ServerId::new(1).expect("S1 is a server");
-    let voters = Membership::of(ServerId::first(shape.members));
-    // Small limits, so that they are met.
+    let voters = Membership::of(ServerId::first(spec.members));
+    // Small limits, so that runs reach them.
     let limits = Config {
-        rules: *shape.rules.last().expect("everybody has rules"),
+        rules: *spec.rules.last().expect("everybody has rules"),
         max_append_entries: 2,
         max_append_bytes: 40,
         max_inflight_appends: 2,
         snapshot_chunk_bytes: 50,
         ..Config::new(first, voters)
     };
-    let mut cluster = Cluster::with_spares(limits, shape.spares, seed);
+    let mut cluster = Cluster::with_spares(limits, spec.spares, seed);
     let ids: Vec<_> = cluster.servers.keys().copied().collect();
-    for (id, rules) in ids.into_iter().zip(&shape.rules) {
+    for (id, rules) in ids.into_iter().zip(&spec.rules) {
         cluster.restart_with_rules(id, *rules);
     }
     cluster
 }
 
-/// Plays steps, and counts them to name entries and reads.
+/// Executes steps. The step count gives entries and reads unique names.
 pub struct Run {
     pub cluster: Cluster,
     steps: u64,
 }
 
 impl Run {
-    pub fn new(shape: &Shape, seed: u64) -> Self {
-        Self { cluster: a_cluster(shape, seed), steps: 0 }
+    pub fn new(spec: &ClusterSpec, seed: u64) -> Self {
+        Self { cluster: build_cluster(spec, seed), steps: 0 }
     }
 
     pub fn server(&self, number: u8) -> ServerId {
@@ -220,7 +225,7 @@ impl Run {
         ServerId::new(number % count + 1).expect("a server of the cluster")
     }
 
-    /// One of those who believe that they lead, if any does.
+    /// Selects one of the servers in the leader role, if there is any.
     fn leader(&self, number: u8) -> Option<ServerId> {
         let up = self.cluster.servers.values().filter_map(|server| server.raft.as_ref());
         let leaders = up.filter(|raft| raft.role() == Role::Leader).map(|raft| raft.id());
@@ -228,25 +233,24 @@ impl Run {
         Some(leaders[usize::from(number).checked_rem(leaders.len())?])
     }
 
-    /// The servers whose bits are set, S1's being the lowest.
+    /// Decodes a bit mask of servers, in which S1 is the lowest bit.
     fn servers(&self, bits: u8) -> Set<ServerId> {
         let ids = self.cluster.servers.keys().copied();
         ids.filter(|id| bits & (1 << (id.number() - 1)) != 0).collect()
     }
 
-    /// Changes the membership, if a leader agrees and somebody would be left to vote.
+    /// Starts a membership change, unless it leaves no voter or the leader refuses.
     fn change(&mut self, leader: ServerId, voters: Set<ServerId>, learners: Set<ServerId>) {
         let learners = learners.difference(&voters).copied().collect();
         if let Ok(target) = Membership::new(voters, learners) {
-            // It may not be the time for it.
+            // Another change may be in progress.
             self.cluster.change(leader, &target).unwrap_or_default();
         }
     }
 
-    /// A server that votes learns from then on, one that learns leaves, one that is no member
-    /// votes.
+    /// Demotes a voter to learner, removes a learner, or adds a non-member as a voter.
     fn change_one(&mut self, leader: ServerId, server: ServerId) {
-        let members = self.cluster.raft(leader).expect("it leads").membership();
+        let members = self.cluster.raft(leader).expect("the server is the leader").membership();
         let (mut voters, mut learners) = (members.voters().clone(), members.learners().clone());
         if voters.remove(&server) {
             learners.insert(server);
@@ -256,7 +260,7 @@ impl Run {
         self.change(leader, voters, learners);
     }
 
-    /// The place of a message under way.
+    /// Selects a message in flight, by its position.
     fn message(&self, number: u16) -> Option<usize> {
         usize::from(number).checked_rem(self.cluster.network.len())
     }
@@ -266,42 +270,44 @@ impl Run {
         let cluster = &mut self.cluster;
         match step {
             Step::Deliver(number) => {
-                if let Some(place) = self.message(number) {
-                    let envelope = self.cluster.network.remove(place);
+                if let Some(position) = self.message(number) {
+                    let envelope = self.cluster.network.remove(position);
                     self.cluster.deliver(envelope);
                 }
             }
             Step::Exchange => cluster.exchange(),
             Step::Settle => (0..6).for_each(|_| cluster.exchange()),
             Step::Duplicate(number) => {
-                if let Some(place) = self.message(number) {
-                    let envelope = self.cluster.network[place].clone();
+                if let Some(position) = self.message(number) {
+                    let envelope = self.cluster.network[position].clone();
                     self.cluster.deliver(envelope);
                 }
             }
             Step::Lose(number) => {
-                if let Some(place) = self.message(number) {
-                    self.cluster.network.remove(place);
+                if let Some(position) = self.message(number) {
+                    self.cluster.network.remove(position);
                 }
             }
             Step::Elapse(ms) => cluster.elapse(Span::ms(ms)),
             Step::Campaign(number) => self.cluster.campaign(self.server(number)),
             Step::Propose { leader, count, bytes } => {
-                let name = |place| format!("{:.<bytes$}", format!("{}.{place}", self.steps));
+                let name = |position| format!("{:.<bytes$}", format!("{}.{position}", self.steps));
                 let names: Vec<_> = (1..=count).map(name).collect();
                 if let Some(leader) = self.leader(leader) {
-                    // It may be handing over.
+                    // The leader may be transferring leadership.
                     self.cluster.propose(leader, &names).unwrap_or_default();
                 }
             }
             Step::Read(number) => {
                 if let Some(leader) = self.leader(number) {
-                    self.cluster.read(leader, ReadId(self.steps)).expect("it leads");
+                    self.cluster
+                        .read(leader, ReadId(self.steps))
+                        .expect("the server is the leader");
                 }
             }
             Step::ReadAnywhere(number) => {
                 let server = self.server(number);
-                // It may know of no leader.
+                // The server may know of no leader.
                 self.cluster.read(server, ReadId(self.steps)).unwrap_or_default();
             }
             Step::Compact { server, keep, retain } => {
@@ -324,12 +330,14 @@ impl Run {
             }
             Step::Transfer { leader, to } => {
                 if let Some(leader) = self.leader(leader) {
-                    // The other may be no voter.
+                    // The target may not be a voter.
                     self.cluster.transfer(leader, self.server(to)).unwrap_or_default();
                 }
             }
             Step::HandOver(number) => self.cluster.hand_over(self.server(number)),
-            Step::Disk(number, pace) => self.cluster.set_pace(self.server(number), pace),
+            Step::Disk(number, disk_speed) => {
+                self.cluster.set_disk_speed(self.server(number), disk_speed)
+            }
             Step::Sync(number, count) => self.cluster.sync(self.server(number), count),
             Step::Crash { server, keep } => self.cluster.crash(self.server(server), keep),
             Step::Restart(number) => self.cluster.start(self.server(number)),
@@ -349,35 +357,35 @@ impl Run {
                 self.cluster.inject(self.server(to), from, message);
             }
             Step::Alter { message, field, value } => {
-                if let Some(place) = self.message(message) {
-                    let Envelope { from, to, message, .. } = self.cluster.network[place].clone();
+                if let Some(position) = self.message(message) {
+                    let Envelope { from, to, message, .. } = self.cluster.network[position].clone();
                     let altered = altered(&message, field, value);
                     altered.into_iter().for_each(|it| self.cluster.inject(to, from, it));
                 }
             }
             Step::Readdress { message, from, to } => {
-                if let Some(place) = self.message(message) {
-                    let message = self.cluster.network[place].message.clone();
+                if let Some(position) = self.message(message) {
+                    let message = self.cluster.network[position].message.clone();
                     self.cluster.inject(self.server(to), from, message);
                 }
             }
         }
     }
 
-    /// Once nothing fails any more, a leader emerges, serves a proposal and reads, its own and a
-    /// member's, and all members have the same state, and have applied the log to its end.
-    pub fn recovers(&mut self) {
+    /// Heals all faults and checks liveness: a leader is elected, commits a proposal and serves
+    /// local and forwarded reads, and all members apply the whole log.
+    pub fn assert_recovers(&mut self) {
         let cluster = &mut self.cluster;
-        // What is still under way may depose a leader.
+        // Wait for old messages, which may still depose a leader.
         let calm = cluster.now + Span::ms(1000);
-        assert!(cluster.heal_until(|cluster| cluster.now >= calm), "time stands still");
+        assert!(cluster.heal_until(|cluster| cluster.now >= calm), "the clock does not advance");
         let follows = cluster.heal_until(Cluster::follows_one_leader);
-        assert!(follows, "no leader emerges: {}", cluster.standing());
+        assert!(follows, "no leader emerges: {}", cluster.describe());
         let leader = cluster.leader().expect("there is one now");
         let members = cluster.raft(leader).expect("all are up").membership();
         let member = members.all().last().expect("there are members");
         let reads = [(leader, ReadId(u64::MAX)), (member, ReadId(u64::MAX - 1))];
-        cluster.propose(leader, &["last".to_owned()]).expect("it leads");
+        cluster.propose(leader, &["last".to_owned()]).expect("the server is the leader");
         for (server, read) in reads {
             cluster.read(server, read).expect("there is a leader");
         }
@@ -386,6 +394,9 @@ impl Run {
             let is_answered = cluster.heal_until(|cluster| cluster.is_answered(read));
             assert!(is_answered, "a read is never answered");
         }
-        assert!(cluster.servers[&leader].state.iter().any(|name| name == "last"), "it is lost");
+        assert!(
+            cluster.servers[&leader].state.iter().any(|name| name == "last"),
+            "the last proposal was lost"
+        );
     }
 }

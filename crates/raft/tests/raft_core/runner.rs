@@ -1,6 +1,6 @@
-//! Plays a script on a cluster.
+//! The goldenscript runner: executes a script's commands on a test cluster.
 
-use crate::cluster::{Cluster, Envelope, Pace};
+use crate::cluster::{Cluster, DiskSpeed, Envelope};
 use crate::disk::{Disk, Proposal};
 use crate::script::Command;
 use crate::show;
@@ -9,18 +9,18 @@ use raftbank_raft::base::{Index, Membership, Rules, ServerId, Span, Term};
 use raftbank_raft::{Config, HardState, Message, Position, ReadId, RequestVote};
 use std::error::Error;
 
-/// Plays one script.
-pub struct Player {
+/// Runs one script.
+pub struct ScriptRunner {
     cluster: Cluster,
 }
 
-impl Player {
+impl ScriptRunner {
     pub fn new() -> Self {
         let settings = settings(3);
         Self { cluster: Cluster::new(settings, 1) }
     }
 
-    /// Takes the messages that a script names off the network.
+    /// Removes the selected messages from the network and returns them.
     fn take(
         &mut self,
         numbers: &[u64],
@@ -35,7 +35,7 @@ impl Player {
         let network = std::mem::take(&mut self.cluster.network);
         let (mut taken, left): (Vec<_>, _) = network.into_iter().partition(named);
         self.cluster.network = left;
-        // What is named by number comes in the order of the names.
+        // Messages selected by number are delivered in the order listed.
         taken.sort_by_key(|taken| numbers.iter().position(|number| *number == taken.number));
         taken
     }
@@ -58,11 +58,11 @@ impl Player {
     fn duplicate(&mut self, number: u64) -> Result<(), Box<dyn Error>> {
         let mut network = self.cluster.network.iter();
         let envelope = network.find(|envelope| envelope.number == number).cloned();
-        self.cluster.deliver(envelope.ok_or("no such message is under way")?);
+        self.cluster.deliver(envelope.ok_or("no such message is in flight")?);
         Ok(())
     }
 
-    fn scene(&mut self, id: ServerId, log: &str, term: Option<u64>, vote: Option<ServerId>) {
+    fn setup(&mut self, id: ServerId, log: &str, term: Option<u64>, vote: Option<ServerId>) {
         let terms = log.split_whitespace().map(|term| term.parse().expect("terms are numbers"));
         let named = terms.map(|term| Proposal::new(Term(term), &format!("t{term}")));
         let log: Vec<_> = named.collect();
@@ -76,42 +76,42 @@ impl Player {
         for id in self.ids(ids) {
             let disk = &self.cluster.servers[&id].disk;
             let line = show::server(id, self.cluster.raft(id), disk);
-            self.cluster.story.push(line);
+            self.cluster.trace.push(line);
         }
     }
 
     fn show_progress(&mut self, leader: ServerId) {
         for id in self.ids(&[]) {
             let line = self.cluster.raft(leader).and_then(|raft| show::progress(raft, id));
-            self.cluster.story.extend(line);
+            self.cluster.trace.extend(line);
         }
     }
 
     fn inspect(&mut self, id: ServerId) {
-        let lines = self.cluster.raft(id).map(show::inside).unwrap_or_default();
-        self.cluster.story.extend(lines);
+        let lines = self.cluster.raft(id).map(show::details).unwrap_or_default();
+        self.cluster.trace.extend(lines);
     }
 
     fn show_stages(&mut self, id: ServerId, read: ReadId) {
         for at in self.ids(&[]) {
             let line = self.cluster.raft(at).and_then(|raft| show::stage(raft, id, read));
-            self.cluster.story.extend(line);
+            self.cluster.trace.extend(line);
         }
     }
 
     fn show_network(&mut self) {
         let lines: Vec<_> = self.cluster.network.iter().map(show::envelope).collect();
-        self.cluster.story.extend(lines);
+        self.cluster.trace.extend(lines);
     }
 }
 
-/// The usual settings of a cluster of so many.
+/// Returns the default settings for a cluster of this size.
 fn settings(servers: u8) -> Config {
     let first = ServerId::new(1).expect("S1 is a server");
     Config::new(first, Membership::of(ServerId::first(servers)))
 }
 
-impl goldenscript::Runner for Player {
+impl goldenscript::Runner for ScriptRunner {
     type Command = Command;
 
     fn run(&mut self, command: &Command, _: &Context) -> Result<String, Box<dyn Error>> {
@@ -134,7 +134,7 @@ impl goldenscript::Runner for Player {
                 };
                 *cluster = Cluster::with_spares(settings, *spares, 1);
             }
-            Command::Scene { server, log, term, vote } => self.scene(*server, log, *term, *vote),
+            Command::Setup { server, log, term, vote } => self.setup(*server, log, *term, *vote),
             Command::Campaign(id) => cluster.campaign(*id),
             Command::Propose(id, names) => cluster.propose(*id, names)?,
             Command::Read(id, read) => cluster.read(*id, ReadId(*read))?,
@@ -153,9 +153,9 @@ impl goldenscript::Runner for Player {
             Command::Isolate(ids) => cluster.isolated.extend(ids),
             Command::Heal => cluster.isolated.clear(),
             Command::Elapse(ms) => cluster.elapse(Span::ms(*ms)),
-            Command::SlowDisk(id) => cluster.set_pace(*id, Pace::Slow),
-            Command::FastDisk(id) => cluster.set_pace(*id, Pace::Fast),
-            Command::BusyDisk(id) => cluster.set_pace(*id, Pace::Busy),
+            Command::SlowDisk(id) => cluster.set_disk_speed(*id, DiskSpeed::Slow),
+            Command::FastDisk(id) => cluster.set_disk_speed(*id, DiskSpeed::Fast),
+            Command::BusyDisk(id) => cluster.set_disk_speed(*id, DiskSpeed::Busy),
             Command::Sync(id, count) => cluster.sync(*id, count.unwrap_or(1)),
             Command::Crash { server, keep } => cluster.crash(*server, *keep),
             Command::Restart(id) => cluster.start(*id),
@@ -170,7 +170,7 @@ impl goldenscript::Runner for Player {
             Command::Stages(id, read) => self.show_stages(*id, ReadId(*read)),
             Command::Network => self.show_network(),
         }
-        let story = std::mem::take(&mut self.cluster.story);
-        Ok(story.into_iter().map(|line| line + "\n").collect())
+        let trace = std::mem::take(&mut self.cluster.trace);
+        Ok(trace.into_iter().map(|line| line + "\n").collect())
     }
 }

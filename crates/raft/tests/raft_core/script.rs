@@ -1,16 +1,16 @@
-//! The language of the scripts.
+//! The commands of the goldenscript files in this folder.
 
 use raftbank_raft::base::{Membership, ServerId, Set};
 use std::str::FromStr;
 
-/// What a script can say.
+/// A script command.
 #[derive(goldenscript::Command)]
 pub enum Command {
-    /// A new cluster, and its limits if they are not the usual ones:
-    /// cluster 3 spares=1 entries=1 bytes=10 inflight=2 chunk=8
+    /// Creates a cluster, optionally with other limits: `cluster 3 spares=1 entries=1 bytes=10
+    /// inflight=2 chunk=8`.
     Cluster {
         servers: u8,
-        /// Servers that run and are no members yet.
+        /// Extra servers that run but are not members yet.
         #[arg(key, optional)]
         spares: u8,
         #[arg(key)]
@@ -19,19 +19,19 @@ pub enum Command {
         bytes: Option<usize>,
         #[arg(key)]
         inflight: Option<usize>,
-        /// The most bytes of a snapshot that one message carries.
+        /// The size of a snapshot chunk, in bytes.
         #[arg(key)]
         chunk: Option<usize>,
-        /// The rules that are off: off="pre-vote check-quorum"
+        /// The rules to switch off: `off="pre-vote check-quorum"`.
         #[arg(key, optional)]
         off: String,
-        /// The rules that are on, and not by default: on=signatures
+        /// The rules to switch on: `on=signatures`.
         #[arg(key, optional)]
         on: String,
     },
-    /// Sets the scene: a server starts with this disk, whose entries have these terms.
-    /// scene S1 log="1 1 2" term=2 vote=S2
-    Scene {
+    /// Restarts a server from a disk whose entries have these terms: `setup S1 log="1 1 2" term=2
+    /// vote=S2`.
+    Setup {
         server: ServerId,
         #[arg(key)]
         log: String,
@@ -40,30 +40,31 @@ pub enum Command {
         #[arg(key)]
         vote: Option<ServerId>,
     },
-    /// The election timer runs out.
+    /// Forces an election timeout.
     Campaign(ServerId),
-    /// A leader adds entries, together.
+    /// Proposes entries in one batch.
     Propose(ServerId, Vec<String>),
-    /// A server takes a read.
+    /// Starts a read with this id.
     Read(ServerId, u64),
-    /// A leader takes the first step to another membership: change S1 "S1-S2 learners S3"
+    /// Proposes the first step of a membership change: `change S1 "S1-S2 learners S3"`.
     Change(ServerId, Members),
-    /// A leader whose joint membership is committed takes the step that completes the change.
+    /// Proposes the last step of a membership change, once the joint membership is committed.
     Complete(ServerId),
-    /// A leader is to hand over to another server.
+    /// Transfers leadership to another server.
     Transfer(ServerId, ServerId),
-    /// A leader is to hand over to whoever answers.
+    /// Transfers leadership to the first voter that replies.
     HandOver(ServerId),
-    /// A snapshot takes the place of what a server has applied, but for the last so many entries.
+    /// Compacts a server's applied entries, except for the last `keep`.
     Compact {
         server: ServerId,
         #[arg(key, optional)]
         keep: u64,
-        /// A leader retains what live followers need: compact S1 retain=true
+        /// Makes a leader retain the entries that live followers need: `compact S1 retain=true`.
         #[arg(key, optional)]
         retain: bool,
     },
-    /// Delivers what is under way now, once: all, by numbers, or by from and to.
+    /// Delivers messages that are now in flight: all, or those selected by number, sender or
+    /// receiver.
     Deliver {
         #[arg(pos, many, optional)]
         numbers: Vec<u64>,
@@ -72,11 +73,11 @@ pub enum Command {
         #[arg(key)]
         to: Option<ServerId>,
     },
-    /// Delivers until nothing is under way.
+    /// Delivers messages until none is in flight.
     Settle,
-    /// Delivers a message and leaves it under way.
+    /// Delivers a copy of a message, which stays in flight.
     Duplicate(u64),
-    /// Loses messages, chosen as in deliver.
+    /// Drops messages, selected as for `deliver`.
     Lose {
         #[arg(pos, many, optional)]
         numbers: Vec<u64>,
@@ -85,29 +86,29 @@ pub enum Command {
         #[arg(key)]
         to: Option<ServerId>,
     },
-    /// No message gets onto the network from these or to them.
+    /// Drops all messages that are sent from or to these servers from now on.
     Isolate(Vec<ServerId>),
-    /// The network is whole again.
+    /// Ends all isolation.
     Heal,
-    /// So many milliseconds pass.
+    /// Advances the clock by this many milliseconds.
     Elapse(u64),
-    /// From now on, writes wait for a sync.
+    /// Makes a server's writes wait for `sync`.
     SlowDisk(ServerId),
-    /// From now on, writes are durable at once.
+    /// Makes a server's writes durable at once.
     FastDisk(ServerId),
-    /// From now on, nothing is even written.
+    /// Stops taking a server's `Ready`s.
     BusyDisk(ServerId),
-    /// The oldest pending Ready becomes durable; or so many of them.
+    /// Makes the oldest pending `Ready` durable, or the given number of them.
     Sync(ServerId, #[arg(optional)] Option<usize>),
-    /// A server goes down. Of what waited for a sync, the first writes were kept.
+    /// Crashes a server. The first `keep` of its unsynced writes survive.
     Crash {
         server: ServerId,
         #[arg(key, optional)]
         keep: usize,
     },
-    /// A server comes up from its disk.
+    /// Starts a server from its disk.
     Restart(ServerId),
-    /// A request for a vote that nobody sent, but that looks as if it came from there.
+    /// Delivers a forged vote request.
     Forge {
         to: ServerId,
         #[arg(key)]
@@ -115,20 +116,19 @@ pub enum Command {
         #[arg(key)]
         term: u64,
     },
-    /// Shows servers.
+    /// Prints the state of these servers, or of all.
     State(#[arg(optional)] Vec<ServerId>),
-    /// Shows what a leader knows of its followers.
+    /// Prints a leader's replication progress for each follower.
     Progress(ServerId),
-    /// Shows the timers of a server, its round, the answers that it has had, and what of its term
-    /// and vote is durable.
+    /// Prints a server's timers, round, received votes and durable hard state.
     Inspect(ServerId),
-    /// Shows how far a read has come: at its own server, and at others that have it in hand.
+    /// Prints the stage of a read, on its own server and on the leader.
     Stages(ServerId, u64),
-    /// Shows what is under way.
+    /// Prints the messages in flight.
     Network,
 }
 
-/// A membership at rest, written `S1-S2-S3` or `S1-S2-S3 learners S4-S5`.
+/// A non-joint membership, written `S1-S2-S3` or `S1-S2-S3 learners S4-S5`.
 pub struct Members(pub Membership);
 
 impl FromStr for Members {

@@ -1,4 +1,4 @@
-//! What the core sends and keeps goes through binary formats and through JSON.
+//! Messages and stored state survive a round trip through postcard and through JSON.
 
 use crate::disk::Proposal;
 use raftbank_raft::base::{Index, Membership, ServerId, Term};
@@ -11,33 +11,34 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::fmt::Debug;
 
-fn comes_back<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
-    let bytes = postcard::to_stdvec(value).expect("it can be written");
-    assert_eq!(&postcard::from_bytes::<T>(&bytes).expect("it can be read"), value);
-    let text = serde_json::to_string(value).expect("it can be written");
-    assert_eq!(&serde_json::from_str::<T>(&text).expect("it can be read"), value, "{text}");
+fn assert_round_trips<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
+    let bytes = postcard::to_stdvec(value).expect("the value serializes");
+    assert_eq!(&postcard::from_bytes::<T>(&bytes).expect("the value deserializes"), value);
+    let text = serde_json::to_string(value).expect("the value serializes");
+    assert_eq!(&serde_json::from_str::<T>(&text).expect("the value deserializes"), value, "{text}");
 }
 
-/// Members of all kinds, and more than a bank has.
+/// Returns a joint and a simple membership, with learners and ids above 9.
 fn memberships() -> [Membership; 2] {
     let servers = |numbers: &[u8]| numbers.iter().filter_map(|it| ServerId::member(*it)).collect();
-    let old = Membership::new(servers(&[1, 2, 3]), servers(&[])).expect("it is possible");
-    let new = Membership::new(servers(&[2, 12, 25]), servers(&[4])).expect("it is possible");
+    let old = Membership::new(servers(&[1, 2, 3]), servers(&[])).expect("the membership is valid");
+    let new =
+        Membership::new(servers(&[2, 12, 25]), servers(&[4])).expect("the membership is valid");
     [old.joint_with(&new), old]
 }
 
 #[test]
-fn messages_and_disks_come_back_as_they_were() {
+fn messages_and_stored_state_round_trip() {
     let (term, round) = (Term(3), Round(9));
     let last = Position { term: Term(2), index: Index(5) };
     for membership in memberships() {
-        comes_back(&membership);
+        assert_round_trips(&membership);
         let entry = Proposal::change(term, membership.clone());
         let data = [1, 2, 3].into();
         let snapshot = Snapshot { last, membership: membership.clone(), data };
         let hard_state = HardState { term, vote: ServerId::member(25), commit: Index(5) };
         let log = vec![entry.clone(), Proposal::new(term, "x")];
-        comes_back(&Stored { hard_state, snapshot: Some(snapshot.clone()), log });
+        assert_round_trips(&Stored { hard_state, snapshot: Some(snapshot.clone()), log });
         let Snapshot { data, .. } = snapshot;
         let outcome = AppendOutcome::Rejected { prev_index: Index(4), last_match: last };
         let (id, incarnation) = (ReadId(7), Incarnation(u64::MAX));
@@ -71,7 +72,7 @@ fn messages_and_disks_come_back_as_they_were() {
             Message::ReadIndex(ReadIndex { term, id, incarnation }),
             Message::ReadIndexReply(ReadIndexReply { term, id, incarnation, index: Index(5) }),
         ];
-        messages.iter().for_each(comes_back);
+        messages.iter().for_each(assert_round_trips);
     }
 }
 

@@ -1,4 +1,5 @@
-//! What happens in a cluster, as lines to read. An entry `a` of term 2 at index 3 is `3@2 a`.
+//! Formats cluster events and state as the lines of the goldenscript output. An entry `a` of term 2
+//! at index 3 is written `3@2 a`.
 
 use crate::cluster::Envelope;
 use crate::disk::{Disk, Proposal};
@@ -39,12 +40,12 @@ pub fn disk(disk: &Disk) -> String {
     }
 }
 
-/// What is written over a disk with the hard state `before`. How far the log is committed shows when
-/// a server starts from it.
+/// Formats the writes to a disk whose hard state is `before`. The commit index is left out; it is
+/// shown when a server starts.
 pub fn writes(writes: &Writes<Proposal>, before: HardState) -> String {
     let mut parts = Vec::new();
-    let promises = |state: &&HardState| (state.term, state.vote) != (before.term, before.vote);
-    parts.extend(writes.hard_state.as_ref().filter(promises).map(hard_state));
+    let has_changed = |state: &&HardState| (state.term, state.vote) != (before.term, before.vote);
+    parts.extend(writes.hard_state.as_ref().filter(has_changed).map(hard_state));
     parts.extend(writes.truncate_from.map(|from| format!("truncation from {from}")));
     parts.extend(writes.snapshot.as_ref().map(snapshot));
     parts.extend(writes.append.iter().map(|(index, proposal)| entry(*index, proposal)));
@@ -61,18 +62,15 @@ fn message(message: &Message<Proposal>) -> String {
     match message {
         Message::RequestVote(request) if request.pre_vote => {
             let last = request.last_log;
-            format!(
-                "asks whether it would win (term {term}), log ends {}@{}",
-                last.index, last.term
-            )
+            format!("requests a pre-vote (term {term}), log ends {}@{}", last.index, last.term)
         }
         Message::RequestVote(request) => {
             let last = request.last_log;
             format!("asks for a vote in term {term}, log ends {}@{}", last.index, last.term)
         }
         Message::RequestVoteReply(reply) if reply.pre_vote => {
-            let answer = if reply.granted { "would" } else { "would not" };
-            format!("{answer} vote so (term {term})")
+            let answer = if reply.granted { "grants" } else { "refuses" };
+            format!("{answer} the pre-vote (term {term})")
         }
         Message::RequestVoteReply(reply) if reply.granted => format!("votes yes in term {term}"),
         Message::RequestVoteReply(_) => format!("votes no in term {term}"),
@@ -80,26 +78,28 @@ fn message(message: &Message<Proposal>) -> String {
             let previous = append.prev_log;
             let first = previous.index.0 + 1;
             let sent = append.entries.iter().zip(first..).map(|(entry, at)| (Index(at), entry));
-            let what = match append.is_heartbeat() {
+            let summary = match append.is_heartbeat() {
                 true => "heartbeat".to_owned(),
                 false => format!("append {}", entries(sent)),
             };
             let (index, previous, commit) = (previous.index, previous.term, append.leader_commit);
             let round = append.round.0;
-            format!("{what} after {index}@{previous}, commit {commit} (term {term}, round {round})")
+            format!(
+                "{summary} after {index}@{previous}, commit {commit} (term {term}, round {round})"
+            )
         }
-        Message::InstallSnapshot(part) => {
-            let (last, end) = (part.last, part.offset + part.data.len() as u64);
-            let (from, total, round) = (part.offset, part.total, part.round.0);
-            let what = format!("snapshot up to {}@{}", last.index, last.term);
-            format!("{what}, bytes {from} to {end} of {total} (term {term}, round {round})")
+        Message::InstallSnapshot(chunk) => {
+            let (last, end) = (chunk.last, chunk.offset + chunk.data.len() as u64);
+            let (from, total, round) = (chunk.offset, chunk.total, chunk.round.0);
+            let summary = format!("snapshot up to {}@{}", last.index, last.term);
+            format!("{summary}, bytes {from} to {end} of {total} (term {term}, round {round})")
         }
         Message::InstallSnapshotReply(reply) => {
             let (last, received, round) = (reply.last.index, reply.received, reply.round.0);
             format!("has {received} bytes up to {last} (term {term}, round {round})")
         }
-        Message::TimeoutNow(_) => format!("wants it to lead at once (term {term})"),
-        Message::ReadIndex(read) => format!("passes read {} on (term {term})", read.id.0),
+        Message::TimeoutNow(_) => format!("timeout now (term {term})"),
+        Message::ReadIndex(read) => format!("forwards read {} (term {term})", read.id.0),
         Message::ReadIndexReply(reply) => {
             format!("confirms read {} as of {} (term {term})", reply.id.0, reply.index)
         }
@@ -116,7 +116,7 @@ fn message(message: &Message<Proposal>) -> String {
     }
 }
 
-/// A server's state in one line.
+/// Formats a server's state as one line.
 pub fn server(id: ServerId, raft: Option<&Raft<Proposal>>, stored: &Disk) -> String {
     let Some(raft) = raft else { return format!("{id} is down, with {}", disk(stored)) };
     let (role, term, commit, applied) = (raft.role(), raft.term(), raft.commit(), raft.applied());
@@ -131,8 +131,8 @@ pub fn server(id: ServerId, raft: Option<&Raft<Proposal>>, stored: &Disk) -> Str
     format!("{id} {role} term {term}, {known}{members}: {replaced}{log}")
 }
 
-/// What else may be seen of a server, a line for each.
-pub fn inside(raft: &Raft<Proposal>) -> Vec<String> {
+/// Formats a server's timers, round, received votes and durable hard state, one line each.
+pub fn details(raft: &Raft<Proposal>) -> Vec<String> {
     let id = raft.id();
     let timer = |name: &str, timer: Option<Timer>| {
         let Timer { armed, deadline } = timer?;
@@ -145,13 +145,13 @@ pub fn inside(raft: &Raft<Proposal>) -> Vec<String> {
         timer("quorum", raft.quorum_timer()),
         timer("transfer", raft.transfer_timer()),
         raft.round().map(|round| format!("{id} is in round {}", round.0)),
-        (!votes.is_empty()).then(|| format!("{id} was answered: {}", votes.join(", "))),
+        (!votes.is_empty()).then(|| format!("{id} has vote replies: {}", votes.join(", "))),
         Some(format!("{id} has {} durably", hard_state(&raft.durable_hard_state()))),
     ];
     lines.into_iter().flatten().collect()
 }
 
-/// How far a read of `of` has come at a server.
+/// Formats the stage that a read from server `of` has on server `at`.
 pub fn stage(at: &Raft<Proposal>, of: ServerId, read: ReadId) -> Option<String> {
     let stage = match at.id() == of {
         true => at.read_stage(read)?,
@@ -161,13 +161,13 @@ pub fn stage(at: &Raft<Proposal>, of: ServerId, read: ReadId) -> Option<String> 
         ReadStage::Waiting(None) => "waits".to_owned(),
         ReadStage::Waiting(Some(round)) => format!("waits for the end of round {}", round.0),
         ReadStage::InRound(round) => format!("is in round {}", round.0),
-        ReadStage::PassedOn(to) => format!("is passed on to {to}"),
+        ReadStage::PassedOn(to) => format!("is forwarded to {to}"),
         ReadStage::Confirmed(index) => format!("is confirmed as of {index}"),
     };
     Some(format!("{}: read {} of {of} {stage}", at.id(), read.0))
 }
 
-/// What a leader knows of a follower.
+/// Formats a leader's replication progress for a follower.
 pub fn progress(leader: &Raft<Proposal>, peer: ServerId) -> Option<String> {
     let progress = leader.progress(peer)?;
     let (matched, next) = (progress.match_index(), progress.next_index());
@@ -181,8 +181,8 @@ pub fn progress(leader: &Raft<Proposal>, peer: ServerId) -> Option<String> {
     Some(format!("{} sees {peer}: match {matched}, next {next}, {flow}", leader.id()))
 }
 
-/// What of a core is told when it changes.
-pub struct Facts {
+/// The parts of a server's state whose changes are printed.
+pub struct Observed {
     role: Role,
     term: Term,
     leader: Option<ServerId>,
@@ -191,7 +191,7 @@ pub struct Facts {
     transferee: Option<ServerId>,
 }
 
-impl Facts {
+impl Observed {
     pub fn of(raft: &Raft<Proposal>) -> Self {
         Self {
             role: raft.role(),
@@ -203,27 +203,27 @@ impl Facts {
         }
     }
 
-    /// Tells what has changed since.
-    pub fn changes(&self, raft: &Raft<Proposal>, story: &mut Vec<String>) {
+    /// Appends a line for each difference between this state and the server's current one.
+    pub fn changes(&self, raft: &Raft<Proposal>, trace: &mut Vec<String>) {
         let now = Self::of(raft);
         let id = raft.id();
         if (now.role, now.term) != (self.role, self.term) {
-            story.push(format!("{id} is {} in term {}", now.role, now.term));
+            trace.push(format!("{id} is {} in term {}", now.role, now.term));
         }
         if now.leader != self.leader && now.role == Role::Follower {
             let whom = now.leader.map_or("nobody".to_owned(), |leader| leader.to_string());
-            story.push(format!("{id} follows {whom}"));
+            trace.push(format!("{id} follows {whom}"));
         }
         if now.commit != self.commit {
-            story.push(format!("{id} knows {} committed", now.commit));
+            trace.push(format!("{id} commits up to {}", now.commit));
         }
         if now.membership != self.membership {
-            story.push(format!("{id} goes by the members {}", now.membership));
+            trace.push(format!("{id} uses the membership {}", now.membership));
         }
         if now.transferee != self.transferee && now.role == Role::Leader {
-            story.push(match now.transferee {
+            trace.push(match now.transferee {
                 Some(to) => format!("{id} is handing over to {to}"),
-                None => format!("{id} hands over no more"),
+                None => format!("{id} abandons the transfer"),
             });
         }
     }

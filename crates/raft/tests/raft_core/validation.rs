@@ -4,9 +4,9 @@ use crate::disk::Proposal;
 use proptest::prelude::*;
 use raftbank_raft::{
     AppendEntriesReply, AppendOutcome, ChangeRefused, CompactError, Config, ConfigError,
-    DEFAULT_MAX_UNCOMMITTED_ENTRIES, HardState, Index, MAX_SNAPSHOT_BYTES, Membership, Message,
-    NotLeader, Position, Raft, RequestVoteReply, Rng, Role, Round, ServerId, Snapshot, Span,
-    StartError, Stored, StoredError, Term, Time, TryProposeError, Writes,
+    DEFAULT_MAX_UNCOMMITTED_ENTRIES, HardState, Index, MAX_INDEX, MAX_SNAPSHOT_BYTES, Membership,
+    Message, NotLeader, Position, Raft, RequestVoteReply, Rng, Role, Round, ServerId, Snapshot,
+    Span, StartError, Stored, StoredError, Term, Time, TryProposeError, Writes,
 };
 
 type Server = Raft<Proposal>;
@@ -304,7 +304,9 @@ proptest! {
             let is_accepted = raft.try_propose(entry(raft.term().0)).is_ok();
             drain(&mut raft);
             prop_assert_eq!(is_accepted, raft.role() == Role::Leader);
-            prop_assert!(!is_accepted || raft.applied() == raft.last_index());
+            // Entries above the maximum index are never committed.
+            let must_commit = is_accepted && raft.last_index() <= MAX_INDEX;
+            prop_assert!(!must_commit || raft.applied() == raft.last_index());
         }
     }
 
