@@ -1,19 +1,20 @@
-//! Three servers that keep one log with Raft, over a queue instead of a network.
+//! Three Raft servers in one process, with a queue for a network.
 //!
-//! `cargo run -p raftbank-raft --example three_servers` elects a leader, replicates and takes snapshots.
-//! The leader crashes and restarts from its disk. Then a new server joins and catches up from a
-//! snapshot. The output is a log that `raftbank check` reads.
+//! `cargo run -p raftbank-raft --example three_servers` elects a leader, replicates and takes
+//! snapshots. The leader crashes and restarts from its disk. Then a new server joins and catches up
+//! from a snapshot. The output is a log that `raftbank check` reads.
 
-use raftbank_raft::base::random::stream;
-use raftbank_raft::base::{Membership, ServerId, Span, Term, Time};
-use raftbank_raft::{Config, Entry, Message, Raft, Role, Snapshot, Stored};
+use raftbank_raft::{
+    Config, Entry, Membership, Message, Raft, Rng, Role, ServerId, Snapshot, Span, Stored, Term,
+    Time,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 
-/// How many applied entries a log may hold before it is compacted.
+/// The number of applied entries at which a log is compacted.
 const SNAPSHOT_INTERVAL: u64 = 2;
 
-/// What is replicated: a command, or a change of the members.
+/// A log entry: a command, or a membership change.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Command {
     term: Term,
@@ -35,24 +36,24 @@ impl Entry for Command {
     }
 }
 
-/// A server: its Raft while it runs, its disk, and what it has applied.
+/// A server: its Raft instance while it runs, its disk, and its state machine.
 #[derive(Default)]
 struct Server {
     raft: Option<Raft<Command>>,
-    /// What was written, one Ready behind the other.
+    /// The serialized writes of each `Ready`, in order.
     journal: Vec<Vec<u8>>,
-    /// How much of the journal survives a crash.
+    /// The number of journal records that survive a crash.
     synced: usize,
     state: Vec<String>,
 }
 
-/// A message on its way, as bytes: when it arrives, from whom, to whom.
-type Letter = (Time, ServerId, ServerId, Vec<u8>);
+/// A message in flight: arrival time, sender, receiver and bytes.
+type Envelope = (Time, ServerId, ServerId, Vec<u8>);
 
 struct Cluster {
-    founders: Membership,
+    initial_membership: Membership,
     servers: BTreeMap<ServerId, Server>,
-    queue: VecDeque<Letter>,
+    queue: VecDeque<Envelope>,
     now: Time,
     starts: u64,
 }
@@ -64,30 +65,34 @@ impl Cluster {
         let server = self.servers.entry(id).or_default();
         let mut stored = Stored::default();
         for writes in &server.journal {
-            stored.apply(postcard::from_bytes(writes).expect("it was written here"));
+            let writes = postcard::from_bytes(writes).expect("the journal is intact");
+            stored.try_apply(writes).expect("the journal is in order");
         }
-        let Stored { hard_state, snapshot, log } = stored;
-        let config = Config::new(id, self.founders.clone());
-        let random = stream(self.starts, "a life of its own");
-        server.state = snapshot.as_ref().map(restore).unwrap_or_default();
-        server.raft = Some(Raft::new(config, hard_state, snapshot, log, random, self.now));
-        say(self.now, format!("START {id} term={}", hard_state.term));
+        let term = stored.hard_state.term;
+        let config = Config::new(id, self.initial_membership.clone());
+        // Each start needs a different seed.
+        let rng = Rng::new(self.starts);
+        server.state = stored.snapshot.as_ref().map(restore).unwrap_or_default();
+        server.raft =
+            Some(Raft::try_new(config, stored, rng, self.now).expect("the state is valid"));
+        log_event(self.now, format!("START {id} term={term}"));
     }
 
     fn crash(&mut self, id: ServerId) {
-        let server = self.servers.get_mut(&id).expect("it is there");
+        let server = self.servers.get_mut(&id).expect("the server exists");
         server.raft = None;
         server.journal.truncate(server.synced);
-        say(self.now, format!("CRASH {id}"));
+        log_event(self.now, format!("CRASH {id}"));
     }
 
-    /// Lets messages arrive and time pass until something is so.
+    /// Delivers messages and fires timers until the condition holds.
     fn run_until(&mut self, holds: impl Fn(&Self) -> bool) {
         while !holds(self) {
             let wake = |(id, server): (&ServerId, &Server)| {
                 server.raft.as_ref()?.next_wake().map(|at| (at, *id))
             };
-            let (wake_at, sleeper) = self.servers.iter().filter_map(wake).min().expect("one runs");
+            let (wake_at, timer_owner) =
+                self.servers.iter().filter_map(wake).min().expect("a timer is running");
             match self.queue.pop_front_if(|(at, ..)| *at <= wake_at) {
                 Some((at, from, to, bytes)) => {
                     self.now = at;
@@ -97,41 +102,41 @@ impl Cluster {
                 }
                 None => {
                     self.now = wake_at.max(self.now);
-                    self.input(sleeper, |raft, now| raft.wake(now));
+                    self.input(timer_owner, |raft, now| raft.wake(now));
                 }
             }
         }
     }
 
-    /// Gives a server something to do, and does what it wants done: persist, then send, then apply.
+    /// Gives a server an input, and processes its output: persist, then send, then apply.
     fn input(&mut self, id: ServerId, act: impl FnOnce(&mut Raft<Command>, Time)) {
         let Self { servers, queue, now, .. } = self;
         let Some(Server { raft: Some(raft), journal, synced, state }) = servers.get_mut(&id) else {
             return;
         };
-        let led = raft.role() == Role::Leader;
+        let was_leader = raft.role() == Role::Leader;
         act(raft, *now);
-        if !led && raft.role() == Role::Leader {
-            say(*now, format!("LEAD {id} term={}", raft.term()));
+        if !was_leader && raft.role() == Role::Leader {
+            log_event(*now, format!("LEAD {id} term={}", raft.term()));
         }
         loop {
-            if let Some(command) = duty(raft) {
-                raft.propose(command).expect("a leader may do its duty");
+            if let Some(command) = required_entry(raft) {
+                raft.try_propose(command).expect("required entries are accepted");
             }
             let Some(ready) = raft.take_ready() else { return };
             let (writes, held) = ready.into_parts();
-            journal.push(postcard::to_stdvec(&writes).expect("it can be written"));
+            journal.push(postcard::to_stdvec(&writes).expect("the value serializes"));
             // A real disk calls fsync here. Otherwise only the commit index changed, which may be lost.
             if writes.must_sync {
                 *synced = journal.len();
             }
             let outbox = raft.persisted(held, *now);
             for (to, message) in outbox.messages {
-                let bytes = postcard::to_stdvec(&message).expect("it can be written");
+                let bytes = postcard::to_stdvec(&message).expect("the value serializes");
                 queue.push_back((*now + Span::ms(10), id, to, bytes));
             }
             if let Some(snapshot) = outbox.snapshot {
-                say(
+                log_event(
                     *now,
                     format!(
                         "SNAPSHOT {id} index={} term={}",
@@ -141,28 +146,28 @@ impl Cluster {
                 *state = restore(&snapshot);
             }
             for (index, command) in outbox.committed {
-                say(*now, format!("APPLY {id} index={index} value={}", command.text));
+                log_event(*now, format!("APPLY {id} index={index} value={}", command.text));
                 state.push(command.text);
             }
             if raft.applied().0 >= raft.log().base().index.0 + SNAPSHOT_INTERVAL {
-                let data = postcard::to_stdvec(state).expect("it can be written");
-                raft.compact(raft.applied(), data.into());
+                let data = postcard::to_stdvec(state).expect("the value serializes");
+                raft.try_compact(raft.applied(), data.into()).expect("the index is applied");
             }
         }
     }
 
     /// Proposes a command to the leader.
     fn propose(&mut self, text: &str, membership: Option<Membership>) {
-        let leader = self.leader().expect("somebody leads");
+        let leader = self.leader().expect("there is a leader");
         self.input(leader, |raft, _| {
             let membership =
-                membership.map(|it| raft.plan_change(&it).expect("it is possible now"));
+                membership.map(|it| raft.plan_change(&it).expect("no change is in progress"));
             let command = Command { term: raft.term(), text: text.to_owned(), membership };
-            raft.propose(command).expect("it leads");
+            raft.try_propose(command).expect("the leader accepts it");
         });
     }
 
-    /// The leader of the latest term.
+    /// Returns the leader with the highest term.
     fn leader(&self) -> Option<ServerId> {
         let rafts = self.servers.values().filter_map(|server| server.raft.as_ref());
         let leaders = rafts.filter(|raft| raft.role() == Role::Leader);
@@ -174,9 +179,9 @@ impl Cluster {
     }
 }
 
-/// What a leader must propose by itself: an entry that opens its term, and the second half of a
-/// change of members.
-fn duty(raft: &Raft<Command>) -> Option<Command> {
+/// Returns the entry that a leader is required to propose now: the first of its term, or the last
+/// step of a membership change.
+fn required_entry(raft: &Raft<Command>) -> Option<Command> {
     let term = raft.term();
     if raft.role() == Role::Leader && raft.last_term() < term {
         return Some(Command { term, text: format!("opening-{term}"), membership: None });
@@ -189,30 +194,30 @@ fn restore(snapshot: &Snapshot) -> Vec<String> {
     postcard::from_bytes(&snapshot.data).expect("a server of this cluster wrote it")
 }
 
-fn say(now: Time, event: String) {
+fn log_event(now: Time, event: String) {
     println!("{:06} {event}", now.0 / 1000);
 }
 
 fn main() {
-    // Numbers above nine are for clusters that are no bank's.
+    // Ids need not be consecutive.
     let [one, two, three, newcomer] =
-        [1, 2, 3, 12].map(|number| ServerId::member(number).expect("a number up to 25"));
-    let founders = Membership::of([one, two, three]);
+        [1, 2, 3, 12].map(|number| ServerId::try_new(number).expect("a number up to 25"));
+    let initial_membership = Membership::of([one, two, three]);
     let (servers, queue) = (BTreeMap::new(), VecDeque::new());
-    let mut cluster = Cluster { founders, servers, queue, now: Time::ZERO, starts: 0 };
+    let mut cluster = Cluster { initial_membership, servers, queue, now: Time::ZERO, starts: 0 };
     [one, two, three, newcomer].into_iter().for_each(|id| cluster.start(id));
 
     cluster.run_until(|it| it.leader().is_some());
     cluster.propose("first", None);
     cluster.run_until(|it| [one, two, three].iter().all(|id| it.has_applied(*id, "first")));
 
-    let former = cluster.leader().expect("somebody leads");
-    cluster.crash(former);
+    let old_leader = cluster.leader().expect("there is a leader");
+    cluster.crash(old_leader);
     cluster.run_until(|it| it.leader().is_some());
     cluster.propose("second", None);
-    cluster.start(former);
-    assert!(cluster.has_applied(former, "first"), "its own snapshot holds that");
-    cluster.run_until(|it| it.has_applied(former, "second"));
+    cluster.start(old_leader);
+    assert!(cluster.has_applied(old_leader, "first"), "its snapshot has the entry");
+    cluster.run_until(|it| it.has_applied(old_leader, "second"));
 
     cluster.propose("replace", Some(Membership::of([one, two, newcomer])));
     cluster.run_until(|it| [one, newcomer].iter().all(|id| it.has_applied(*id, "settled")));
