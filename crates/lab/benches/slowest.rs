@@ -1,7 +1,8 @@
-//! How long the Log lab takes for its slowest answers, beside the time of one frame.
+//! Benchmark of the Log lab's slowest answers, compared with the duration of one frame.
 //!
-//! `cargo bench -p raftbank-lab` answers all questions about 20,000 sets of nine logs of up to 30 entries.
-//! The logs are branches of a random tree, so they keep Log Matching, and many of them cannot occur.
+//! `cargo bench -p raftbank-lab` answers all questions about 20,000 sets of nine logs of up to 30
+//! entries. The logs are branches of a random tree, so they satisfy Log Matching, but many of them
+//! cannot occur.
 
 #![expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
 
@@ -38,7 +39,8 @@ fn main() {
         times.push(start.elapsed());
     }
     times.sort();
-    let [median, most, slowest] = [SETS / 2, SETS * 99 / 100, SETS - 1].map(|place| times[place]);
+    let [median, most, slowest] =
+        [SETS / 2, SETS * 99 / 100, SETS - 1].map(|position| times[position]);
     println!(
         "median {median:.1?}, 99th percentile {most:.1?}, slowest {slowest:.1?}; a frame is {FRAME:.1?}"
     );

@@ -1,16 +1,16 @@
-//! Who would vote for whom (paper §5.4.1).
+//! The election restriction: which servers would vote for a candidate (paper §5.4.1).
 
 use crate::logs::{Logs, last};
 use raftbank_raft::Position;
 use raftbank_raft::base::ServerId;
 use std::cmp::Ordering;
 
-/// One server's answer to a candidate.
+/// One server's vote for or against a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ballot {
     pub voter: ServerId,
     pub candidate: ServerId,
-    /// The last entries of their logs.
+    /// The voter's last log entry.
     pub voter_last: Position,
     pub candidate_last: Position,
 }
@@ -42,7 +42,7 @@ impl Ballot {
 }
 
 impl Logs {
-    /// Every server's answer if this candidate asks first.
+    /// Returns every server's vote, assuming that this candidate asks first.
     pub fn ballots(&self, candidate: ServerId) -> impl Iterator<Item = Ballot> + '_ {
         let candidate_last = last(&self[candidate]);
         self.iter().map(move |(voter, log)| Ballot {
@@ -53,7 +53,7 @@ impl Logs {
         })
     }
 
-    /// The servers that would vote for a candidate, itself included.
+    /// Returns the servers that would vote for a candidate, itself included.
     pub fn voters(&self, candidate: ServerId) -> Vec<ServerId> {
         self.ballots(candidate).filter(Ballot::is_granted).map(|ballot| ballot.voter).collect()
     }
@@ -62,7 +62,7 @@ impl Logs {
         self.votes_missing(candidate) == 0
     }
 
-    /// The servers that can win the next election. There is always one.
+    /// Returns the servers that can win the next election. There is always at least one.
     pub fn electable(&self) -> Vec<ServerId> {
         self.servers().filter(|server| self.can_win(*server)).collect()
     }

@@ -1,4 +1,4 @@
-//! The Log lab: the questions that exams ask about a few Raft logs, answered with reasons.
+//! The Log lab: answers exam-style questions about a set of Raft logs, with reasons.
 //!
 //! | question | answer |
 //! |---|---|
@@ -11,12 +11,12 @@
 //!
 //! The rules are those of the paper's Figure 2, without extensions: a new leader need not append an
 //! entry, and one AppendEntries may carry only some of the entries that a follower lacks. All
-//! servers have just restarted in the highest term of their logs. So nobody leads, no message is in
-//! flight, and everybody may vote in the next term.
+//! servers have just restarted in the highest term of their logs. So there is no leader, no message
+//! is in flight, and every server may vote in the next term.
 //!
-//! A server's terms only rise, so the events of any execution can be sorted by term. A past or a
-//! future is therefore a list of [`Round`]s: somebody is elected, appends entries, and copies parts
-//! of its log to some followers.
+//! A server's terms only increase, so the events of any execution can be sorted by term. A past or
+//! a future is therefore a list of [`Round`]s: in each, a leader is elected, appends entries, and
+//! copies parts of its log to some followers.
 
 mod election;
 mod logs;

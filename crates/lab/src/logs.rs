@@ -6,10 +6,10 @@ use std::ops;
 
 pub const MAX_LOGS: usize = MAX_SERVERS as usize;
 
-/// The most entries that somebody may enter for one log.
+/// The maximum number of entries that a user may enter for one log.
 pub const MAX_ENTRIES: usize = 30;
 
-/// The highest term that somebody may enter.
+/// The highest term that a user may enter.
 pub const MAX_TERM: u64 = 999;
 
 /// One log for each server, from S1 on. There is at least one.
@@ -17,7 +17,7 @@ pub const MAX_TERM: u64 = 999;
 pub struct Logs(pub(crate) Vec<Vec<Term>>);
 
 impl Logs {
-    /// The paper's Figure 7: its leader, then the followers (a) to (f).
+    /// Returns the paper's Figure 7: its leader, then the followers (a) to (f).
     pub fn figure_7() -> Self {
         Self::of(&[
             &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
@@ -30,7 +30,7 @@ impl Logs {
         ])
     }
 
-    /// The paper's Figure 8 (c).
+    /// Returns the paper's Figure 8 (c).
     pub fn figure_8() -> Self {
         Self::of(&[&[1, 2, 4], &[1, 2], &[1, 2], &[1], &[1, 3]])
     }
@@ -63,12 +63,12 @@ impl Logs {
         self.0.iter().flatten().copied().max().unwrap_or_default()
     }
 
-    /// The length of the longest log.
+    /// Returns the length of the longest log.
     pub fn longest(&self) -> usize {
         self.0.iter().map(Vec::len).max().unwrap_or_default()
     }
 
-    /// Every entry once, by index and then by term.
+    /// Returns every entry once, ordered by index and then by term.
     pub fn distinct_entries(&self) -> Vec<Position> {
         let mut all: Vec<Position> = self.0.iter().flat_map(|log| entries(log)).collect();
         shared_sort::sort_by_key(&mut all, |entry| (entry.index, entry.term));
@@ -76,8 +76,8 @@ impl Logs {
         all
     }
 
-    /// The first and last of each run of entries that have one term and stand in the same logs. The
-    /// entries of a run are all safe, or all overwritten by the same future.
+    /// Returns the first and last entry of each maximal run of entries that share a term and are in
+    /// the same logs. The entries of a run are all safe, or all overwritten by the same future.
     pub fn stretches(&self) -> Vec<[Position; 2]> {
         let mut all = self.distinct_entries();
         shared_sort::sort(&mut all);
@@ -90,7 +90,7 @@ impl Logs {
         runs
     }
 
-    /// The servers whose logs have this entry.
+    /// Returns the servers whose logs have this entry.
     pub fn holders(&self, entry: Position) -> Vec<ServerId> {
         self.servers().filter(|server| has(&self[*server], entry)).collect()
     }
@@ -108,12 +108,12 @@ impl ops::Index<ServerId> for Logs {
     }
 }
 
-/// The entries of a log, from index 1 on.
+/// Iterates over the positions of a log's entries, from index 1 on.
 pub fn entries(log: &[Term]) -> impl Iterator<Item = Position> + '_ {
     log.iter().zip(1..).map(|(term, index)| Position { term: *term, index: Index(index) })
 }
 
-/// The last entry of a log. A log with a greater one is more up to date.
+/// Returns the position of a log's last entry. A log with a greater one is more up to date.
 pub fn last(log: &[Term]) -> Position {
     Position { term: log.last().copied().unwrap_or_default(), index: Index(log.len() as u64) }
 }
@@ -123,7 +123,7 @@ pub(crate) fn has(log: &[Term], entry: Position) -> bool {
     log.get(..entry.index.0 as usize).is_some_and(|prefix| last(prefix) == entry)
 }
 
-/// How many entries two logs share before they differ.
+/// Returns the length of two logs' common prefix.
 pub(crate) fn shared(one: &[Term], other: &[Term]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }

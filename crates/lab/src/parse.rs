@@ -1,12 +1,12 @@
-//! Logs as people type or paste them, and as links carry them.
+//! Parses logs from typed or pasted text, and encodes them for links.
 
 use crate::logs::{Logs, MAX_ENTRIES, MAX_LOGS, MAX_TERM};
 use raftbank_raft::base::Term;
 
-/// How much of a bad word an error repeats.
+/// The maximum number of characters of a bad word that an error quotes.
 const QUOTED_MAX: usize = 20;
 
-/// Stands for an empty log in a link.
+/// The code for an empty log in a link.
 const EMPTY: &str = "0";
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -61,12 +61,13 @@ pub fn parse_log(line: &str) -> Vec<&str> {
         words.remove(0);
     }
     words.drain(..words.iter().take_while(|word| word.is_empty()).count());
-    // A table fills its short rows up with dashes.
+    // Tables pad short rows with dashes.
     while words.pop_if(|word| is_blank(word)).is_some() {}
     words
 }
 
-/// An empty cell of a table is an empty word, so that a gap in a log is not closed silently.
+/// Splits a line into words. An empty table cell gives an empty word, so that a gap in a log is
+/// reported.
 fn words(line: &str) -> impl Iterator<Item = &str> {
     let is_space = |letter: char| letter.is_whitespace() || "[]{}\"\u{feff}".contains(letter);
     let cells = line.split([',', ';', '|', '\t']).flat_map(move |cell| {
@@ -80,7 +81,7 @@ fn is_blank(word: &str) -> bool {
     word.chars().all(|letter| "-–—_∅".contains(letter)) || word.eq_ignore_ascii_case("empty")
 }
 
-/// `S1:` and `1: ` are labels, but `1:1` may be an index with a term, and must not be misread.
+/// Strips a leading label. `S1:` and `1: ` are labels, but `1:1` may be an index with a term.
 fn without_label(line: &str) -> &str {
     match line.split_once([':', '=']) {
         Some((label, rest)) if label.contains(char::is_alphabetic) || rest.starts_with(' ') => rest,
@@ -88,7 +89,7 @@ fn without_label(line: &str) -> &str {
     }
 }
 
-/// `S1`, `a`, `(a)`, `a)` or `leader`.
+/// Whether a word names a server, like `S1`, `a`, `(a)`, `a)` or `leader`.
 fn is_name(word: &str) -> bool {
     let name = word.trim_matches(['(', ')', '.']).to_ascii_lowercase();
     let number = name.trim_start_matches(|letter: char| letter.is_ascii_alphabetic());
@@ -99,7 +100,7 @@ fn is_name(word: &str) -> bool {
     }
 }
 
-/// The rule below the heading of a table.
+/// Whether a line is the separator below a table's heading.
 fn is_rule(line: &str) -> bool {
     line.contains("---") && line.chars().all(|letter| "-|+: \t".contains(letter))
 }
@@ -112,7 +113,8 @@ fn numbers(line: &str) -> Vec<u64> {
     words(line).filter_map(|word| word.parse().ok()).collect()
 }
 
-/// A row of indexes says so, or counts up above rows that have labels.
+/// Whether a line is a heading of indexes: it contains "index", or counts upwards above a labelled
+/// row.
 fn is_heading(line: &str, next: Option<&str>) -> bool {
     let numbers = numbers(line);
     let counts =
@@ -122,7 +124,7 @@ fn is_heading(line: &str, next: Option<&str>) -> bool {
 }
 
 impl Logs {
-    /// From the words of each log's entries.
+    /// Parses logs that are already split into one word per entry.
     pub fn from_words<W: AsRef<str>>(logs: &[Vec<W>]) -> Result<Self, ParseError> {
         match logs.len() {
             0 => return Err(ParseError::NoLogs),
@@ -145,7 +147,7 @@ impl Logs {
     pub fn split(text: &str) -> Result<Vec<Vec<&str>>, ParseError> {
         let is_filler = |letter: char| letter.is_whitespace() || "],\u{feff}".contains(letter);
         let is_row = |row: &&str| row.trim() != "[" && !row.chars().all(is_filler) && !is_rule(row);
-        // Among several lines, semicolons are a spreadsheet's.
+        // In multi-line text, semicolons separate spreadsheet cells.
         let is_table = text.trim().contains(['\n', '\r']);
         let ends = |letter| matches!(letter, '\n' | '\r') || (letter == ';' && !is_table);
         let lines = text.split(ends).flat_map(|line| line.split_inclusive(']'));
@@ -162,7 +164,7 @@ impl Logs {
         Self::from_words(&Self::split(text)?)
     }
 
-    /// As in a link: `1.2.4-1.2-0`, where 0 is an empty log.
+    /// Encodes the logs for a link, as in `1.2.4-1.2-0`, where 0 is an empty log.
     pub fn to_code(&self) -> String {
         let code = |log: &Vec<Term>| match log.is_empty() {
             true => EMPTY.to_owned(),

@@ -1,4 +1,4 @@
-//! Exercises, drawn by playing random histories under Raft's rules.
+//! Generates random exercises by simulating histories under Raft's rules.
 
 use crate::logs::Logs;
 use raftbank_raft::base::Term;
@@ -8,11 +8,12 @@ use std::collections::BTreeSet;
 
 const SERVERS: usize = 5;
 
-/// The longest log of an exercise.
+/// The maximum length of a log in an exercise.
 const LONGEST: usize = 8;
 
 impl Logs {
-    /// The logs at the end of a random history, in which at least three logs differ and two conflict.
+    /// Returns the logs at the end of a random history, of which at least three differ and two
+    /// conflict.
     pub fn random(seed: u64) -> Self {
         let mut rng = stream(seed, "lab");
         loop {
@@ -26,7 +27,8 @@ impl Logs {
         }
     }
 
-    /// The leader of the last term appends an entry, so that no server is in a term above the logs'.
+    /// Simulates `terms` random terms. The last leader appends an entry, so that no server's term
+    /// exceeds the logs' highest.
     pub(crate) fn play_randomly(rng: &mut Rng, servers: usize, terms: u64) -> Self {
         let mut logs = Self::empty(servers);
         for term in 1..=terms {

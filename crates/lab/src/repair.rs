@@ -1,11 +1,11 @@
-//! How a new leader repairs a follower's log, as Figure 2 has it: back by one entry for each
-//! rejection.
+//! Log repair as in the paper's Figure 2: a new leader backs up by one entry for each rejection.
 
 use crate::Violation;
 use crate::logs::{Logs, has, last, shared};
 use raftbank_raft::Position;
 use raftbank_raft::base::{ServerId, Term};
 
+/// The messages with which a new leader makes one follower's log match its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repair {
     pub leader: ServerId,
@@ -21,7 +21,7 @@ pub struct Exchange {
     /// `prevLogIndex` and `prevLogTerm`.
     pub previous: Position,
     pub entries: Vec<Term>,
-    /// True if the leader has just appended the entry that it sends.
+    /// Whether the leader has just appended the entry that it sends.
     pub is_new_entry: bool,
     pub reply: Reply,
     pub after: Logs,
@@ -79,7 +79,7 @@ impl Repair {
         self.exchanges.iter().filter(|it| !matches!(it.reply, Reply::Accepted { .. })).count()
     }
 
-    /// Sends the leader's entries after this many.
+    /// Sends the leader's entries after index `previous`, and records the exchange.
     fn send(&mut self, logs: &mut Logs, previous: usize, is_new_entry: bool) {
         let log = logs[self.leader].to_vec();
         let (before, entries) = log.split_at(previous);

@@ -1,17 +1,18 @@
-//! One term of a past or a future.
+//! One term of a simulated history or future.
 
 use crate::logs::Logs;
 use raftbank_raft::base::{ServerId, Term, shared_sort};
 use std::iter;
 
-/// A server wins an election, appends entries, and copies parts of its log to some followers.
+/// One term: a server wins an election, appends entries, and replicates part of its log to some
+/// followers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Round {
     pub term: Term,
     pub leader: ServerId,
-    /// Everybody who votes for it, itself included.
+    /// The servers that vote for the leader, itself included.
     pub voters: Vec<ServerId>,
-    /// How many entries it appends.
+    /// The number of entries that the leader appends.
     pub appended: usize,
     /// The followers whose logs change. Each then has the leader's log up to this index.
     pub copies: Vec<(ServerId, usize)>,
@@ -19,8 +20,7 @@ pub struct Round {
 }
 
 impl Logs {
-    /// Lets a server lead a term. A follower that has the entries already keeps its log, with
-    /// whatever follows them.
+    /// Simulates one term. A follower that already has the copied entries keeps its whole log.
     pub(crate) fn lead(
         &mut self,
         term: Term,

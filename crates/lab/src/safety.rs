@@ -1,4 +1,4 @@
-//! Which entries no future leader can overwrite.
+//! Finds the entries that no future leader can overwrite.
 //!
 //! An entry is safe if every server that can ever lead has it. That is not just those that can win
 //! the next election. A leader may replace a follower's last entries by older ones and crash before
@@ -9,12 +9,12 @@
 //! the part of such a log that is not yet ahead its *stem*.
 //!
 //! - If all logs ahead have the same stem, no leader ever changes a stem. They all stay ahead, and
-//!   neither this server nor one further behind ever wins.
-//! - If two servers that can lead have different stems, they can cut back all logs ahead but one
+//!   neither this server nor a less up-to-date one ever wins.
+//! - If two servers that can lead have different stems, they can truncate all logs ahead but one
 //!   (`Future::cut_back`). Then the server wins.
 //!
-//! So the servers that can ever lead are found by going from the most up-to-date log downwards, until
-//! the first case holds.
+//! So the servers that can ever lead are found by going from the most up-to-date log downwards,
+//! until the first case holds.
 
 use crate::logs::{Logs, entries, has, last, shared};
 use crate::{Round, Violation};
@@ -22,6 +22,7 @@ use raftbank_raft::Position;
 use raftbank_raft::base::{Index, ServerId, Term, shared_sort};
 use std::cmp::Reverse;
 
+/// The safe prefix of a set of logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Safety {
     logs: Logs,
@@ -31,8 +32,10 @@ pub struct Safety {
 }
 
 impl Safety {
+    /// Analyses the logs.
+    ///
     /// # Errors
-    /// If an index and a term do not identify an entry, so that the question has no meaning.
+    /// If the logs are inconsistent, so that an index and a term do not identify an entry.
     pub fn of(logs: &Logs) -> Result<Self, Violation> {
         logs.check_consistency()?;
         let can_lead = |it: &ServerId| logs.can_win(*it) || different_stems(logs, *it).is_some();
@@ -42,7 +45,7 @@ impl Safety {
         Ok(Self { logs: logs.clone(), safe: top[..length].to_vec(), leaders })
     }
 
-    /// The index of the last safe entry; 0 if there is none.
+    /// Returns the index of the last safe entry, or 0 if there is none.
     pub fn index(&self) -> Index {
         last(&self.safe).index
     }
@@ -51,7 +54,7 @@ impl Safety {
         has(&self.safe, entry)
     }
 
-    /// A future after which no log has this entry; `None` if it is safe.
+    /// Returns a future after which no log has this entry, or `None` if the entry is safe.
     pub fn overwrite(&self, entry: Position) -> Option<Vec<Round>> {
         let leader = *self.leaders.iter().find(|it| !has(&self.logs[**it], entry))?;
         let term = self.logs.highest_term();
@@ -64,25 +67,26 @@ impl Safety {
     }
 }
 
-/// All servers, the most up-to-date one first.
+/// Returns all servers, the most up-to-date one first.
 fn ranking(logs: &Logs) -> Vec<ServerId> {
     let mut servers: Vec<_> = logs.servers().collect();
     shared_sort::sort_by_key(&mut servers, |server| Reverse(last(&logs[*server])));
     servers
 }
 
-/// The servers that refuse a candidate, the most up-to-date one first.
+/// Iterates over the servers that refuse a candidate, the most up-to-date one first.
 fn ahead(logs: &Logs, candidate: ServerId) -> impl Iterator<Item = ServerId> + '_ {
     ranking(logs).into_iter().take_while(move |it| last(&logs[*it]) > last(&logs[candidate]))
 }
 
-/// The part of a server's log that is no more up to date than the candidate's log.
+/// Returns the longest prefix of a server's log that is no more up to date than the candidate's
+/// log.
 fn stem(logs: &Logs, server: ServerId, candidate: ServerId) -> &[Term] {
     let limit = last(&logs[candidate]);
     &logs[server][..entries(&logs[server]).take_while(|entry| *entry <= limit).count()]
 }
 
-/// The most up-to-date server, and the first one after it that is ahead with another stem.
+/// Returns the most up-to-date server, and the next one that is ahead with a different stem.
 fn different_stems(logs: &Logs, candidate: ServerId) -> Option<(ServerId, ServerId)> {
     let mut ahead = ahead(logs, candidate);
     let top = ahead.next()?;
@@ -101,7 +105,8 @@ impl Future {
         self.rounds.push(self.logs.lead(self.term, leader, appended, copies));
     }
 
-    /// A leader replaces the first conflicting entry of some followers, and sends nothing more.
+    /// Adds a term whose leader overwrites the first conflicting entry of some followers, and sends
+    /// nothing more.
     fn truncate(&mut self, leader: ServerId, followers: &[ServerId]) {
         let copy = |it: &ServerId| (*it, shared(&self.logs[leader], &self.logs[*it]) + 1);
         let copies: Vec<_> = followers.iter().map(copy).collect();
@@ -121,10 +126,10 @@ impl Future {
         }
     }
 
-    /// Cuts back enough logs for the candidate to win, with two leaders whose stems differ.
+    /// Truncates enough logs for the candidate to win, using two leaders whose stems differ.
     ///
-    /// The cutter can cut back every log that lacks its stem. If those are too few, the other leader
-    /// first takes that stem away from some more.
+    /// One of them, the cutter, can truncate every log that lacks its stem. If those are too few,
+    /// the other, the helper, first overwrites that stem in some more logs.
     fn cut_back(&mut self, candidate: ServerId, top: ServerId, other: ServerId) {
         let top_cuts = !self.logs[other].starts_with(stem(&self.logs, top, candidate));
         let (cutter, helper) = if top_cuts { (top, other) } else { (other, top) };
@@ -136,7 +141,7 @@ impl Future {
         let (with_stem, without) = split(&self.logs);
         let short = self.logs.votes_missing(candidate).saturating_sub(without.len());
         if short > 0 && !top_cuts {
-            // With a new entry the cutter can win again, whatever the helper hands out.
+            // With a new entry the cutter can win again, whatever the helper replicates.
             self.lead(cutter, 1, Vec::new());
         }
         self.truncate(helper, &with_stem[..short]);

@@ -1,9 +1,10 @@
-//! Why logs cannot occur.
+//! The Raft properties that an impossible set of logs violates.
 
 use crate::logs::{Logs, entries, has, last, shared};
 use raftbank_raft::Position;
 use raftbank_raft::base::{Index, ServerId, Term};
 
+/// The reason why a set of logs cannot occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Violation {
     /// An entry has a lower term than the one before it.
@@ -18,7 +19,7 @@ pub enum Violation {
 }
 
 impl Violation {
-    /// The name of the property or rule in the paper.
+    /// Returns the name of the property or rule in the paper.
     pub fn property(&self) -> &'static str {
         match self {
             Self::FallingTerm { .. } => "Terms never decrease",
@@ -28,7 +29,7 @@ impl Violation {
         }
     }
 
-    /// The entries that show it.
+    /// Returns the entries that show the violation.
     pub fn entries(&self) -> Vec<(ServerId, Index)> {
         match *self {
             Self::FallingTerm { server, entry, .. } => {
@@ -50,9 +51,9 @@ impl Logs {
     /// identifies the whole log up to there.
     pub fn check_consistency(&self) -> Result<(), Violation> {
         for (server, log) in self.iter() {
-            if let Some(place) = log.windows(2).position(|pair| pair[1] < pair[0]) {
-                let entry = last(&log[..place + 2]);
-                return Err(Violation::FallingTerm { server, entry, before: log[place] });
+            if let Some(position) = log.windows(2).position(|pair| pair[1] < pair[0]) {
+                let entry = last(&log[..position + 2]);
+                return Err(Violation::FallingTerm { server, entry, before: log[position] });
             }
         }
         for (servers, [one, other]) in self.pairs() {
@@ -65,7 +66,7 @@ impl Logs {
         Ok(())
     }
 
-    /// One leader writes all entries of a term, one after the other.
+    /// Checks that each term starts at the same index in all logs, as it must with one leader.
     pub(crate) fn check_one_leader(&self) -> Result<(), Violation> {
         for (servers, [one, other]) in self.pairs() {
             let first = |log, term| entries(log).find(|entry| entry.term == term);

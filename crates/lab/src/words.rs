@@ -1,33 +1,25 @@
-//! The answers as sentences, the same on the page and in the terminal.
+//! Formats the lab's answers as sentences, for both the page and the terminal.
 
 use crate::{Comparison, Exchange, Logs, Occurrence, Repair, Reply, Round, Safety, Violation};
 use raftbank_raft::Position;
 use raftbank_raft::base::{ServerId, Term};
+use raftbank_text::{count, count_irregular, list_or_nobody, plural};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-/// `t2 at index 3`.
+/// Formats an entry, as in `t2 at index 3`.
 pub fn entry(entry: Position) -> String {
     format!("t{} at index {}", entry.term, entry.index)
 }
 
-/// `t2 at index 3–5`.
+/// Formats a run of entries, as in `t2 at index 3–5`.
 pub fn stretch([first, last]: [Position; 2]) -> String {
     if first == last { entry(first) } else { format!("{}–{}", entry(first), last.index) }
 }
 
-/// `S1`, `S1 and S2`, `S1, S2 and S3`.
+/// Lists servers, as in `S1, S2 and S3`, or gives `nobody`.
 pub fn names(servers: &[ServerId]) -> String {
-    let names: Vec<String> = servers.iter().map(ServerId::to_string).collect();
-    match names.split_last() {
-        Some((last, [])) => last.clone(),
-        Some((last, others)) => format!("{} and {last}", others.join(", ")),
-        None => "nobody".to_owned(),
-    }
-}
-
-fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
+    list_or_nobody(servers)
 }
 
 pub fn assumption(logs: &Logs) -> String {
@@ -35,13 +27,13 @@ pub fn assumption(logs: &Logs) -> String {
     format!("All servers have just restarted in term {term}, the highest in these logs.")
 }
 
-/// `S4 gets 2 votes. It needs 3.`
+/// Summarizes an election, as in `S4 gets 2 votes. It needs 3.`
 pub fn tally(logs: &Logs, candidate: ServerId) -> String {
-    let votes = count(logs.voters(candidate).len(), "vote", "votes");
+    let votes = count(logs.voters(candidate).len(), "vote");
     format!("{candidate} gets {votes}. It needs {}.", logs.majority())
 }
 
-/// Who votes for a candidate, and why the others refuse.
+/// Names the servers that vote for a candidate, and explains why the others refuse.
 pub fn votes(logs: &Logs, candidate: ServerId) -> String {
     let mut sentences = vec![match logs.voters(candidate).as_slice() {
         [_] => format!("Only {candidate} itself votes for {candidate}."),
@@ -54,7 +46,7 @@ pub fn votes(logs: &Logs, candidate: ServerId) -> String {
         let refusals = logs.ballots(candidate).filter(|it| it.comparison() == comparison);
         let voters: Vec<_> = refusals.map(|ballot| ballot.voter).collect();
         if !voters.is_empty() {
-            let refuse = if voters.len() == 1 { "refuses" } else { "refuse" };
+            let refuse = plural(voters.len(), "refuses", "refuse");
             sentences.push(format!("{} {refuse}, because {candidate}’s {reason}.", names(&voters)));
         }
     }
@@ -68,12 +60,13 @@ pub fn safe_entries(safety: &Safety) -> String {
     }
 }
 
-/// Why a question that relies on Log Matching cannot be asked.
+/// Explains why a question that relies on Log Matching has no answer.
 pub fn no_answer(why: &Violation) -> String {
     format!("This question has no answer, because these logs cannot occur. {}", violation(why))
 }
 
-/// Why some entries are safe, or who can overwrite them. `future` is what [`Safety::overwrite`] found.
+/// Explains why some entries are safe, or who can overwrite them. `future` is the result of
+/// [`Safety::overwrite`].
 pub fn fate(logs: &Logs, entries: [Position; 2], future: Option<&[Round]>) -> String {
     let (entry, holders) = (stretch(entries), logs.holders(entries[0]).len());
     let Some((last, earlier)) = future.and_then(<[Round]>::split_last) else {
@@ -84,13 +77,13 @@ pub fn fate(logs: &Logs, entries: [Position; 2], future: Option<&[Round]>) -> St
     match earlier {
         [] => format!("{copies}. But {leader} can win without it, and then overwrite it."),
         _ => format!(
-            "{copies}, and {leader} cannot win now. But other leaders can cut back its voters’ \
+            "{copies}, and {leader} cannot win now. But other leaders can truncate its voters’ \
              logs. Then {leader} wins, and overwrites it."
         ),
     }
 }
 
-/// The short answer to "Can these logs occur?".
+/// Gives the short answer to "Can these logs occur?".
 pub fn verdict(occurrence: &Occurrence) -> String {
     let verdict = match occurrence {
         Occurrence::Possible(_) => "Yes, they can occur.",
@@ -107,7 +100,7 @@ pub fn verdict(occurrence: &Occurrence) -> String {
 pub fn reason(occurrence: &Occurrence) -> String {
     match occurrence {
         Occurrence::Possible(history) if history.is_empty() => {
-            "Every cluster begins so.".to_owned()
+            "Every cluster starts with empty logs.".to_owned()
         }
         Occurrence::Possible(_) => "Here is one history that ends with these logs.".to_owned(),
         Occurrence::OnlyLater(why, _) => format!(
@@ -145,7 +138,7 @@ pub fn violation(violation: &Violation) -> String {
             format!(
                 "the leader of term {term} started with {log}. In any history up to term {until}, \
                  too many logs were more up to date by then. It got at most {}, and needed {needed}.",
-                count(votes, "vote", "votes")
+                count(votes, "vote")
             )
         }
     };
@@ -161,30 +154,30 @@ pub fn round(round: &Round) -> String {
         _ => format!("{leader} wins term {term} with the votes of {}.", names(&others)),
     };
     if *appended > 0 {
-        text += &format!(" It appends {}.", count(*appended, "entry", "entries"));
+        text += &format!(" It appends {}.", count_irregular(*appended, "entry", "entries"));
     }
     let mut followers = BTreeMap::<usize, Vec<ServerId>>::new();
     copies.iter().for_each(|(follower, end)| followers.entry(*end).or_default().push(*follower));
     for (end, followers) in followers.iter().rev() {
-        let copy = if followers.len() == 1 { "copies" } else { "copy" };
+        let copy = plural(followers.len(), "copies", "copy");
         text += &format!(" {} {copy} its log up to index {end}.", names(followers));
     }
     text
 }
 
 pub fn rejections(repair: &Repair) -> String {
-    let messages = count(repair.rejections(), "message", "messages");
+    let messages = count(repair.rejections(), "message");
     format!("{} rejects {messages} before it accepts one.", repair.follower)
 }
 
-/// The fields of an AppendEntries.
+/// Formats the fields of an AppendEntries.
 pub fn request(exchange: &Exchange) -> String {
     let Position { term, index } = exchange.previous;
     let entries: Vec<_> = exchange.entries.iter().map(|term| format!("t{term}")).collect();
     format!("prevLogIndex {index}, prevLogTerm {term}, entries [{}]", entries.join(" "))
 }
 
-/// What the follower does with an AppendEntries, and the leader with the reply.
+/// Describes how the follower handles an AppendEntries, and the leader the reply.
 pub fn reply(repair: &Repair, exchange: &Exchange) -> String {
     let Repair { leader, follower, .. } = repair;
     let (index, added) = (exchange.previous.index, exchange.entries.len());
@@ -198,7 +191,7 @@ pub fn reply(repair: &Repair, exchange: &Exchange) -> String {
         }
         Reply::Accepted { deleted } => deleted,
     };
-    let entries = |number| count(number, "entry", "entries");
+    let entries = |number| count_irregular(number, "entry", "entries");
     let is_longer = exchange.after[*follower].len() > exchange.after[*leader].len();
     let change = match (deleted, added) {
         (0, 0) if is_longer => {

@@ -1,9 +1,10 @@
-//! Proves that logs cannot occur.
+//! Proves that logs cannot occur, by searching an over-approximation of Raft's histories.
 //!
-//! Going back in time, a server is *fixed* while it must already have a known log. When a leader
-//! had that log, the server may have got it then, and is free before: it may have had any log, and
-//! have voted for anybody. But the leader itself is fixed before its election. Every real history
-//! is among these, so if some election always lacks a majority, the logs cannot occur.
+//! The search goes backwards in time. A server is *fixed* while it must already have a known log.
+//! If a leader had that log, the server may have received it then, and is *free* before: it may
+//! have had any log and voted for any candidate. The leader itself is fixed before its election.
+//! Every real history is among those searched, so if some election always lacks a majority, the
+//! logs cannot occur.
 
 use super::tree::{Node, ROOT, Tree};
 use crate::Violation;
@@ -11,14 +12,14 @@ use raftbank_raft::base::{Term, shared_sort};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// How many elections and terms one search may look at.
+/// The maximum number of elections and terms that one search examines.
 const BUDGET: usize = 30_000;
 
 /// The log of a fixed server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Fixed {
     node: Node,
-    /// The term of its last entry, if it goes on after `node` with entries that were overwritten.
+    /// The term of its last entry, if `node` is followed by entries that were later overwritten.
     lost_term: Option<Term>,
 }
 
@@ -41,7 +42,7 @@ impl<'a> Bound<'a> {
         Self { tree, known: BTreeMap::new(), budget: BUDGET, furthest: None }
     }
 
-    /// Why no history ends with the logs by this term, if that can be proved.
+    /// Returns a proof that no history produces the logs by term `until`, if it finds one.
     pub fn refute(&mut self, until: Term) -> Option<Violation> {
         let tree = self.tree;
         if self.allows(until, tree.logs.iter().map(|(_, log)| tree.node(log))) {
@@ -52,13 +53,13 @@ impl<'a> Bound<'a> {
         Some(Violation::NoMajority { term, last, votes, needed, until })
     }
 
-    /// False if no history gives some servers these logs at the end of this term.
+    /// Whether some servers might have these logs at the end of `term`. Only `false` is certain.
     pub fn allows(&mut self, term: Term, logs: impl Iterator<Item = Node>) -> bool {
         self.search(term, logs.map(Fixed::at).collect())
     }
 
     fn search(&mut self, term: Term, mut fixed: Vec<Fixed>) -> bool {
-        // Without budget nothing is proved.
+        // Once the budget is spent, nothing can be refuted.
         if term == Term(0) || !self.spend() {
             return true;
         }
@@ -68,9 +69,9 @@ impl<'a> Bound<'a> {
         if let Some(known) = self.known.get(&key) {
             return *known;
         }
-        let allowed = match self.tree.reign(term) {
-            Some((start, end)) => self.known_leader(term, &key.1, start, end),
-            None => self.unknown_leader(term, &key.1),
+        let allowed = match self.tree.leader_logs(term) {
+            Some((start, end)) => self.search_surviving_term(term, &key.1, start, end),
+            None => self.search_lost_term(term, &key.1),
         };
         self.known.insert(key, allowed);
         allowed
@@ -81,8 +82,14 @@ impl<'a> Bound<'a> {
         self.budget > 0
     }
 
-    /// A term of which entries are left.
-    fn known_leader(&mut self, term: Term, fixed: &[Fixed], start: Node, end: Node) -> bool {
+    /// Searches back through a term of which entries survive.
+    fn search_surviving_term(
+        &mut self,
+        term: Term,
+        fixed: &[Fixed],
+        start: Node,
+        end: Node,
+    ) -> bool {
         let stays = |log: &Fixed| log.lost_term.is_some() || !self.tree.is_prefix(log.node, end);
         let mut before: Vec<_> = fixed.iter().copied().filter(stays).collect();
         let votes = self.votes(&before, Fixed::at(start));
@@ -94,13 +101,14 @@ impl<'a> Bound<'a> {
         self.search(Term(term.0 - 1), before)
     }
 
-    /// A term of which no entry is left. It may have had no leader, unless a fixed log ends in it.
-    fn unknown_leader(&mut self, term: Term, fixed: &[Fixed]) -> bool {
+    /// Searches back through a term of which no entry survives. It may have had no leader, unless a
+    /// fixed log ends in it.
+    fn search_lost_term(&mut self, term: Term, fixed: &[Fixed]) -> bool {
         if let Some(written) = fixed.iter().find(|log| log.lost_term == Some(term)) {
             return self.elect_after(term, fixed, written.node);
         }
         let tree = self.tree;
-        // The leader takes the place of one fixed server, so it helps only if it frees two.
+        // The leader becomes a fixed server itself, so it only helps if it frees at least two.
         let helps = |node| fixed.iter().filter(|log| tree.is_prefix(log.node, node)).count() >= 2;
         self.search(Term(term.0 - 1), fixed.to_vec())
             || tree
@@ -108,11 +116,12 @@ impl<'a> Bound<'a> {
                 .any(|node| !self.spend() || (helps(node) && self.elect_after(term, fixed, node)))
     }
 
-    /// Tries leaders that started with this node, and perhaps with lost entries after it.
+    /// Tries leaders that started with this node, possibly followed by entries that were later
+    /// overwritten.
     fn elect_after(&mut self, term: Term, fixed: &[Fixed], node: Node) -> bool {
         let tree = self.tree;
         let lost_terms = (tree.last(node).term.0 + 1..term.0).map(Term);
-        let lost_terms = lost_terms.filter(|lost| tree.reign(*lost).is_none()).map(Some);
+        let lost_terms = lost_terms.filter(|lost| tree.leader_logs(*lost).is_none()).map(Some);
         [None].into_iter().chain(lost_terms).any(|lost_term| {
             let leader = Fixed { node, lost_term };
             let stays = |log: &Fixed| match log.lost_term {

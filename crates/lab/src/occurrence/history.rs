@@ -1,9 +1,9 @@
-//! Finds a history that ends with given logs.
+//! Searches for a history that produces the given logs.
 //!
-//! Going back in time, each server has the set of logs from which it can still reach its final one.
-//! A term widens the sets of those who can copy from its leader, and narrows those of the leader and
-//! its voters. If every set contains the empty log in the end, the terms are played forwards. Only
-//! entries that are left in the end are ever written.
+//! The search goes backwards in time, and keeps for each server the set of logs from which it can
+//! still reach its last one. A term widens the sets of the servers that can copy from its leader,
+//! and narrows those of the leader and its voters. If every set contains the empty log at term 0,
+//! the terms are replayed forwards. Only entries that survive to the end are ever written.
 
 use super::bound::Bound;
 use super::tree::{Node, ROOT, Tree};
@@ -11,7 +11,7 @@ use crate::{Logs, Round};
 use fixedbitset::FixedBitSet;
 use raftbank_raft::base::{Term, shared_sort};
 
-/// How many terms one search may look at.
+/// The maximum number of terms that one search examines.
 const BUDGET: usize = 2_000;
 
 /// The logs that each server may have.
@@ -34,7 +34,7 @@ pub(super) fn find(tree: &Tree, bound: Bound, until: Term) -> Option<Vec<Round>>
     Some(elections.iter().map(|election| play(tree, election, &mut logs)).collect())
 }
 
-/// A follower copies from the leader only if it must.
+/// Replays one term. A follower copies from the leader only if it must.
 fn play(tree: &Tree, election: &Election, logs: &mut Logs) -> Round {
     let Election { term, leader, start, end, ref after } = *election;
     let leader = logs.servers().nth(leader).expect("the leader is one of the servers");
@@ -47,7 +47,7 @@ fn play(tree: &Tree, election: &Election, logs: &mut Logs) -> Round {
     logs.lead(term, leader, tree.length(end) - tree.length(start), copies)
 }
 
-/// The longest of a server's options that it can get from a leader with this log.
+/// Returns the longest of a server's options that it can copy from a leader with this log.
 fn longest_copy(tree: &Tree, options: &FixedBitSet, leader: Node) -> Option<Node> {
     options.ones().rev().find(|node| tree.is_prefix(*node, leader))
 }
@@ -59,7 +59,7 @@ struct Search<'a, 'b> {
 }
 
 impl Search<'_, '_> {
-    /// The elections up to this term, the first one first.
+    /// Returns the elections up to this term, earliest first.
     fn search(&mut self, term: Term, options: Options) -> Option<Vec<Election>> {
         self.budget = self.budget.checked_sub(1)?;
         // A set without the empty log has one member.
@@ -68,7 +68,7 @@ impl Search<'_, '_> {
             return fixed.iter().all(|node| *node == ROOT).then(Vec::new);
         } else if !self.bound.allows(term, fixed.iter().copied()) {
             return None;
-        } else if let Some((start, end)) = self.tree.reign(term) {
+        } else if let Some((start, end)) = self.tree.leader_logs(term) {
             return self.elect(term, &options, start, end);
         }
         let tree = self.tree;
@@ -103,7 +103,8 @@ impl Search<'_, '_> {
         })
     }
 
-    /// Commits enough servers to a log that votes for `start`. Not every choice of them is tried.
+    /// Restricts enough servers to logs that vote for `start`. Not every choice of servers is
+    /// tried.
     fn choose_voters(
         &mut self,
         term: Term,
@@ -126,11 +127,12 @@ impl Search<'_, '_> {
         })
     }
 
-    /// The logs from which a follower reaches one of its options with a leader whose log is `end`.
+    /// Returns the logs from which a follower reaches one of its options, given a leader whose log
+    /// is `end`.
     fn before_copying(&self, term: Term, after: &FixedBitSet, end: Node) -> FixedBitSet {
         let (tree, mut before) = (self.tree, after.clone());
         if let Some(copy) = longest_copy(tree, after, end) {
-            // A follower that has all of the copy keeps what follows it.
+            // A follower that already has the copied prefix keeps the entries after it.
             before.extend(tree.before(term).filter(|node| !tree.is_prefix(copy, *node)));
         }
         before.remove_range(tree.before(term).end..);

@@ -1,13 +1,13 @@
-//! Whether Raft can produce these logs.
+//! Decides whether Raft can produce a given set of logs.
 //!
-//! The logs say which log the leader of each term started with. They do not say who that was, who
-//! voted, or what the leaders of the other terms did. Two searches go from the highest term back to
-//! the first:
+//! The logs reveal the log with which each surviving term's leader started. They do not reveal
+//! which server that was, who voted, or what the leaders of other terms did. Two searches go from
+//! the highest term back to the first:
 //!
-//! - [`bound`] allows more than Raft does. If it finds no way, there is none.
-//! - [`history`] tries less than Raft allows. What it finds is a real history.
+//! - [`bound`] over-approximates Raft. If it finds no history, there is none.
+//! - [`history`] under-approximates Raft. Any history that it finds is real.
 //!
-//! Both do a limited amount of work. Between them lies "cannot tell".
+//! Both have a limited budget. If neither succeeds, the answer is "cannot tell".
 
 mod bound;
 mod history;
@@ -18,12 +18,13 @@ use bound::Bound;
 use raftbank_raft::base::Term;
 use tree::Tree;
 
+/// The answer to "Can these logs occur?".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Occurrence {
-    /// This history ends with the logs, by their highest term.
+    /// This history produces the logs without going beyond their highest term.
     Possible(Vec<Round>),
-    /// No history ends with them by their highest term. This one does, after later elections whose
-    /// winners appended nothing.
+    /// No history produces the logs by their highest term. This one does, with later elections
+    /// whose winners append nothing.
     OnlyLater(Violation, Vec<Round>),
     Impossible(Violation),
     /// Neither a history nor a proof was found.
@@ -40,7 +41,8 @@ impl Occurrence {
         let Some(violation) = bound.refute(highest) else {
             return history::find(&tree, bound, highest).map_or(Self::Unknown, Self::Possible);
         };
-        // Each such election saves at least one server from having had its log earlier.
+        // Each extra election frees at least one server from having had its log earlier, so one per
+        // server is enough.
         let latest = Term(highest.0 + logs.size() as u64);
         match history::find(&tree, Bound::new(&tree), latest) {
             Some(history) => Self::OnlyLater(violation, history),

@@ -1,11 +1,11 @@
-//! All prefixes of the logs, numbered.
+//! The tree of all prefixes of the logs, numbered from least to most up to date.
 
 use crate::logs::{Logs, has, last};
 use raftbank_raft::Position;
 use raftbank_raft::base::{Term, shared_sort};
 use std::ops::Range;
 
-/// A prefix, by its rank: a greater node is more up to date.
+/// The number of a prefix. A greater node is more up to date.
 pub(super) type Node = usize;
 
 /// The empty log.
@@ -17,7 +17,7 @@ pub(super) struct Tree<'a> {
 }
 
 impl<'a> Tree<'a> {
-    /// The logs must be consistent, and each term must have one leader.
+    /// Builds the tree. The logs must be consistent, and each term must have one leader.
     pub fn of(logs: &'a Logs) -> Self {
         let prefixes = logs.iter().flat_map(|(_, log)| (0..=log.len()).map(|end| &log[..end]));
         let mut prefixes: Vec<_> = prefixes.collect();
@@ -46,14 +46,14 @@ impl<'a> Tree<'a> {
         has(self.prefixes[of], self.last(node))
     }
 
-    /// The nodes that end in an earlier term.
+    /// Returns the nodes that end in an earlier term.
     pub fn before(&self, term: Term) -> Range<Node> {
         ROOT..self.prefixes.partition_point(|prefix| last(prefix).term < term)
     }
 
-    /// The log with which a term's leader started, and the longest that it is known to have had.
-    /// `None` if no entry of that term is left.
-    pub fn reign(&self, term: Term) -> Option<(Node, Node)> {
+    /// Returns the log with which a term's leader started, and the longest that it is known to have
+    /// had. Returns `None` if no entry of that term survives.
+    pub fn leader_logs(&self, term: Term) -> Option<(Node, Node)> {
         let (first, end) = (self.before(term).end, self.before(term.next()).end);
         let log = self.prefixes.get(first).filter(|_| first < end)?;
         Some((self.node(&log[..log.len() - 1]), end - 1))

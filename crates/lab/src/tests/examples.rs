@@ -1,4 +1,4 @@
-//! The paper's figures, and what exams ask.
+//! Tests on the paper's figures and on typical exam questions.
 
 use super::{logs, server};
 use crate::{Logs, Occurrence, Repair, RepairError, Reply, Safety, words};
@@ -32,7 +32,7 @@ fn a_longer_log_loses_to_a_newer_term() {
 }
 
 #[test]
-fn an_entry_that_every_electable_server_has_can_still_fall() {
+fn an_entry_on_every_electable_server_can_still_be_overwritten() {
     let logs = logs("1 2 4; 1 2 2 5; 1 3");
     let entry = Position { term: Term(2), index: Index(2) };
     assert_eq!(logs.electable(), logs.holders(entry));

@@ -1,4 +1,5 @@
-//! The lab against a search of all histories and futures of small clusters.
+//! Compares the lab's answers with a brute-force search of all histories and futures of small
+//! clusters.
 
 use super::model::{Log, State, all_states, next_term, replay, to_logs, wins};
 use crate::{Logs, Occurrence, Safety};
@@ -6,9 +7,9 @@ use raftbank_raft::base::random::stream;
 use rand::RngExt;
 use std::collections::BTreeSet;
 
-/// Checks the verdict on every choice of logs.
+/// Checks the verdict for every combination of logs within these limits.
 fn check_occurrence(servers: usize, terms: u8, longest: usize) {
-    // On the way, a log may be longer than any in the end.
+    // During a history, a log may be longer than any log at its end.
     let mut reached = vec![BTreeSet::from([vec![Log::new(); servers]])];
     for term in 1..=terms {
         reached.push(next_term(reached.last().unwrap(), term, longest + 1));
@@ -40,7 +41,7 @@ fn all_small_logs_get_the_right_verdict() {
     }
 }
 
-/// The last index that every leader of the next terms has in common with all others.
+/// Returns the length of the prefix that all possible leaders of the next `terms` terms share.
 fn safe_by_search(state: &State, terms: u8) -> usize {
     let highest = state.iter().flatten().copied().max().unwrap_or(0);
     let longest = state.iter().map(Vec::len).max().unwrap() + 1;
@@ -53,7 +54,7 @@ fn safe_by_search(state: &State, terms: u8) -> usize {
     first.iter().zip(*last).take_while(|(one, other)| one == other).count()
 }
 
-/// Every entry that is called unsafe comes with a future that really removes it.
+/// Checks that each unsafe entry has a future that removes it. Returns the longest future's length.
 fn check_futures(logs: &Logs, safety: &Safety) -> usize {
     let check = |entry| {
         let future = safety.overwrite(entry);
@@ -89,7 +90,7 @@ fn the_safe_index_is_the_one_that_a_search_of_all_futures_finds() {
 fn every_future_of_larger_logs_follows_the_rules() {
     let (mut rng, mut longest) = (stream(1, "test"), 0);
     for run in 0..20_000 {
-        // A random tree of logs, which need not be able to occur.
+        // A random tree of logs, which may be impossible.
         let mut tree = vec![Log::new()];
         for term in 1..=8 {
             let parent = rng.random_range(0..tree.len()).max(rng.random_range(0..tree.len()));

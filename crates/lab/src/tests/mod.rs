@@ -1,3 +1,5 @@
+//! The lab's tests, and the helpers that they share.
+
 mod examples;
 mod exhaustive;
 mod model;

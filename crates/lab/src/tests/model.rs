@@ -1,4 +1,4 @@
-//! Figure 2 by brute force. It shares no logic with the lab.
+//! A brute-force model of the paper's Figure 2, as a test oracle. It shares no logic with the lab.
 
 use crate::{Logs, Round};
 use raftbank_raft::base::Term;
@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 pub type Log = Vec<u8>;
 
-/// Sorted, since servers are interchangeable.
+/// All servers' logs, sorted because servers are interchangeable.
 pub type State = Vec<Log>;
 
 pub fn to_logs(state: &[Log]) -> Logs {
@@ -25,23 +25,24 @@ pub fn wins(state: &[Log], candidate: &Log) -> bool {
     state.iter().filter(|voter| grants(voter, candidate)).count() * 2 > state.len()
 }
 
-/// Steps 3 and 4 of AppendEntries.
+/// Applies steps 3 and 4 of the AppendEntries receiver rules.
 fn receive(own: &Log, entries: &[u8]) -> Log {
     let mut log = own.clone();
-    for (place, term) in entries.iter().enumerate() {
-        if log.get(place) != Some(term) {
-            log.truncate(place);
+    for (position, term) in entries.iter().enumerate() {
+        if log.get(position) != Some(term) {
+            log.truncate(position);
             log.push(*term);
         }
     }
     log
 }
 
-/// Every state after one more term, with or without a leader, in which no log is longer than `longest`.
+/// Returns every state after one more term, with or without a leader, in which no log is longer
+/// than `longest`.
 pub fn next_term(states: &BTreeSet<State>, term: u8, longest: usize) -> BTreeSet<State> {
     let mut next = states.clone();
     for state in states {
-        let is_new = |place: &usize| *place == 0 || state[*place] != state[*place - 1];
+        let is_new = |position: &usize| *position == 0 || state[*position] != state[*position - 1];
         for leader in (0..state.len()).filter(is_new).filter(|it| wins(state, &state[*it])) {
             for end in state[leader].len()..=longest {
                 let mut log = state[leader].clone();
@@ -66,7 +67,7 @@ pub fn next_term(states: &BTreeSet<State>, term: u8, longest: usize) -> BTreeSet
     next
 }
 
-/// Every choice of logs with rising terms, whether it can occur or not.
+/// Returns every combination of logs with non-decreasing terms, whether it can occur or not.
 pub fn all_states(servers: usize, terms: u8, longest: usize) -> Vec<State> {
     let mut logs = vec![Log::new()];
     for term in 1..=terms {
@@ -84,20 +85,21 @@ pub fn all_states(servers: usize, terms: u8, longest: usize) -> Vec<State> {
     })
 }
 
-/// Plays rounds by the rules, and returns the logs after them.
+/// Replays rounds, checking that they follow Raft's rules, and returns the resulting logs.
 pub fn replay(from: &Logs, rounds: &[Round]) -> Logs {
     let (mut state, mut term) = (to_state(from), from.highest_term());
-    let place = |server: raftbank_raft::base::ServerId| usize::from(server.number()) - 1;
+    let position = |server: raftbank_raft::base::ServerId| usize::from(server.number()) - 1;
     for round in rounds {
         assert!(round.term > term, "{round:?}");
         term = round.term;
-        let leader = place(round.leader);
-        let voters: BTreeSet<_> = round.voters.iter().map(|voter| place(*voter)).collect();
+        let leader = position(round.leader);
+        let voters: BTreeSet<_> = round.voters.iter().map(|voter| position(*voter)).collect();
         assert!(voters.len() * 2 > state.len(), "{from:?} {round:?}");
         assert!(voters.iter().all(|voter| grants(&state[*voter], &state[leader])), "{round:?}");
         state[leader].extend(vec![term.0 as u8; round.appended]);
         for (follower, end) in &round.copies {
-            state[place(*follower)] = receive(&state[place(*follower)], &state[leader][..*end]);
+            state[position(*follower)] =
+                receive(&state[position(*follower)], &state[leader][..*end]);
         }
         assert_eq!(to_logs(&state), round.after);
     }

@@ -1,3 +1,5 @@
+//! Tests of the accepted log formats and of the parse errors.
+
 use crate::{Logs, Occurrence, Safety};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
