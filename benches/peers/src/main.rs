@@ -1,10 +1,11 @@
-//! How many entries a second do three servers in one thread commit, here and with raft-rs?
+//! Throughput benchmark against raft-rs: entries committed per second by three servers in one
+//! thread.
 //!
-//! Both cores run the same job: a leader takes entries in batches, messages are handed over in
-//! memory until nothing more happens, every server applies every entry, and nobody's log is
-//! compacted. The two take turns in one run, so that a noisy machine is noisy to both; what
-//! counts is the ratio of their best rounds. raft-rs runs in each of its three ways of proposing,
-//! and the best of them is compared.
+//! Both implementations run the same workload: the leader is given entries in batches, messages are
+//! delivered in memory until the cluster is idle, every server applies every entry, and no log is
+//! compacted. They alternate within one run, so that machine noise affects both, and the result is
+//! the ratio of their best rounds. raft-rs runs in each of its three proposal modes, and the best
+//! one is compared.
 //!
 //! ```text
 //! cargo run --release --manifest-path benches/peers/Cargo.toml [entries [rounds]]
@@ -15,23 +16,22 @@ mod raft_rs;
 
 use std::time::Instant;
 
-/// Three servers with a leader, ready for work.
+/// A three-server cluster with an elected leader.
 pub trait Cluster {
-    /// Hands the leader `batch` entries of `size` bytes, and lets messages pass until all is
-    /// quiet.
+    /// Proposes `batch` entries of `size` bytes, and delivers messages until the cluster is idle.
     fn commit(&mut self, batch: usize, size: usize);
 
-    /// Lets every server learn the last commit index, and gives what each has applied: how many
-    /// entries, and a checksum of them.
+    /// Propagates the last commit index, and returns each server's count and checksum of applied
+    /// entries.
     fn finish(&mut self) -> Vec<(u64, u64)>;
 }
 
-/// A checksum over applied entries that depends on their order and place.
+/// Adds an applied entry to a checksum that depends on order and index.
 pub fn fold(sum: u64, first_byte: u8, index: u64) -> u64 {
     sum.wrapping_mul(31).wrapping_add(u64::from(first_byte) + index)
 }
 
-/// A way to make a cluster.
+/// A cluster constructor.
 type Make = fn() -> Box<dyn Cluster>;
 
 const CONTENDERS: [(&str, Make); 4] = [
@@ -55,7 +55,7 @@ fn main() {
     }
 }
 
-/// Lets all take turns at one job, and prints the best of each.
+/// Runs one workload on each implementation in turn, and prints each one's best rate.
 fn compare(entries: usize, rounds: usize, batch: usize, size: usize) {
     let mut best = [0.0_f64; CONTENDERS.len()];
     for _ in 0..rounds {
@@ -68,7 +68,7 @@ fn compare(entries: usize, rounds: usize, batch: usize, size: usize) {
     }
 }
 
-/// Commits a second in one go.
+/// Runs one round and returns the commits per second.
 fn measure(make: Make, entries: usize, batch: usize, size: usize) -> f64 {
     let mut cluster = make();
     let began = Instant::now();

@@ -1,4 +1,4 @@
-//! Raftbank's core at the job.
+//! The benchmark's cluster for raftbank-raft.
 
 use super::{Cluster, fold};
 use raftbank_raft::base::random::stream;
@@ -6,7 +6,7 @@ use raftbank_raft::base::{Index, Membership, ServerId, Span, Term, Time};
 use raftbank_raft::{Config, Entry, HardState, Message, Raft, Role};
 use std::sync::Arc;
 
-/// An entry of some bytes.
+/// An entry with an opaque payload.
 #[derive(Clone, Debug)]
 struct Bytes {
     term: Term,
@@ -33,11 +33,11 @@ struct Node {
     sum: u64,
 }
 
-/// Three servers; the first leads.
+/// Three servers, of which the first is the leader.
 pub struct Ours {
     nodes: Vec<Node>,
     now: Time,
-    /// Messages under way: from, to, what.
+    /// Messages in flight, each with its sender and receiver.
     messages: Vec<(ServerId, ServerId, Message<Bytes>)>,
     proposed: usize,
 }
@@ -65,7 +65,7 @@ impl Ours {
         cluster
     }
 
-    /// Lets messages pass until nothing more happens.
+    /// Delivers messages until the cluster is idle.
     fn drain(&mut self) {
         loop {
             for node in &mut self.nodes {
@@ -85,7 +85,7 @@ impl Ours {
 impl Node {
     fn drive(&mut self, now: Time, out: &mut Vec<(ServerId, ServerId, Message<Bytes>)>) {
         while let Some(ready) = self.raft.take_ready() {
-            // The disk is the log in memory, as raft-rs's MemStorage is.
+            // The in-memory log stands in for the disk, like raft-rs's MemStorage.
             let (_writes, held) = ready.into_parts();
             let outbox = self.raft.persisted(held, now);
             let from = self.raft.id();

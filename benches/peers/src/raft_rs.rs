@@ -1,16 +1,16 @@
-//! raft-rs at the job, with the settings that suit it best.
+//! The benchmark's cluster for raft-rs, with the settings that suit it best.
 
 use super::{Cluster, fold};
 use raft::prelude::*;
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 
-/// How entries are handed to the leader.
+/// The way in which entries are proposed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
-    /// Each by itself, as most users do.
+    /// One at a time, as most users do.
     Single,
-    /// Each by itself, with appends to a follower merged (`batch_append`).
+    /// One at a time, with appends to a follower merged (`batch_append`).
     Merged,
     /// A whole batch in one proposal.
     Batch,
@@ -22,7 +22,7 @@ struct Node {
     sum: u64,
 }
 
-/// Three servers; the first leads.
+/// Three servers, of which the first is the leader.
 pub struct RaftRs {
     nodes: Vec<Node>,
     messages: Vec<Message>,
@@ -57,7 +57,7 @@ impl RaftRs {
         cluster
     }
 
-    /// Lets messages pass until nothing more happens.
+    /// Delivers messages until the cluster is idle.
     fn drain(&mut self) {
         loop {
             let mut busy = false;
@@ -69,7 +69,8 @@ impl RaftRs {
             }
             for message in std::mem::take(&mut self.messages) {
                 let node = &mut self.nodes[message.to as usize - 1];
-                // An error says that the message is of no use; the peer's own drivers ignore it.
+                // An error only means that the message is unusable. raft-rs's own drivers ignore it
+                // too.
                 let _ = node.raw.step(message);
             }
         }
@@ -82,8 +83,7 @@ impl RaftRs {
 }
 
 impl Node {
-    /// Does what a Ready asks, in the order that raft-rs's documentation gives. True if there was
-    /// anything to do.
+    /// Processes a `Ready` in the order that raft-rs documents. Returns whether there was one.
     fn drive(&mut self, out: &mut Vec<Message>) -> bool {
         if !self.raw.has_ready() {
             return false;
@@ -110,7 +110,7 @@ impl Node {
     }
 
     fn apply(&mut self, entries: &[Entry]) {
-        // A leader's opening entry is empty.
+        // Skip the empty entry that a new leader appends.
         for entry in entries.iter().filter(|entry| !entry.data.is_empty()) {
             self.applied += 1;
             self.sum = fold(self.sum, entry.data[0], entry.index);

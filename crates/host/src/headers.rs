@@ -5,7 +5,7 @@
 use hyper::HeaderMap;
 use hyper::header::{ACCEPT_ENCODING, HeaderName, IF_NONE_MATCH};
 
-/// Returns true if the client accepts gzip, and does not prefer the uncompressed file.
+/// Whether the client accepts gzip, and does not prefer the uncompressed file.
 pub(crate) fn prefers_gzip(headers: &HeaderMap) -> bool {
     let codings: Vec<_> = items(headers, ACCEPT_ENCODING).map(weighted).collect();
     let weight = |name: &str| {
@@ -16,8 +16,8 @@ pub(crate) fn prefers_gzip(headers: &HeaderMap) -> bool {
     gzip > 0.0 && gzip >= weight("identity").or(any).unwrap_or(0.0)
 }
 
-/// Returns true if the client has the file with this quoted tag. A weak tag matches too, because
-/// proxies weaken the tags that they pass on.
+/// Whether the client has the file with this quoted ETag. A weak tag matches too, because proxies
+/// weaken the tags that they pass on.
 pub(crate) fn is_cached(headers: &HeaderMap, etag: &str) -> bool {
     items(headers, IF_NONE_MATCH).any(|it| it == "*" || it.strip_prefix("W/").unwrap_or(it) == etag)
 }
@@ -52,7 +52,7 @@ mod tests {
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
 
-    /// Makes a header with one line for each line of the text.
+    /// Builds a header map with one field line for each line of the text.
     fn header(name: HeaderName, text: &str) -> HeaderMap {
         text.lines().map(|line| (name.clone(), line.parse().unwrap())).collect()
     }

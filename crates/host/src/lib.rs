@@ -56,7 +56,7 @@ impl Server {
         Ok(Self { address, running: Some((stop, thread)) })
     }
 
-    /// The page's URL for a browser on this machine.
+    /// Returns the page's URL for a browser on this machine.
     pub fn address(&self) -> &str {
         &self.address
     }
@@ -90,7 +90,8 @@ async fn accept(listener: tokio::net::TcpListener, site: Arc<Site>) {
     }
 }
 
-/// Browsers refuse to open the address that means all interfaces.
+/// Formats a socket's URL. The wildcard address becomes loopback, because browsers refuse to open
+/// it.
 fn url(mut socket: SocketAddr) -> String {
     match &mut socket {
         SocketAddr::V4(v4) if v4.ip().is_unspecified() => v4.set_ip(Ipv4Addr::LOCALHOST),

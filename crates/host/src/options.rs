@@ -36,7 +36,8 @@ impl Options {
         Err(HostError::PortInUse(first))
     }
 
-    /// What the user should know about this socket, one sentence per item.
+    /// Returns notices for the user about this socket: a fallback port, or access from other
+    /// machines.
     pub fn notes(&self, listener: &TcpListener) -> Vec<String> {
         let Ok(socket) = listener.local_addr() else { return Vec::new() };
         let moved = (self.port.is_none() && socket.port() != DEFAULT_PORT).then(|| {
@@ -47,7 +48,7 @@ impl Options {
         moved.into_iter().chain(public).collect()
     }
 
-    /// Opens a URL in the user's browser, unless that is unwanted or there is no screen.
+    /// Opens a URL in the user's browser, unless `--no-open` is set or there is no display.
     pub fn open(&self, url: &str) {
         if !self.no_open {
             open_browser(url);
@@ -55,7 +56,7 @@ impl Options {
     }
 }
 
-/// Opens a URL in the user's browser, if there is a screen.
+/// Opens a URL in the user's browser, if there is a display.
 pub fn open_browser(url: &str) {
     let has_screen = cfg!(any(windows, target_os = "macos"))
         || ["DISPLAY", "WAYLAND_DISPLAY"].iter().any(|name| env::var_os(name).is_some());

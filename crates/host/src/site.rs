@@ -12,8 +12,8 @@ use std::fs;
 use std::io::Read;
 use std::path::{Component, Path, PathBuf};
 
-/// Replaces the service worker on a local server. The real one would keep showing the page on that
-/// port, even after another program has taken the port over.
+/// The name and content of a service worker that unregisters itself, for local servers. The real
+/// one would keep showing the page on that port even after another program has taken the port over.
 pub const NO_WORKER: (&str, &str) = (
     "worker.js",
     "addEventListener('install', () => skipWaiting());\n\
@@ -23,7 +23,8 @@ pub const NO_WORKER: (&str, &str) = (
 /// Compressing a larger file would delay the start by seconds.
 const MAX_COMPRESSED_BYTES: usize = 16 << 20;
 
-/// The files to serve. As on many static hosts, a `200.html` answers for every missing file.
+/// The files to serve. As on many static hosts, a `200.html` is served in place of any missing
+/// file.
 pub struct Site(Source);
 
 enum Source {
@@ -41,7 +42,8 @@ struct File {
 #[derive(Clone)]
 struct Content {
     bytes: Bytes,
-    /// A hash of the bytes, in quotes. Unlike a file's time, it survives a build that changes nothing.
+    /// A quoted hash of the bytes. Unlike a modification time, it survives a rebuild that changes
+    /// nothing.
     etag: String,
 }
 
@@ -60,8 +62,8 @@ impl Site {
         Self(Source::Folder(folder.into()))
     }
 
-    /// Serves these names and contents, compressed for clients that accept gzip. Of two files with
-    /// one name, the later counts.
+    /// Serves these names and contents, compressed for clients that accept gzip. If two files have
+    /// the same name, the later one is served.
     pub fn memory(files: impl IntoIterator<Item = (impl Into<PathBuf>, impl Into<Bytes>)>) -> Self {
         let files = files.into_iter().map(|(name, content)| {
             let (plain, mut gzip): (Bytes, _) = (content.into(), Vec::new());
@@ -123,7 +125,7 @@ fn mime_type(file: &Path) -> &'static str {
         Some("html") => "text/html; charset=utf-8",
         Some("js") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
-        // Without this type a browser refuses to compile while it loads.
+        // Streaming compilation requires this type.
         Some("wasm") => "application/wasm",
         Some("svg") => "image/svg+xml",
         Some("json") => "application/json",

@@ -1,10 +1,12 @@
+//! Tests of the web server over loopback connections.
+
 use super::*;
 use clap::{Args, Command, FromArgMatches};
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
-/// The head and the body of the response.
+/// Sends a request, and returns the head and the body of the response.
 fn request(server: &Server, line: &str, encodings: &str) -> (String, Vec<u8>) {
     request_with(server, line, &format!("Accept-Encoding: {encodings}"))
 }

@@ -1,8 +1,8 @@
-//! Converts a file to UTF-8 with `\n` as line ending, piece by piece.
+//! A streaming decoder that converts UTF-8 or UTF-16 to UTF-8 with `\n` line endings.
 
 use std::iter;
 
-/// How many bytes it takes to detect the encoding.
+/// The number of bytes needed to detect the encoding.
 const HEAD: usize = 4;
 
 #[derive(Clone, Copy, Debug)]
@@ -12,13 +12,15 @@ enum Encoding {
     Utf16Be,
 }
 
-/// The result does not depend on where the pieces end. Invalid UTF-8 is passed on: logs tolerate it.
+/// Decodes a file piece by piece. The result does not depend on where the pieces end. Invalid UTF-8
+/// is passed through, because the log parser tolerates it.
 #[derive(Clone, Debug, Default)]
 pub struct Decoder {
     encoding: Option<Encoding>,
     /// Bytes that cannot be decoded before the next piece.
     pending: Vec<u8>,
-    /// Carriage returns at the end so far. Before a line feed they belong to it.
+    /// The number of trailing carriage returns so far. If a line feed follows, they are part of
+    /// that line ending.
     returns: usize,
 }
 
@@ -48,7 +50,7 @@ impl Decoder {
 
     fn take_utf16(&mut self, unit: fn([u8; 2]) -> u16) -> Vec<u8> {
         let mut units: Vec<u16> = self.pending.as_chunks().0.iter().copied().map(unit).collect();
-        // The second half of a surrogate pair is in the next piece.
+        // Hold back a high surrogate, since its other half is in the next piece.
         units.pop_if(|last| (0xd800..0xdc00).contains(last));
         self.pending.drain(..units.len() * 2);
         String::from_utf16_lossy(&units).into_bytes()
@@ -74,8 +76,8 @@ impl Decoder {
     }
 }
 
-/// The encoding, and the length of its byte order mark. Without a mark, UTF-16 shows by the zero bytes
-/// of its first two characters.
+/// Returns the encoding and the length of its byte order mark. Without a mark, UTF-16 is recognized
+/// by the zero bytes in its first two characters.
 fn detect(head: &[u8]) -> (Encoding, usize) {
     match head {
         [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),

@@ -1,12 +1,14 @@
-//! The one way in for scenarios, runs, receipts, links and logs, on the page and in the terminal.
+//! Decodes and classifies user input (scenarios, runs, receipts, links and logs), for both the page
+//! and the terminal.
 //!
-//! Editors, shells and mail programs change files without changing what they mean. [`decode`] undoes
-//! the encoding and the line endings, [`Kind::of`] says which parser a text is for, and [`Link`] finds
-//! a link in what mail made of it. Line numbers stay those that the user's editor shows.
+//! Editors, shells and mail programs change a file's bytes without changing its meaning. [`decode`]
+//! normalizes the encoding and the line endings, [`Kind::of`] picks the parser for a text, and
+//! [`Link`] recovers a link that mail has wrapped or quoted. Line numbers stay as the user's editor
+//! shows them.
 //!
 //! # Caveats
 //!
-//! - Legacy code pages cannot be told apart, so they are refused and not guessed.
+//! - Legacy code pages cannot be told apart, so they are refused instead of guessed.
 
 mod decoder;
 mod link;
@@ -23,10 +25,10 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use std::borrow::Cow;
 
-/// The size limit of every file but a log, in bytes.
+/// The size limit of every file except a log, in bytes.
 pub const MAX_BYTES: usize = 16 << 20;
 
-/// Why a file is not usable as text.
+/// The reason why a file is not usable as text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum InputError {
@@ -40,7 +42,8 @@ pub enum InputError {
     Encoding { line: usize },
 }
 
-/// The text of a file in UTF-8 or UTF-16, without a byte order mark and with `\n` as line ending.
+/// Decodes a UTF-8 or UTF-16 file, dropping its byte order mark and converting line endings to
+/// `\n`.
 pub fn decode(bytes: &[u8]) -> Result<String, InputError> {
     if bytes.len() > MAX_BYTES {
         return Err(InputError::TooLong);
@@ -58,7 +61,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, InputError> {
     })
 }
 
-/// Blanks the fence around a block of code that was copied from a chat.
+/// Removes the Markdown fence around a code block copied from a chat, and keeps the line numbers.
 fn without_code_fence(text: String) -> String {
     let inner = || {
         let (before, rest) = text.trim_end().strip_suffix("```")?.split_once("```")?;
@@ -74,8 +77,8 @@ pub fn normalize(text: &str) -> String {
     String::from_utf8_lossy(&Decoder::default().decode(text.as_bytes(), true)).into_owned()
 }
 
-/// JSON with what a word processor did to it undone. Valid JSON stays as it is, so curly quotes in
-/// its strings survive.
+/// Undoes a word processor's curly quotes and no-break spaces in JSON. Valid JSON is returned
+/// unchanged, so curly quotes in its strings survive.
 #[doc(hidden)]
 pub fn json(text: &str) -> Cow<'_, str> {
     const QUOTES: [char; 3] = ['“', '”', '„'];
@@ -86,12 +89,12 @@ pub fn json(text: &str) -> Cow<'_, str> {
     text.replace(QUOTES, "\"").replace('\u{a0}', " ").into()
 }
 
-/// Which parser a text is for. It may still be malformed.
+/// The kind of document that a text appears to be. It may still be malformed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Kind {
     Scenario,
-    /// A run, or other JSON for the parser of runs to explain.
+    /// A run, or unrecognized JSON, for which the run parser gives the error.
     Run,
     /// A receipt or a server's chain.
     Excerpt,
@@ -123,7 +126,7 @@ impl Kind {
         match serde_json::from_str(text) {
             Ok(Keys { bank: Some(_), .. }) => Self::Excerpt,
             Ok(Keys { cluster: Some(_), .. }) => Self::Disk,
-            // A receipt that was cut off should be reported as one.
+            // A truncated receipt should get the receipt parser's error.
             Err(_) if text.contains("\"genesis\"") => Self::Excerpt,
             _ => Self::Run,
         }

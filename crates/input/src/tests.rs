@@ -1,3 +1,5 @@
+//! Tests of decoding, link recovery and kind detection.
+
 use super::*;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -14,7 +16,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn every_way_to_save_a_text_gives_that_text(text in "# [a-z é“💛\n]{0,40}", size in 1..9_usize) {
+    fn every_encoding_and_line_ending_decodes_to_the_same_text(text in "# [a-z é“💛\n]{0,40}", size in 1..9_usize) {
         for ending in ["\n", "\r\n", "\r", "\r\r\n"] {
             for bytes in encodings(&text.replace('\n', ending)) {
                 prop_assert_eq!(&decode(&bytes).unwrap(), &text);
@@ -60,7 +62,7 @@ proptest! {
 }
 
 #[test]
-fn what_is_no_text_is_refused_with_the_cause() {
+fn non_text_input_is_refused_with_the_cause() {
     assert_eq!(decode(b" \r\n"), Err(InputError::Empty));
     assert_eq!(decode(b"# A\r\ncaf\xe9"), Err(InputError::Encoding { line: 2 }));
     assert_eq!(decode(b"\x1f\x8b\x08\0"), Err(InputError::Binary));
@@ -68,7 +70,7 @@ fn what_is_no_text_is_refused_with_the_cause() {
 }
 
 #[test]
-fn a_text_is_known_by_its_content() {
+fn kind_is_detected_from_the_content() {
     for (text, kind) in [
         ("\n\n  # See #lesson=terms", Kind::Scenario),
         ("#lesson=terms).", Kind::Link(Link::Lesson("terms".into()))),

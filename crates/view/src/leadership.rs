@@ -1,40 +1,42 @@
-//! Who leads, who the members are, and who reaches a majority.
+//! Queries about the leader, the membership and connectivity to a quorum.
 
 use crate::{ClusterView, LinkFault, ServerView, Status, Tally};
 use raftbank_raft::Role;
 use raftbank_raft::base::{Membership, ServerId, Term, shared_sort};
 
+/// The cluster's leader, as far as it is known.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Leadership<'a> {
-    /// Of the servers that are up and in the leader's role, the one with the highest term. A later
-    /// term without a leader does not depose it: an isolated candidate stops no majority.
+    /// The running or paused leader with the highest term. A candidate in a later term does not
+    /// count against it, since an isolated candidate cannot stop a majority.
     Leader(&'a ServerView),
     Nobody,
-    /// Nobody is known to lead, but some role is unknown.
+    /// No server is known to be the leader, but some server's role is unknown.
     Unknown,
 }
 
-/// Whether a server in the leader's role can commit.
+/// A leader's ability to commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Authority {
-    /// The voters that it reaches and that are in no later term.
+    /// The voters that it reaches and that are not in a later term.
     pub supporters: Tally,
-    /// `None` if it can commit.
+    /// The reason why it cannot commit, if any.
     pub obstacle: Option<Obstacle>,
 }
 
-/// Why a leader cannot commit. The first that applies is given.
+/// The reason why a leader cannot commit. The first variant that applies is returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Obstacle {
     Paused,
-    /// This server leads this later term.
+    /// The given server leads the given later term.
     Replaced(ServerId, Term),
-    /// It reaches no quorum.
+    /// The leader cannot reach a quorum.
     Isolated,
-    /// It reaches a quorum, but too many of those are in a later term and reject its entries.
+    /// The leader reaches a quorum, but too many of those servers are in a later term and reject
+    /// its entries.
     Outdated,
 }
 
@@ -48,25 +50,25 @@ impl ClusterView {
         }
     }
 
-    /// The leader, if one is known.
+    /// Returns the leader, if one is known.
     pub fn leader(&self) -> Option<&ServerView> {
         let Leadership::Leader(leader) = self.leadership() else { return None };
         Some(leader)
     }
 
-    /// The highest term of any server that is up.
+    /// Returns the highest term of any server that is up.
     pub fn latest_term(&self) -> Option<Term> {
         self.up().filter_map(|server| server.term).max()
     }
 
-    /// The leader's membership, or else that of the most up-to-date log among the servers that are up.
+    /// Returns the leader's membership, or else that of the most up-to-date server that is up.
     pub fn members(&self) -> Option<&Membership> {
         let best =
             self.leader().or_else(|| self.up().max_by_key(|it| (it.log.last_term, it.log.last)));
         best.map_or(self.founders.as_ref(), |server| server.members.as_ref())
     }
 
-    /// What is known to be wrong with one direction of a link.
+    /// Returns the known fault of one direction of a link.
     pub fn link_fault(&self, from: ServerId, to: ServerId) -> Option<LinkFault> {
         self.faulty_links.as_ref()?.get(&(from, to)).copied()
     }
@@ -76,19 +78,19 @@ impl ClusterView {
         [self.link_fault(one, other), self.link_fault(other, one)].contains(&Some(LinkFault::Cut))
     }
 
-    /// Whether there are other servers, and this one talks both ways with none of them.
+    /// Whether there are other servers, and this one has a two-way link to none of them.
     pub fn is_cut_off(&self, id: ServerId) -> bool {
         let mut others = self.servers.iter().filter(|other| other.id != id);
         self.servers.len() > 1 && others.all(|other| self.is_cut(id, other.id))
     }
 
-    /// The servers in groups between which nothing passes in either direction.
+    /// Splits the servers into partitions, between which no message passes in either direction.
     pub fn groups(&self) -> Vec<Vec<ServerId>> {
         let passes = |from, to| self.link_fault(from, to) != Some(LinkFault::Cut);
         let mut groups: Vec<Vec<ServerId>> = Vec::new();
         for id in self.servers.iter().map(|server| server.id) {
-            let hears = |other: &ServerId| passes(id, *other) || passes(*other, id);
-            let joined = groups.extract_if(.., |group| group.iter().any(hears));
+            let is_linked = |other: &ServerId| passes(id, *other) || passes(*other, id);
+            let joined = groups.extract_if(.., |group| group.iter().any(is_linked));
             let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
             shared_sort::sort(&mut group);
             groups.push(group);
@@ -97,7 +99,8 @@ impl ClusterView {
         groups
     }
 
-    /// A server itself and the running voters that it talks with both ways, by its own membership.
+    /// Counts the server itself and the running voters to which it has a two-way link, by its own
+    /// membership.
     pub fn reach(&self, id: ServerId) -> Option<Tally> {
         let members = self.server(id)?.members.as_ref()?;
         let has_status = |id| self.server(id).is_some_and(|server| server.status.is_some());
@@ -106,15 +109,16 @@ impl ClusterView {
             .then(|| Tally::of(members, reaches))
     }
 
-    /// The running voters that are known to reach a quorum of servers that may vote for them. Only
-    /// these can be elected.
+    /// Returns the running voters that are known to reach a quorum of servers that may vote for
+    /// them. Only these can be elected.
     pub fn connected_voters(&self) -> Vec<ServerId> {
         self.connected_among(|voter, candidate| {
             !self.abstains(candidate) && !self.withholds(voter, candidate)
         })
     }
 
-    /// The voters that abstain, if nobody can be elected only because they do.
+    /// Returns the abstaining voters, if their abstention is the only reason why nobody can be
+    /// elected.
     pub fn blocking_abstainers(&self) -> Vec<ServerId> {
         let is_blocked =
             self.connected_voters().is_empty() && !self.connected_among(|_, _| true).is_empty();
@@ -122,9 +126,9 @@ impl ClusterView {
         members.flat_map(|members| Tally::of(members, |id| self.abstains(id)).counted).collect()
     }
 
-    /// The voters that no known damage keeps from voting. One that lost entries counts if an undamaged
-    /// voter has a log that it would vote for, or is down and may have one. Without a quorum of them,
-    /// nobody is elected.
+    /// Counts the voters that no known disk damage keeps from voting. One that lost entries counts
+    /// if an undamaged voter has a log that it would vote for, or is down and may have one. An
+    /// election needs a quorum of these.
     pub fn sound_voters(&self) -> Option<Tally> {
         let members = self.members()?;
         let is_damaged =
@@ -162,13 +166,14 @@ impl ClusterView {
             .collect()
     }
 
-    /// The votes that a candidate has received, by its own membership.
+    /// Counts the votes that a candidate has received, by its own membership.
     pub fn votes(&self, id: ServerId) -> Option<Tally> {
         let server = self.server(id).filter(|server| server.role == Some(Role::Candidate))?;
         Some(Tally::of(server.members.as_ref()?, |voter| server.votes.contains(&voter)))
     }
 
-    /// `None` if the server is not in the leader's role, or too little is known.
+    /// Works out whether a leader can commit. Returns `None` if the server is not a leader, or too
+    /// little is known.
     pub fn authority(&self, id: ServerId) -> Option<Authority> {
         let term = self.server(id).filter(|server| server.role == Some(Role::Leader))?.term?;
         let (reach, leader) = (self.reach(id)?, self.leader()?);

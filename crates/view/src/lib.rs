@@ -1,10 +1,11 @@
-//! One moment of any Raft cluster as plain data, and the questions that people ask about it.
+//! A plain-data view of a Raft cluster at one instant, with queries such as "who is the leader?"
+//! and "which entries are committed?".
 //!
-//! A simulation and a parsed log each produce a [`ClusterView`]. Every question has one definition
-//! here, so whatever puts the answers into words or pictures agrees. A field that is `None` is unknown,
-//! and a question that depends on it answers `None` or `Unknown`.
+//! A simulation and a parsed log each produce a [`ClusterView`]. Each query is defined once here,
+//! so that all texts and diagrams agree. A field that is `None` is unknown, and a query that
+//! depends on it returns `None` or `Unknown`.
 //!
-//! The safety checks do not use this crate, so a mistake here cannot hide a violation.
+//! The invariant checkers do not use this crate, so a mistake here cannot hide a violation.
 
 mod leadership;
 mod log;
@@ -19,21 +20,23 @@ pub use tally::{Share, Tally};
 use raftbank_raft::Role;
 use raftbank_raft::base::{Index, Map, Membership, ServerId, Set, Term};
 
+/// The known state of a cluster at one instant.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct ClusterView {
-    /// In the order of their ids.
+    /// The servers, ordered by id.
     pub servers: Vec<ServerView>,
-    /// The first membership.
+    /// The initial membership.
     pub founders: Option<Membership>,
     /// Links by sender and receiver. Those that are not listed work normally.
     pub faulty_links: Option<Map<(ServerId, ServerId), LinkFault>>,
-    /// What an observer saw committed, even if no server knows it now.
+    /// The entries that an observer saw committed, even if no server knows that now.
     pub observed_commits: LogView,
     /// The messages that are known to be in flight.
     pub messages: Vec<MessageView>,
 }
 
+/// The known state of one server.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct ServerView {
@@ -41,12 +44,12 @@ pub struct ServerView {
     /// Its name in the source. It may be any text, so escape it.
     pub name: String,
     pub status: Option<Status>,
-    /// A server that is down has none.
+    /// The role, or `None` on a server that is down.
     pub role: Option<Role>,
     pub term: Option<Term>,
-    /// Whom it is known to have voted for in its term.
+    /// The candidate that it is known to have voted for in its term.
     pub vote: Option<ServerId>,
-    /// Whom it follows. `Some(None)` means that it knows no leader.
+    /// The leader that it follows. `Some(None)` means that it knows of none.
     pub leader: Option<Option<ServerId>>,
     /// The votes that it has received, while it campaigns.
     pub votes: Set<ServerId>,
@@ -54,10 +57,10 @@ pub struct ServerView {
     pub members: Option<Membership>,
     pub commit: Option<Index>,
     pub log: LogView,
-    /// True if it is known to have lost entries. It does not campaign, and votes only as
-    /// `vote_threshold` says.
+    /// Whether it is known to have lost entries. It then does not campaign, and votes only as
+    /// `vote_threshold` allows.
     pub abstains: bool,
-    /// The earliest end of a log that gets its vote while it abstains. `None` if no log does.
+    /// The earliest log end for which it votes while it abstains. `None` if it grants no votes.
     pub vote_threshold: Option<(Term, Index)>,
     /// A leader's match index and next index for each follower.
     pub progress: Map<ServerId, (Index, Index)>,
@@ -67,7 +70,7 @@ pub struct ServerView {
 #[non_exhaustive]
 pub enum Status {
     Running,
-    /// It keeps its state, but neither sends nor answers.
+    /// Keeps its state, but neither sends nor replies.
     Paused,
     Down,
     /// Down because its disk is full.
@@ -80,10 +83,11 @@ pub enum Status {
 #[non_exhaustive]
 pub enum LinkFault {
     Cut,
-    /// It has a delay or a loss of its own.
+    /// The link has its own delay or loss rate.
     Degraded,
 }
 
+/// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct MessageView {
@@ -91,10 +95,11 @@ pub struct MessageView {
     pub from: Party,
     pub to: Party,
     pub kind: MessageKind,
-    /// How far it has travelled, from 0 to 1.
+    /// The fraction of its journey that it has completed, from 0 to 1.
     pub progress: f64,
 }
 
+/// The sender or receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Party {
@@ -108,7 +113,7 @@ pub enum Party {
 pub enum MessageKind {
     /// Entries or a snapshot, with the term and index of the last entry.
     Entries(Term, Index),
-    /// Tells the leader of this term about newly stored entries.
+    /// An acknowledgement of newly stored entries, for the leader of this term.
     Stored(Term),
     VoteRequest,
     VoteReply,
@@ -123,7 +128,7 @@ impl ClusterView {
         self.servers.iter().find(|server| server.id == id)
     }
 
-    /// The servers that are known to be up, including paused ones.
+    /// Iterates over the servers that are known to be up, including paused ones.
     pub fn up(&self) -> impl Iterator<Item = &ServerView> {
         self.servers.iter().filter(|server| server.is_up())
     }
@@ -135,7 +140,7 @@ impl ClusterView {
 }
 
 impl ServerView {
-    /// A server of which only the name is known.
+    /// Creates a server of which only the name is known.
     pub fn new(id: ServerId, name: String) -> Self {
         let (status, role, term, vote, leader, votes, members, commit, log, abstains, progress) =
             Default::default();
@@ -157,7 +162,7 @@ impl ServerView {
         }
     }
 
-    /// True if a loss of entries keeps it from voting for this candidate.
+    /// Whether lost entries keep it from voting for this candidate.
     pub fn withholds_vote_from(&self, candidate: &Self) -> bool {
         let end = candidate.log.last_term.zip(candidate.log.last);
         self.abstains && self.vote_threshold.is_none_or(|threshold| end < Some(threshold))

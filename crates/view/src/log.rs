@@ -1,4 +1,5 @@
-//! What is committed, who holds an entry, and what conflicts with the leader's log.
+//! Queries about logs: which entries are committed, which servers hold an entry, and which entries
+//! conflict with the leader's.
 
 use crate::{ClusterView, Tally};
 use raftbank_raft::base::{Index, Map, Term};
@@ -13,7 +14,7 @@ pub struct LogView {
     pub window: Map<Index, Slot>,
 }
 
-/// What a log holds at an index.
+/// The content of a log at one index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Slot {
@@ -31,7 +32,7 @@ pub struct Entry {
     pub term: Term,
     /// A hash of its content.
     pub fingerprint: Option<u64>,
-    /// How many client commands it holds.
+    /// The number of client commands in it.
     pub commands: Option<usize>,
 }
 
@@ -59,18 +60,19 @@ impl LogView {
 }
 
 impl ClusterView {
-    /// The highest index that is known to be in any log.
+    /// Returns the highest index that is known to be in any log.
     pub fn last_index(&self) -> Index {
         self.servers.iter().filter_map(|server| server.log.last).max().unwrap_or_default()
     }
 
-    /// The highest index that is known to be committed.
+    /// Returns the highest index that is known to be committed.
     pub fn commit_index(&self) -> Index {
         let commits = self.servers.iter().filter_map(|server| server.commit);
         commits.chain(self.observed_commits.last).max().unwrap_or_default()
     }
 
-    /// The entry that is known to be committed at an index. Copies alone prove nothing (paper, figure 8).
+    /// Returns the entry that is known to be committed at an index. A majority of copies alone
+    /// proves nothing (paper, figure 8).
     pub fn committed(&self, index: Index) -> Option<Entry> {
         let mut witnesses = self.servers.iter().filter(|server| server.commit >= Some(index));
         self.observed_commits.entry(index).or_else(|| witnesses.find_map(|it| it.log.entry(index)))
@@ -80,8 +82,9 @@ impl ClusterView {
         self.committed(index).is_some_and(|committed| committed.matches(entry))
     }
 
-    /// Whether an entry is known to be beyond committing: another is committed at its index, or one of a
-    /// later term before it. Until then, even an entry that the leader lacks may win (paper, figure 8).
+    /// Whether an entry can never be committed, because another is committed at its index or one of
+    /// a later term before it. Until then, even an entry that the leader lacks may be committed
+    /// (paper, figure 8).
     pub fn is_superseded(&self, index: Index, entry: Entry) -> bool {
         let commit = self.commit_index();
         if index <= commit {
@@ -91,7 +94,7 @@ impl ClusterView {
         }
     }
 
-    /// The voters that are known to hold an entry, in their log or in their snapshot.
+    /// Counts the voters that are known to hold an entry, in their log or in their snapshot.
     pub fn copies(&self, index: Index, entry: Entry) -> Option<Tally> {
         let held = |id| self.resolve(&self.server(id)?.log, index);
         Some(Tally::of(self.members()?, |id| held(id).is_some_and(|held| held.matches(entry))))

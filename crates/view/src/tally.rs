@@ -2,7 +2,7 @@
 
 use raftbank_raft::base::{Membership, ServerId, Set, majority};
 
-/// Some voters of a membership: those that voted, hold an entry or can be reached.
+/// A subset of a membership's voters, such as those that voted, hold an entry or can be reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Tally {
@@ -26,7 +26,7 @@ impl Tally {
         Self { members: members.clone(), counted }
     }
 
-    /// The share of the voters and, while the membership is joint, that of the outgoing voters.
+    /// Returns the count among the voters and, in a joint membership, among the outgoing voters.
     pub fn shares(&self) -> Vec<Share> {
         let sets = [self.members.voters(), self.members.outgoing()];
         let share = |voters: &Set<ServerId>| Share {
@@ -41,7 +41,8 @@ impl Tally {
         self.missing() == 0
     }
 
-    /// The fewest further servers that would make a quorum. One server may count in both sets.
+    /// Returns the fewest further servers that would make a quorum. One server may count in both
+    /// sets.
     pub fn missing(&self) -> usize {
         let shares = self.shares();
         let lack =
@@ -51,12 +52,12 @@ impl Tally {
         lack(0) + lack(1) - shared.min(lack(0)).min(lack(1))
     }
 
-    /// The voters that are not counted.
+    /// Returns the voters that are not counted.
     pub fn absent(&self) -> Set<ServerId> {
         Self::of(&self.members, |id| !self.counted.contains(&id)).counted
     }
 
-    /// The counted voters other than this one.
+    /// Returns the counted voters other than `id`.
     pub fn others(&self, id: ServerId) -> Vec<ServerId> {
         self.counted.iter().copied().filter(|other| *other != id).collect()
     }

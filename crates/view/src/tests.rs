@@ -1,3 +1,5 @@
+//! Tests of the queries on small cluster views.
+
 use super::*;
 use raftbank_raft::reached_by_quorum;
 
@@ -5,7 +7,7 @@ fn id(number: u8) -> ServerId {
     ServerId::new(number).unwrap()
 }
 
-/// S1 leads term 2 of three servers.
+/// Returns three running servers, with S1 as the leader of term 2.
 fn healthy() -> ClusterView {
     let server = |id: ServerId| ServerView {
         status: Some(Status::Running),
@@ -57,7 +59,7 @@ fn a_snapshot_is_a_copy_of_the_committed_entry_only() {
 }
 
 #[test]
-fn missing_is_the_fewest_servers_that_the_core_accepts() {
+fn missing_counts_the_fewest_servers_that_complete_a_quorum() {
     let has = |bits: u32| move |id: ServerId| bits >> (id.number() - 1) & 1 == 1;
     let voters = |bits| Membership::of(ServerId::first(5).filter(|id| has(bits)(*id)));
     for (old, new) in (1..32).flat_map(|old| (1..32).map(move |new| (old, new))) {
